@@ -100,7 +100,7 @@ final class GroupBatch {
     for (int from = 0; from < appended.size(); ) {
       int to = from + RunCodec.length(appended, from);
       long index = appended.get(from).index();
-      changes.put(Keys.of(Keys.RUN, number, index), RunCodec.encode(appended.subList(from, to)));
+      changes.putRun(Keys.of(Keys.RUN, number, index), appended.subList(from, to));
       from = to;
     }
     if (meta.sequence() != sequenceInDatabase) {

@@ -1,11 +1,11 @@
 package io.vertxraft.leveldb.impl.log;
 
 import io.vertxraft.protocol.CorruptEntryException;
+import io.vertxraft.protocol.LogEntry;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -29,13 +29,39 @@ public final class ChangeBatch {
   private static final int DELETE_BYTES = 1 + Keys.BYTES;
   private static final int PUT_BYTES = DELETE_BYTES + Integer.BYTES;
 
-  private final List<byte[]> keys = new ArrayList<>();
+  /** One record that is put or deleted. */
+  private static final class Change {
+    final byte kind;
+    final byte[] key;
+    final int length;
 
-  /** By key; null for a deletion. */
-  private final List<byte[]> values = new ArrayList<>();
+    /** Null for a deletion, and for a run that is given by its entries. */
+    final byte[] value;
 
-  /** Which records are to be in the database itself. */
-  private final BitSet inside = new BitSet();
+    final List<LogEntry> entries;
+
+    /** Of the run of these entries, once it has been encoded. */
+    int checksum;
+
+    Change(byte kind, byte[] key, int length, byte[] value, List<LogEntry> entries) {
+      this.kind = kind;
+      this.key = key;
+      this.length = length;
+      this.value = value;
+      this.entries = entries;
+    }
+
+    int headBytes() {
+      return kind == DELETE ? DELETE_BYTES : PUT_BYTES;
+    }
+
+    RunPlace place(long segment, long at) {
+      int sum = entries == null ? RunPlace.checksum(value, 0, length) : checksum;
+      return new RunPlace(segment, Math.toIntExact(at), length, sum);
+    }
+  }
+
+  private final List<Change> changes = new ArrayList<>();
 
   /** Places of long runs that the database had, by key; several changes may meet the same. */
   private final Map<byte[], byte[]> gone = new TreeMap<>(Arrays::compareUnsigned);
@@ -43,15 +69,22 @@ public final class ChangeBatch {
   private long encodedBytes;
 
   public void put(byte[] key, byte[] value) {
-    keys.add(key);
-    values.add(value);
-    encodedBytes += PUT_BYTES + value.length;
+    add(new Change(PUT, key, value.length, value, null));
+  }
+
+  /** Puts a run, whose bytes are put together only where they are written. */
+  public void putRun(byte[] key, List<LogEntry> entries) {
+    add(new Change(PUT, key, RunCodec.encodedBytes(entries), null, entries));
   }
 
   /** Puts a record that is to be in the database itself, however long it is. */
   void putInside(byte[] key, byte[] value) {
-    inside.set(keys.size());
-    put(key, value);
+    add(new Change(PUT_INSIDE, key, value.length, value, null));
+  }
+
+  private void add(Change change) {
+    changes.add(change);
+    encodedBytes += change.headBytes() + change.length;
   }
 
   /** Says what the database has of a record that is put or deleted. */
@@ -62,14 +95,12 @@ public final class ChangeBatch {
   }
 
   public void delete(byte[] key) {
-    keys.add(key);
-    values.add(null);
-    encodedBytes += DELETE_BYTES;
+    add(new Change(DELETE, key, 0, null, null));
   }
 
   /** How many records are put and deleted: so many sequence numbers LevelDB gives to them. */
   public int count() {
-    return keys.size();
+    return changes.size();
   }
 
   /** Bytes in the journal. */
@@ -78,17 +109,19 @@ public final class ChangeBatch {
   }
 
   void addTo(WriteBatch batch) {
-    for (int i = 0; i < keys.size(); i++) {
-      if (values.get(i) == null) {
-        batch.delete(keys.get(i));
+    for (Change change : changes) {
+      if (change.kind == DELETE) {
+        batch.delete(change.key);
       } else {
-        batch.put(keys.get(i), values.get(i));
+        batch.put(
+            change.key, change.entries == null ? change.value : RunCodec.encode(change.entries));
       }
     }
   }
 
   /**
-   * The same changes for the database, in which long runs are replaced by where they are.
+   * The same changes for the database, in which long runs are replaced by where they are; for
+   * changes that the journal has.
    *
    * @param segment segment of the journal with the changes
    * @param at where they begin in it
@@ -97,18 +130,16 @@ public final class ChangeBatch {
   ChangeBatch placed(long segment, long at, int longRunBytes) {
     ChangeBatch placed = new ChangeBatch();
     long next = at;
-    for (int i = 0; i < keys.size(); i++) {
-      byte[] key = keys.get(i);
-      byte[] value = values.get(i);
-      next += value == null ? DELETE_BYTES : PUT_BYTES;
-      if (value == null) {
-        placed.delete(key);
-      } else if (Keys.isType(key, Keys.RUN) && value.length >= longRunBytes && !inside.get(i)) {
-        placed.put(key, RunPlace.of(value, segment, next).encode());
+    for (Change change : changes) {
+      next += change.headBytes();
+      if (change.kind == PUT
+          && Keys.isType(change.key, Keys.RUN)
+          && change.length >= longRunBytes) {
+        placed.put(change.key, change.place(segment, next).encode());
       } else {
-        placed.put(key, value);
+        placed.add(change);
       }
-      next += value == null ? 0 : value.length;
+      next += change.length;
     }
     placed.gone.putAll(gone);
     return placed;
@@ -119,8 +150,8 @@ public final class ChangeBatch {
     gone.forEach((key, record) -> uses.drop(key, RunPlace.decode(record)));
     // What goes may be written again more than once.
     Map<byte[], byte[]> last = new TreeMap<>(Arrays::compareUnsigned);
-    for (int i = 0; i < keys.size(); i++) {
-      last.put(keys.get(i), values.get(i));
+    for (Change change : changes) {
+      last.put(change.key, change.value);
     }
     last.forEach(
         (key, value) -> {
@@ -130,32 +161,18 @@ public final class ChangeBatch {
         });
   }
 
-  /** Takes bytes in order. */
-  @FunctionalInterface
-  interface Sink<X extends Exception> {
-    void take(byte[] bytes) throws X;
-  }
-
-  <X extends Exception> void encode(Sink<X> sink) throws X {
-    for (int i = 0; i < keys.size(); i++) {
-      byte[] value = values.get(i);
-      ByteBuffer head = ByteBuffer.allocate(value == null ? DELETE_BYTES : PUT_BYTES);
-      head.put(kind(i)).put(keys.get(i));
-      if (value != null) {
-        head.putInt(value.length);
-      }
-      sink.take(head.array());
-      if (value != null) {
-        sink.take(value);
+  /** Writes the changes into a buffer that wraps a whole array. */
+  void encode(ByteBuffer out) {
+    for (Change change : changes) {
+      out.put(change.kind).put(change.key);
+      if (change.entries != null) {
+        int from = out.putInt(change.length).position();
+        RunCodec.encode(change.entries, out);
+        change.checksum = RunPlace.checksum(out.array(), from, change.length);
+      } else if (change.value != null) {
+        out.putInt(change.length).put(change.value);
       }
     }
-  }
-
-  private byte kind(int i) {
-    if (values.get(i) == null) {
-      return DELETE;
-    }
-    return inside.get(i) ? PUT_INSIDE : PUT;
   }
 
   /**

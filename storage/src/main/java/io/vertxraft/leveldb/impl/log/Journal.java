@@ -28,6 +28,9 @@ public final class Journal implements AutoCloseable {
   /** Default size of a segment; one grows beyond it for a record that is larger. */
   public static final int SEGMENT_BYTES = 8 * 1024 * 1024;
 
+  /** Records up to this size are put together in memory that is used again. */
+  private static final int KEPT_RECORD_BYTES_MAX = 2_000_000;
+
   /**
    * A segment that is full, and one of the newest.
    *
@@ -45,6 +48,7 @@ public final class Journal implements AutoCloseable {
   /** For the next segment: should that not come to be, the one before is as it was. */
   private ByteBuffer pagesOfNext = SegmentFile.pages();
 
+  private ByteBuffer keptRecord = ByteBuffer.allocate(0);
   private JournalSegment segment;
   private SegmentFile file;
   private long end;
@@ -211,10 +215,10 @@ public final class Journal implements AutoCloseable {
    */
   public long append(ChangeBatch changes, boolean sync) throws IOException {
     long at = file.position() + JournalSegment.RECORD_HEADER_BYTES;
+    ByteBuffer record = record(changes);
     try {
-      file.begin(JournalSegment.RECORD_HEADER_BYTES + changes.encodedBytes());
-      file.put(header(changes));
-      changes.encode(file::put);
+      file.begin(record.position());
+      file.put(record.array(), record.position());
       file.end();
     } catch (IOException e) {
       IOException cause = ShortageException.of(e);
@@ -233,14 +237,25 @@ public final class Journal implements AutoCloseable {
     return at;
   }
 
-  private byte[] header(ChangeBatch changes) {
-    ByteBuffer header = ByteBuffer.allocate(JournalSegment.RECORD_HEADER_BYTES);
-    header.putInt(0).putInt((int) changes.encodedBytes()).putLong(end).putInt(changes.count());
+  /** A record, up to the position of the buffer; good until the next one is made. */
+  private ByteBuffer record(ChangeBatch changes) {
+    int bytes = Math.toIntExact(JournalSegment.RECORD_HEADER_BYTES + changes.encodedBytes());
+    ByteBuffer record = recordBuffer(bytes);
+    record.putInt(0).putInt((int) changes.encodedBytes()).putLong(end).putInt(changes.count());
+    changes.encode(record);
     CRC32C crc = segment.recordChecksum();
-    crc.update(header.flip().position(JournalSegment.LENGTH_AT));
-    changes.encode(crc::update);
-    header.putInt(0, (int) crc.getValue());
-    return header.array();
+    crc.update(record.array(), JournalSegment.LENGTH_AT, bytes - JournalSegment.LENGTH_AT);
+    return record.putInt(0, (int) crc.getValue());
+  }
+
+  private ByteBuffer recordBuffer(int bytes) {
+    if (bytes > KEPT_RECORD_BYTES_MAX) {
+      return ByteBuffer.allocate(bytes);
+    }
+    if (bytes > keptRecord.capacity()) {
+      keptRecord = ByteBuffer.allocate(Math.min(2 * bytes, KEPT_RECORD_BYTES_MAX));
+    }
+    return keptRecord.clear();
   }
 
   /** Makes all changes durable. */

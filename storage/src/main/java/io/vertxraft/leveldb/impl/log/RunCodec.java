@@ -75,17 +75,27 @@ public final class RunCodec {
     return count;
   }
 
-  /** Encodes consecutive entries. */
-  public static byte[] encode(List<LogEntry> entries) {
+  /** Length of the run of consecutive entries. */
+  static int encodedBytes(List<LogEntry> entries) {
     int bytes = HEADER_BYTES;
     for (LogEntry entry : entries) {
       bytes += LENGTH_BYTES + entry.encodedBytes();
     }
-    ByteBuffer run = ByteBuffer.allocate(bytes).put(VERSION);
-    for (LogEntry entry : entries) {
-      run.putInt(entry.encodedBytes()).put(entry.encoded());
-    }
+    return bytes;
+  }
+
+  /** Encodes consecutive entries. */
+  public static byte[] encode(List<LogEntry> entries) {
+    ByteBuffer run = ByteBuffer.allocate(encodedBytes(entries));
+    encode(entries, run);
     return run.array();
+  }
+
+  static void encode(List<LogEntry> entries, ByteBuffer out) {
+    out.put(VERSION);
+    for (LogEntry entry : entries) {
+      out.putInt(entry.encodedBytes()).put(entry.encoded());
+    }
   }
 
   /**

@@ -28,10 +28,6 @@ record RunPlace(long segment, int at, int length, int checksum) {
   private static final byte VERSION = 2;
   private static final int BYTES = 21;
 
-  static RunPlace of(byte[] run, long segment, long at) {
-    return new RunPlace(segment, Math.toIntExact(at), run.length, checksum(run));
-  }
-
   /** Whether a record of the database is a place. */
   static boolean is(byte[] key, byte[] value) {
     return Keys.isType(key, Keys.RUN) && value.length == BYTES && value[0] == VERSION;
@@ -55,12 +51,12 @@ record RunPlace(long segment, int at, int length, int checksum) {
 
   /** Whether this is what was written at the place. */
   boolean holds(byte[] run) {
-    return checksum(run) == checksum;
+    return checksum(run, 0, run.length) == checksum;
   }
 
-  private static int checksum(byte[] run) {
+  static int checksum(byte[] bytes, int from, int length) {
     CRC32C crc = new CRC32C();
-    crc.update(run);
+    crc.update(bytes, from, length);
     return (int) crc.getValue();
   }
 }

@@ -32,6 +32,7 @@ final class SegmentFile implements AutoCloseable {
   static final int PAGE_BYTES = 4096;
 
   private static final System.Logger LOG = Logs.of(SegmentFile.class);
+  private static final byte[] ZERO_PAGE = new byte[PAGE_BYTES];
   private static final int BUFFER_BYTES = 1024 * 1024;
 
   /** Before small writes a file without its full size is filled with zeros so far ahead. */
@@ -150,14 +151,19 @@ final class SegmentFile implements AutoCloseable {
 
   /** Goes on with the write. */
   void put(byte[] bytes) throws IOException {
+    put(bytes, bytes.length);
+  }
+
+  /** Goes on with the write, with the first {@code count} of the bytes. */
+  void put(byte[] bytes, int count) throws IOException {
     int from = 0;
-    while (from < bytes.length) {
+    while (from < count) {
       if (!pages.hasRemaining()) {
         writePages();
         pagesAt += pages.limit();
         pages.clear();
       }
-      int length = Math.min(bytes.length - from, pages.remaining());
+      int length = Math.min(count - from, pages.remaining());
       pages.put(bytes, from, length);
       from += length;
     }
@@ -166,9 +172,7 @@ final class SegmentFile implements AutoCloseable {
   /** Ends the write, of which all is in the file then, not yet durable. */
   void end() throws IOException {
     int used = pages.position();
-    while (pages.position() % PAGE_BYTES != 0) {
-      pages.put((byte) 0);
-    }
+    pages.put(ZERO_PAGE, 0, Math.floorMod(-used, PAGE_BYTES));
     writePages();
     fileBytes = Math.max(fileBytes, pagesAt + pages.limit());
     int kept = used / PAGE_BYTES * PAGE_BYTES;
