@@ -23,20 +23,21 @@ final class SegmentFile implements AutoCloseable {
    * A write of so much costs the disk more than its sync. It is not worth to write zeros before it:
    * that would be the same again.
    */
-  static final int LARGE_WRITE_BYTES = 128 * 1024;
+  static final int LARGE_WRITE_BYTES = 32 * 1024;
 
   /** A write of so much goes past the cache. */
-  static final int DIRECT_WRITE_BYTES = 16 * 1024;
+  static final int DIRECT_WRITE_BYTES = 4 * 1024;
 
   /** Where a disk has larger blocks there are no writes past the cache. */
   static final int PAGE_BYTES = 4096;
 
   private static final System.Logger LOG = Logs.of(SegmentFile.class);
-  private static final byte[] ZERO_PAGE = new byte[PAGE_BYTES];
   private static final int BUFFER_BYTES = 1024 * 1024;
 
   /** Before small writes a file without its full size is filled with zeros so far ahead. */
   private static final int ALLOCATION_BYTES = 1024 * 1024;
+
+  private static final byte[] ZEROS = new byte[ALLOCATION_BYTES];
 
   /** Opens a file for writes past the cache. */
   @FunctionalInterface
@@ -134,7 +135,9 @@ final class SegmentFile implements AutoCloseable {
       pages.get(0, startedOver);
     }
     way = bytes < DIRECT_WRITE_BYTES ? channel : wayPastCache();
-    allocate(position() + bytes, bytes < LARGE_WRITE_BYTES ? ALLOCATION_BYTES : 0);
+    if (bytes < LARGE_WRITE_BYTES && !hasLargeWrites()) {
+      allocate(position() + bytes);
+    }
   }
 
   private FileChannel wayPastCache() {
@@ -172,7 +175,7 @@ final class SegmentFile implements AutoCloseable {
   /** Ends the write, of which all is in the file then, not yet durable. */
   void end() throws IOException {
     int used = pages.position();
-    pages.put(ZERO_PAGE, 0, Math.floorMod(-used, PAGE_BYTES));
+    pages.put(ZEROS, 0, Math.floorMod(-used, PAGE_BYTES));
     writePages();
     fileBytes = Math.max(fileBytes, pagesAt + pages.limit());
     int kept = used / PAGE_BYTES * PAGE_BYTES;
@@ -235,7 +238,7 @@ final class SegmentFile implements AutoCloseable {
     }
   }
 
-  /** Whether most of what is written comes in large writes. */
+  /** Whether most of what is written comes in large writes; so it is taken to be at first. */
   boolean hasLargeWrites() {
     return position() >= syncs * LARGE_WRITE_BYTES;
   }
@@ -246,13 +249,13 @@ final class SegmentFile implements AutoCloseable {
   }
 
   /**
-   * The file is about to be written up to an end. If it grows by that it may grow by more, so that
-   * the next few syncs need not make its size durable.
+   * The file is about to be written up to an end. If it grows by that it grows by more, so that the
+   * next few syncs need not make its size durable.
    */
-  private void allocate(long writeEnd, int ahead) throws IOException {
+  private void allocate(long writeEnd) throws IOException {
     if (writeEnd > fileBytes) {
-      long target = Math.max(writeEnd, Math.min(fileBytes + ahead, segmentBytes));
-      ByteBuffer zeros = ByteBuffer.allocate((int) (target - writeEnd));
+      long target = Math.max(writeEnd, Math.min(fileBytes + ALLOCATION_BYTES, segmentBytes));
+      ByteBuffer zeros = ByteBuffer.wrap(ZEROS, 0, (int) (target - writeEnd));
       SegmentFiles.writeFully(channel, zeros, writeEnd);
       fileBytes = target;
     }

@@ -16,7 +16,9 @@ import java.util.function.BooleanSupplier;
 /** Writes a file of zeros whose blocks are all there: what is written over them moves nothing. */
 final class ZeroFile {
   private static final System.Logger LOG = Logs.of(ZeroFile.class);
-  private static final int PIECE_BYTES = 1024 * 1024;
+
+  /** A write of the log may have to wait for one piece. */
+  private static final int PIECE_BYTES = 64 * 1024;
 
   private final Path file;
   private final int bytes;
@@ -77,8 +79,12 @@ final class ZeroFile {
       for (long at = 0; at < bytes && !cancelled.getAsBoolean(); at += zeros.limit()) {
         zeros.clear().limit((int) Math.min(zeros.capacity(), bytes - at));
         SegmentFiles.writeFully(channel, zeros, at);
-        channel.force(true);
+        if (!how.contains(ExtendedOpenOption.DIRECT)) {
+          // Else the cache would give the disk all of it at once.
+          channel.force(true);
+        }
       }
+      channel.force(true);
     }
   }
 }

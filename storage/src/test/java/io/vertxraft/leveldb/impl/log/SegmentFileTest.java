@@ -106,14 +106,17 @@ class SegmentFileTest {
     Path path = SegmentFiles.segment(directory, 1);
     try (SegmentFiles files = new SegmentFiles(directory, SEGMENT_BYTES);
         SegmentFile file = create(files)) {
-      write(file, SMALL);
+      write(file, JournalSegment.HEADER_BYTES);
+      assertThat(Files.size(path)).as("a header tells nothing of what follows").isEqualTo(4096);
+      write(file, 4096);
       long ahead = Files.size(path);
-      assertThat(ahead).isEqualTo(1024 * 1024);
+      assertThat(ahead).isEqualTo(4096 + 1024 * 1024);
       write(file, SMALL);
       assertThat(Files.size(path)).isEqualTo(ahead);
       assertThat(file.hasLargeWrites()).isFalse();
 
-      write(file, 1024 * 1024);
+      write(file, 2 * 1024 * 1024);
+      write(file, 4096);
       assertThat(Files.size(path)).isLessThan(expected.position() + 4096);
       assertThat(file.hasLargeWrites()).isTrue();
 
