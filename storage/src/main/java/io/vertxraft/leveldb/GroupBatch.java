@@ -22,7 +22,7 @@ final class GroupBatch {
   private final Database database;
   private final ChangeBatch changes;
   private final int number;
-  private final EntryCodec codec;
+  private final String groupId;
   private final List<LogEntry> appended = new ArrayList<>();
   private final long sequenceInDatabase;
   private GroupMeta meta;
@@ -34,7 +34,7 @@ final class GroupBatch {
     this.database = database;
     this.changes = changes;
     this.number = group.number;
-    this.codec = new EntryCodec(group.groupId);
+    this.groupId = group.groupId;
     this.meta = group.meta;
     this.sequenceInDatabase = group.meta.sequence();
     this.lastStored = group.meta.last();
@@ -92,11 +92,12 @@ final class GroupBatch {
   }
 
   private byte[] before(long index, byte[] key, byte[] run) {
-    return RunCodec.encode(RunCodec.decodeUpTo(index - 1, run, Keys.index(key), codec));
+    return RunCodec.encode(
+        RunCodec.decodeUpTo(index - 1, run, Keys.index(key), new EntryCodec(groupId)));
   }
 
   /** Writes the runs and, if there was more than appends, the meta record of the last change. */
-  void finish(String groupId, long clearedTo) {
+  void finish(long clearedTo) {
     for (int from = 0; from < appended.size(); ) {
       int to = from + RunCodec.length(appended, from);
       long index = appended.get(from).index();

@@ -219,7 +219,7 @@ final class OpenStorage implements AutoCloseable {
       for (WriteJob job : ofGroup.getValue()) {
         records.add(job);
       }
-      records.finish(group.groupId, clearedTo(group, ofGroup.getValue()));
+      records.finish(clearedTo(group, ofGroup.getValue()));
     }
     return changes;
   }
@@ -246,8 +246,10 @@ final class OpenStorage implements AutoCloseable {
       GroupState group = ofGroup.getKey().state();
       List<WriteJob> written = ofGroup.getValue();
       group.meta = last(written).meta().withClearedTo(clearedTo(group, written));
-      if (written.stream().anyMatch(WriteJob::discardsLog)) {
-        group.trimmedFor = 0;
+      for (WriteJob job : written) {
+        if (job.discardsLog()) {
+          group.trimmedFor = 0;
+        }
       }
       if (!group.promise.hardState().equals(group.meta.hardState())) {
         group.promise =

@@ -37,6 +37,9 @@ public final class JournaledDatabase implements AutoCloseable {
   /** So many bytes of changes are given to the database at once, if it is not asked before. */
   public static final int SETTLE_BYTES = 128 * 1024;
 
+  /** Long runs count as so many times fewer bytes: the database gets only their places. */
+  private static final int LONG_RUN_SHARE = 8;
+
   /** So many bytes may wait for the database; more make the writer wait for it. */
   private static final int BACKLOG_BYTES_MAX = 4 * 1024 * 1024;
 
@@ -157,7 +160,7 @@ public final class JournaledDatabase implements AutoCloseable {
     ChangeBatch placed = changes.placed(journal.segment(), at, longRunBytes);
     placed.noteIn(uses);
     pending.add(placed);
-    pendingBytes += changes.encodedBytes();
+    pendingBytes += Math.max(placed.encodedBytes(), changes.encodedBytes() / LONG_RUN_SHARE);
   }
 
   /** Says that a group has grown by the changes before: it wants to know when it can be read. */

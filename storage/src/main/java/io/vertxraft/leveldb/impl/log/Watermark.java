@@ -62,6 +62,7 @@ public final class Watermark implements AutoCloseable {
   private final FileChannel channel;
   private final Map<Integer, Integer> promiseTurns = new HashMap<>();
   private final Map<Integer, Integer> markTurns = new HashMap<>();
+  private final ByteBuffer markSector = ByteBuffer.allocate(SECTOR_BYTES);
   private boolean unsynced;
   private long lastSyncNanos;
 
@@ -213,7 +214,7 @@ public final class Watermark implements AutoCloseable {
 
   /** Replaces the mark of a group, unsynced. */
   public void mark(int group, Mark mark) throws IOException {
-    ByteBuffer sector = ByteBuffer.allocate(SECTOR_BYTES);
+    ByteBuffer sector = markSector.clear();
     sector.putInt(MARK_MAGIC).putInt(group).putLong(mark.sequence());
     sector.putLong(mark.last()).putLong(mark.lastTerm());
     int turn = markTurns.getOrDefault(group, 0);
