@@ -77,6 +77,7 @@ public final class Applier {
   private final Probe probe;
   private final Listener listener;
   private final WaitingQueries queries;
+  private final CommitPacer pacer;
   private final Loader loader;
   private final LogSizes sizes;
   private final boolean tellsSessionEnds;
@@ -136,6 +137,7 @@ public final class Applier {
     this.sizes = new LogSizes(appliedIndex);
     sessions.ineffective().seenFrom(appliedIndex + 1);
     this.queries = new WaitingQueries(scheduler, stateMachineContext, stateMachine);
+    this.pacer = new CommitPacer(scheduler, this::committed);
     this.commitIndex = appliedIndex;
   }
 
@@ -156,6 +158,7 @@ public final class Applier {
   /** Puts a read to the state machine when that has applied {@code index}. */
   void query(long index, Read read) {
     queries.add(index, read);
+    pacer.flush();
     if (!queriesScheduled) {
       queriesScheduled = true;
       // What else this turn brings goes along.
@@ -197,8 +200,16 @@ public final class Applier {
 
   /** Entries up to {@code index} may be applied. */
   public void commit(long index) {
+    if (index <= commitIndex) {
+      return;
+    }
+    boolean moreFollows = index < log.lastIndex();
+    pacer.commit(index, moreFollows && !core.isLeader() && queries.isEmpty());
+  }
+
+  private void committed(long index) {
     commitIndex = Math.max(commitIndex, index);
-    next();
+    guarded(this::next);
   }
 
   /**
@@ -300,6 +311,7 @@ public final class Applier {
 
   /** Applies nothing more; what the state machine is doing now is not waited for. */
   public void stop() {
+    pacer.cancel();
     stopped = true;
   }
 
@@ -419,7 +431,7 @@ public final class Applier {
     }
   }
 
-  /** Called by a future, which would swallow what is thrown. */
+  /** Called by a future or a timer, which would swallow what is thrown. */
   private void guarded(Runnable step) {
     try {
       step.run();

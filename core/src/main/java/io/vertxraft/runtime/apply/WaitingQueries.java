@@ -54,6 +54,10 @@ final class WaitingQueries {
     waiting.add(new Waiting(index, added++, read));
   }
 
+  boolean isEmpty() {
+    return waiting.isEmpty();
+  }
+
   /**
    * Puts what is due to the state machine; between two batches only.
    *
