@@ -39,6 +39,18 @@ public final class VertxRaftMember implements RaftMember {
     ELSEWHERE
   }
 
+  /** A load sends one array again and again; no library is given a copy of it each time. */
+  private static final class Wrapped {
+    final byte[] bytes;
+    final Buffer buffer;
+
+    Wrapped(byte[] bytes) {
+      this.bytes = bytes;
+      this.buffer = Buffer.buffer(bytes);
+    }
+  }
+
+  private volatile Wrapped wrapped = new Wrapped(new byte[0]);
   private final Context load;
   private final Counting stateMachine;
   private final RaftNode node;
@@ -142,7 +154,12 @@ public final class VertxRaftMember implements RaftMember {
 
   @Override
   public void apply(byte[] command, Completion completion) {
-    node.apply(Buffer.buffer(command)).onComplete(done -> completion.done(done.cause()));
+    Wrapped known = wrapped;
+    if (known.bytes != command) {
+      known = new Wrapped(command);
+      wrapped = known;
+    }
+    node.apply(known.buffer).onComplete((reply, failure) -> completion.done(failure));
   }
 
   @Override
