@@ -4,19 +4,35 @@ import io.vertx.core.buffer.Buffer;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.LogEntry;
+import java.util.Objects;
 
 /** A committed command on its way into the state machine. */
 public final class Command {
+  /** Where a command stands that is not just the payload of its entry. */
+  private static final class Part {
+    final byte[] bytes;
+    final int from;
+    final int length;
+    final long sessionId;
+    final boolean sessionEnded;
+
+    Part(byte[] bytes, int from, int length, long sessionId, boolean sessionEnded) {
+      this.bytes = bytes;
+      this.from = from;
+      this.length = length;
+      this.sessionId = sessionId;
+      this.sessionEnded = sessionEnded;
+    }
+  }
+
   private final LogEntry entry;
-  private final byte[] bytes;
-  private final int from;
-  private final int length;
-  private final long sessionId;
-  private final boolean sessionEnded;
+
+  /** Null for a plain command, which most are. */
+  private final Part part;
 
   /** Wraps a committed entry of type {@code COMMAND}. */
   public Command(LogEntry entry) {
-    this(entry, entry.encoded(), entry.payloadOffset(), entry.payloadBytes(), 0);
+    this(Objects.requireNonNull(entry, "entry"), null);
   }
 
   /**
@@ -29,17 +45,12 @@ public final class Command {
    * @param sessionId the session it came in, 0 for none
    */
   public Command(LogEntry entry, byte[] bytes, int from, int length, long sessionId) {
-    this(entry, bytes, from, length, sessionId, false);
+    this(entry, new Part(bytes, from, length, sessionId, false));
   }
 
-  private Command(
-      LogEntry entry, byte[] bytes, int from, int length, long sessionId, boolean sessionEnded) {
+  private Command(LogEntry entry, Part part) {
     this.entry = entry;
-    this.bytes = bytes;
-    this.from = from;
-    this.length = length;
-    this.sessionId = sessionId;
-    this.sessionEnded = sessionEnded;
+    this.part = part;
   }
 
   /**
@@ -55,7 +66,7 @@ public final class Command {
 
   /** The news that a session has ended, right before {@code entry} takes effect. */
   public static Command sessionEnded(LogEntry entry, long sessionId) {
-    return new Command(entry, new byte[0], 0, 0, sessionId, true);
+    return new Command(entry, new Part(new byte[0], 0, 0, sessionId, true));
   }
 
   /**
@@ -73,7 +84,7 @@ public final class Command {
 
   /** The session the command came in, 0 for none; the same on every member. */
   public long sessionId() {
-    return sessionId;
+    return part == null ? 0 : part.sessionId;
   }
 
   /**
@@ -82,21 +93,24 @@ public final class Command {
    * goes nowhere.
    */
   public boolean isSessionEnd() {
-    return sessionEnded;
+    return part != null && part.sessionEnded;
   }
 
   /** Length of the {@link #payload()} in bytes. */
   public int payloadBytes() {
-    return length;
+    return part == null ? entry.payloadBytes() : part.length;
   }
 
   /** The bytes given to {@link RaftNode#apply}; a fresh buffer at each call. */
   public Buffer payload() {
-    return Buffer.buffer(length).setBytes(0, bytes, from, length);
+    Buffer payload = Buffer.buffer(payloadBytes());
+    return part == null
+        ? payload.setBytes(0, entry.encoded(), entry.payloadOffset(), entry.payloadBytes())
+        : payload.setBytes(0, part.bytes, part.from, part.length);
   }
 
   @Override
   public String toString() {
-    return sessionEnded ? "Command[session " + sessionId + " ended]" : "Command[" + entry + "]";
+    return isSessionEnd() ? "Command[session " + sessionId() + " ended]" : "Command[" + entry + "]";
   }
 }

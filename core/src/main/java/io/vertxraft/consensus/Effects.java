@@ -139,8 +139,8 @@ public final class Effects {
     }
   }
 
-  private final List<Outbound> sends = new ArrayList<>(2);
-  private final List<Outbound> whenDurable = new ArrayList<>(2);
+  private final List<Outbound> sends = new ArrayList<>(0);
+  private final List<Outbound> whenDurable = new ArrayList<>(0);
 
   // Most turns have none of these.
   private List<Load> loads = List.of();

@@ -2,6 +2,7 @@ package io.vertxraft.protocol;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
@@ -36,12 +37,15 @@ public final class EntryCodec {
   private static final int INDEX_AT = 8;
   private static final int TERM_AT = 16;
 
-  private final byte[] groupId;
+  /** The group id, and room for what stands before a checksum: one call takes both. */
+  private final byte[] prefix;
+
   private final CRC32C crc = new CRC32C();
 
   /** A codec for the entries of the group {@code groupId}. */
   public EntryCodec(String groupId) {
-    this.groupId = groupId.getBytes(StandardCharsets.UTF_8);
+    byte[] id = groupId.getBytes(StandardCharsets.UTF_8);
+    this.prefix = Arrays.copyOf(id, id.length + CRC_AT);
   }
 
   /** Encodes a new entry with the given payload. */
@@ -81,7 +85,7 @@ public final class EntryCodec {
     buffer.putLong(INDEX_AT, index);
     buffer.putLong(TERM_AT, term);
     buffer.putInt(CRC_AT, checksum(bytes, 0, bytes.length));
-    return new LogEntry(bytes, index, term, type, HEADER_BYTES);
+    return new LogEntry(bytes, index, term);
   }
 
   /**
@@ -92,12 +96,7 @@ public final class EntryCodec {
    */
   public LogEntry decode(byte[] bytes) {
     verify(bytes, 0, bytes.length);
-    return new LogEntry(
-        bytes,
-        index(bytes, 0),
-        term(bytes, 0),
-        EntryType.ofVerified(bytes[TYPE_AT]),
-        unsignedShort(bytes, HEADER_LENGTH_AT));
+    return new LogEntry(bytes, index(bytes, 0), term(bytes, 0));
   }
 
   /**
@@ -114,11 +113,11 @@ public final class EntryCodec {
     if (bytes[from] != VERSION) {
       throw new CorruptEntryException("entry format version " + bytes[from] + " is not known");
     }
-    int headerLength = unsignedShort(bytes, from + HEADER_LENGTH_AT);
+    int headerLength = headerLength(bytes, from);
     if (headerLength < HEADER_BYTES || headerLength > length) {
       throw new CorruptEntryException("entry header length " + headerLength + " is out of range");
     }
-    int expected = (int) number(bytes, from + CRC_AT, Integer.BYTES);
+    int expected = intAt(bytes, from + CRC_AT);
     int actual = checksum(bytes, from, length);
     if (expected != actual) {
       throw new CorruptEntryException(
@@ -129,7 +128,7 @@ public final class EntryCodec {
 
   /** Index of the entry that begins at {@code from} and has been verified. */
   public static long index(byte[] bytes, int from) {
-    return number(bytes, from + INDEX_AT, Long.BYTES);
+    return longAt(bytes, from + INDEX_AT);
   }
 
   /**
@@ -141,26 +140,34 @@ public final class EntryCodec {
 
   /** Term of the entry that begins at {@code from} and has been verified. */
   public static long term(byte[] bytes, int from) {
-    return number(bytes, from + TERM_AT, Long.BYTES);
+    return longAt(bytes, from + TERM_AT);
   }
 
-  private static int unsignedShort(byte[] bytes, int at) {
-    return (int) number(bytes, at, Short.BYTES);
+  static EntryType verifiedType(byte[] entry) {
+    return EntryType.ofVerified(entry[TYPE_AT]);
+  }
+
+  static int headerLength(byte[] bytes, int from) {
+    return (bytes[from + HEADER_LENGTH_AT] & 0xff) << 8
+        | (bytes[from + HEADER_LENGTH_AT + 1] & 0xff);
   }
 
   /** A big-endian number; by hand, for this runs a million times before it has been compiled. */
-  private static long number(byte[] bytes, int at, int count) {
-    long number = 0;
-    for (int i = at; i < at + count; i++) {
-      number = number << 8 | (bytes[i] & 0xff);
-    }
-    return number;
+  private static int intAt(byte[] bytes, int at) {
+    return bytes[at] << 24
+        | (bytes[at + 1] & 0xff) << 16
+        | (bytes[at + 2] & 0xff) << 8
+        | (bytes[at + 3] & 0xff);
+  }
+
+  private static long longAt(byte[] bytes, int at) {
+    return (long) intAt(bytes, at) << 32 | (intAt(bytes, at + Integer.BYTES) & 0xffffffffL);
   }
 
   private int checksum(byte[] bytes, int from, int length) {
+    System.arraycopy(bytes, from, prefix, prefix.length - CRC_AT, CRC_AT);
     crc.reset();
-    crc.update(groupId);
-    crc.update(bytes, from, CRC_AT);
+    crc.update(prefix, 0, prefix.length);
     crc.update(bytes, from + INDEX_AT, length - INDEX_AT);
     return (int) crc.getValue();
   }

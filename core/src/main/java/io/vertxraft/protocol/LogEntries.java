@@ -35,7 +35,7 @@ public final class LogEntries extends AbstractList<LogEntry> implements RandomAc
     if (entries instanceof LogEntries unchanging) {
       return unchanging;
     }
-    return entries.isEmpty() ? NONE : of(entries.toArray(new LogEntry[0]), 0, entries.size(), 0);
+    return entries.isEmpty() ? NONE : of(entries.toArray(new LogEntry[0]));
   }
 
   /**
@@ -52,6 +52,10 @@ public final class LogEntries extends AbstractList<LogEntry> implements RandomAc
   private static LogEntries of(LogEntry[] ring, int from, int count, int wrapped) {
     LogEntry[] copy = Arrays.copyOfRange(ring, from, from + count);
     System.arraycopy(ring, 0, copy, count - wrapped, wrapped);
+    return of(copy);
+  }
+
+  private static LogEntries of(LogEntry[] copy) {
     long bytes = 0;
     for (LogEntry entry : copy) {
       bytes += Objects.requireNonNull(entry, "entry").encodedBytes();

@@ -13,15 +13,11 @@ public final class LogEntry {
   private final byte[] encoded;
   private final long index;
   private final long term;
-  private final EntryType type;
-  private final int payloadOffset;
 
-  LogEntry(byte[] encoded, long index, long term, EntryType type, int payloadOffset) {
+  LogEntry(byte[] encoded, long index, long term) {
     this.encoded = encoded;
     this.index = index;
     this.term = term;
-    this.type = type;
-    this.payloadOffset = payloadOffset;
   }
 
   /** Position in the log; the first entry of a group has index 1. */
@@ -36,7 +32,7 @@ public final class LogEntry {
 
   /** What the entry carries. */
   public EntryType type() {
-    return type;
+    return EntryCodec.verifiedType(encoded);
   }
 
   /** The encoded entry as it stands on disk and on the wire. Shared, never to be modified. */
@@ -51,17 +47,17 @@ public final class LogEntry {
 
   /** Offset of the payload within {@link #encoded()}. */
   public int payloadOffset() {
-    return payloadOffset;
+    return EntryCodec.headerLength(encoded, 0);
   }
 
   /** Length of the payload in bytes. */
   public int payloadBytes() {
-    return encoded.length - payloadOffset;
+    return encoded.length - payloadOffset();
   }
 
   /** A read-only view of the payload. */
   public ByteBuffer payload() {
-    return ByteBuffer.wrap(encoded, payloadOffset, payloadBytes()).slice().asReadOnlyBuffer();
+    return ByteBuffer.wrap(encoded, payloadOffset(), payloadBytes()).slice().asReadOnlyBuffer();
   }
 
   @Override
@@ -77,6 +73,6 @@ public final class LogEntry {
   /** Position, type and size; never the payload, which may be secret. */
   @Override
   public String toString() {
-    return term + "/" + index + " " + type + " " + payloadBytes() + "B";
+    return term + "/" + index + " " + type() + " " + payloadBytes() + "B";
   }
 }

@@ -164,11 +164,9 @@ public final class MessageCodec {
    */
   static long bytesMax(Message message) {
     if (message instanceof AppendEntries m) {
-      long bytes = APPEND_OVERHEAD_BYTES;
-      for (LogEntry entry : m.entries()) {
-        bytes += bytesMax(entry);
-      }
-      return bytes;
+      return APPEND_OVERHEAD_BYTES
+          + m.entryBytes()
+          + (long) ENTRY_OVERHEAD_BYTES * m.entries().size();
     }
     if (message instanceof ForwardRequest m) {
       return ENVELOPE_OVERHEAD_BYTES + m.command().length;

@@ -17,8 +17,13 @@ public final class GroupCommit {
   private List<Proposal> waiting = new ArrayList<>();
   private long bytes;
 
+  /** Takes a list over. */
   public void add(List<Proposal> batch) {
-    waiting.addAll(batch);
+    if (waiting.isEmpty()) {
+      waiting = batch;
+    } else {
+      waiting.addAll(batch);
+    }
     for (Proposal proposal : batch) {
       bytes += proposal.bytes;
     }

@@ -40,7 +40,7 @@ public final class PendingProposals {
   private final Probe probe;
   private final Sink sink;
   private final ProposalBudget budget;
-  private final long timeoutNanos;
+  private final Proposal.Conditions usual;
   private final CallQueue<Proposal> queue = new CallQueue<>();
   private final StageMeter meter = new StageMeter(RaftStage.NODE);
 
@@ -74,7 +74,9 @@ public final class PendingProposals {
         new ProposalBudget(
             options.getProposalsInFlightMax(), options.getProposalBytesInFlightMax());
     this.deadlines = new Deadlines<>(scheduler, budget::count, this::expired, this::flush);
-    this.timeoutNanos = TimeUnit.MILLISECONDS.toNanos(options.getApplyTimeoutMs());
+    this.usual =
+        new Proposal.Conditions(
+            TimeUnit.MILLISECONDS.toNanos(options.getApplyTimeoutMs()), 0, false);
     this.refusal =
         new Rejected(Rejected.Reason.NOT_LEADER, options.getNodeId() + " has not started", null);
   }
@@ -107,18 +109,25 @@ public final class PendingProposals {
    *
    * @param entry from {@link CommandEncoder}
    * @param timeoutMs how long it may take, in milliseconds; 0 for as long as usual
-   * @param term see {@link Proposal#requiredTerm}
+   * @param term see {@link Proposal.Conditions#requiredTerm}
    */
   public Future<Buffer> offer(byte[] entry, long timeoutMs, long term) {
-    return offer(entry, timeoutMs, term, false);
+    if (timeoutMs == 0 && term == 0) {
+      return offer(entry, usual);
+    }
+    long allowed =
+        timeoutMs == 0
+            ? usual.allowedNanos()
+            : Math.max(1, TimeUnit.MILLISECONDS.toNanos(timeoutMs));
+    return offer(entry, new Proposal.Conditions(allowed, term, false));
   }
 
   /** Takes an entry to be that another member has passed on to the leader of {@code term}. */
   public Future<Buffer> passedOn(byte[] entry, long term) {
-    return offer(entry, 0, term, true);
+    return offer(entry, new Proposal.Conditions(usual.allowedNanos(), term, true));
   }
 
-  private Future<Buffer> offer(byte[] entry, long timeoutMs, long term, boolean passedOn) {
+  private Future<Buffer> offer(byte[] entry, Proposal.Conditions conditions) {
     RaftException refused = refusal;
     if (refused != null) {
       return Future.failedFuture(refused);
@@ -127,11 +136,8 @@ public final class PendingProposals {
       probe.reached(Mark.OVERLOADED);
       return Future.failedFuture(overloaded());
     }
-    long allowed =
-        timeoutMs == 0 ? timeoutNanos : Math.max(1, TimeUnit.MILLISECONDS.toNanos(timeoutMs));
     long now = scheduler.nanoTime();
-    Proposal proposal =
-        new Proposal(entry, scheduler.callerContext(), now, allowed, term, passedOn);
+    Proposal proposal = new Proposal(entry, scheduler.callerContext(), now, conditions);
     if (queue.add(proposal)) {
       intakeSince = now;
       scheduler.execute(this::drain);
@@ -381,7 +387,7 @@ public final class PendingProposals {
         proposal.unknown(
             Unknown.Reason.DEADLINE,
             "no outcome within %d ms; the command may still be applied"
-                .formatted(TimeUnit.NANOSECONDS.toMillis(proposal.allowedNanos)),
+                .formatted(TimeUnit.NANOSECONDS.toMillis(proposal.conditions.allowedNanos())),
             null));
   }
 }

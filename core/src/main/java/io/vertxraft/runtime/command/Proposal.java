@@ -9,15 +9,18 @@ import java.util.concurrent.Executor;
 
 /** One call of {@code apply} on its way: from the queue through the log to its outcome. */
 public final class Proposal extends PendingCall {
-  public final int bytes;
-
-  /** The only term in which it may be appended, 0 for any. */
-  public final long requiredTerm;
-
   /**
-   * Whether another member passed it on to the leader of that term: it is appended here or nowhere.
+   * What its caller asks for; most share the same.
+   *
+   * @param allowedNanos how long it may take
+   * @param requiredTerm the only term in which it may be appended, 0 for any
+   * @param passedOn whether another member passed it on to the leader of that term: it is appended
+   *     here or nowhere
    */
-  public final boolean passedOn;
+  record Conditions(long allowedNanos, long requiredTerm, boolean passedOn) {}
+
+  public final int bytes;
+  final Conditions conditions;
 
   private byte[] encoded;
 
@@ -27,32 +30,21 @@ public final class Proposal extends PendingCall {
   long index;
   long term;
 
-  /** How long it may take, in nanoseconds. */
-  final long allowedNanos;
-
-  Proposal(
-      byte[] encoded,
-      Executor caller,
-      long now,
-      long allowedNanos,
-      long requiredTerm,
-      boolean passedOn) {
-    super(caller, now + allowedNanos);
-    this.allowedNanos = allowedNanos;
+  Proposal(byte[] encoded, Executor caller, long now, Conditions conditions) {
+    super(caller, now + conditions.allowedNanos);
+    this.conditions = conditions;
     this.encoded = encoded;
-    this.requiredTerm = requiredTerm;
-    this.passedOn = passedOn;
     this.bytes = encoded.length;
   }
 
   /** Whether it may be appended in a term. */
   public boolean fits(long currentTerm) {
-    return requiredTerm == 0 || requiredTerm == currentTerm;
+    return conditions.requiredTerm == 0 || conditions.requiredTerm == currentTerm;
   }
 
   /** When it was taken from its caller. */
   long takenAt() {
-    return deadline - allowedNanos;
+    return deadline - conditions.allowedNanos;
   }
 
   /** The entry to be, with the command in place; given away once. */

@@ -95,14 +95,17 @@ public final class ProposalRouter {
       boolean fits = proposal.fits(core.term());
       if (core.isLeader() && fits) {
         takeOrHold(proposal, mine);
-      } else if (proposal.passedOn) {
+      } else if (proposal.conditions.passedOn()) {
         probe.reached(Mark.FORWARD_OUTLIVED_LEADER);
         proposals.fail(proposal, notLeader());
       } else if (!fits) {
         proposals.fail(
             proposal,
             Rejections.otherTerm(
-                options.getNodeId(), proposal.requiredTerm, core.term(), core.leaderId()));
+                options.getNodeId(),
+                proposal.conditions.requiredTerm(),
+                core.term(),
+                core.leaderId()));
       } else if (options.isForwardToLeader() && core.leaderId() != null) {
         probe.reached(Mark.FORWARDED);
         forward(proposal, core.leaderId());
@@ -215,7 +218,8 @@ public final class ProposalRouter {
           } else {
             proposals.fail(
                 proposal,
-                Rejections.inTerm(proposal.requiredTerm, ForwardReplies.failureOf(leader, reply)));
+                Rejections.inTerm(
+                    proposal.conditions.requiredTerm(), ForwardReplies.failureOf(leader, reply)));
           }
           proposals.flush();
         });
