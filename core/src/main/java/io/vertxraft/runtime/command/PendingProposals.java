@@ -40,6 +40,7 @@ public final class PendingProposals {
   private final Probe probe;
   private final Sink sink;
   private final ProposalBudget budget;
+  private final BacklogPace pace;
   private final Proposal.Conditions usual;
   private final CallQueue<Proposal> queue = new CallQueue<>();
   private final StageMeter meter = new StageMeter(RaftStage.NODE);
@@ -77,6 +78,7 @@ public final class PendingProposals {
     this.usual =
         new Proposal.Conditions(
             TimeUnit.MILLISECONDS.toNanos(options.getApplyTimeoutMs()), 0, false);
+    this.pace = new BacklogPace(usual.allowedNanos());
     this.refusal =
         new Rejected(Rejected.Reason.NOT_LEADER, options.getNodeId() + " has not started", null);
   }
@@ -132,6 +134,10 @@ public final class PendingProposals {
     if (refused != null) {
       return Future.failedFuture(refused);
     }
+    if (pace.refuses(budget.count(), conditions.allowedNanos())) {
+      probe.reached(Mark.OVERLOADED);
+      return Future.failedFuture(backlogged());
+    }
     if (!budget.tryAcquire(entry.length)) {
       probe.reached(Mark.OVERLOADED);
       return Future.failedFuture(overloaded());
@@ -154,6 +160,18 @@ public final class PendingProposals {
                 options.getProposalsInFlightMax(),
                 budget.bytes(),
                 options.getProposalBytesInFlightMax()),
+        null);
+  }
+
+  private RaftException backlogged() {
+    int count = budget.count();
+    return new Rejected(
+        Rejected.Reason.OVERLOADED,
+        "in flight are "
+            + count
+            + " commands, which take "
+            + TimeUnit.NANOSECONDS.toMillis(pace.nanosFor(count))
+            + " ms at the present pace, more than half of applyTimeoutMs; try again later",
         null);
   }
 
@@ -345,6 +363,8 @@ public final class PendingProposals {
   /** Lets the callers know; once per batch of outcomes. */
   public void flush() {
     if (releasedCount > 0) {
+      long now = scheduler.nanoTime();
+      pace.left(releasedCount, oldestNanos(now), now);
       budget.release(releasedCount, releasedBytes);
       releasedCount = 0;
       releasedBytes = 0;
@@ -371,8 +391,12 @@ public final class PendingProposals {
 
   /** Judges how long commands take; see {@link StageMeter#look}. */
   public void look(long now, StageMeter.PaceListener listener) {
+    meter.look(oldestNanos(now), now, listener);
+  }
+
+  private long oldestNanos(long now) {
     Proposal oldest = appended.peek();
-    meter.look(oldest == null ? 0 : now - oldest.takenAt(), now, listener);
+    return oldest == null ? 0 : now - oldest.takenAt();
   }
 
   /** Calls once, on any thread, when a command that was {@code OVERLOADED} may find room. */
