@@ -10,14 +10,21 @@ final class Inflights {
   private final long bytesMax;
   private final ArrayDeque<Sent> window = new ArrayDeque<>();
   private long bytes;
+  private long limitBytes;
 
   Inflights(int messagesMax, long bytesMax) {
     this.messagesMax = messagesMax;
     this.bytesMax = bytesMax;
+    this.limitBytes = bytesMax;
+  }
+
+  /** The follower wants no more than so many bytes; 0 if it does not care. */
+  void limit(long wantedBytes) {
+    limitBytes = wantedBytes > 0 ? Math.min(wantedBytes, bytesMax) : bytesMax;
   }
 
   boolean isFull() {
-    return window.size() >= messagesMax || bytes >= bytesMax;
+    return window.size() >= messagesMax || bytes >= limitBytes;
   }
 
   boolean isEmpty() {

@@ -221,6 +221,7 @@ final class Leader extends Role {
       return;
     }
     follower.features(reply.features());
+    follower.advertises(reply.windowBytes());
     if (reply.damagedTerm() == state.term()) {
       // Its confirmations of this term may be void. In another term they are told apart from new.
       state.reached(Mark.DAMAGE_ENDS_TERM);

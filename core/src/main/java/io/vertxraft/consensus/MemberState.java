@@ -17,6 +17,7 @@ final class MemberState {
   private final RandomSource random;
   private final LogView log;
   private final Eligibility eligibility;
+  private final ReceiveWindow receiveWindow;
   private final ElectionWaits waits;
   private final Leadership leadership = new Leadership(this);
   private final Snapshots snapshots = new Snapshots(this);
@@ -54,6 +55,7 @@ final class MemberState {
       RaftCore core, CoreSettings settings, Recovery recovery, RandomSource random, long now) {
     this.core = core;
     this.settings = settings;
+    this.receiveWindow = new ReceiveWindow(settings);
     this.random = random;
     this.log = recovery.log();
     this.waits = new ElectionWaits(settings, random);
@@ -217,6 +219,7 @@ final class MemberState {
   /** Storage has completed all writes up to {@code seq}. */
   void persisted(long seq, long now) {
     eligibility.writes().completed(seq, now);
+    receiveWindow.completed(seq, now);
     applyGate.persisted(seq);
     log.markDurable(seq);
     if (chooses(Choice.EVICT_ENTRIES)) {
@@ -244,6 +247,7 @@ final class MemberState {
     }
     if (write) {
       eligibility.writes().issued(writeSeq, now);
+      receiveWindow.issued(writeSeq, log.unwritten().encodedBytes(), now);
     }
     if (hardStateChanged) {
       applyGate.hardStateIssued(writeSeq);
@@ -256,6 +260,10 @@ final class MemberState {
     Effects turn = effects;
     effects = new Effects();
     return turn;
+  }
+
+  ReceiveWindow receiveWindow() {
+    return receiveWindow;
   }
 
   void reached(Mark mark) {

@@ -146,6 +146,11 @@ public final class Progress {
     return replaced ? other.incarnation() : -1;
   }
 
+  /** See {@link HeartbeatReply#windowBytes()}. */
+  void advertises(long windowBytes) {
+    inflights.limit(windowBytes);
+  }
+
   void features(int newFeatures) {
     features = newFeatures;
   }

@@ -12,12 +12,20 @@ package io.vertxraft.protocol;
  *     confirmed: it votes for nobody, must not be counted, and can be whole again only in a later
  *     term, so that what it confirmed before is told apart; 0 if it is whole
  * @param features what the follower understands, a bit each: {@link #CONFIGURATIONS}
+ * @param windowBytes how many bytes of entries the follower wants ahead of its confirmations,
+ *     because its disk is slow; 0 for as many as the leader likes
  */
 public record HeartbeatReply(
-    long term, long sentAtNanos, long clockNanos, long damagedTerm, int features)
+    long term, long sentAtNanos, long clockNanos, long damagedTerm, int features, long windowBytes)
     implements Message.Immediate {
   /** The follower understands entries that say who the members are. */
   public static final int CONFIGURATIONS = 1;
+
+  /** Of a follower that takes as much as it is sent. */
+  public HeartbeatReply(
+      long term, long sentAtNanos, long clockNanos, long damagedTerm, int features) {
+    this(term, sentAtNanos, clockNanos, damagedTerm, features, 0);
+  }
 
   /** As members of earlier versions answer. */
   public HeartbeatReply(long term, long sentAtNanos, long clockNanos, long damagedTerm) {

@@ -55,7 +55,8 @@ final class ConsensusCodec {
           .setSentAtNanos(m.sentAtNanos())
           .setClockNanos(m.clockNanos())
           .setDamagedTerm(m.damagedTerm())
-          .setFeatures(m.features());
+          .setFeatures(m.features())
+          .setWindowBytes(m.windowBytes());
     } else if (message instanceof InstallSnapshot m) {
       envelope
           .getInstallSnapshotBuilder()
@@ -149,7 +150,8 @@ final class ConsensusCodec {
             m.getSentAtNanos(),
             m.getClockNanos(),
             number("damaged_term", m.getDamagedTerm()),
-            m.getFeatures());
+            m.getFeatures(),
+            number("window_bytes", m.getWindowBytes()));
       }
       case INSTALL_SNAPSHOT -> {
         var m = envelope.getInstallSnapshot();

@@ -145,7 +145,15 @@ final class FrameParser {
         in.readLong(),
         in.readLong(),
         number("damaged_term", in.readLong()),
-        in.readableBytes() < Integer.BYTES ? 0 : in.readInt());
+        in.readableBytes() < Integer.BYTES ? 0 : in.readInt(),
+        windowBytes(in));
+  }
+
+  /** What stands behind the origin, if the sender's disk is slow. */
+  private static long windowBytes(ByteBuf in) {
+    return in.readableBytes() < ORIGIN_BYTES + Long.BYTES
+        ? 0
+        : number("window_bytes", in.getLong(in.readerIndex() + ORIGIN_BYTES));
   }
 
   /** What follows the content; members of earlier versions do not say it. */

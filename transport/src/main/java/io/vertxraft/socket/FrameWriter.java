@@ -48,7 +48,7 @@ final class FrameWriter {
       if (m.leaseInUse()) {
         origin(out, item.origin());
       } else {
-        out.writeLong(item.origin().groupId()).writeLong(item.origin().incarnation());
+        fullOrigin(out, item.origin());
         out.writeByte(LEASE_UNUSED);
       }
     } else if (message instanceof HeartbeatReply m) {
@@ -57,7 +57,11 @@ final class FrameWriter {
           .writeLong(m.sentAtNanos())
           .writeLong(m.clockNanos())
           .writeLong(m.damagedTerm());
-      if (m.features() != 0 || !item.origin().equals(Origin.NONE)) {
+      if (m.windowBytes() != 0) {
+        out.writeInt(m.features());
+        fullOrigin(out, item.origin());
+        out.writeLong(m.windowBytes());
+      } else if (m.features() != 0 || !item.origin().equals(Origin.NONE)) {
         out.writeInt(m.features());
         origin(out, item.origin());
       }
@@ -87,8 +91,13 @@ final class FrameWriter {
 
   private static void origin(ByteBuf out, Origin origin) {
     if (!origin.equals(Origin.NONE)) {
-      out.writeLong(origin.groupId()).writeLong(origin.incarnation());
+      fullOrigin(out, origin);
     }
+  }
+
+  /** Also one that says nothing, for something follows it. */
+  private static void fullOrigin(ByteBuf out, Origin origin) {
+    out.writeLong(origin.groupId()).writeLong(origin.incarnation());
   }
 
   private static void head(ByteBuf out, byte type, String groupId) {

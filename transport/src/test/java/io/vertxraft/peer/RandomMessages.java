@@ -60,7 +60,12 @@ public final class RandomMessages {
       case 6 -> new Heartbeat(number(), number(), number(), random.nextLong(), number());
       case 7 ->
           new HeartbeatReply(
-              number(), random.nextLong(), random.nextLong(), number(), random.nextInt(4));
+              number(),
+              random.nextLong(),
+              random.nextLong(),
+              number(),
+              random.nextInt(4),
+              random.nextBoolean() ? 0 : number());
       case 8 -> new ForwardRequest(random.nextLong(), number(), bytes(300));
       case 9 -> forwardReply();
       case 10 -> new StatusRequest(random.nextLong(), random.nextBoolean());

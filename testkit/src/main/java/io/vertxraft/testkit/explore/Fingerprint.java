@@ -47,6 +47,7 @@ final class Fingerprint {
           "MemberState.commitTold",
           "MemberState.introductions",
           "MemberState.heldEntries",
+          "MemberState.receiveWindow",
           "Leader.membership",
           "Progress.contacted",
           "Progress.roundTripNanos",
