@@ -23,7 +23,7 @@ final class GroupBatch {
   private final ChangeBatch changes;
   private final int number;
   private final String groupId;
-  private final List<LogEntry> appended = new ArrayList<>();
+  private final ArrayList<LogEntry> appended = new ArrayList<>();
   private final long sequenceInDatabase;
   private GroupMeta meta;
 
@@ -49,7 +49,9 @@ final class GroupBatch {
     } else if (job.truncateFrom() > 0) {
       truncateFrom(job.truncateFrom());
     }
-    appended.addAll(job.entries());
+    // Not by addAll, which makes a copy first.
+    appended.ensureCapacity(appended.size() + job.entries().size());
+    job.entries().forEach(appended::add);
     meta = job.meta();
   }
 

@@ -177,22 +177,17 @@ public final class PendingProposals {
 
   private void drain() {
     List<Proposal> taken = queue.takeAll();
-    List<Proposal> batch = new ArrayList<>(taken.size());
-    for (Proposal next : taken) {
-      if (refusal == null) {
-        batch.add(next);
-        if (probe.chooses(Choice.SPLIT_PROPOSALS)) {
-          propose(batch);
-          batch = new ArrayList<>();
-        }
-      } else {
-        fail(next, refusal);
+    int from = 0;
+    for (int to = 1; to <= taken.size() && refusal == null; to++) {
+      if (probe.chooses(Choice.SPLIT_PROPOSALS) || to == taken.size()) {
+        propose(taken.subList(from, to));
+        from = to;
       }
     }
-    flush();
-    if (!batch.isEmpty()) {
-      propose(batch);
+    for (Proposal late : taken.subList(from, taken.size())) {
+      fail(late, refusal);
     }
+    flush();
   }
 
   private void propose(List<Proposal> batch) {
