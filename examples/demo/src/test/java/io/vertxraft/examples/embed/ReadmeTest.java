@@ -116,14 +116,17 @@ class ReadmeTest {
     }
     long total = 0;
     for (int i = 1; i <= members.size(); i++) {
-      total = addOnceALeaderIsKnown("counter.n" + i, 10);
+      total = addOnceALeaderIsKnown("counter.n" + i, 10, total);
     }
 
     assertThat(total).isEqualTo(30);
   }
 
-  /** A rejected command is certainly not in the log: sending it again adds nothing twice. */
-  private long addOnceALeaderIsKnown(String address, int amount) throws Exception {
+  /**
+   * A rejected command is certainly not in the log: sending it again adds nothing twice. What has
+   * become of one whose leader was deposed, the next total tells.
+   */
+  private long addOnceALeaderIsKnown(String address, int amount, long before) throws Exception {
     for (int attempt = 0; attempt < 300; attempt++) {
       try {
         return vertx
@@ -132,7 +135,13 @@ class ReadmeTest {
             .await(WAIT_SECONDS, TimeUnit.SECONDS)
             .body();
       } catch (ReplyException e) {
-        assertThat(e.getMessage()).contains("does not lead");
+        assertThat(e.getMessage()).containsAnyOf("does not lead", "may still be applied");
+        if (amount > 0 && !e.getMessage().contains("does not lead")) {
+          long total = addOnceALeaderIsKnown(address, 0, before);
+          if (total != before) {
+            return total;
+          }
+        }
         vertx.timer(100, TimeUnit.MILLISECONDS).await(WAIT_SECONDS, TimeUnit.SECONDS);
       }
     }
