@@ -45,6 +45,10 @@ public final class SimLink {
     this.random = random;
   }
 
+  long delayNanos() {
+    return delayNanos;
+  }
+
   /** Sets what the link promises; {@link LinkMode#DATAGRAM} at first. */
   public SimLink mode(LinkMode mode) {
     this.mode = mode;

@@ -284,7 +284,9 @@ public final class SimNetwork {
           !other.links.get(ended).isCut() && !stations.get(ended).links.get(i).isCut();
       if (i != ended && other.transport != null && connected) {
         SimTransport told = other.transport;
-        loop.after(GONE_NANOS_MIN + random.below(GONE_NANOS_SPREAD), () -> told.gone(nodeId));
+        // The reset comes behind what was sent, and the refusal a round trip later.
+        long soonest = Math.max(GONE_NANOS_MIN, 3 * stations.get(ended).links.get(i).delayNanos());
+        loop.after(soonest + random.below(GONE_NANOS_SPREAD), () -> told.gone(nodeId));
       }
     }
   }
