@@ -89,7 +89,7 @@ final class MembershipSteps {
     MembershipEntry next = withoutForgotten(now, true);
     return next.members().size() < now.members().size()
         ? Step.write(next)
-        : Step.waitFor("those who are no members any more have to hear of it");
+        : Step.waitFor("those who are no members any more to hear of it");
   }
 
   /**
