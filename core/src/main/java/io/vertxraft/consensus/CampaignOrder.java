@@ -11,16 +11,17 @@ import io.vertxraft.protocol.Configuration;
 record CampaignOrder(String groupId, long term) {
   /** How many others come before a member when the leader {@code gone} is gone. */
   int before(Configuration configuration, String nodeId, String gone) {
-    long own = place(nodeId);
     return (int)
         configuration.members().stream()
             .filter(id -> configuration.isVoter(id) && !id.equals(gone) && !id.equals(nodeId))
-            .filter(
-                id -> {
-                  int order = Long.compare(place(id), own);
-                  return order < 0 || (order == 0 && id.compareTo(nodeId) < 0);
-                })
+            .filter(id -> isBefore(id, nodeId))
             .count();
+  }
+
+  /** Whether one member comes before another. */
+  boolean isBefore(String one, String other) {
+    int order = Long.compare(place(one), place(other));
+    return order < 0 || (order == 0 && one.compareTo(other) < 0);
   }
 
   private long place(String nodeId) {

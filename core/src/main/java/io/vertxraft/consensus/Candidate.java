@@ -13,12 +13,12 @@ import java.util.TreeMap;
  */
 final class Candidate extends Role {
   private final Map<String, Boolean> votes = new TreeMap<>();
-  private final long deadline;
+  private long deadline;
   private long ownVoteSeq;
 
   Candidate(MemberState state, long now) {
     super(state);
-    this.deadline = now + state.waits().forVotes();
+    this.deadline = now + state.waits().forLeader();
   }
 
   @Override
@@ -61,7 +61,17 @@ final class Candidate extends Role {
   @Override
   void onVoteReply(String from, VoteReply reply, long now) {
     if (state.countsSender(from)) {
+      if (!reply.granted()) {
+        refused(now);
+      }
       count(from, reply.granted(), now);
+    }
+  }
+
+  /** The votes may be split. Silence alone says nothing: disks and network may be slow. */
+  private void refused(long now) {
+    if (state.waits().isPrompt()) {
+      deadline = now + Math.min(deadline - now, state.waits().forNextCampaign());
     }
   }
 

@@ -5,7 +5,7 @@ package io.vertxraft.consensus;
  * that not all do it at once (§5.2).
  */
 final class ElectionWaits {
-  /** Each is a vote and a prepared vote; more would be a storm if something else is wrong. */
+  /** More would be a storm if something else is wrong. */
   private static final int PROMPT_CAMPAIGNS_MAX = 6;
 
   private final CoreSettings settings;
@@ -31,16 +31,29 @@ final class ElectionWaits {
     return timeout + random.next((timeout + 1) / 2);
   }
 
-  /** For how long a campaign waits for a majority before the next one begins. */
-  long forVotes() {
-    if (promptCampaigns == 0) {
+  /** Whether the members campaign one after the other, without waiting for a timeout. */
+  boolean isPrompt() {
+    return promptCampaigns > 0;
+  }
+
+  /** For how long a member waits before it asks for pre-votes, or does so again. */
+  long forNextCampaign() {
+    if (!isPrompt()) {
       return forLeader();
     }
     promptCampaigns--;
     return prompt() + random.next(prompt());
   }
 
-  /** Long enough for a few questions, answers and syncs, and short beside an election timeout. */
+  /**
+   * For how long a member that has granted a pre-vote waits to be asked for its vote: a round trip
+   * and a sync, also between continents and on a busy disk.
+   */
+  long forRival() {
+    return settings.electionTimeoutNanos() / 2;
+  }
+
+  /** Short beside an election timeout; an election that is under way may take longer. */
   long prompt() {
     return Math.max(1, settings.electionTimeoutNanos() / 10);
   }

@@ -39,7 +39,7 @@ final class Follower extends Role {
     this.leaderId = leaderId;
     this.lastLeaderContact = now;
     // A lone voter has nobody to wait for.
-    this.electionDeadline = state.isLoneVoter() ? now : now + state.waits().forVotes();
+    this.electionDeadline = state.isLoneVoter() ? now : now + state.waits().forNextCampaign();
   }
 
   @Override
@@ -102,9 +102,9 @@ final class Follower extends Role {
   }
 
   @Override
-  void preVoteGranted(long now) {
-    if (isPrompt()) {
-      electionDeadline = givingWay(electionDeadline, now);
+  void preVoteGranted(String rival, long now) {
+    if (isPrompt() || state.waits().isPrompt()) {
+      electionDeadline = now + Math.max(electionDeadline - now, state.waits().forRival());
     }
   }
 
@@ -153,7 +153,7 @@ final class Follower extends Role {
   @Override
   void voteGranted(String candidate, long now) {
     // A follower that has just voted gives the winner time to speak up.
-    electionDeadline = now + state.waits().forVotes();
+    electionDeadline = now + state.waits().forLeader();
   }
 
   @Override

@@ -16,9 +16,13 @@ final class PreCandidate extends Role {
   /** Whether the members campaign one after the other. */
   private boolean takesTurns;
 
+  /** Whether another one that asks at the same time goes first. */
+  private boolean givesWay;
+
   PreCandidate(MemberState state, long now) {
     super(state);
-    this.deadline = now + state.waits().forVotes();
+    this.takesTurns = state.waits().isPrompt();
+    this.deadline = now + state.waits().forNextCampaign();
   }
 
   @Override
@@ -54,16 +58,28 @@ final class PreCandidate extends Role {
     deadline = Math.min(deadline - now, turnInCompany(now) - now) + now;
   }
 
+  /**
+   * Where a question takes longer than a turn, two ask at once and grant each other. If both went
+   * on, they would split the votes.
+   */
   @Override
-  void preVoteGranted(long now) {
+  void preVoteGranted(String rival, long now) {
     if (takesTurns) {
-      deadline = givingWay(deadline, now);
+      givesWay |= goesFirst(rival);
+      long wait = givesWay ? state.waits().forRival() : state.waits().prompt();
+      deadline = now + Math.max(deadline - now, wait);
     }
+  }
+
+  private boolean goesFirst(String rival) {
+    Priorities priorities = state.eligibility().priorities();
+    int preference = Integer.compare(priorities.of(rival), priorities.of(state.nodeId()));
+    return preference == 0 ? campaignOrder().isBefore(rival, state.nodeId()) : preference > 0;
   }
 
   @Override
   void onPreVoteReply(String from, PreVoteReply reply, long now) {
-    if (reply.campaignTerm() == state.term() + 1 && state.countsSender(from)) {
+    if (!givesWay && reply.campaignTerm() == state.term() + 1 && state.countsSender(from)) {
       count(from, reply.granted(), now);
     }
   }

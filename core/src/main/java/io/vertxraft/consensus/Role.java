@@ -83,9 +83,7 @@ abstract sealed class Role permits Follower, PreCandidate, Candidate, Leader {
    */
   final long turn(String gone) {
     Configuration voters = state.configuration();
-    CoreSettings settings = state.settings();
-    int before =
-        new CampaignOrder(settings.groupId(), state.term()).before(voters, settings.nodeId(), gone);
+    int before = campaignOrder().before(voters, state.nodeId(), gone);
     return state.waits().withoutLeader(state.eligibility().timeoutsToWait(voters), before);
   }
 
@@ -98,13 +96,12 @@ abstract sealed class Role permits Follower, PreCandidate, Candidate, Leader {
     return now + Math.max(heartbeats, state.eligibility().silenceRemaining(now)) + turn(null);
   }
 
-  /** The deadline for this member's own campaign, or later if another one needs the time to win. */
-  final long givingWay(long deadline, long now) {
-    return now + Math.max(deadline - now, state.waits().prompt());
+  final CampaignOrder campaignOrder() {
+    return new CampaignOrder(state.settings().groupId(), state.term());
   }
 
   /** Another member has been told that it would get this one's vote. */
-  void preVoteGranted(long now) {}
+  void preVoteGranted(String rival, long now) {}
 
   /** All writes up to {@code seq} are durable. */
   void persisted(long seq, long now) {}
@@ -164,7 +161,7 @@ abstract sealed class Role permits Follower, PreCandidate, Candidate, Leader {
       state.eligibility().askedByOneBehind(now);
     }
     if (granted) {
-      preVoteGranted(now);
+      preVoteGranted(from, now);
     }
     state.effects().send(from, new PreVoteReply(state.term(), request.term(), granted));
   }
@@ -196,6 +193,8 @@ abstract sealed class Role permits Follower, PreCandidate, Candidate, Leader {
 
   /** The member has just given its vote to {@code candidate}. */
   void voteGranted(String candidate, long now) {
-    state.becomeFollower(state.term(), null, "voted for " + candidate, now);
+    state
+        .becomeFollower(state.term(), null, "voted for " + candidate, now)
+        .voteGranted(candidate, now);
   }
 }

@@ -32,6 +32,22 @@ class ElectionTest {
   }
 
   @Test
+  void whoSucceedsAKilledLeaderTriesAgainEarlyOnlyIfItIsRefused() {
+    cluster.elect("n1");
+    cluster.isolate("n1");
+    RaftCore n2 = cluster.node("n2").core;
+    n2.gone("n1", cluster.now());
+    cluster.timeOut("n2");
+    n2.receive("n3", new PreVoteReply(1, 2, true), cluster.now());
+    assertThat(n2.deadline() - cluster.now()).isGreaterThanOrEqualTo(CoreCluster.ELECTION_TIMEOUT);
+
+    n2.receive("n3", new VoteReply(2, false), cluster.now());
+
+    assertThat(n2.roleKind()).isEqualTo(RoleKind.CANDIDATE);
+    assertThat(n2.deadline() - cluster.now()).isLessThan(CoreCluster.ELECTION_TIMEOUT / 5);
+  }
+
+  @Test
   void aLeaderIsNotReadyBeforeItsNoOpIsCommitted() {
     cluster.cut(CoreCluster::carriesEntries);
     cluster.elect("n1");
