@@ -45,6 +45,7 @@ final class Demo extends VerticleBase {
   private boolean wrong;
   private boolean everLed;
   private Future<Void> actions = Future.succeededFuture();
+  private Future<String> lastChange = Future.succeededFuture();
   private boolean ending;
   private volatile boolean interrupted;
   private volatile boolean begun;
@@ -211,14 +212,21 @@ final class Demo extends VerticleBase {
       case RESTART -> restart();
       case CUT_LEADER -> cutLeader();
       case HEAL -> heal();
-      case ADD -> add();
-      case REMOVE -> remove(cluster.members().get(cluster.members().size() - 1));
+      case ADD -> inTurn(this::add);
+      case REMOVE -> inTurn(() -> remove(cluster.members().get(cluster.members().size() - 1)));
       case LOAD_UP -> setLoad(Math.max(LOAD_FIRST, load.rate() * 2));
       case LOAD_DOWN -> setLoad(load.rate() / 2 < LOAD_LAST ? 0 : load.rate() / 2);
       case VERIFY -> check();
       case HELP -> screen.print(Action.help());
       case QUIT -> end(true);
     }
+  }
+
+  /** Which member is the newest is known only when the change before has ended. */
+  private void inTurn(Supplier<Future<String>> change) {
+    lastChange =
+        lastChange.transform(before -> interrupted ? Future.succeededFuture() : change.get());
+    underWay(lastChange);
   }
 
   /** Carries out the action of a key; on any thread. */

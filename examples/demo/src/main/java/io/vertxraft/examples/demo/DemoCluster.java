@@ -9,6 +9,7 @@ import io.vertxraft.MembershipChange;
 import io.vertxraft.MembershipReport;
 import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftEventType;
+import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftRole;
@@ -33,11 +34,21 @@ final class DemoCluster {
   /** More voters no group takes. */
   private static final int MEMBERS_MAX = 9;
 
+  /** Enough for an election, and for the new leader to end the change that removed the old one. */
+  private static final int CHANGE_TIMEOUTS = 4;
+
+  private static final int CHANGE_RETRY_MS = 50;
+
+  private final Vertx vertx;
+  private final int changeRetries;
   private final List<DemoMember> members = new ArrayList<>();
   private final Function<Member, DemoMember> newMember;
 
   /** The one that is about to become a member, or null. */
   private DemoMember joining;
+
+  /** Of the member that has left last; only then can a new one have its name and directory. */
+  private Future<Void> erasure = Future.succeededFuture();
 
   private Function<String, Future<Void>> eraser = id -> Future.succeededFuture();
   private Consumer<String> newsHandler = message -> {};
@@ -62,6 +73,8 @@ final class DemoCluster {
       SnapshotOptions snapshots,
       List<Member> founders,
       Function<String, DemoMember.Parts> parts) {
+    this.vertx = vertx;
+    changeRetries = CHANGE_TIMEOUTS * electionTimeoutMs / CHANGE_RETRY_MS;
     newMember =
         member -> {
           RaftOptions options =
@@ -217,7 +230,7 @@ final class DemoCluster {
     if (joining != null) {
       return Future.failedFuture(joining.id() + " is being added still");
     }
-    if (leader == null) {
+    if (leader == null && !hasMajority()) {
       return Future.failedFuture("there is no leader that could take in a member");
     }
     Member address;
@@ -251,19 +264,37 @@ final class DemoCluster {
   }
 
   private Future<MembershipReport> change(MembershipChange change) {
-    return leader == null
-        ? Future.failedFuture("there is no leader that could change the members")
-        : leader.node().changeMembership(change);
+    return change(change, changeRetries);
+  }
+
+  private Future<MembershipReport> change(MembershipChange change, int retries) {
+    boolean isBeingElected = leader == null && hasMajority();
+    Future<MembershipReport> asked =
+        leader == null
+            ? Future.failedFuture("there is no leader that could change the members")
+            : leader.node().changeMembership(change);
+    return asked.recover(
+        cause ->
+            retries > 0 && (isBeingElected || isTemporary(cause))
+                ? vertx.timer(CHANGE_RETRY_MS).compose(later -> change(change, retries - 1))
+                : Future.failedFuture(cause));
+  }
+
+  private static boolean isTemporary(Throwable cause) {
+    return cause instanceof Rejected rejected
+        && (rejected.reason() == Rejected.Reason.MEMBERSHIP_BUSY
+            || rejected.reason() == Rejected.Reason.NOT_LEADER);
   }
 
   /** A member is none any more, whoever has removed it. */
   private Future<DemoMember> left(DemoMember member) {
     if (!members.remove(member)) {
-      return Future.succeededFuture(member);
+      return erasure.map(member);
     }
     lost(member);
     changeHandler.run();
-    return erased(member).map(member);
+    erasure = erased(member);
+    return erasure.map(member);
   }
 
   private Future<Void> erased(DemoMember member) {

@@ -54,7 +54,11 @@ class DemoTest {
   @Test
   void aMemberIsAddedAndRemovedUnderLoadAndNothingIsLost() throws Exception {
     Demo demo =
-        demo("--script", "200ms a, 3s x, 6s x, 9s a, 12s q", "--election-timeout-ms", "500");
+        demo(
+            "--script",
+            "200ms a, 300ms x, 400ms x, 500ms a, 600ms q",
+            "--election-timeout-ms",
+            "2000");
     await(vertx.deployVerticle(demo));
     assertThat(await(demo.ended())).isZero();
     assertThat(output())
