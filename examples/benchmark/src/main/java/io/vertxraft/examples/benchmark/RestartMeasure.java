@@ -18,7 +18,11 @@ final class RestartMeasure {
   private static final int PAYLOAD_BYTES = 16;
   private static final int COMMANDS = 1_000_000;
   private static final int IN_FLIGHT = 4_096;
-  private static final long SLICE_MILLIS = 2_000;
+
+  /** More than any library takes, so that a fast one does not get a longer log than the others. */
+  private static final long COMMANDS_PER_MILLI_MAX = 2_000;
+
+  private static final long SLICE_MILLIS_MIN = 20;
   private static final String RUN =
       "start of three processes with 1,000,000 commands of 16 B until they run, ms";
   private static final String COMMAND = "the same until the next acknowledged command, ms";
@@ -58,11 +62,14 @@ final class RestartMeasure {
     try {
       Cluster cluster = Cluster.start(run.synced(library, directory));
       clusters.put(library, cluster);
-      LoadPlan slice =
-          new LoadPlan(LoadPlan.Operation.WRITE, PAYLOAD_BYTES, IN_FLIGHT, 0, 0, SLICE_MILLIS);
-      while (cluster.measure(slice).applied() < COMMANDS) {
-        run.tell(library.key() + ": takes more");
+      long applied = 0;
+      while (applied < COMMANDS) {
+        long millis = Math.max(SLICE_MILLIS_MIN, (COMMANDS - applied) / COMMANDS_PER_MILLI_MAX);
+        LoadPlan slice =
+            new LoadPlan(LoadPlan.Operation.WRITE, PAYLOAD_BYTES, IN_FLIGHT, 0, 0, millis);
+        applied = cluster.measure(slice).applied();
       }
+      run.tell(library.key() + ": has " + applied + " commands");
       cluster.killAll();
     } catch (MemberFailure failure) {
       drop(library, clusters, failure);
