@@ -84,6 +84,9 @@ public class RaftOptions {
   /** Default {@link #getStateMachineThreading()}: the event loop. */
   public static final ThreadingModel DEFAULT_STATE_MACHINE_THREADING = ThreadingModel.EVENT_LOOP;
 
+  /** Default {@link #getBootstrap()}: automatic. */
+  public static final Bootstrap DEFAULT_BOOTSTRAP = Bootstrap.AUTO;
+
   private static final OptionReader READER =
       OptionReader.of(RaftOptions.class, RaftOptions::check)
           .tolerant()
@@ -95,6 +98,7 @@ public class RaftOptions {
   private String groupId = DEFAULT_GROUP_ID;
   private String nodeId;
   private List<Member> members = new ArrayList<>();
+  private Bootstrap bootstrap = DEFAULT_BOOTSTRAP;
   private String address;
   private String addressPattern;
   private PeerResolver peerResolver;
@@ -168,6 +172,9 @@ public class RaftOptions {
     GroupIdentity.requireId("nodeId", nodeId);
     requireResolvable();
     Member.validateAll(members, nodeId, address == null ? patternAddress() : address);
+    if (bootstrap == null) {
+      throw new IllegalArgumentException("bootstrap is null: use AUTO or NEVER");
+    }
     range("electionTimeoutMs", electionTimeoutMs, 10, 600_000);
     together(
         "heartbeatIntervalMs",
@@ -241,9 +248,9 @@ public class RaftOptions {
   }
 
   /**
-   * The members with which the group is founded; the same list on every member. Later it says where
-   * to look for them: who comes and goes is decided by {@link RaftNode#changeMembership} alone, and
-   * stands in the log.
+   * The initial members, which bootstrap the group; the same list on every member. Afterwards the
+   * list only supplies addresses: the log records the membership, and only {@link
+   * RaftNode#changeMembership} changes it.
    */
   public List<Member> getMembers() {
     return members;
@@ -258,6 +265,20 @@ public class RaftOptions {
   /** Adds one of the {@linkplain #getMembers() members}. */
   public RaftOptions addMember(Member member) {
     members.add(member);
+    return this;
+  }
+
+  /**
+   * Whether this node may help to create a new group while its storage is empty. Set it to {@link
+   * Bootstrap#NEVER} once the group exists.
+   */
+  public Bootstrap getBootstrap() {
+    return bootstrap;
+  }
+
+  /** Sets {@linkplain #getBootstrap() whether an empty node may create a group}. */
+  public RaftOptions setBootstrap(Bootstrap bootstrap) {
+    this.bootstrap = bootstrap;
     return this;
   }
 
