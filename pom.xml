@@ -70,6 +70,9 @@
     <errorprone.version>2.42.0</errorprone.version>
     <google-java-format.version>1.28.0</google-java-format.version>
 
+    <!-- The recorded APIs of earlier releases, as seen from a top-level module. -->
+    <compatibility.directory>${project.basedir}/../compatibility</compatibility.directory>
+
     <!-- False in a module that compiles generated sources along with its own: those warn. -->
     <compile.failOnWarning>true</compile.failOnWarning>
     <!--
@@ -407,6 +410,8 @@
             <quiet>true</quiet>
             <!-- The class path for all: on the module path it misses what optional libraries need. -->
             <legacyMode>true</legacyMode>
+            <!-- The internal packages of docs/compatibility.md. -->
+            <excludePackageNames>io.vertxraft.runtime:io.vertxraft.runtime.*:io.vertxraft.consensus:io.vertxraft.client:io.vertxraft.options:io.vertxraft.logging:*.impl:*.impl.*</excludePackageNames>
           </configuration>
         </plugin>
         <plugin>
@@ -689,10 +694,35 @@
           <plugin>
             <groupId>com.github.siom79.japicmp</groupId>
             <artifactId>japicmp-maven-plugin</artifactId>
+            <!-- The API of earlier releases must stay: docs/compatibility.md. -->
+            <configuration>
+              <newVersion>
+                <file>
+                  <path>${project.build.directory}/${project.build.finalName}.jar</path>
+                </file>
+              </newVersion>
+              <parameter>
+                <accessModifier>protected</accessModifier>
+                <excludes>
+                  <!-- Generated, and implemented by generated classes only: a new field is a new method. -->
+                  <exclude>io.vertxraft.grpc.proto.*OrBuilder</exclude>
+                  <!-- Generated too, without defaults; what it is made of is compared. -->
+                  <exclude>io.vertxraft.rxjava3.RaftCommands</exclude>
+                  <!-- Nested in a hidden interface, and so public by the letter only. -->
+                  <exclude>io.vertxraft.leveldb.FileCalls</exclude>
+                </excludes>
+                <onlyModified>true</onlyModified>
+                <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
+                <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
+                <ignoreMissingClasses>true</ignoreMissingClasses>
+                <skipPomModules>true</skipPomModules>
+                <skipHtmlReport>true</skipHtmlReport>
+                <skipXmlReport>true</skipXmlReport>
+              </parameter>
+            </configuration>
             <executions>
-              <!-- What the oldest supported release offers is offered still: docs/compatibility.md. -->
               <execution>
-                <id>api</id>
+                <id>api-1dc2ad6</id>
                 <phase>verify</phase>
                 <goals>
                   <goal>cmp</goal>
@@ -700,32 +730,23 @@
                 <configuration>
                   <oldVersion>
                     <file>
-                      <path>${project.basedir}/../compatibility/1dc2ad6/${project.artifactId}.jar</path>
+                      <path>${compatibility.directory}/1dc2ad6/${project.artifactId}.jar</path>
                     </file>
                   </oldVersion>
-                  <newVersion>
+                </configuration>
+              </execution>
+              <execution>
+                <id>api-bac874ae</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>cmp</goal>
+                </goals>
+                <configuration>
+                  <oldVersion>
                     <file>
-                      <path>${project.build.directory}/${project.build.finalName}.jar</path>
+                      <path>${compatibility.directory}/bac874ae/${project.artifactId}.jar</path>
                     </file>
-                  </newVersion>
-                  <parameter>
-                    <accessModifier>protected</accessModifier>
-                    <excludes>
-                      <!-- Generated, and implemented by generated classes only: a new field is a new method. -->
-                      <exclude>io.vertxraft.grpc.proto.*OrBuilder</exclude>
-                      <!-- Generated too, without defaults; what it is made of is compared. -->
-                      <exclude>io.vertxraft.rxjava3.RaftCommands</exclude>
-                      <!-- Nested in a hidden interface, and so public by the letter only. -->
-                      <exclude>io.vertxraft.leveldb.FileCalls</exclude>
-                    </excludes>
-                    <onlyModified>true</onlyModified>
-                    <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
-                    <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
-                    <ignoreMissingClasses>true</ignoreMissingClasses>
-                    <skipPomModules>true</skipPomModules>
-                    <skipHtmlReport>true</skipHtmlReport>
-                    <skipXmlReport>true</skipXmlReport>
-                  </parameter>
+                  </oldVersion>
                 </configuration>
               </execution>
             </executions>

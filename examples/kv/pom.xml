@@ -15,8 +15,7 @@
   <description>A replicated key-value server, one process per member</description>
 
   <properties>
-    <!-- Examples offer no API. -->
-    <japicmp.skip>true</japicmp.skip>
+    <compatibility.directory>${project.basedir}/../../compatibility</compatibility.directory>
     <java.module.name>io.vertxraft.examples.kv</java.module.name>
   </properties>
 
@@ -161,4 +160,30 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>quality</id>
+      <activation>
+        <property>
+          <name>!fast</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.github.siom79.japicmp</groupId>
+            <artifactId>japicmp-maven-plugin</artifactId>
+            <executions>
+              <!-- Clients use KvCodec and its types. Their first recorded API is that of bac874ae. -->
+              <execution>
+                <id>api-1dc2ad6</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -6,15 +6,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** Scripts of operators go on working. */
 class EarlierReleaseTest {
-  @Test
-  void everyCommandAndFlagOfAnEarlierReleaseIsThere() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"1dc2ad6", "bac874ae"})
+  void everyCommandAndFlagOfAnEarlierReleaseIsThere(String release) throws Exception {
     List<String> gone = new ArrayList<>();
-    for (String line : Files.readAllLines(Path.of("../compatibility/1dc2ad6/flags.txt"))) {
+    for (String line : Files.readAllLines(Path.of("../compatibility", release, "flags.txt"))) {
       if (line.startsWith("raftctl ") && !isKnown(line.split(" "))) {
         gone.add(line);
       }

@@ -108,11 +108,14 @@ class SimulatorMainTest {
       throws InterruptedException, IOException {
     assertThat(run("--help")).isZero();
 
-    assertThat(output()).contains("--seeds", "a rule was broken").contains(earlierFlags());
+    assertThat(output())
+        .contains("--seeds", "a rule was broken")
+        .contains(earlierFlags("1dc2ad6"))
+        .contains(earlierFlags("bac874ae"));
   }
 
-  private static List<String> earlierFlags() throws IOException {
-    Path flags = Path.of("../compatibility/1dc2ad6/flags.txt");
+  private static List<String> earlierFlags(String release) throws IOException {
+    Path flags = Path.of("../compatibility", release, "flags.txt");
     return Files.readAllLines(flags).stream()
         .filter(line -> line.startsWith("raft-sim "))
         .map(line -> line.substring("raft-sim ".length()))

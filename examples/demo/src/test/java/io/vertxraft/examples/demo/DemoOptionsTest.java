@@ -71,10 +71,11 @@ class DemoOptionsTest {
     assertThat(err.size()).isZero();
   }
 
-  @Test
-  void everyFlagOfAnEarlierReleaseIsThere() throws IOException {
+  @ParameterizedTest
+  @CsvSource({"1dc2ad6", "bac874ae"})
+  void everyFlagOfAnEarlierReleaseIsThere(String release) throws IOException {
     assertThat(run("--help")).isZero();
-    Path flags = Path.of("../../compatibility/1dc2ad6/flags.txt");
+    Path flags = Path.of("../../compatibility", release, "flags.txt");
     assertThat(Files.readAllLines(flags))
         .filteredOn(line -> line.startsWith("raft-demo "))
         .isNotEmpty()

@@ -5,33 +5,41 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 
-/** What 1dc2ad6 offered by name, the oldest release that later ones are held to. */
-final class EarlierRelease {
-  private static final Path RECORDED = Path.of("../../compatibility/1dc2ad6");
+/** A release that the build must stay compatible with, as recorded in {@code compatibility}. */
+enum EarlierRelease {
+  COMMIT_1DC2AD6,
+  COMMIT_BAC874AE;
 
-  private EarlierRelease() {}
-
-  /** JSON of every class of options, each property with another value than its default. */
-  static JsonObject options() throws IOException {
-    return new JsonObject(Files.readString(RECORDED.resolve("options.json")));
+  /** Returns the JSON of every data class, with other values than the defaults. */
+  JsonObject options() throws IOException {
+    return json("options.json");
   }
 
-  /** The options of a command line. */
-  static List<String> flags(String command) throws IOException {
-    return Files.readAllLines(RECORDED.resolve("flags.txt")).stream()
+  /** Returns the flags of a command. */
+  List<String> flags(String command) throws IOException {
+    return lines("flags.txt").stream()
         .filter(line -> line.startsWith(command + " "))
         .map(line -> line.substring(command.length() + 1))
         .toList();
   }
 
-  /** The directories of three members. */
-  static Path members() {
-    return RECORDED.resolve("members.zip");
+  /** Returns the names of the metrics that a group under load exported. */
+  List<String> metrics() throws IOException {
+    return lines("metrics.txt");
   }
 
-  /** Names of metrics that a group under load had. */
-  static List<String> metrics() throws IOException {
-    return Files.readAllLines(RECORDED.resolve("metrics.txt"));
+  JsonObject json(String name) throws IOException {
+    return new JsonObject(Files.readString(file(name)));
+  }
+
+  List<String> lines(String name) throws IOException {
+    return Files.readAllLines(file(name));
+  }
+
+  Path file(String name) {
+    String commit = name().substring("COMMIT_".length()).toLowerCase(Locale.ROOT);
+    return Path.of("../../compatibility", commit, name);
   }
 }

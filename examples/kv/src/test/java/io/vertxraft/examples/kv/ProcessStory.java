@@ -113,8 +113,11 @@ abstract class ProcessStory {
 
   /** Describes a node that the founders' list does not have. */
   final void describeNewcomer(String id) throws IOException {
+    describeNewcomer(id, "127.0.0.1:" + FreePorts.next());
+  }
+
+  final void describeNewcomer(String id, String address) throws IOException {
     String[] founder = arguments.get("n1").clone();
-    String address = "127.0.0.1:" + FreePorts.next();
     int httpPort = FreePorts.next();
     httpPorts.put(id, httpPort);
     newcomers.put(id, address);

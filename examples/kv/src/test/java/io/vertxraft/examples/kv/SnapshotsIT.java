@@ -101,7 +101,7 @@ class SnapshotsIT extends ProcessStory {
     for (ChildProcess member : running.values()) {
       all.append(member.http().get("/metrics").text());
     }
-    assertThat(EarlierRelease.metrics())
+    assertThat(EarlierRelease.COMMIT_1DC2AD6.metrics())
         .isNotEmpty()
         .allMatch(name -> all.indexOf("\n" + name + "{") >= 0);
   }
