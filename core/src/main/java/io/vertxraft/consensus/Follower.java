@@ -267,7 +267,8 @@ final class Follower extends Role {
                 message.sentAtNanos(),
                 now,
                 state.lossTerm(),
-                HeartbeatReply.CONFIGURATIONS,
+                HeartbeatReply.CONFIGURATIONS
+                    | (state.eligibility().isShortOfRoom() ? HeartbeatReply.DISK_FULL : 0),
                 state.receiveWindow().advertisedBytes()));
   }
 

@@ -7,10 +7,15 @@ import java.util.Map;
 final class LeadershipTransfer {
   private static final long NANOS_PER_MS = 1_000_000;
 
+  /** A distant target needs one round trip for the last entries and one to start its election. */
+  private static final int HOLD_ROUND_TRIPS = 3;
+
   private final MemberState state;
   private final Map<String, Progress> followers;
   private final HeartbeatRounds rounds;
   private TransferProgress transfer;
+  private String failedTarget;
+  private long failedAt;
 
   LeadershipTransfer(MemberState state, Map<String, Progress> followers, HeartbeatRounds rounds) {
     this.state = state;
@@ -49,29 +54,46 @@ final class LeadershipTransfer {
     if (target.isDamaged()) {
       return id + " is damaged";
     }
+    if (target.isDiskFull()) {
+      return id + " has a full disk";
+    }
     if (target.isLeaving(now)) {
       return id + " is being closed";
     }
     return target.contacted() && rounds.isAlive(id, now) ? null : id + " does not answer";
   }
 
-  /** The member that would lead best, or null: by priority, then by how much of the log it has. */
+  /**
+   * Returns the best successor, or null. Members that keep up come first, and the target of the
+   * last failed transfer last among them; then priority decides, then the length of the log.
+   */
   private Progress best(long now) {
     Progress best = null;
     for (Progress follower : followers.values()) {
-      if (obstacle(follower, now) == null && (best == null || isBetter(follower, best))) {
+      if (obstacle(follower, now) == null && (best == null || isBetter(follower, best, now))) {
         best = follower;
       }
     }
     return best;
   }
 
-  private boolean isBetter(Progress one, Progress other) {
+  private boolean isBetter(Progress one, Progress other, long now) {
+    if (handicap(one, now) != handicap(other, now)) {
+      return handicap(one, now) < handicap(other, now);
+    }
     int priority = state.eligibility().priorities().of(one.nodeId());
     int otherPriority = state.eligibility().priorities().of(other.nodeId());
     return priority != otherPriority
         ? priority > otherPriority
         : one.matchIndex() > other.matchIndex();
+  }
+
+  private int handicap(Progress follower, long now) {
+    if (follower.lags(state.commitIndex(), state.settings().electionTimeoutNanos(), now)) {
+      return 2;
+    }
+    boolean failed = follower.nodeId().equals(failedTarget);
+    return failed && now - failedAt < state.settings().electionTimeoutNanos() ? 1 : 0;
   }
 
   /** To whom the leadership is being handed, or null. */
@@ -86,6 +108,8 @@ final class LeadershipTransfer {
   /** Gives up a transfer that took too long. */
   void tick(long now) {
     if (transfer != null && transfer.isOver(now)) {
+      failedTarget = transfer.target();
+      failedAt = now;
       end();
     } else if (transfer == null && state.eligibility().isShortOfRoom()) {
       makeWay(now);
@@ -122,8 +146,11 @@ final class LeadershipTransfer {
     if (transfer == null) {
       return;
     }
-    long held = followers.get(transfer.target()).matchIndex();
-    long holdUntil = now + state.settings().electionTimeoutNanos();
+    Progress target = followers.get(transfer.target());
+    long held = target.matchIndex();
+    long timeout = state.settings().electionTimeoutNanos();
+    long latency = Math.min(timeout, Math.max(0, target.roundTripNanos()));
+    long holdUntil = now + Math.max(timeout, HOLD_ROUND_TRIPS * latency);
     long last = state.log().lastIndex();
     if (transfer.progressed(held, last, holdUntil, state.commitIndex() >= last)) {
       askToCampaign(transfer.target());

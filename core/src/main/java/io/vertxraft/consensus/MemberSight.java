@@ -8,8 +8,23 @@ interface MemberSight {
   /** For how many nanoseconds nothing has been heard of the member. */
   long silence(String id);
 
-  /** Whether the member has everything, but for what has just been written. */
+  /**
+   * Returns why the member cannot help to commit entries, as a phrase that follows its id, such as
+   * "has a full disk"; null if no reason is known.
+   */
+  String hindrance(String id);
+
+  /**
+   * Whether the member is known to help commit entries: it has no hindrance, has stored the
+   * configuration in force, and keeps up with the log.
+   */
+  boolean replicates(String id);
+
+  /** Whether the member replicates, with a known incarnation, and so may become a voter. */
   boolean hasCaughtUp(String id);
+
+  /** Whether the member's priority allows it to lead. */
+  boolean mayLead(String id);
 
   /** Whether the member knows that the entry is committed which is in force. */
   boolean knowsInForce(String id);
@@ -31,4 +46,10 @@ interface MemberSight {
 
   /** How much of the log the member has, in percent. */
   int percent(String id);
+
+  /** Returns the nanoseconds since the change entered its current phase under this leader. */
+  long phaseNanos();
+
+  /** Returns the nanoseconds since a member that is behind last made progress in this phase. */
+  long stalledNanos();
 }

@@ -3,8 +3,10 @@ package io.vertxraft.consensus;
 import io.vertxraft.consensus.MembershipRequest.Answer;
 import io.vertxraft.consensus.MembershipRequest.Verdict;
 import io.vertxraft.protocol.MembershipEntry;
+import io.vertxraft.protocol.MembershipEntry.Arrival;
 import io.vertxraft.protocol.MembershipEntry.Member;
 import io.vertxraft.protocol.MembershipEntry.Outcome;
+import io.vertxraft.protocol.MembershipEntry.Seat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +25,7 @@ final class MembershipDriver implements MemberSight {
   private final LeadershipTransfer transfer;
   private final MembershipSteps steps;
   private final MemberMoves moves = new MemberMoves();
+  private final ChangeClock clock = new ChangeClock();
   private long now;
   private String waitsFor;
 
@@ -74,7 +77,11 @@ final class MembershipDriver implements MemberSight {
    */
   MembershipEntry next(long newNow) {
     now = newNow;
+    observe();
     if (state.introductions().incarnation() == 0 || !mayGoOn()) {
+      if (inForce().isChanging() && phaseNanos() > state.settings().electionTimeoutNanos()) {
+        waitsFor = "a quorum to store the newest configuration entry";
+      }
       return null;
     }
     MembershipEntry current = inForce();
@@ -96,6 +103,19 @@ final class MembershipDriver implements MemberSight {
       return moves.in(step.next());
     }
     return current.isChanging() ? null : moves.alone(current, now);
+  }
+
+  private void observe() {
+    List<Progress> behind = new ArrayList<>();
+    for (Progress follower : followers.values()) {
+      follower.startRound(state.log().lastIndex(), now);
+      Member member = inForce().member(follower.nodeId());
+      boolean matters = member != null && (member.mustCatchUp() || member.wish() == Seat.VOTER);
+      if (matters && inForce().isChanging() && !replicates(member.id())) {
+        behind.add(follower);
+      }
+    }
+    clock.observe(state, behind, now);
   }
 
   /** Members that are found at other addresses than the log says. */
@@ -138,12 +158,15 @@ final class MembershipDriver implements MemberSight {
     return next;
   }
 
-  /** Whether a follower has all that was committed, and understands entries about members. */
+  /** Whether a follower keeps up with the log, has a known disk and understands configurations. */
   private boolean isThere(String id) {
     Progress follower = followers.get(id);
-    return follower.incarnation() != 0
-        && follower.understandsConfigurations()
-        && follower.matchIndex() >= state.commitIndex();
+    return follower.incarnation() != 0 && follower.understandsConfigurations() && keepsUp(follower);
+  }
+
+  private boolean keepsUp(Progress follower) {
+    return follower.matchIndex() >= state.log().memberships().index()
+        && follower.keepsUp(state.commitIndex(), state.settings().electionTimeoutNanos(), now);
   }
 
   // --- what is asked for
@@ -164,7 +187,9 @@ final class MembershipDriver implements MemberSight {
       return new Answer(Verdict.BEGUN, version, "", current);
     }
     if (current.ended().requestId() == request.id()) {
-      return new Answer(Verdict.DONE, current.ended().version(), "", null);
+      return mayGoOn()
+          ? repeated(current, request)
+          : new Answer(Verdict.NOT_YET, version, "", null);
     }
     // Nobody has asked for it: a directory is being taken in that has replaced another one.
     boolean isHealing = current.isJoint() && !current.isChanging();
@@ -187,7 +212,38 @@ final class MembershipDriver implements MemberSight {
           "members have changed since version %d (now %d): look at them and ask again"
               .formatted(request.expectedVersion(), version));
     }
-    return plan(current, request, dryRun);
+    String recovering = recovering(current, request);
+    return recovering == null
+        ? plan(current, request, dryRun)
+        : new Answer(Verdict.BUSY, version, recovering, null);
+  }
+
+  /** Answers a request whose change has ended with the outcome of that change. */
+  private static Answer repeated(MembershipEntry current, MembershipRequest request) {
+    MembershipEntry.Ended ended = current.ended();
+    if (ended.outcome() != Outcome.DONE) {
+      return new Answer(Verdict.ENDED, ended.version(), ended.cause(), null);
+    }
+    return request.isFulfilledBy(current)
+        ? new Answer(Verdict.DONE, ended.version(), "", null)
+        : refused(
+            ended.version(),
+            "request id %d was used for another change: create a new MembershipChange"
+                .formatted(request.id()));
+  }
+
+  /** A change would be reported as done although a voter that it names does not vote yet. */
+  private String recovering(MembershipEntry current, MembershipRequest request) {
+    for (MembershipRequest.Member wanted : request.members()) {
+      Member member = current.member(wanted.id());
+      boolean refills =
+          member != null && member.arrival() == Arrival.REPLACED && member.wish() == Seat.VOTER;
+      if (refills && wanted.votes()) {
+        return "%s is recovering from a lost disk (%d %%): wait until it votes again, or remove it"
+            .formatted(member.id(), percent(member.id()));
+      }
+    }
+    return null;
   }
 
   private Answer plan(MembershipEntry current, MembershipRequest request, boolean dryRun) {
@@ -244,13 +300,14 @@ final class MembershipDriver implements MemberSight {
     MembershipEntry current = inForce();
     long version = current.change().version();
     if (!current.isChanging()) {
-      return new Answer(Verdict.DONE, version, "", null);
+      boolean committed = state.commitIndex() >= state.log().memberships().index();
+      return new Answer(committed ? Verdict.DONE : Verdict.NOT_YET, version, "", null);
     }
-    if (!steps.mayBeWithdrawn(current)) {
+    if (!current.isPending()) {
       List<String> newVoters =
           current.members().stream()
               .filter(member -> current.isJoint() && !member.outgoing())
-              .filter(member -> member.seat() == MembershipEntry.Seat.VOTER)
+              .filter(member -> member.seat() == Seat.VOTER)
               .map(Member::id)
               .toList();
       String decided =
@@ -262,7 +319,7 @@ final class MembershipDriver implements MemberSight {
       return refused(
           version, decided + ", and the change ends by itself: ask for the opposite then");
     }
-    if (!mayGoOn()) {
+    if (!mayGoOn() || current.isJoint()) {
       return new Answer(Verdict.NOT_YET, version, "", null);
     }
     state.reached(Mark.MEMBERSHIP_CHANGE_CANCELLED);
@@ -296,15 +353,48 @@ final class MembershipDriver implements MemberSight {
   }
 
   @Override
-  public boolean hasCaughtUp(String id) {
+  public String hindrance(String id) {
     if (isSelf(id)) {
-      return true;
+      return null;
     }
-    boolean caughtUp =
-        followers
-            .get(id)
-            .hasCaughtUp(state.log().lastIndex(), state.settings().electionTimeoutNanos(), now);
-    return caughtUp && isThere(id) && answers(id);
+    if (!answers(id)) {
+      return "does not answer";
+    }
+    Progress follower = followers.get(id);
+    if (follower.isDiskFull()) {
+      return "has a full disk";
+    }
+    if (follower.isDamaged()) {
+      return "is repairing its log";
+    }
+    return follower.lags(state.commitIndex(), state.settings().electionTimeoutNanos(), now)
+        ? "is more than an election timeout behind"
+        : null;
+  }
+
+  @Override
+  public boolean replicates(String id) {
+    return isSelf(id) || (hindrance(id) == null && keepsUp(followers.get(id)));
+  }
+
+  @Override
+  public boolean hasCaughtUp(String id) {
+    return isSelf(id) || (hindrance(id) == null && isThere(id));
+  }
+
+  @Override
+  public boolean mayLead(String id) {
+    return isSelf(id) || state.eligibility().priorities().of(id) > 0;
+  }
+
+  @Override
+  public long phaseNanos() {
+    return clock.phaseNanos();
+  }
+
+  @Override
+  public long stalledNanos() {
+    return clock.stalledNanos();
   }
 
   @Override
@@ -326,7 +416,9 @@ final class MembershipDriver implements MemberSight {
 
   @Override
   public int percent(String id) {
-    return (int) (100 * followers.get(id).matchIndex() / Math.max(1, state.log().lastIndex()));
+    return isSelf(id)
+        ? 100
+        : (int) (100 * followers.get(id).matchIndex() / Math.max(1, state.log().lastIndex()));
   }
 
   @Override

@@ -1,8 +1,7 @@
 package io.vertxraft.consensus;
 
-import static java.util.stream.Collectors.toSet;
+import static java.util.stream.Collectors.joining;
 
-import io.vertxraft.protocol.Configuration;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.MembershipEntry.Arrival;
 import io.vertxraft.protocol.MembershipEntry.Member;
@@ -14,9 +13,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Makes of a request who the members shall be, or says what stands against it: what would leave the
- * group without a majority, and nothing stricter. One dead member keeps neither others from coming
- * nor itself from going.
+ * Turns a request into the first entry of a change, or refuses it. A change is refused if the
+ * future voters could not commit; a single failed member never prevents additions or its own
+ * removal.
  */
 final class MembershipPlan {
   static final int VOTERS_MAX = 9;
@@ -54,7 +53,8 @@ final class MembershipPlan {
    */
   MembershipEntry wished(long version) throws Refused {
     Map<String, Member> members = new TreeMap<>();
-    for (Member member : now.members()) {
+    List<Member> before = now.members().stream().map(MembershipPlan::restorable).toList();
+    for (Member member : before) {
       boolean goes =
           request.removed().contains(member.id())
               || (request.complete() && wanted(member.id()) == null);
@@ -68,12 +68,37 @@ final class MembershipPlan {
     }
     List<Member> next = new ArrayList<>(members.values());
     next.sort(Comparator.comparing(Member::id));
-    if (next.equals(now.members())) {
+    if (next.equals(before)) {
       return null;
     }
+    checkRemoved();
     check(next);
     return now.changing(
         new MembershipEntry.Change(version, request.id(), request.silenceLimitMs()), next);
+  }
+
+  /**
+   * Drops the mark of a learner's replaced disk. The entry has no field for a member's earlier
+   * wish, so withdrawal takes every marked member for a former voter.
+   */
+  private static Member restorable(Member member) {
+    return member.wish() == Seat.LEARNER ? member.seated(Seat.LEARNER, false) : member;
+  }
+
+  /**
+   * Refuses to carry out the rest of a request that removes an unknown id, which may be mistyped. A
+   * repeated request changes nothing and does not get here.
+   */
+  private void checkRemoved() throws Refused {
+    List<String> unknown =
+        request.removed().stream().filter(id -> now.member(id) == null).sorted().toList();
+    if (!unknown.isEmpty()) {
+      throw new Refused(
+          "cannot remove %s: not among the members %s; correct the id, or leave it out"
+              .formatted(
+                  String.join(", ", unknown),
+                  String.join(", ", now.members().stream().map(Member::id).toList())));
+    }
   }
 
   private MembershipRequest.Member wanted(String id) {
@@ -106,8 +131,8 @@ final class MembershipPlan {
     boolean same = known.host().equals(wanted.host()) && known.port() == wanted.port();
     if (!same) {
       throw new Refused(
-          "%s is a member already, at %s:%d: restart it with its new address, nothing needs to be added"
-              .formatted(known.id(), known.host(), known.port()));
+          "%s is a member already, at %s: restart it with its new address, nothing needs to be added"
+              .formatted(known.id(), known.address()));
     }
     return known;
   }
@@ -138,22 +163,41 @@ final class MembershipPlan {
     checkMajority(voters);
   }
 
+  /** New members count as working here: the pending phase waits for them. */
   private void checkMajority(List<Member> voters) throws Refused {
-    Configuration future = Configuration.of(voters.stream().map(Member::id).collect(toSet()));
-    List<String> silent =
+    List<Member> hindered =
         voters.stream()
-            .filter(member -> member.arrival() != Arrival.NEW && !sight.answers(member.id()))
-            .map(Member::id)
+            .filter(member -> member.arrival() != Arrival.NEW)
+            .filter(member -> sight.hindrance(member.id()) != null)
             .toList();
-    if (!Quorum.reached(future, id -> !silent.contains(id))) {
-      List<String> answering = future.voters().stream().filter(id -> !silent.contains(id)).toList();
+    List<Member> working = voters.stream().filter(member -> !hindered.contains(member)).toList();
+    String reasons =
+        hindered.stream().map(m -> m.id() + " " + sight.hindrance(m.id())).collect(joining(", "));
+    int majority = Quorum.majority(voters.size());
+    if (working.size() < majority) {
+      boolean allSilent = hindered.stream().noneMatch(member -> sight.answers(member.id()));
       throw new Refused(
-          "of the future voters %s only %s would answer, %d are needed: start %s, or remove them too"
+          "of the future voters %s only %s would %s, %d are needed: %s %s, or remove them too"
               .formatted(
-                  String.join(", ", future.voters()),
-                  answering.isEmpty() ? "none" : String.join(", ", answering),
-                  Quorum.majority(voters.size()),
-                  String.join(" or ", silent)));
+                  ids(voters, ", "),
+                  working.isEmpty() ? "none" : ids(working, ", "),
+                  allSilent ? "answer" : "store entries (%s)".formatted(reasons),
+                  majority,
+                  allSilent ? "start" : "repair",
+                  ids(hindered, " or ")));
     }
+    boolean mayLead =
+        working.stream()
+            .anyMatch(m -> m.arrival() == Arrival.NEW ? m.priority() > 0 : sight.mayLead(m.id()));
+    if (!mayLead) {
+      throw new Refused(
+          "the working future voters %s have priority 0, and none would lead: keep or add one with"
+                  .formatted(ids(working, ", "))
+              + " a higher priority");
+    }
+  }
+
+  private static String ids(List<Member> members, String separator) {
+    return members.stream().map(Member::id).collect(joining(separator));
   }
 }

@@ -28,6 +28,29 @@ public record MembershipRequest(
     removed = Set.copyOf(removed);
   }
 
+  /** Whether an entry has the members that this request asks for. */
+  boolean isFulfilledBy(MembershipEntry entry) {
+    for (Member wanted : members) {
+      MembershipEntry.Member member = entry.member(wanted.id());
+      if (member == null || (member.wish() == MembershipEntry.Seat.VOTER) != votes(wanted.id())) {
+        return false;
+      }
+    }
+    return entry.members().stream()
+        .map(MembershipEntry.Member::id)
+        .filter(id -> complete || removed.contains(id))
+        .allMatch(id -> members.stream().anyMatch(wanted -> wanted.id().equals(id)));
+  }
+
+  /** The last mention of a member decides. */
+  private boolean votes(String memberId) {
+    boolean votes = false;
+    for (Member wanted : members) {
+      votes = wanted.id().equals(memberId) ? wanted.votes() : votes;
+    }
+    return votes;
+  }
+
   /**
    * A member that is wished for.
    *
@@ -41,6 +64,8 @@ public record MembershipRequest(
     BEGUN,
     /** It is so already, or the same request has been carried out. */
     DONE,
+    /** The same request has been cancelled or given up. */
+    ENDED,
     /** Nothing can be said yet: ask again soon. */
     NOT_YET,
     /** Another change is under way. */

@@ -1,6 +1,5 @@
 package io.vertxraft.consensus;
 
-import io.vertxraft.protocol.Configuration;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.MembershipEntry.Arrival;
 import io.vertxraft.protocol.MembershipEntry.Member;
@@ -8,31 +7,34 @@ import io.vertxraft.protocol.MembershipEntry.Outcome;
 import io.vertxraft.protocol.MembershipEntry.Seat;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
- * What a leader writes next about the members, if the newest entry about them is committed. A pure
- * function of that entry and of what is seen of the members, so that any leader goes on where
- * another one has stopped.
+ * Decides which configuration entry a leader appends once the newest one is committed. A pure
+ * function of that entry and of what the leader sees, so any leader can continue a change.
  *
  * <pre>
- *   STABLE --> CATCHING UP --> JOINT --> LEAVING --> STABLE
- *                  |                                   ^
- *                  +-- a new member is silent too long-+
+ *   STABLE --> PENDING --> JOINT --> LEAVING --> STABLE
+ *                 |                                ^
+ *                 +-- cancelled, silent or stalled-+
  * </pre>
  *
- * <p>New members get everything before they vote. Voters change by a joint configuration only, in
- * which the old and the new ones decide separately (§6); whoever has left is told before it is
- * forgotten. The one exception is a voter whose directory is lost: it stops voting by one entry,
- * since any two majorities still have a member in common then, and votes again by the way of all.
+ * <p>The pending entry only states the request. New members catch up as learners, and a quorum of
+ * the future voters proves that it stores entries by acknowledging that entry. Voters then change
+ * by joint consensus (§6). Removed members stay listed for a limited time, so that they learn of
+ * their removal.
+ *
+ * <p>A voter that lost its disk is demoted by a single entry, because any two quorums still
+ * intersect then. It is promoted again by joint consensus.
  */
 final class MembershipSteps {
   /**
-   * What is to be done.
+   * What the leader does next.
    *
-   * @param next the entry to write, or null
-   * @param waitsFor what has to happen before the next entry, in words; null if nothing is under
-   *     way
+   * @param next the entry to append, or null
+   * @param waitsFor what the change waits for, as a phrase after "waits for"; null for nothing
    */
   record Step(MembershipEntry next, String waitsFor) {
     private static final Step NOTHING = new Step(null, null);
@@ -46,10 +48,17 @@ final class MembershipSteps {
     }
   }
 
-  /** Whoever has left is told for so many election timeouts after it was heard last. */
+  /** A removed member is dropped after this many election timeouts of silence. */
   private static final int FAREWELL_TIMEOUTS = 2;
 
+  /** A removed member is dropped after this many election timeouts, even if it answers. */
+  private static final int FAREWELL_TIMEOUTS_MAX = 5;
+
+  /** The stall limit is at least this many election timeouts. */
+  private static final int STALL_TIMEOUTS_MIN = 10;
+
   private static final long NANOS_PER_MS = 1_000_000;
+  private static final long NANOS_PER_SECOND = 1_000_000_000;
 
   private final MemberSight sight;
   private final long electionTimeoutNanos;
@@ -59,57 +68,47 @@ final class MembershipSteps {
     this.electionTimeoutNanos = electionTimeoutNanos;
   }
 
-  /** The first entry of a change, which names what is wished and has changed nothing yet. */
+  /** Returns the first entry of a change. Removing only learners needs no pending phase. */
   MembershipEntry begun(MembershipEntry wished) {
-    return wished.members().stream().anyMatch(MembershipSteps::mustCatchUp)
-        ? wished
-        : seated(wished);
+    return wished.isPending() ? wished : seated(wished);
   }
 
-  /** The step that follows the entry in force. */
+  /** Returns the step that follows the entry in force. */
   Step after(MembershipEntry now) {
     if (now.isJoint()) {
       return Step.write(settled(now));
     }
-    if (now.members().stream().anyMatch(Member::isLeaving)) {
+    if (now.members().stream().anyMatch(now::hasLeft)) {
       return farewell(now);
     }
-    return now.isChanging() ? change(now) : directories(now);
+    Step recovery = directories(now);
+    return recovery.next() == null && now.isChanging() ? change(now) : recovery;
   }
 
-  // --- those who leave
-  // ----------------------------------------------------------------------------
+  // --- the leaving phase ------------------------------------------------------------------------
 
-  /** The incoming half decides alone from now on. */
+  /** Ends the joint phase: the incoming voters decide alone. */
   private MembershipEntry settled(MembershipEntry joint) {
-    return withoutForgotten(each(joint, member -> member.seated(member.seat(), false)), false);
+    return without(each(joint, member -> member.seated(member.seat(), false)), this::isGone);
   }
 
   private Step farewell(MembershipEntry now) {
-    MembershipEntry next = withoutForgotten(now, true);
+    boolean overdue = sight.phaseNanos() >= FAREWELL_TIMEOUTS_MAX * electionTimeoutNanos;
+    MembershipEntry next =
+        without(now, member -> overdue || sight.knowsInForce(member.id()) || isGone(member));
     return next.members().size() < now.members().size()
         ? Step.write(next)
-        : Step.waitFor("those who are no members any more to hear of it");
+        : Step.waitFor("%s to learn of the removal".formatted(ids(now.members(), now::hasLeft)));
   }
 
-  /**
-   * Leaves out who need not be told any more that it has left; with the last of them, the change is
-   * done.
-   *
-   * @param told whether they may have heard of it already
-   */
-  private MembershipEntry withoutForgotten(MembershipEntry now, boolean told) {
-    List<Member> left = new ArrayList<>();
-    for (Member member : now.members()) {
-      boolean forgotten =
-          member.isLeaving()
-              && ((told && sight.knowsInForce(member.id()))
-                  || sight.silence(member.id()) >= FAREWELL_TIMEOUTS * electionTimeoutNanos);
-      if (!forgotten) {
-        left.add(member);
-      }
-    }
-    return doneIfComplete(now.with(left));
+  private boolean isGone(Member member) {
+    return sight.silence(member.id()) >= FAREWELL_TIMEOUTS * electionTimeoutNanos;
+  }
+
+  /** Drops those removed members that pass the test. The change is done with the last of them. */
+  private static MembershipEntry without(MembershipEntry now, Predicate<Member> test) {
+    return doneIfComplete(
+        now.with(now.members().stream().filter(m -> !(now.hasLeft(m) && test.test(m))).toList()));
   }
 
   private static MembershipEntry doneIfComplete(MembershipEntry now) {
@@ -117,56 +116,89 @@ final class MembershipSteps {
     return done ? now.ended(Outcome.DONE, "") : now;
   }
 
-  /** A directory that has replaced another one is nothing that a change waits for. */
+  /** A change does not wait for a voter that recovers from a lost disk. */
   private static boolean isDone(Member member) {
     return !member.outgoing()
         && (member.seat() == member.wish()
             || (member.arrival() == Arrival.REPLACED && !member.isLeaving()));
   }
 
-  // --- those who come
-  // -----------------------------------------------------------------------------
+  // --- the pending phase ------------------------------------------------------------------------
 
   private Step change(MembershipEntry now) {
-    long limit = now.change().silenceLimitMs();
-    List<String> behind = new ArrayList<>();
-    for (Member member : now.members()) {
-      if (!mustCatchUp(member)) {
-        continue;
-      }
+    List<Member> joining = now.members().stream().filter(Member::mustCatchUp).toList();
+    long limitNanos = now.change().silenceLimitMs() * NANOS_PER_MS;
+    for (Member member : joining) {
       String obstacle = member.arrival() == Arrival.NEW ? sight.obstacle(member.id()) : null;
       if (obstacle != null) {
-        return Step.write(withdrawn(now, Outcome.GIVEN_UP, obstacle));
+        return giveUp(now, obstacle);
       }
-      String trouble = sight.trouble(member.id());
-      String why = trouble == null ? "" : " (%s)".formatted(trouble);
-      long silentMs = sight.silence(member.id()) / NANOS_PER_MS;
-      if (limit > 0 && silentMs > limit) {
-        return Step.write(
-            withdrawn(
-                now,
-                Outcome.GIVEN_UP,
-                "%s did not answer at %s:%d for %d s%s: start it, or correct its address"
-                    .formatted(member.id(), member.host(), member.port(), silentMs / 1_000, why)));
-      }
-      if (!sight.hasCaughtUp(member.id())) {
-        behind.add(member.id() + why);
+      if (limitNanos > 0 && sight.silence(member.id()) > limitNanos) {
+        return giveUp(now, silent(member));
       }
     }
-    if (!behind.isEmpty()) {
-      return Step.waitFor("%s: to be given everything".formatted(String.join(", ", behind)));
+    List<Member> behind = joining.stream().filter(m -> !sight.hasCaughtUp(m.id())).toList();
+    List<Member> missing = behind.isEmpty() ? missingVoters(now) : behind;
+    if (missing.isEmpty()) {
+      return Step.write(seated(now));
     }
-    MembershipEntry next = seated(now);
-    String missing = missing(next.configuration());
-    return missing == null ? Step.write(next) : Step.waitFor(missing);
+    long stalled = sight.stalledNanos();
+    if (stalled > stallLimitNanos(joining, limitNanos)) {
+      String cause =
+          behind.isEmpty()
+              ? "the new configuration had no working quorum for %d s (%s): repair or remove them"
+              : "catching up made no progress for %d s (%s): check the disk and the network, or"
+                  + " reduce the write load";
+      return giveUp(now, cause.formatted(stalled / NANOS_PER_SECOND, conditions(missing)));
+    }
+    return Step.waitFor(
+        (behind.isEmpty() ? "a quorum of the new configuration (%s)" : "members to catch up (%s)")
+            .formatted(conditions(missing)));
   }
 
-  /** How far the members are that the change under way waits for, in words; empty for none. */
+  /** The requested limit applies to changes that add or promote members; 0 means no limit. */
+  private long stallLimitNanos(List<Member> joining, long limitNanos) {
+    long least = STALL_TIMEOUTS_MIN * electionTimeoutNanos;
+    if (joining.isEmpty()) {
+      return least;
+    }
+    return limitNanos == 0 ? Long.MAX_VALUE : Math.max(least, limitNanos);
+  }
+
+  private static Step giveUp(MembershipEntry now, String cause) {
+    return Step.write(withdrawn(now, Outcome.GIVEN_UP, cause));
+  }
+
+  private String silent(Member member) {
+    String trouble = sight.trouble(member.id());
+    return "%s did not answer at %s for %d s%s: start it, or correct its address"
+        .formatted(
+            member.id(),
+            member.address(),
+            sight.silence(member.id()) / NANOS_PER_SECOND,
+            trouble == null ? "" : " (%s)".formatted(trouble));
+  }
+
+  private String conditions(List<Member> members) {
+    return members.stream().map(this::condition).collect(Collectors.joining(", "));
+  }
+
+  private String condition(Member member) {
+    String hindrance = sight.hindrance(member.id());
+    String trouble = sight.trouble(member.id());
+    return "%s %s%s"
+        .formatted(
+            member.id(),
+            hindrance == null ? "is catching up" : hindrance,
+            trouble == null ? "" : ": " + trouble);
+  }
+
+  /** Describes the members that the change in progress waits for; empty if there are none. */
   String progress(MembershipEntry now) {
     List<String> behind = new ArrayList<>();
     for (Member member : now.members()) {
       String id = member.id();
-      if (mustCatchUp(member) && !sight.hasCaughtUp(id)) {
+      if (member.mustCatchUp() && !sight.hasCaughtUp(id)) {
         behind.add(
             sight.answers(id)
                 ? "%s is catching up, %d %%".formatted(id, sight.percent(id))
@@ -176,32 +208,40 @@ final class MembershipSteps {
     return String.join(", ", behind);
   }
 
-  /** Whether the change under way waits for a member to have everything. */
-  private static boolean mustCatchUp(Member member) {
-    return member.arrival() == Arrival.NEW
-        || (member.arrival() == Arrival.SETTLED
-            && member.seat() == Seat.LEARNER
-            && member.wish() == Seat.VOTER);
-  }
-
-  /** Who could not agree to the next step; null if a majority of either half can. */
-  private String missing(Configuration next) {
-    if (Quorum.reached(next, sight::answers)) {
-      return null;
-    }
-    List<String> silent =
-        next.members().stream().filter(id -> next.isVoter(id) && !sight.answers(id)).toList();
-    return "%s: to answer, since a majority has to".formatted(String.join(", ", silent));
-  }
-
   /**
-   * Gives all members the seats that they shall have, as far as they are ready: by a joint
-   * configuration if the voters change.
+   * Returns the voters that keep the joint phase from starting; empty if it may start. A joint
+   * entry cannot be withdrawn, so both halves need a replicating quorum, and one of the incoming
+   * voters must be able to lead.
    */
+  private List<Member> missingVoters(MembershipEntry now) {
+    List<Member> outgoing = now.members().stream().filter(Member::votes).toList();
+    List<Member> incoming = now.members().stream().filter(this::willVote).toList();
+    boolean ready =
+        incoming.equals(outgoing)
+            || (hasQuorum(outgoing)
+                && hasQuorum(incoming)
+                && incoming.stream().anyMatch(m -> replicates(m) && sight.mayLead(m.id())));
+    if (ready) {
+      return List.of();
+    }
+    List<Member> voters =
+        now.members().stream().filter(m -> m.votes() || m.wish() == Seat.VOTER).toList();
+    List<Member> missing = voters.stream().filter(member -> !replicates(member)).toList();
+    return missing.isEmpty() ? voters : missing;
+  }
+
+  private boolean hasQuorum(List<Member> voters) {
+    return voters.stream().filter(this::replicates).count() >= Quorum.majority(voters.size());
+  }
+
+  private boolean replicates(Member member) {
+    return sight.replicates(member.id());
+  }
+
+  /** Gives all members their requested seats, by a joint configuration if the voters change. */
   private MembershipEntry seated(MembershipEntry now) {
     boolean votersChange =
-        now.members().stream()
-            .anyMatch(member -> (member.seat() == Seat.VOTER) != willVote(member));
+        now.members().stream().anyMatch(member -> member.votes() != willVote(member));
     MembershipEntry next =
         each(
             now,
@@ -211,8 +251,7 @@ final class MembershipSteps {
                       ? member.with(sight.incarnation(member.id()))
                       : member;
               return bound.seated(
-                  willVote(member) ? Seat.VOTER : Seat.LEARNER,
-                  votersChange && member.seat() == Seat.VOTER);
+                  willVote(member) ? Seat.VOTER : Seat.LEARNER, votersChange && member.votes());
             });
     return votersChange ? next : doneIfComplete(next);
   }
@@ -222,17 +261,15 @@ final class MembershipSteps {
         && (member.arrival() != Arrival.REPLACED || sight.hasCaughtUp(member.id()));
   }
 
-  /** Whether nobody votes by the change yet. */
-  boolean mayBeWithdrawn(MembershipEntry now) {
-    return !now.isJoint() && now.members().stream().anyMatch(MembershipSteps::mustCatchUp);
-  }
-
-  /** The members as they were before a change, which nobody votes by yet. */
+  /**
+   * Restores the members as they were before a pending change. During a change, only former voters
+   * are marked as replaced.
+   */
   static MembershipEntry withdrawn(MembershipEntry now, Outcome outcome, String cause) {
     List<Member> before = new ArrayList<>();
     for (Member member : now.members()) {
       if (member.arrival() == Arrival.REPLACED) {
-        before.add(member.wished(member.wish() == Seat.NONE ? Seat.VOTER : member.wish()));
+        before.add(member.wished(Seat.VOTER));
       } else if (member.arrival() == Arrival.SETTLED) {
         before.add(member.wished(member.seat()));
       }
@@ -240,28 +277,47 @@ final class MembershipSteps {
     return now.with(before).ended(outcome, cause);
   }
 
-  // --- their directories
-  // --------------------------------------------------------------------------
+  // --- storage directories ----------------------------------------------------------------------
 
-  /** Writes down which directory each member has, and takes in one that has replaced another. */
+  /** Binds incarnations and recovers lost disks, also while a change is pending. */
   private Step directories(MembershipEntry now) {
     for (Member member : now.members()) {
       long replacement = sight.replacement(member.id());
       if (replacement != 0) {
-        return Step.write(now.with(member.replacedBy(replacement)));
+        boolean keepsArrival = now.isChanging() && !member.votes();
+        return Step.write(
+            now.with(keepsArrival ? member.with(replacement) : member.replacedBy(replacement)));
       }
     }
     for (Member member : now.members()) {
-      boolean isThere = sight.hasCaughtUp(member.id());
-      if (member.arrival() == Arrival.REPLACED && isThere) {
-        MembershipEntry next = seated(now);
-        return missing(next.configuration()) == null ? Step.write(next) : Step.NOTHING;
+      if (member.arrival() == Arrival.NEW || !sight.hasCaughtUp(member.id())) {
+        continue;
       }
-      if (member.incarnation() == 0 && isThere) {
+      if (member.arrival() == Arrival.REPLACED && member.wish() == Seat.VOTER) {
+        return promoted(now, member);
+      }
+      if (member.arrival() == Arrival.REPLACED && !now.isChanging()) {
+        return Step.write(now.with(member.seated(Seat.LEARNER, false)));
+      }
+      if (member.incarnation() == 0) {
         return Step.write(now.with(member.with(sight.incarnation(member.id()))));
       }
     }
     return Step.NOTHING;
+  }
+
+  /** Lets a refilled member vote again, and leaves the rest of a pending change as it is. */
+  private Step promoted(MembershipEntry now, Member refilled) {
+    if (!hasQuorum(now.members().stream().filter(Member::votes).toList())) {
+      return Step.NOTHING;
+    }
+    MembershipEntry joint =
+        each(now, member -> member.votes() ? member.seated(Seat.VOTER, true) : member);
+    return Step.write(joint.with(refilled.seated(Seat.VOTER, false)));
+  }
+
+  private static String ids(List<Member> members, Predicate<Member> test) {
+    return members.stream().filter(test).map(Member::id).collect(Collectors.joining(", "));
   }
 
   private static MembershipEntry each(MembershipEntry now, UnaryOperator<Member> change) {

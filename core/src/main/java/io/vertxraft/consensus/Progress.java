@@ -81,11 +81,7 @@ public final class Progress {
 
   private int features;
 
-  /** Where the log ended when the present round of catching up began; 0 before the first. */
-  private long roundIndex;
-
-  private long roundStart;
-  private boolean caughtUp;
+  private final CatchUpRounds rounds = new CatchUpRounds();
 
   /** What the newest heartbeat that is on its way says to be committed, and when it was sent. */
   private long toldCommit;
@@ -160,22 +156,25 @@ public final class Progress {
     return (features & HeartbeatReply.CONFIGURATIONS) != 0;
   }
 
-  /**
-   * Whether the follower has everything but for what is always on its way: it has confirmed the
-   * whole log of some moment within a timeout. If that took longer, it begins another round.
-   */
-  boolean hasCaughtUp(long lastIndex, long timeoutNanos, long now) {
-    if (!caughtUp && contacted) {
-      if (roundIndex == 0) {
-        roundIndex = lastIndex;
-        roundStart = now;
-      }
-      if (matchIndex >= roundIndex) {
-        caughtUp = now - roundStart <= timeoutNanos;
-        roundIndex = 0;
-      }
-    }
-    return caughtUp;
+  /** Whether the follower reports that its disk is too full to accept entries. */
+  boolean isDiskFull() {
+    return (features & HeartbeatReply.DISK_FULL) != 0;
+  }
+
+  /** Starts a catch-up round unless one is open. */
+  void startRound(long lastIndex, long now) {
+    rounds.start(lastIndex, matchIndex, now);
+  }
+
+  /** Whether the follower lacks committed entries and needs over a timeout for a round. */
+  boolean lags(long commitIndex, long timeoutNanos, long now) {
+    return matchIndex < commitIndex && rounds.nanos(now) > timeoutNanos;
+  }
+
+  /** Whether the follower has all committed entries, or completes its rounds within a timeout. */
+  boolean keepsUp(long commitIndex, long timeoutNanos, long now) {
+    return matchIndex >= commitIndex
+        || (rounds.hasCompletedOne() && rounds.nanos(now) <= timeoutNanos);
   }
 
   /** A heartbeat leaves that says what is committed; one at a time is followed. */
@@ -374,6 +373,7 @@ public final class Progress {
     boolean advanced = index > matchIndex;
     matchIndex = Math.max(matchIndex, index);
     nextIndex = Math.max(nextIndex, matchIndex + 1);
+    rounds.acknowledged(matchIndex, now);
     return advanced;
   }
 

@@ -11,7 +11,8 @@ package io.vertxraft.protocol;
  * @param damagedTerm the term in which the follower came up without entries that it may have
  *     confirmed: it votes for nobody, must not be counted, and can be whole again only in a later
  *     term, so that what it confirmed before is told apart; 0 if it is whole
- * @param features what the follower understands, a bit each: {@link #CONFIGURATIONS}
+ * @param features what the follower understands, a bit each: {@link #CONFIGURATIONS}; also {@link
+ *     #DISK_FULL}
  * @param windowBytes how many bytes of entries the follower wants ahead of its confirmations,
  *     because its disk is slow; 0 for as many as the leader likes
  */
@@ -20,6 +21,9 @@ public record HeartbeatReply(
     implements Message.Immediate {
   /** The follower understands entries that say who the members are. */
   public static final int CONFIGURATIONS = 1;
+
+  /** The follower's disk is too full to accept entries. Earlier versions never set this bit. */
+  public static final int DISK_FULL = 1 << 8;
 
   /** Of a follower that takes as much as it is sent. */
   public HeartbeatReply(

@@ -97,7 +97,7 @@ public final class MembershipCodec {
     if (membership.isJoint()) {
       return JOINT;
     }
-    if (membership.members().stream().anyMatch(MembershipEntry.Member::isLeaving)) {
+    if (membership.members().stream().anyMatch(membership::hasLeft)) {
       return LEAVING;
     }
     boolean comes =

@@ -158,6 +158,17 @@ public record MembershipEntry(
           id, incarnation, host, port, priority, Seat.VOTER, false, Seat.VOTER, Arrival.SETTLED);
     }
 
+    /** Returns {@code host:port}, with an IPv6 host in brackets. */
+    public String address() {
+      return address(host, port);
+    }
+
+    /** Formats an address as {@link #address()} does. */
+    public static String address(String host, int port) {
+      boolean bare = host.contains(":") && !host.startsWith("[");
+      return (bare ? "[" + host + "]" : host) + ":" + port;
+    }
+
     /** The member with that directory. */
     public Member with(long newIncarnation) {
       return new Member(id, newIncarnation, host, port, priority, seat, outgoing, wish, arrival);
@@ -198,7 +209,13 @@ public record MembershipEntry(
       return seat == Seat.VOTER || outgoing;
     }
 
-    /** Whether it is no member any more, and only has to hear of it. */
+    /** Whether a change adds or promotes this member, and so waits until it has caught up. */
+    public boolean mustCatchUp() {
+      return arrival == Arrival.NEW
+          || (arrival == Arrival.SETTLED && seat == Seat.LEARNER && wish == Seat.VOTER);
+    }
+
+    /** Whether it is to be removed and does not vote; see also {@link MembershipEntry#hasLeft}. */
     public boolean isLeaving() {
       return wish == Seat.NONE && !votes();
     }
@@ -212,6 +229,21 @@ public record MembershipEntry(
   /** Whether a change is under way that somebody has asked for. */
   public boolean isChanging() {
     return change.requestId != 0;
+  }
+
+  /** Whether a requested change has not taken effect yet, and so can still be withdrawn. */
+  public boolean isPending() {
+    for (Member member : members) {
+      if (member.mustCatchUp() || (member.seat == Seat.VOTER && member.wish != Seat.VOTER)) {
+        return isChanging();
+      }
+    }
+    return false;
+  }
+
+  /** Whether a member's removal is final, and it is listed only so that it learns of it. */
+  public boolean hasLeft(Member member) {
+    return member.isLeaving() && !isPending() && !isJoint();
   }
 
   /** Whether decisions need a majority of two halves (§6). */

@@ -32,6 +32,7 @@ import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.PeerCalls;
 import io.vertxraft.runtime.context.Rejections;
+import io.vertxraft.runtime.membership.ChangeOutcomes;
 import io.vertxraft.runtime.snapshot.SnapshotExecutor;
 import io.vertxraft.spi.Transport;
 import java.util.function.BiFunction;
@@ -158,7 +159,7 @@ final class MessageReceiver {
     RaftCore core = parts.core();
     JsonArray members = new JsonArray();
     CurrentMembers.of(parts.options(), core).forEach(member -> members.add(member.toJson()));
-    return new JsonObject()
+    return ChangeOutcomes.addTo(new JsonObject(), core)
         .put("members", members)
         .put("membersIndex", core.log().memberships().committedIndex(core.commitIndex()));
   }

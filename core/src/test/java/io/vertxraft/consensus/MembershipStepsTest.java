@@ -29,6 +29,8 @@ class MembershipStepsTest {
     private final Map<String, Long> replaced = new HashMap<>();
     private final Map<String, String> troubles = new HashMap<>();
     private final Map<String, String> obstacles = new HashMap<>();
+    private final Set<String> withoutPriority = new TreeSet<>();
+    private long waitedNanos;
 
     @Override
     public boolean answers(String id) {
@@ -43,6 +45,31 @@ class MembershipStepsTest {
     @Override
     public boolean hasCaughtUp(String id) {
       return !behind.contains(id) && answers(id);
+    }
+
+    @Override
+    public boolean replicates(String id) {
+      return hasCaughtUp(id);
+    }
+
+    @Override
+    public String hindrance(String id) {
+      return answers(id) ? null : "does not answer";
+    }
+
+    @Override
+    public boolean mayLead(String id) {
+      return !withoutPriority.contains(id);
+    }
+
+    @Override
+    public long phaseNanos() {
+      return waitedNanos;
+    }
+
+    @Override
+    public long stalledNanos() {
+      return waitedNanos;
     }
 
     @Override
@@ -157,7 +184,7 @@ class MembershipStepsTest {
     sight.ignorant.add("n3");
     MembershipEntry begun = ask(group("n1", "n2", "n3"), Set.of("n3"), "n4");
     assertThat(last(begun).configuration()).hasToString("[n1, n2, n4] learners [n3]");
-    assertThat(steps.after(last(begun)).waitsFor()).contains("hear of it");
+    assertThat(steps.after(last(begun)).waitsFor()).isEqualTo("n3 to learn of the removal");
 
     sight.silence.put("n3", 2 * TIMEOUT);
     assertThat(last(begun).configuration()).hasToString("[n1, n2, n4]");
@@ -168,7 +195,7 @@ class MembershipStepsTest {
     sight.silence.put("n3", 100 * TIMEOUT);
 
     assertThat(story(ask(group("n1", "n2", "n3"), Set.of("n3"))))
-        .containsExactly("[n1, n2]+[n1, n2, n3]", "[n1, n2]");
+        .containsExactly("[n1, n2, n3]", "[n1, n2]+[n1, n2, n3]", "[n1, n2]");
   }
 
   @Test
@@ -283,7 +310,8 @@ class MembershipStepsTest {
     try {
       MembershipEntry begun = steps.begun(new MembershipPlan(now, learner, sight).wished(10));
       assertThat(story(begun).stream().collect(Collectors.joining(" | ")))
-          .isEqualTo("[n1]+[n1, n2, n3] | [n1] learners [n2, n3] | [n1] learners [n2]");
+          .isEqualTo(
+              "[n1, n2, n3] | [n1]+[n1, n2, n3] | [n1] learners [n2, n3] | [n1] learners [n2]");
     } catch (MembershipPlan.Refused e) {
       throw new AssertionError(e);
     }

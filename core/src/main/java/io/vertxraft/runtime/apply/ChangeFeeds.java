@@ -14,7 +14,9 @@ import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.Envelope;
 import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.runtime.command.CommandBodies;
+import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.MemberContext;
+import io.vertxraft.runtime.context.Rejections;
 import io.vertxraft.spi.ClientRequest;
 import io.vertxraft.spi.RaftScheduler;
 import io.vertxraft.spi.StorageException;
@@ -355,6 +357,10 @@ public final class ChangeFeeds implements FeedSource {
               ? failure
               : new Rejected(
                   Rejected.Reason.NOT_LEADER, "this member knows no leader, or is closed", null));
+      return;
+    }
+    if (CurrentMembers.isRemoved(parts.options(), parts.core())) {
+      answer.fail(Rejections.notLeader(parts.options(), parts.core()));
       return;
     }
     if (request.sequence() == 0) {

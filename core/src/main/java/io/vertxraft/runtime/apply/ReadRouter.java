@@ -15,6 +15,7 @@ import io.vertxraft.consensus.Probe;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.protocol.ReadIndexReply;
 import io.vertxraft.runtime.context.ConsensusHost;
+import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.PeerCalls;
 import io.vertxraft.runtime.context.Rejections;
 import io.vertxraft.spi.RaftScheduler;
@@ -122,6 +123,11 @@ public final class ReadRouter implements PendingReads.Sink {
 
   @Override
   public void route(List<Read> batch) {
+    if (CurrentMembers.isRemoved(options, core)) {
+      // Local reads too: this state will never be updated again.
+      batch.forEach(this::rejectForLeader);
+      return;
+    }
     List<Read> toConfirm = new ArrayList<>();
     List<Read> toLease = new ArrayList<>();
     for (Read read : batch) {

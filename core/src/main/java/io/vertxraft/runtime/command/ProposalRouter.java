@@ -12,6 +12,7 @@ import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.Envelope;
 import io.vertxraft.protocol.ForwardReply;
 import io.vertxraft.runtime.context.ConsensusHost;
+import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.PeerCalls;
 import io.vertxraft.runtime.context.Rejections;
@@ -85,7 +86,7 @@ public final class ProposalRouter {
 
   /** Appends the batch if this member leads; passes it on or refuses it otherwise. */
   public void route(List<Proposal> batch) {
-    if (stopped) {
+    if (stopped || CurrentMembers.isRemoved(options, core)) {
       batch.forEach(late -> proposals.fail(late, notLeader()));
       proposals.flush();
       return;

@@ -27,7 +27,7 @@ public final class CurrentMembers {
     MembershipEntry inForce = core.log().memberships().inForce();
     return inForce.isKnown()
         ? members(
-            options, inForce.members().stream().filter(member -> !member.isLeaving()).toList())
+            options, inForce.members().stream().filter(member -> !inForce.hasLeft(member)).toList())
         : options.getMembers();
   }
 
@@ -101,6 +101,11 @@ public final class CurrentMembers {
     return new ArrayList<>(addresses);
   }
 
+  /** Whether this node knows that it has been removed. A leader serves until it has a successor. */
+  public static boolean isRemoved(RaftOptions options, RaftCore core) {
+    return !core.isLeader() && state(options, core) == NodeState.REMOVED;
+  }
+
   /** Whether a member that runs takes part: {@code RUNNING}, {@code WAITING} or {@code REMOVED}. */
   public static NodeState state(RaftOptions options, RaftCore core) {
     boolean toldToBeGone = core.log().memberships().isToldToBeGone() && core.leaderId() == null;
@@ -110,10 +115,12 @@ public final class CurrentMembers {
       return isFounder || core.log().lastIndex() > 0 ? NodeState.RUNNING : NodeState.WAITING;
     }
     MembershipEntry.Member self = newest.member(core.nodeId());
-    if (self != null && !self.isLeaving()) {
+    if (self != null && !newest.hasLeft(self)) {
       return toldToBeGone ? NodeState.REMOVED : NodeState.RUNNING;
     }
-    boolean isSure = self != null && core.commitIndex() >= core.log().memberships().index();
+    MembershipEntry committed = core.log().memberships().at(core.commitIndex());
+    MembershipEntry.Member known = committed.member(core.nodeId());
+    boolean isSure = self != null && known != null && committed.hasLeft(known);
     if (isSure || toldToBeGone) {
       return NodeState.REMOVED;
     }

@@ -1,5 +1,6 @@
 package io.vertxraft.runtime.context;
 
+import io.vertxraft.Member;
 import io.vertxraft.NodeState;
 import io.vertxraft.RaftException;
 import io.vertxraft.RaftException.Rejected;
@@ -60,25 +61,27 @@ public final class Rejections {
   /** What a member says to whoever asks it for something that needs a leader. */
   public static Rejected notLeader(RaftOptions options, RaftCore core) {
     String self = core.nodeId();
-    if (core.leaderId() == null) {
-      NodeState state = CurrentMembers.state(options, core);
-      if (state == NodeState.WAITING) {
-        return new Rejected(
-            Rejected.Reason.NOT_LEADER,
-            "%s belongs to no group yet: `raftctl members add %s`".formatted(self, self),
-            null);
-      }
-      if (state == NodeState.REMOVED) {
-        MembershipEntry newest = core.log().memberships().inForce();
-        MembershipEntry.Member own = newest.member(self);
-        // Who was away has only been told.
-        boolean isLogged = own == null || own.isLeaving();
-        String version = isLogged ? " (version %d)".formatted(newest.change().version()) : "";
-        return new Rejected(
-            Rejected.Reason.NOT_LEADER,
-            "%s was removed%s: close it, or add it again".formatted(self, version),
-            null);
-      }
+    if (CurrentMembers.isRemoved(options, core)) {
+      MembershipEntry newest = core.log().memberships().inForce();
+      MembershipEntry.Member own = newest.member(self);
+      // A node that was away during its removal has no entry for it.
+      boolean isLogged = own == null || newest.hasLeft(own);
+      String version = isLogged ? " (version %d)".formatted(newest.change().version()) : "";
+      return new Rejected(
+          Rejected.Reason.NOT_LEADER,
+          "%s was removed%s: close it, or add it again".formatted(self, version),
+          core.leaderId());
+    }
+    if (core.leaderId() == null && CurrentMembers.state(options, core) == NodeState.WAITING) {
+      Member own = CurrentMembers.self(options);
+      String address = MembershipEntry.Member.address(own.getHost(), own.getPort());
+      // A shell would expand the brackets of an IPv6 address.
+      String argument = (address.startsWith("[") ? "'%s=%s'" : "%s=%s").formatted(self, address);
+      return new Rejected(
+          Rejected.Reason.NOT_LEADER,
+          "%s belongs to no group yet: run `raftctl members add %s` against a member's console"
+              .formatted(self, argument),
+          null);
     }
     return notLeader(self, core.leaderId());
   }

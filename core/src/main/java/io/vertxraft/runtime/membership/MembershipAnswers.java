@@ -86,8 +86,11 @@ final class MembershipAnswers {
   }
 
   private static JsonObject json(MembershipRequest.Answer answer) {
+    // Earlier versions do not know the verdict ENDED, and take it as a refusal.
+    boolean ended = answer.verdict() == MembershipRequest.Verdict.ENDED;
     return new JsonObject()
-        .put("verdict", answer.verdict().name())
+        .put("verdict", (ended ? MembershipRequest.Verdict.REFUSED : answer.verdict()).name())
+        .put("ended", ended)
         .put("version", answer.version())
         .put("why", answer.why());
   }

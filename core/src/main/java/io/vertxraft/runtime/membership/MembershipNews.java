@@ -22,13 +22,15 @@ public final class MembershipNews {
       return;
     }
     for (Member member : now.members()) {
-      String words = words(before.member(member.id()), member);
+      Member earlier = before.member(member.id());
+      boolean leaves = now.hasLeft(member) && earlier != null && !before.hasLeft(earlier);
+      String words = leaves ? "is no member any more" : words(earlier, member);
       if (words != null) {
         teller.accept(member.id(), member.id() + " " + words);
       }
     }
     for (Member member : before.members()) {
-      if (now.member(member.id()) == null && !member.isLeaving()) {
+      if (now.member(member.id()) == null && !before.hasLeft(member)) {
         teller.accept(member.id(), member.id() + " is no member any more");
       }
     }
@@ -44,7 +46,8 @@ public final class MembershipNews {
       return "comes in, and is given everything";
     }
     boolean hasOther =
-        now.arrival() == Arrival.REPLACED && before.incarnation() != now.incarnation();
+        before.incarnation() != now.incarnation()
+            && (now.arrival() == Arrival.REPLACED || (before.incarnation() != 0 && !now.votes()));
     if (hasOther) {
       return "has a new storage directory (%s for %s), and counts again when it has everything"
           .formatted(Origin.text(now.incarnation()), Origin.text(before.incarnation()));
@@ -55,10 +58,10 @@ public final class MembershipNews {
           : "has everything, and votes";
     }
     if (before.votes() && !now.votes()) {
-      return now.isLeaving() ? "is no member any more" : "votes no more, and still gets the log";
+      return "votes no more, and still gets the log";
     }
     if (!now.host().equals(before.host()) || now.port() != before.port()) {
-      return "is at %s:%d now".formatted(now.host(), now.port());
+      return "is at %s now".formatted(now.address());
     }
     return null;
   }

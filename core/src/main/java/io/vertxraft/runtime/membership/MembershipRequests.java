@@ -19,6 +19,7 @@ import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.ForwardReply;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.MembershipEntry.Outcome;
+import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.PeerCalls;
 import io.vertxraft.runtime.context.Rejections;
@@ -32,9 +33,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Calls to change the members, at any member: passes them on to the leader until one has answered,
- * and completes them by what this member's own log says in the end. A change that has begun needs
- * nobody who waits for it. Confined to the node's context.
+ * Serves calls to change the members, on any member: forwards each to the leader until one has
+ * answered, and completes it with the committed outcome. A change that has begun continues without
+ * its caller. Confined to the node's context.
  */
 public final class MembershipRequests {
   static final String ASK = "ask";
@@ -46,9 +47,13 @@ public final class MembershipRequests {
   private static final class Waiting {
     private final MembershipChange change;
     private final Promise<MembershipReport> promise = Promise.promise();
-    private final long deadline;
+
+    /** Extended while a leader is known to be working on the change. */
+    private long deadline;
+
     private MembershipReport report;
     private boolean asking;
+    private boolean retried;
 
     /** Whether it asks again when a pause is over, and not before. */
     private boolean pausing;
@@ -64,8 +69,10 @@ public final class MembershipRequests {
   private final RaftCore core;
   private final PeerCalls peerCalls;
   private final MembershipAnswers answers;
+  private final ChangeOutcomes outcomes;
   private final Predicate<String> isOlder;
   private final List<Waiting> waiting = new ArrayList<>();
+  private final List<Promise<Void>> cancelling = new ArrayList<>();
   private boolean stopped;
 
   /** What the change under way was last said to wait for. */
@@ -90,6 +97,7 @@ public final class MembershipRequests {
     this.core = parts.core();
     this.peerCalls = peerCalls;
     this.answers = new MembershipAnswers(parts, candidates, reachesOthers);
+    this.outcomes = new ChangeOutcomes(parts.options(), core, peerCalls);
   }
 
   /** The member has ended. */
@@ -97,6 +105,9 @@ public final class MembershipRequests {
     stopped = true;
     for (Waiting each : List.copyOf(waiting)) {
       end(each, unknown("the node was closed; the change goes on if it had begun"));
+    }
+    for (Promise<Void> each : List.copyOf(cancelling)) {
+      each.tryFail(unknown("the node was closed before the cancellation was confirmed"));
     }
   }
 
@@ -108,14 +119,49 @@ public final class MembershipRequests {
     if (change.getRequestId() == 0) {
       change.setRequestId(1 + scheduler.random(Long.MAX_VALUE - 1));
     }
-    long timeoutMs = parts.options().getApplyTimeoutMs();
-    Waiting call =
-        new Waiting(
-            new MembershipChange(change),
-            scheduler.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs));
+    Waiting call = new Waiting(new MembershipChange(change), deadline());
     waiting.add(call);
-    askForChange(call);
+    if (CurrentMembers.isRemoved(parts.options(), core)) {
+      look(call);
+      end(call, Rejections.notLeader(parts.options(), core));
+    } else {
+      askForChange(call);
+      watch(call);
+    }
     return call.promise.future();
+  }
+
+  private long deadline() {
+    return scheduler.nanoTime() + nanos(parts.options().getApplyTimeoutMs());
+  }
+
+  private static long nanos(long ms) {
+    return TimeUnit.MILLISECONDS.toNanos(ms);
+  }
+
+  /** Follows a change until it ends, or until nobody has worked on it for the apply timeout. */
+  private void watch(Waiting call) {
+    if (call.promise.future().isComplete()) {
+      return;
+    }
+    long pauseNanos = nanos(parts.options().getElectionTimeoutMs());
+    scheduler.schedule(
+        pauseNanos,
+        () -> {
+          if (call.promise.future().isComplete()) {
+            return;
+          }
+          if (core.leaderId() != null && outcomes.newest().requestId() == id(call)) {
+            call.deadline = deadline() + pauseNanos;
+          } else if (call.report != null && scheduler.nanoTime() - call.deadline >= pauseNanos) {
+            end(
+                call,
+                unknown("no leader has reported on the change; send it again for its outcome"));
+            return;
+          }
+          outcomes.refresh(() -> look(call));
+          watch(call);
+        });
   }
 
   private void askForChange(Waiting call) {
@@ -149,7 +195,8 @@ public final class MembershipRequests {
 
   private void answered(Waiting call, JsonObject answer) {
     String why = answer.getString("why");
-    switch (Verdict.valueOf(answer.getString("verdict"))) {
+    boolean ended = answer.getBoolean("ended", false);
+    switch (ended ? Verdict.ENDED : Verdict.valueOf(answer.getString("verdict"))) {
       case BEGUN -> {
         call.report = new MembershipReport(answer.getJsonObject("report"));
         if (call.change.isDryRun()) {
@@ -162,22 +209,28 @@ public final class MembershipRequests {
         if (call.report == null) {
           call.report = new MembershipReport(answer.getJsonObject("report"));
         }
+        // A leader of an earlier version also says DONE of a request that was given up.
+        look(call);
         end(call, null);
       }
+      case ENDED -> end(call, withdrawn(why));
       case NOT_YET -> later(call, "the leader is not ready for it");
       case BUSY -> end(call, rejected(Rejected.Reason.MEMBERSHIP_BUSY, why));
       case REFUSED -> end(call, rejected(Rejected.Reason.MEMBERSHIP_REFUSED, why));
     }
   }
 
-  /** Asks again soon, unless the time is up and it is not known to have begun. */
+  /** Asks again soon, unless the time is up. */
   private void later(Waiting call, String why) {
-    boolean begun = core.log().memberships().inForce().change().requestId() == id(call);
+    boolean begun =
+        core.leaderId() != null
+            && core.log().memberships().inForce().change().requestId() == id(call);
     if (!begun && scheduler.nanoTime() - call.deadline >= 0) {
       end(call, unknown("nobody has taken the change: %s; send it again".formatted(why)));
       return;
     }
     call.pausing = true;
+    call.retried = true;
     scheduler.schedule(
         TimeUnit.MILLISECONDS.toNanos(parts.options().getHeartbeatIntervalMs()),
         () -> {
@@ -212,21 +265,23 @@ public final class MembershipRequests {
 
   private void look(Waiting call) {
     MembershipEntry committed = core.log().memberships().at(core.commitIndex());
-    MembershipEntry.Ended ended = committed.ended();
+    MembershipEntry.Ended ended = outcomes.ended();
     MembershipEntry.Member self = committed.member(core.nodeId());
-    if (ended.requestId() == id(call)) {
-      end(
-          call,
-          ended.outcome() == Outcome.DONE
-              ? null
-              : rejected(
-                  Rejected.Reason.MEMBERSHIP_ENDED, ended.cause() + "; members are as before"));
-    } else if (committed.change().requestId() == id(call) && self != null && self.isLeaving()) {
+    if (ended.requestId() == id(call) && ended.outcome() != Outcome.DONE) {
+      end(call, withdrawn(ended.cause()));
+    } else if (ended.requestId() == id(call)) {
+      // Before the first answer, only the leader can tell whether the id belongs to this request.
+      if (call.report != null || call.retried || CurrentMembers.isRemoved(parts.options(), core)) {
+        end(call, null);
+      }
+    } else if (committed.change().requestId() == id(call)
+        && self != null
+        && committed.hasLeft(self)) {
       // It hears no more of the rest than that it has left.
       end(call, null);
     } else if (call.report != null
         && call.report.getVersion() > 0
-        && committed.change().version() > call.report.getVersion()) {
+        && outcomes.newest().version() > call.report.getVersion()) {
       end(call, unknown("the members have been changed again since; look at them"));
     } else if (call.report != null && isForgotten(call)) {
       // Its leader was cut off with it. Whoever leads now knows nothing of it.
@@ -244,6 +299,7 @@ public final class MembershipRequests {
   private boolean isForgotten(Waiting call) {
     MembershipEntry newest = core.log().memberships().inForce();
     return newest.change().requestId() != id(call)
+        && outcomes.newest().requestId() != id(call)
         && newest.ended().requestId() != id(call)
         && core.commitIndex() >= call.report.getVersion();
   }
@@ -262,30 +318,62 @@ public final class MembershipRequests {
     return new Rejected(reason, why, core.leaderId());
   }
 
+  private Rejected withdrawn(String cause) {
+    return rejected(Rejected.Reason.MEMBERSHIP_ENDED, cause + "; members are as before");
+  }
+
   private Unknown unknown(String why) {
     return new Unknown(Unknown.Reason.DEADLINE, why, core.leaderId());
   }
 
-  /** Has the change under way called off. */
+  /** Cancels the pending change; completes when the cancellation is committed. */
   public Future<Void> cancel() {
-    return ask(new JsonObject().put(ASK, CANCEL))
-        .compose(
-            answer -> {
-              if (answer == null) {
-                return Future.failedFuture(Rejections.notLeader(core.nodeId(), null));
-              }
-              Verdict verdict = Verdict.valueOf(answer.getString("verdict"));
-              return verdict == Verdict.BEGUN || verdict == Verdict.DONE
-                  ? Future.succeededFuture()
-                  : Future.failedFuture(
-                      rejected(
-                          verdict == Verdict.NOT_YET
-                              ? Rejected.Reason.MEMBERSHIP_BUSY
-                              : Rejected.Reason.MEMBERSHIP_REFUSED,
-                          verdict == Verdict.NOT_YET
-                              ? "the change has just taken a step; ask again"
-                              : answer.getString("why")));
-            });
+    if (CurrentMembers.isRemoved(parts.options(), core)) {
+      return Future.failedFuture(Rejections.notLeader(parts.options(), core));
+    }
+    return ask(new JsonObject().put(ASK, CANCEL)).compose(this::cancelAnswered);
+  }
+
+  private Future<Void> cancelAnswered(JsonObject answer) {
+    if (answer == null) {
+      return Future.failedFuture(Rejections.notLeader(core.nodeId(), null));
+    }
+    return switch (Verdict.valueOf(answer.getString("verdict"))) {
+      case DONE -> Future.succeededFuture();
+      case BEGUN -> {
+        Promise<Void> promise = Promise.promise();
+        cancelling.add(promise);
+        awaitCancellation(promise, answer.getLong("version"), deadline());
+        yield promise.future().andThen(done -> cancelling.remove(promise));
+      }
+      case NOT_YET ->
+          Future.failedFuture(
+              rejected(
+                  Rejected.Reason.MEMBERSHIP_BUSY, "the change has just taken a step; ask again"));
+      case ENDED, BUSY, REFUSED ->
+          Future.failedFuture(
+              rejected(Rejected.Reason.MEMBERSHIP_REFUSED, answer.getString("why")));
+    };
+  }
+
+  /** The cancelling entry can be lost with its leader, and the change then continues. */
+  private void awaitCancellation(Promise<Void> promise, long version, long deadline) {
+    MembershipEntry.Ended ended = outcomes.ended();
+    if (ended.version() == version && ended.outcome() != Outcome.DONE) {
+      promise.tryComplete();
+    } else if (ended.version() == version) {
+      promise.tryFail(
+          rejected(
+              Rejected.Reason.MEMBERSHIP_REFUSED,
+              "the change completed before it could be cancelled: request the opposite change"));
+    } else if (stopped || ended.version() > version || scheduler.nanoTime() - deadline >= 0) {
+      promise.tryFail(unknown("the cancellation was not confirmed; check the members"));
+    } else {
+      outcomes.refresh(() -> {});
+      scheduler.schedule(
+          nanos(parts.options().getHeartbeatIntervalMs()),
+          () -> awaitCancellation(promise, version, deadline));
+    }
   }
 
   /** Who the members are, as the leader sees it if it answers. */

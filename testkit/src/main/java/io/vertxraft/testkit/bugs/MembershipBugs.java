@@ -98,8 +98,8 @@ final class MembershipBugs {
           List.of(
               consensus(
                   "MembershipSteps",
-                  "wished.members().stream().anyMatch(MembershipSteps::mustCatchUp)",
-                  "false")),
+                  "wished.isPending() ? wished : seated(wished)",
+                  "seated(wished)")),
           MembershipBugs::fourMembersAreAddedThatNeverCome,
           Stories.LIVENESS);
 
@@ -212,9 +212,9 @@ final class MembershipBugs {
           List.of(
               consensus(
                   "Progress",
-                  "  boolean hasCaughtUp(",
+                  "  boolean keepsUp(",
                   "  void assume(long index) {\n    matchIndex = index;\n  }\n\n"
-                      + "  boolean hasCaughtUp("),
+                      + "  boolean keepsUp("),
               consensus(
                   "Leader",
                   "    followers.put(id, follower);\n",

@@ -52,6 +52,7 @@ final class Fingerprint {
           "Progress.contacted",
           "Progress.roundTripNanos",
           "Progress.clockDrift",
+          "Progress.rounds",
           "Eligibility.writes",
           "HeartbeatRounds.lastSentAt",
           "HeartbeatRounds.startedAt",

@@ -167,7 +167,10 @@ class MembershipRefusalsTest {
   void whoIsNoMemberSaysSoToWhoeverAsksItForMore() {
     cluster.boot(n4);
     cluster.run(T);
-    refused(put(n4), Reason.NOT_LEADER, "n4 belongs to no group yet: `raftctl members add n4`");
+    refused(
+        put(n4),
+        Reason.NOT_LEADER,
+        "n4 belongs to no group yet: run `raftctl members add n4=sim:4`");
 
     SimNode leaves = leader == n3 ? n2 : n3;
     done(ask(new MembershipChange().remove(leaves.nodeId())));
