@@ -1,4 +1,14 @@
-# Three members of the key-value server. Every pod has the same options: the members listed found the group, and pods that come later wait to be added.
+# Three members of the key-value server, all with the same options. As written, this file never creates a group:
+# README.md shows the first start.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: kv
+data:
+  # Only the first start overrides this. It is not part of the pod template, so resetting it restarts no pod and
+  # "kubectl rollout undo" cannot bring the override back.
+  bootstrap: never
+---
 apiVersion: v1
 kind: Service
 metadata:
@@ -62,6 +72,7 @@ spec:
           args:
             - --id=$(POD_NAME)
             - --members=kv-0,kv-1,kv-2
+            - --bootstrap=$(BOOTSTRAP)
             - --address-pattern={id}.kv:7101
             - --bind=0.0.0.0
             - --http=0.0.0.0:8101
@@ -71,6 +82,9 @@ spec:
             - name: POD_NAME
               valueFrom:
                 fieldRef: {fieldPath: metadata.name}
+            - name: BOOTSTRAP
+              valueFrom:
+                configMapKeyRef: {name: kv, key: bootstrap}
             - {name: RAFTCTL_URL, value: "http://127.0.0.1:8101/raft/"}
           ports:
             - {name: raft, containerPort: 7101}

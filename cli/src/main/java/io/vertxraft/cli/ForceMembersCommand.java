@@ -18,14 +18,15 @@ import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Has one member go on alone when the majority of its group is lost for ever. */
+/** Makes one member the only voter after its group has permanently lost its quorum. */
 @Command(
     name = "force-members",
     description = {
-      "Has this member go on alone, when the majority of its group is lost for ever.",
-      "Without --confirm it changes nothing, and says where the member's log ends: look at each",
-      "member that is left, and take the one with the highest term, and of these the highest index.",
-      "What was acknowledged after that entry is lost. All others begin anew, with empty directories."
+      "Makes this member the only voter after its group has permanently lost its quorum.",
+      "Without --confirm it changes nothing and prints the member's last log entry. Run it on each",
+      "surviving member, and choose the one with the highest term, then the highest index.",
+      "Writes acknowledged after that entry are lost. Start all other members with empty",
+      "directories and --bootstrap never, then add them."
     },
     mixinStandardHelpOptions = true)
 final class ForceMembersCommand extends DirectoryCommand {
@@ -165,9 +166,12 @@ final class ForceMembersCommand extends DirectoryCommand {
     }
     out.printf(
         Locale.ROOT,
-        "%s goes on alone: group %s began anew from its data (epoch %d, identity %s).%n"
-            + "Start it. Then start the others with empty directories, and add each:"
-            + " raftctl members add ID=HOST:PORT%n",
+        "%1$s is now the only member of group %2$s (epoch %3$d, identity %4$s).%n"
+            + "1. Set --bootstrap never (RaftOptions: bootstrap NEVER) on every node. Without it,"
+            + " empty nodes can create a second group.%n"
+            + "2. Start %1$s.%n"
+            + "3. Start the other nodes with empty directories.%n"
+            + "4. Add each of them: raftctl members add ID=HOST:PORT%n",
         node,
         survivor.owner().groupId(),
         alone.ancestry().epoch(),

@@ -11,6 +11,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
@@ -25,9 +26,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "import",
     description = {
-      "Makes an exported snapshot the beginning of a new group, in an empty directory.",
-      "Run it for each member, with the same FILE, cluster, group and members, then start them.",
-      "Give the new group a cluster id of its own: members of the old one cannot meddle then."
+      "Initializes an empty directory from an exported snapshot, as a member of a new group.",
+      "Run it for each member with the same FILE, cluster, group and members. Then start them with",
+      "--bootstrap never. Use a new cluster id, so that members of the old group cannot connect."
     },
     mixinStandardHelpOptions = true)
 final class SnapshotImportCommand implements Callable<Integer> {
@@ -107,6 +108,14 @@ final class SnapshotImportCommand implements Callable<Integer> {
                       manifest.bytes(),
                       manifest.files().size(),
                       manifest.configuration()));
+      if (!json) {
+        out.printf(
+            Locale.ROOT,
+            "Import the same file for every member. Then start them with --cluster-id %s and"
+                + " --bootstrap never (RaftOptions: bootstrap NEVER), so that nodes with empty"
+                + " directories cannot create a second group.%n",
+            clusterId);
+      }
       return RaftCtl.GOOD;
     } catch (StorageException e) {
       if (e.kind() != Kind.CORRUPT) {

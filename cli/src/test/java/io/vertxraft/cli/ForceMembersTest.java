@@ -116,7 +116,8 @@ class ForceMembersTest {
         .as(err.toString())
         .isZero();
 
-    assertThat(out.toString()).contains("n1 goes on alone", "epoch 1", "members add");
+    assertThat(out.toString())
+        .contains("n1 is now the only member", "epoch 1", "--bootstrap never", "members add");
     LevelDbStorage storage = storage();
     GroupStorage group = await(storage.open(N1, Runnable::run));
     MembershipEntry alone = newest(group);

@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
@@ -14,15 +16,31 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 /** What stands in {@code raft-kv.yaml}. */
 final class Manifest {
   private static final Path FILE = Path.of("raft-kv.yaml");
+  private static final Pattern SED = Pattern.compile("sed 's/(.+)/(.+)/'");
 
   private final List<JsonObject> objects = new ArrayList<>();
 
   private Manifest() {}
 
   static Manifest read() throws IOException {
+    return parse(Files.readString(FILE));
+  }
+
+  /**
+   * Returns the manifest after the {@code sed} command that the README gives for the first start.
+   */
+  static Manifest forFirstStart() throws IOException {
+    Matcher sed = SED.matcher(Files.readString(Path.of("README.md")));
+    if (!sed.find()) {
+      throw new AssertionError("README.md has no sed command for the first start");
+    }
+    return parse(Files.readString(FILE).replaceAll(sed.group(1), sed.group(2)));
+  }
+
+  private static Manifest parse(String text) {
     Manifest manifest = new Manifest();
     Yaml yaml = new Yaml(new SafeConstructor(new LoaderOptions()));
-    for (Object document : yaml.loadAll(Files.readString(FILE))) {
+    for (Object document : yaml.loadAll(text)) {
       manifest.objects.add(new JsonObject(Json.encode(document)));
     }
     return manifest;
@@ -53,6 +71,22 @@ final class Manifest {
   List<String> arguments(String pod) {
     return container().getJsonArray("args").stream()
         .map(argument -> argument.toString().replace("$(POD_NAME)", pod))
+        .map(argument -> argument.replace("$(BOOTSTRAP)", configured("BOOTSTRAP")))
         .toList();
+  }
+
+  /** Returns the value of a variable that the container takes from a ConfigMap. */
+  private String configured(String variable) {
+    JsonObject reference =
+        container().getJsonArray("env").stream()
+            .map(JsonObject.class::cast)
+            .filter(entry -> entry.getString("name").equals(variable))
+            .findFirst()
+            .orElseThrow()
+            .getJsonObject("valueFrom")
+            .getJsonObject("configMapKeyRef");
+    return object("ConfigMap", reference.getString("name"))
+        .getJsonObject("data")
+        .getString(reference.getString("key"));
   }
 }

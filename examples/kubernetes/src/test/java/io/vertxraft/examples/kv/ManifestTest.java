@@ -3,6 +3,7 @@ package io.vertxraft.examples.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -23,6 +24,10 @@ class ManifestTest {
   }
 
   private KvServerOptions options(String pod) {
+    return options(manifest, pod);
+  }
+
+  private static KvServerOptions options(Manifest manifest, String pod) {
     AtomicReference<KvServerOptions> started = new AtomicReference<>();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     int code =
@@ -59,6 +64,15 @@ class ManifestTest {
         .hasSize(replicas);
     assertThat(later.raft().getMembers()).isEqualTo(founder.raft().getMembers());
     assertThat(port(manifest.container(), "raft")).isEqualTo(port);
+  }
+
+  @Test
+  void only_the_first_start_may_bootstrap_and_ending_it_restarts_no_pod() throws IOException {
+    Manifest first = Manifest.forFirstStart();
+
+    assertThat(options("kv-0").raft().getBootstrap()).isEqualTo(Bootstrap.NEVER);
+    assertThat(options(first, "kv-0").raft().getBootstrap()).isEqualTo(Bootstrap.AUTO);
+    assertThat(first.statefulSet()).isEqualTo(manifest.statefulSet());
   }
 
   @Test

@@ -27,7 +27,7 @@ final class PodNetwork {
   private static final long WAIT_SECONDS = 120;
   private static final long PAUSE_MS = 200;
 
-  private final Manifest manifest;
+  private Manifest manifest;
   private final Path directory;
   private final Path hosts;
   private final String prefix = "raft" + ProcessHandle.current().pid() + "-";
@@ -95,6 +95,11 @@ final class PodNetwork {
 
   // --- pods
   // ---------------------------------------------------------------------------------------
+
+  /** Applies another manifest, which each pod reads at its next start. */
+  void apply(Manifest changed) {
+    manifest = changed;
+  }
 
   /** Starts a pod at an address that none has had before, with the volume that it had. */
   void start(String pod) throws IOException, InterruptedException {

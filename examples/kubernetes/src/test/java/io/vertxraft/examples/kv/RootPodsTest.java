@@ -6,6 +6,7 @@ import io.vertxraft.examples.kv.PodNetwork.Answer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("root")
 class RootPodsTest {
   private static final List<String> FOUNDERS = List.of("kv-0", "kv-1", "kv-2");
+  private static final long BOOTSTRAP_SECONDS = 8;
 
   @TempDir Path directory;
   private PodNetwork network;
@@ -23,7 +25,7 @@ class RootPodsTest {
   @BeforeEach
   void start() throws Exception {
     PodNetwork.assumePossible();
-    network = new PodNetwork(Manifest.read(), directory);
+    network = new PodNetwork(Manifest.forFirstStart(), directory);
   }
 
   @AfterEach
@@ -57,6 +59,7 @@ class RootPodsTest {
     network.start("kv-2");
     awaitReady("kv-2");
     awaitWrite("kv-2", "three");
+    network.apply(Manifest.read());
 
     for (String later : List.of("kv-3", "kv-4")) {
       network.start(later);
@@ -79,11 +82,53 @@ class RootPodsTest {
   }
 
   @Test
+  void after_scaling_down_to_one_an_empty_majority_waits_to_be_added() throws Exception {
+    List<String> emptied = List.of("kv-1", "kv-2");
+    for (String pod : FOUNDERS) {
+      network.start(pod);
+    }
+    for (String pod : FOUNDERS) {
+      awaitReady(pod);
+    }
+    awaitWrite("kv-0", "first");
+    network.apply(Manifest.read());
+    network.await(0, () -> network.raftctl("kv-0", "members", "remove", "kv-1", "kv-2"));
+
+    network.kill("kv-0");
+    for (String pod : emptied) {
+      network.kill(pod);
+      network.emptyVolume(pod);
+    }
+    for (String pod : emptied) {
+      network.start(pod);
+    }
+    for (String pod : emptied) {
+      network.await(200, () -> network.get(pod, "/health/live"));
+    }
+    // Nothing signals that no group was created, so allow the time that a bootstrap takes.
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(BOOTSTRAP_SECONDS);
+    while (System.nanoTime() < end) {
+      assertThat(network.put("kv-1", "second", "of a second group").status()).isEqualTo(503);
+    }
+
+    network.start("kv-0");
+    awaitReady("kv-0");
+    Answer added =
+        network.raftctl("kv-0", "members", "add", "kv-1=kv-1.kv:7101", "kv-2=kv-2.kv:7101");
+    assertThat(added.status()).as(added.text()).isZero();
+    awaitRead("kv-2", "first");
+  }
+
+  @Test
   void pods_come_back_at_other_addresses_and_one_of_them_with_an_empty_volume() throws Exception {
     for (String pod : FOUNDERS) {
       network.start(pod);
     }
     awaitWrite("kv-0", "first");
+    for (String pod : FOUNDERS) {
+      awaitReady(pod);
+    }
+    network.apply(Manifest.read());
 
     for (String pod : FOUNDERS) {
       network.stop(pod);

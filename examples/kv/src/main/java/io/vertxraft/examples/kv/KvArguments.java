@@ -85,9 +85,16 @@ final class KvArguments {
         MEMBERS,
         "<id=host:port,...>",
         true,
-        "The members that found the group, with the addresses they reach each other at, the same list"
-            + " on every member. Who comes later is added by 'raftctl members'. No default. Allowed"
-            + " ports: 1 to 65535.");
+        "The initial members and their peer addresses; the same list on every node. Add later"
+            + " members with 'raftctl members'. No default. Allowed ports: 1 to 65535.");
+    add(
+        spec,
+        MemberArguments.BOOTSTRAP,
+        "<auto|never>",
+        false,
+        "Whether this node may help to create a new group while --data is empty. Use auto for the"
+            + " group's first start and never afterwards: an empty node then waits for the existing"
+            + " group. Default: auto. Allowed: auto, never.");
     add(
         spec,
         MemberArguments.ADDRESS,
@@ -244,6 +251,7 @@ final class KvArguments {
     String pattern = MemberArguments.pattern(given);
     raft.setAddress(address)
         .setAddressPattern(pattern)
+        .setBootstrap(MemberArguments.bootstrap(given))
         .setMembers(
             MemberArguments.parse(
                 id, given.text(MEMBERS, ""), address, pattern, given.text(PRIORITIES, null)));

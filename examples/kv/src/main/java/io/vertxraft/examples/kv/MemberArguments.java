@@ -1,5 +1,6 @@
 package io.vertxraft.examples.kv;
 
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.options.OptionText;
@@ -9,12 +10,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reads {@code --members} and {@code --priorities}. */
+/** Reads the options that describe the initial members and this node's place among them. */
 final class MemberArguments {
   private static final String MEMBERS = "--members";
   private static final String PRIORITIES = "--priorities";
   static final String ADDRESS = "--address";
   static final String PATTERN = "--address-pattern";
+  static final String BOOTSTRAP = "--bootstrap";
 
   private MemberArguments() {}
 
@@ -101,6 +103,23 @@ final class MemberArguments {
               .formatted(PATTERN, typed, PeerResolver.ID, PeerResolver.ID),
           e);
     }
+  }
+
+  /**
+   * Returns whether this node may create a group while its data directory is empty.
+   *
+   * @throws IllegalArgumentException naming the option, its value and what is allowed
+   */
+  static Bootstrap bootstrap(GivenOptions given) {
+    String typed = given.text(BOOTSTRAP, RaftOptions.DEFAULT_BOOTSTRAP.name()).strip();
+    for (Bootstrap mode : Bootstrap.values()) {
+      if (mode.name().equalsIgnoreCase(typed)) {
+        return mode;
+      }
+    }
+    throw new IllegalArgumentException(
+        "%s is '%s', allowed is auto for the first start of a group, or never for every later one"
+            .formatted(BOOTSTRAP, typed));
   }
 
   private static String located(String id, String pattern) {

@@ -2,6 +2,7 @@ package io.vertxraft.examples.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -112,6 +113,35 @@ class KvMainTest {
             assertThat(all).as(option).containsPattern("[\":=\\[]" + text + "\\b");
           }
         });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"never, NEVER", "NEVER, NEVER", "' Never ', NEVER", "auto, AUTO"})
+  void bootstrap_is_read_from_a_flag_or_a_variable(String typed, Bootstrap expected) {
+    assertThat(run(Map.of())).isEqualTo(KvMain.STOPPED);
+    assertThat(started.get().raft().getBootstrap()).isEqualTo(Bootstrap.AUTO);
+
+    assertThat(run(Map.of("--bootstrap", typed))).isEqualTo(KvMain.STOPPED);
+    assertThat(started.get().raft().getBootstrap()).isEqualTo(expected);
+
+    environment.put("RAFT_KV_BOOTSTRAP", typed);
+    assertThat(run(Map.of())).isEqualTo(KvMain.STOPPED);
+    assertThat(started.get().raft().getBootstrap()).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"nevr", "false", "true"})
+  void an_unknown_bootstrap_mode_is_refused_with_its_source(String typed) {
+    environment.put("RAFT_KV_BOOTSTRAP", typed);
+
+    assertThat(run(Map.of())).isEqualTo(KvMain.USAGE);
+    assertThat(text(err))
+        .contains("--bootstrap is '" + typed + "', allowed is auto", "never", "RAFT_KV_BOOTSTRAP");
+  }
+
+  @Test
+  void an_empty_bootstrap_flag_does_not_fall_back_to_auto() {
+    assertThat(run(Map.of("--bootstrap", ""))).isEqualTo(KvMain.USAGE);
   }
 
   @Test
