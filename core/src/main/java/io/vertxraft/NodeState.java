@@ -13,7 +13,7 @@ public enum NodeState {
    * Runs, and belongs to no group yet: {@link RaftNode#changeMembership} on a member takes it in.
    */
   WAITING,
-  /** Knows that it is no member any more; may be closed. */
+  /** Has learned of its removal: refuses commands and reads, and may be closed. */
   REMOVED,
   /** Storage or state machine failed; answers {@code status()} only. */
   FAILED,

@@ -14,4 +14,9 @@ public interface RequestSender {
    *     state machine says to a query. Completes on the client's context
    */
   Future<Buffer> execute(ClientRequest request);
+
+  /** Whether this sender depends on one node that has left its group, so retrying is pointless. */
+  default boolean hasLeftGroup() {
+    return false;
+  }
 }

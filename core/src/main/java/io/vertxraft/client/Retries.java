@@ -102,7 +102,13 @@ final class Retries {
           end(call, null, unknown(call, Unknown.Reason.SESSION_EXPIRED, rejected.getMessage()));
         }
       }
-      default -> retry(call);
+      default -> {
+        if (link.hasLeftGroup()) {
+          giveUp(call);
+        } else {
+          retry(call);
+        }
+      }
     }
   }
 

@@ -205,7 +205,11 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
     SessionOptions valid = new SessionOptions(sessionOptions).validate();
     return onContext(
         () ->
-            ClientSession.open(scheduler, clientRequests::execute, valid, calls.questions())
+            ClientSession.open(
+                    scheduler,
+                    new LocalSender(clientRequests, this::member),
+                    valid,
+                    calls.questions())
                 .map(this::adopt));
   }
 

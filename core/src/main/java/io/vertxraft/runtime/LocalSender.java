@@ -1,0 +1,30 @@
+package io.vertxraft.runtime;
+
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertxraft.NodeState;
+import io.vertxraft.client.RequestSender;
+import io.vertxraft.spi.ClientRequest;
+import java.util.function.Supplier;
+
+/** Sends the requests of a session to the node in the same process. */
+final class LocalSender implements RequestSender {
+  private final ClientRequests requests;
+  private final Supplier<GroupMember> member;
+
+  LocalSender(ClientRequests requests, Supplier<GroupMember> member) {
+    this.requests = requests;
+    this.member = member;
+  }
+
+  @Override
+  public Future<Buffer> execute(ClientRequest request) {
+    return requests.execute(request);
+  }
+
+  @Override
+  public boolean hasLeftGroup() {
+    GroupMember running = member.get();
+    return running != null && running.state() == NodeState.REMOVED;
+  }
+}
