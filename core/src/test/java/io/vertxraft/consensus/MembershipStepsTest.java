@@ -7,6 +7,7 @@ import io.vertxraft.protocol.MembershipEntry.Change;
 import io.vertxraft.protocol.MembershipEntry.Ended;
 import io.vertxraft.protocol.MembershipEntry.Member;
 import io.vertxraft.protocol.MembershipEntry.Outcome;
+import io.vertxraft.protocol.MembershipEntry.Seat;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -252,6 +253,40 @@ class MembershipStepsTest {
     MembershipEntry grown = last(ask(without, Set.of(), "n4"));
     assertThat(grown.configuration()).hasToString("[n1, n3, n4] learners [n2]");
     assertThat(grown.isChanging()).isFalse();
+  }
+
+  @Test
+  void theJointPhaseNeedsAWorkingVoterThatMayLead() {
+    MembershipEntry now = group("n1", "n2", "n3", "n4");
+    sight.withoutPriority.addAll(List.of("n2", "n3"));
+    MembershipEntry begun = ask(now, Set.of("n1"));
+    sight.silence.put("n4", TIMEOUT);
+
+    assertThat(refusal(now, request(Set.of("n1")))).contains("n2, n3 have priority 0");
+    assertThat(steps.after(begun).waitsFor()).contains("n4 does not answer");
+    sight.waitedNanos = 11 * TIMEOUT;
+    assertThat(last(begun).members()).isEqualTo(now.members());
+    assertThat(last(begun).ended().outcome()).isEqualTo(Outcome.GIVEN_UP);
+  }
+
+  @Test
+  void aLearnerWithAReplacedDiskIsPromotedOnlyWhenItHasCaughtUpAndIsRestoredAsALearner() {
+    Member learner = group("n2").member("n2").wished(Seat.LEARNER).replacedBy(123);
+    MembershipEntry now = group("n1", "n2").with(learner);
+    sight.behind.add("n2");
+
+    MembershipEntry promoting = ask(now, Set.of(), "n2");
+    assertThat(last(promoting).isPending()).isTrue();
+    MembershipEntry removing = ask(now, Set.of("n2"), "n3");
+    for (MembershipEntry pending : List.of(promoting, removing)) {
+      MembershipEntry restored = MembershipSteps.withdrawn(pending, Outcome.CANCELLED, "");
+      assertThat(restored.member("n2").wish()).isEqualTo(Seat.LEARNER);
+    }
+  }
+
+  @Test
+  void messagesPutAnIpv6AddressInBrackets() {
+    assertThat(Member.voter("n1", 1, "::1", 7_100, 1).address()).isEqualTo("[::1]:7100");
   }
 
   @Test

@@ -27,6 +27,7 @@ public final class BugBank {
     all.addAll(SkipBugs.all());
     all.addAll(DirectoryBugs.all());
     all.addAll(MembershipBugs.all());
+    all.addAll(ChangeOutcomeBugs.all());
     all.addAll(PendingBugs.all());
     return List.copyOf(all);
   }

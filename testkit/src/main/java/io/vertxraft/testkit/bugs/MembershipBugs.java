@@ -22,12 +22,12 @@ import java.util.stream.Stream;
 
 /** Bugs in changing the members, after the reports of others. */
 final class MembershipBugs {
-  private static final long T = 200;
+  static final long T = 200;
   private static final long PATIENCE_MS = 100 * T;
   private static final long SEED = 3;
 
   /** Members come and go without harm. */
-  private static final String CHANGES = "R-40";
+  static final String CHANGES = "R-40";
 
   private static final PlantedBug PENDING_FORGOTTEN =
       new PlantedBug(
@@ -254,7 +254,7 @@ final class MembershipBugs {
   // -----------------------------------------------------------------------
 
   /** Three members of which n1 leads, and nodes that wait. */
-  private static SimCluster begun(int... waiting) {
+  static SimCluster begun(int... waiting) {
     return begun(T, waiting);
   }
 
@@ -279,7 +279,7 @@ final class MembershipBugs {
     return cluster;
   }
 
-  private static void write(SimCluster cluster, int count) {
+  static void write(SimCluster cluster, int count) {
     int written = 0;
     for (int attempt = 0; written < count && attempt < 100 + count; attempt++) {
       SimNode leader = cluster.leader();
@@ -297,7 +297,7 @@ final class MembershipBugs {
     Stories.require(written == count, Stories.LIVENESS, "the group does not serve");
   }
 
-  private static Member member(int number) {
+  static Member member(int number) {
     return new Member("n" + number, "sim", number);
   }
 
@@ -305,16 +305,16 @@ final class MembershipBugs {
     return new MembershipChange().setMembers(List.of(member(4), member(5), member(6)));
   }
 
-  private static Future<MembershipReport> ask(SimCluster cluster, MembershipChange change) {
+  static Future<MembershipReport> ask(SimCluster cluster, MembershipChange change) {
     return cluster.leader().runtime().changeMembership(change);
   }
 
-  private static void change(SimCluster cluster, MembershipChange change) {
+  static void change(SimCluster cluster, MembershipChange change) {
     Future<MembershipReport> done = ask(cluster, change);
     until(cluster, done::isComplete, "the change does not end");
   }
 
-  private static void until(SimCluster cluster, BooleanSupplier condition, String otherwise) {
+  static void until(SimCluster cluster, BooleanSupplier condition, String otherwise) {
     Stories.require(cluster.runUntil(condition, PATIENCE_MS), Stories.LIVENESS, otherwise);
   }
 
