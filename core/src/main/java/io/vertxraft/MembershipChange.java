@@ -13,7 +13,8 @@ import java.util.List;
  * Any number of them in one change: the group goes from the old members to the new ones at once,
  * and not by way of lists that nobody has asked for.
  *
- * <p>An object that is sent again is the same request, and changes nothing twice.
+ * <p>An object that is sent again is the same request, and changes nothing twice: it gets the
+ * outcome of the first attempt. To try again after a change was aborted, create a new object.
  */
 @DataObject
 @JsonGen(publicConverter = false)
@@ -65,7 +66,10 @@ public class MembershipChange {
     return this;
   }
 
-  /** A member goes. */
+  /**
+   * Removes a member. If the id is not a member, a request that changes nothing else succeeds with
+   * {@link MembershipReport#isChanged()} false, and any other request is refused.
+   */
   public MembershipChange remove(String nodeId) {
     removed.add(GroupIdentity.requireId("nodeId", nodeId));
     return this;
@@ -141,8 +145,9 @@ public class MembershipChange {
   }
 
   /**
-   * For how many milliseconds a new member may be silent before the change is given up; 0 for ever.
-   * However long it takes to give it everything, that is no reason.
+   * Returns for how many milliseconds a member that is added or promoted may be silent, or make no
+   * progress, before the change is aborted; 0 for no limit. A slow member that keeps gaining on the
+   * leader may take any time. A member that answers gets at least ten election timeouts.
    */
   public long getSilenceLimitMs() {
     return silenceLimitMs;

@@ -167,7 +167,7 @@ public interface RaftNode extends RaftCommands {
    * ones are given everything before they vote; those who leave may be closed when the change is
    * done. Once begun, it is carried out by whoever leads, whatever becomes of this member.
    *
-   * <p>The change is refused if too few of the future voters would answer; the new ones count as
+   * <p>The change is refused if too few of the future voters store entries; the new ones count as
    * present. A new node waits for it with {@link RaftOptions#getAddress()} set.
    *
    * @return completes when the change is done; with {@link MembershipChange#isDryRun()} at once.
@@ -181,10 +181,11 @@ public interface RaftNode extends RaftCommands {
   }
 
   /**
-   * Calls the change under way off, which is possible until a new member votes.
+   * Cancels the pending change, which is possible until the voters change.
    *
    * @return completes when the members are as before; fails with {@link RaftException.Rejected} for
-   *     {@code MEMBERSHIP_REFUSED} if it is too late
+   *     {@code MEMBERSHIP_REFUSED} if it is too late, and with {@link RaftException.Unknown} if the
+   *     cancellation is not confirmed within {@link RaftOptions#getApplyTimeoutMs()}
    */
   default Future<Void> cancelMembershipChange() {
     return Future.failedFuture(new UnsupportedOperationException("this node has fixed members"));

@@ -75,7 +75,7 @@ final class MembersCommand implements Runnable {
           (id, member) ->
               table.row(
                   id,
-                  "%s:%d".formatted(member.getString("host"), member.getInteger("port")),
+                  address(member),
                   seat(members, "voters", "learners", id),
                   changing ? seat(members, "nextVoters", "nextLearners", id) : null,
                   answering.isEmpty() ? null : answering.contains(id) ? "yes" : "no"));
@@ -91,6 +91,12 @@ final class MembersCommand implements Runnable {
         lines.add("%s runs and is no member".formatted(Plain.text(String.valueOf(id))));
       }
       return lines;
+    }
+
+    /** The form that {@code members add} accepts. */
+    private static String address(JsonObject member) {
+      String host = member.getString("host");
+      return (host.contains(":") ? "[%s]:%d" : "%s:%d").formatted(host, member.getInteger("port"));
     }
 
     private static String seat(JsonObject members, String voters, String learners, String id) {
@@ -122,7 +128,8 @@ final class MembersCommand implements Runnable {
         paramLabel = "SECONDS",
         defaultValue = "60",
         description =
-            "Give up if a new member is silent for so long; 0: never (default: ${DEFAULT-VALUE}).")
+            "Abort if a new member is silent or makes no progress for this long; 0: never"
+                + " (default: ${DEFAULT-VALUE}).")
     private long silenceLimitSeconds;
 
     @Override
@@ -231,7 +238,7 @@ final class MembersCommand implements Runnable {
   /** Calls a change off. */
   @Command(
       name = "cancel",
-      description = "Calls the change under way off; possible until a new member votes.",
+      description = "Cancels the pending change; possible until the voters change.",
       mixinStandardHelpOptions = true)
   static final class Cancel extends ActionCommand {
     Cancel() {}

@@ -52,6 +52,19 @@ class LiveCommandsTest extends LiveStory {
   }
 
   @Test
+  void members_list_puts_ipv6_addresses_in_brackets() {
+    JsonArray voters =
+        new JsonArray()
+            .add(new JsonObject().put("nodeId", "n1").put("host", "::1").put("port", 7100))
+            .add(new JsonObject().put("nodeId", "n2").put("host", "h2").put("port", 7100));
+    console.on("api/v1/members", new JsonObject().put("voters", voters));
+
+    assertThat(raftctl("members", "list")).isZero();
+
+    assertThat(out()).contains(" [::1]:7100 ", " h2:7100 ");
+  }
+
+  @Test
   void json_is_what_the_console_said() {
     JsonObject state = ScriptedConsole.state("HEALTHY", "Healthy");
     console.on("api/v1/state", state);

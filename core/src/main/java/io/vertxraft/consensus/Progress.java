@@ -157,7 +157,7 @@ public final class Progress {
   }
 
   /** Whether the follower reports that its disk is too full to accept entries. */
-  boolean isDiskFull() {
+  public boolean isDiskFull() {
     return (features & HeartbeatReply.DISK_FULL) != 0;
   }
 

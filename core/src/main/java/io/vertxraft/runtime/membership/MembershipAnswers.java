@@ -73,7 +73,8 @@ final class MembershipAnswers {
     }
     MembershipRequest.Answer given = answer.get();
     MembershipReport report =
-        MembershipReports.of(before, given.next(), given.version(), answering());
+        MembershipReports.of(
+            before, given.next(), given.version(), answering().and(this::hasDiskSpace));
     return json(given).put("report", report.toJson());
   }
 
@@ -111,6 +112,11 @@ final class MembershipAnswers {
   private static MembershipRequest.Member member(Member member, boolean votes) {
     return new MembershipRequest.Member(
         member.getNodeId(), member.getHost(), member.getPort(), member.getPriority(), votes);
+  }
+
+  /** A member with a full disk answers, but does not help to commit. */
+  private boolean hasDiskSpace(String id) {
+    return core.followers().stream().noneMatch(f -> f.nodeId().equals(id) && f.isDiskFull());
   }
 
   private Predicate<String> answering() {

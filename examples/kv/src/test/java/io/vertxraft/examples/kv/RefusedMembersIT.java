@@ -29,9 +29,15 @@ class RefusedMembersIT extends ProcessStory {
   }
 
   @Test
-  void a_node_that_is_not_the_one_at_its_address_is_named() throws IOException {
+  void a_mistyped_id_and_a_wrong_address_are_named() throws IOException {
     describeNewcomer("n5");
     startWaiting("n5");
+    JsonObject mistyped = new JsonObject().put("remove", "n33");
+    assertThat(askForMembers("n1", mistyped).text()).contains("the group has no member n33");
+    Answer replaced = askForMembers("n1", mistyped.put("add", "n5=" + newcomers.get("n5")));
+    assertThat(replaced.status()).isEqualTo(409);
+    assertThat(replaced.text()).contains("cannot remove n33");
+
     Answer refused =
         askForMembers(
             "n1",

@@ -10,6 +10,7 @@ import io.vertxraft.console.ActionEffect;
 import io.vertxraft.console.ActionParameter;
 import io.vertxraft.console.ConsoleAction;
 import io.vertxraft.console.impl.text.Words;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -73,7 +74,8 @@ final class MembershipActions {
               "silenceLimitMs",
               "Silence limit",
               MembershipChange.DEFAULT_SILENCE_LIMIT_MS,
-              "for how many ms a new member may be silent before the change is given up"));
+              "for how many ms a new member may be silent or make no progress before the change"
+                  + " is aborted"));
     }
 
     private static ActionParameter text(String name, String title, String description) {
@@ -137,13 +139,24 @@ final class MembershipActions {
 
     @Override
     public Future<String> run(ActionCall call) {
+      MembershipChange change = change(call);
       return call.node()
-          .changeMembership(change(call))
+          .changeMembership(change)
           .map(
               report ->
                   report.isChanged()
-                      ? "the members are as asked; who has left may be closed"
-                      : "the members were as asked already");
+                      ? "the members are as requested; removed nodes can be stopped"
+                      : "nothing changed: " + whyUnchanged(change));
+    }
+
+    /** Names the ids that were to be removed, because they may be mistyped. */
+    private static String whyUnchanged(MembershipChange change) {
+      List<String> absent = new ArrayList<>(change.getRemoved());
+      change.getVoters().forEach(member -> absent.remove(member.getNodeId()));
+      change.getLearners().forEach(member -> absent.remove(member.getNodeId()));
+      return absent.isEmpty()
+          ? "the members are already as requested"
+          : "the group has no member " + String.join(" or ", absent);
     }
   }
 
@@ -166,7 +179,7 @@ final class MembershipActions {
 
     @Override
     public String description() {
-      return "The members stay as they are. Possible until a new one votes.";
+      return "The members stay as they are. Possible until the voters change.";
     }
 
     @Override
