@@ -40,6 +40,21 @@ final class CertificateAuthority implements AutoCloseable {
    */
   record Identity(PrivateKey key, X509Certificate certificate) {}
 
+  /** The role that a certificate states, as extended key usages and alternative names. */
+  enum Role {
+    MEMBER("serverAuth,clientAuth", "uri:urn:vertx-raft:member"),
+    /** The second URI names no node, so members that do not know roles refuse it as a peer too. */
+    CLIENT("clientAuth", "uri:urn:vertx-raft:client,uri:raft://client");
+
+    private final String usages;
+    private final String names;
+
+    Role(String usages, String names) {
+      this.usages = usages;
+      this.names = names;
+    }
+  }
+
   private CertificateAuthority(Path folder) throws IOException {
     this.folder = Files.createTempDirectory(folder, ".making", PemFile.mode(folder, "rwx------"));
     this.store = this.folder.resolve("store.p12");
@@ -87,14 +102,14 @@ final class CertificateAuthority implements AutoCloseable {
    * Makes a key and a certificate that this authority signs.
    *
    * @param name the common name
+   * @param role what the certificate may be used for
    * @param alternatives further names, as {@code dns:...}, {@code ip:...} and {@code uri:...}
    */
-  Identity issue(String name, int days, List<String> alternatives) throws IOException {
+  Identity issue(String name, Role role, int days, List<String> alternatives) throws IOException {
     List<String> more = new ArrayList<>(List.of("-signer", ALIAS, "-ext", "ku:c=digitalSignature"));
-    more.addAll(List.of("-ext", "eku=serverAuth,clientAuth"));
-    if (!alternatives.isEmpty()) {
-      more.addAll(List.of("-ext", "san=" + String.join(",", alternatives)));
-    }
+    List<String> names = new ArrayList<>(alternatives);
+    names.add(role.names);
+    more.addAll(List.of("-ext", "eku=" + role.usages, "-ext", "san=" + String.join(",", names)));
     return make("made-" + name, name, days, more);
   }
 

@@ -1,6 +1,7 @@
 package io.vertxraft.cli;
 
 import io.vertxraft.cli.CertificateAuthority.Identity;
+import io.vertxraft.cli.CertificateAuthority.Role;
 import io.vertxraft.options.OptionText;
 import io.vertxraft.spi.GroupIdentity;
 import java.io.IOException;
@@ -80,11 +81,14 @@ final class CertsCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
+  /** The role of a certificate, and its alternative names. */
+  private record Holder(Role role, List<String> names) {}
+
   CertsCommand() {}
 
   @Override
   public Integer call() throws IOException {
-    Map<String, List<String>> wanted = wanted();
+    Map<String, Holder> wanted = wanted();
     if (days < 1 || days > CertificateAuthority.DAYS) {
       throw wrong("--days is %d: use 1 to %d".formatted(days, CertificateAuthority.DAYS));
     }
@@ -98,7 +102,7 @@ final class CertsCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     try (CertificateAuthority authority = authority(out)) {
       X509Certificate own = authority.own().certificate();
-      for (Map.Entry<String, List<String>> one : wanted.entrySet()) {
+      for (Map.Entry<String, Holder> one : wanted.entrySet()) {
         make(authority, one.getKey(), fittingDays(own), one.getValue(), out);
       }
     } catch (GeneralSecurityException e) {
@@ -115,9 +119,9 @@ final class CertsCommand implements Callable<Integer> {
 
   // --- whom for ----------------------------------------------------------------------------------
 
-  /** Names of certificates, members first, each with the further names that stand in it. */
-  private Map<String, List<String>> wanted() {
-    Map<String, List<String>> wanted = new LinkedHashMap<>();
+  /** Returns the certificates to issue by name, members first. */
+  private Map<String, Holder> wanted() {
+    Map<String, Holder> wanted = new LinkedHashMap<>();
     for (String member : OptionText.list(members)) {
       int equals = member.indexOf('=');
       String id = equals < 0 ? member : member.substring(0, equals);
@@ -127,25 +131,24 @@ final class CertsCommand implements Callable<Integer> {
         names.add("uri:raft://%s/%s".formatted(cluster, requireId("--members", id)));
       }
       names.addAll(equals < 0 ? List.of() : host(member.substring(equals + 1)));
-      add(wanted, "--members", id, names);
+      add(wanted, "--members", id, new Holder(Role.MEMBER, names));
     }
     if (wanted.isEmpty()) {
       throw wrong("--members is empty: name the members, such as n1,n2,n3");
     }
     for (String client : OptionText.list(clients)) {
-      add(wanted, "--clients", client, List.of());
+      add(wanted, "--clients", client, new Holder(Role.CLIENT, List.of()));
     }
     return wanted;
   }
 
-  private void add(
-      Map<String, List<String>> wanted, String option, String name, List<String> names) {
+  private void add(Map<String, Holder> wanted, String option, String name, Holder holder) {
     if (requireId(option, name).equalsIgnoreCase(AUTHORITY)) {
       throw wrong(
           "%s has '%s', which is the name of the authority's files: name it otherwise"
               .formatted(option, name));
     }
-    if (wanted.put(name, names) != null) {
+    if (wanted.put(name, holder) != null) {
       throw wrong("'%s' is named twice in --members and --clients".formatted(name));
     }
   }
@@ -217,18 +220,14 @@ final class CertsCommand implements Callable<Integer> {
   }
 
   private void make(
-      CertificateAuthority authority,
-      String name,
-      int validDays,
-      List<String> names,
-      PrintWriter out)
+      CertificateAuthority authority, String name, int validDays, Holder holder, PrintWriter out)
       throws IOException, GeneralSecurityException {
     boolean isThere = isThere(name);
     if (isThere && !renew) {
       say(out, name, "kept; --renew replaces it", PemFile.certificate(certificate(name)));
       return;
     }
-    Identity made = authority.issue(name, validDays, names);
+    Identity made = authority.issue(name, holder.role(), validDays, holder.names());
     write(name, made);
     say(out, name, isThere ? "renewed" : "made", made.certificate());
   }

@@ -74,14 +74,20 @@ class CertsTest {
     }
     assertThat(certificate("n1").getSubjectX500Principal().getName()).isEqualTo("CN=n1");
     assertThat(certificate("n1").getSubjectAlternativeNames().toString())
-        .contains("raft://shop/n1", "db1.example");
-    assertThat(certificate("client").getSubjectAlternativeNames()).isNull();
+        .contains("raft://shop/n1", "db1.example", "urn:vertx-raft:member");
+    assertThat(certificate("client").getSubjectAlternativeNames())
+        .containsExactly(List.of(6, "urn:vertx-raft:client"), List.of(6, "raft://client"));
+    assertThat(certificate("client").getExtendedKeyUsage())
+        .as("clientAuth only")
+        .containsExactly("1.3.6.1.5.5.7.3.2");
     assertThat(authority.getBasicConstraints()).isZero();
     assertThat(certificate("n1").getBasicConstraints()).isNegative();
 
     assertThat(run("--members", "n1,n3")).isZero();
     assertThat(contents()).containsAllEntriesOf(before).containsKey("n3.key");
     certificate("n3").verify(authority.getPublicKey());
+    assertThat(certificate("n3").getSubjectAlternativeNames())
+        .containsExactly(List.of(6, "urn:vertx-raft:member"));
 
     assertThat(run("--members", "n1", "--renew", "--days", "9")).isZero();
     assertThat(contents().get("ca.key")).isEqualTo(before.get("ca.key"));
