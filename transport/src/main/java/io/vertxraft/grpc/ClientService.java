@@ -3,6 +3,7 @@ package io.vertxraft.grpc;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.grpc.server.GrpcServer;
 import io.vertx.grpc.server.GrpcServerRequest;
@@ -81,6 +82,9 @@ final class ClientService {
         .response()
         .headers()
         .set(Handshake.MESSAGE_BYTES_MAX, Integer.toString(options.getMessageBytesMax()));
+    // Vert.x would announce gzip when it writes the head.
+    HttpServerResponse http = below.response();
+    http.headersEndHandler(v -> http.headers().set("grpc-accept-encoding", ServedStream.IDENTITY));
     new ServedStream(context, this, options, below, request, () -> streams--).open();
   }
 

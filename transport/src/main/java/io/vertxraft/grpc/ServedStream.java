@@ -27,7 +27,8 @@ import java.util.concurrent.RejectedExecutionException;
 final class ServedStream {
   private static final Logger LOGGER = Logs.of(ServedStream.class);
 
-  private static final String IDENTITY = "identity";
+  /** The only message encoding that is accepted: decompressed sizes cannot be bounded. */
+  static final String IDENTITY = "identity";
 
   private final ContextInternal context;
   private final ClientService service;
@@ -46,6 +47,11 @@ final class ServedStream {
   private boolean paused;
   private boolean halfClosed;
   private boolean over;
+
+  /** How the stream ends; anything but OK means that no further calls are accepted. */
+  private GrpcStatus status = GrpcStatus.OK;
+
+  private String statusMessage;
 
   /**
    * Creates a stream.
@@ -72,12 +78,8 @@ final class ServedStream {
   }
 
   void open() {
-    request.invalidMessageHandler(e -> service.tooLarge());
-    request.messageHandler(
-        message -> {
-          backlog.add(message);
-          readOn();
-        });
+    request.invalidMessageHandler(e -> tooLarge());
+    request.messageHandler(this::arrived);
     request.exceptionHandler(e -> end());
     request.errorHandler(e -> end());
     request.endHandler(
@@ -96,6 +98,39 @@ final class ServedStream {
     response.writeHead();
   }
 
+  private void arrived(GrpcMessage message) {
+    if (status != GrpcStatus.OK) {
+      return;
+    }
+    if (message.encoding().equals(IDENTITY)) {
+      backlog.add(message);
+      readOn();
+    } else {
+      service.malformed("it is compressed");
+      reject(GrpcStatus.UNIMPLEMENTED, "compressed calls are not supported: disable compression");
+    }
+  }
+
+  private void tooLarge() {
+    service.tooLarge();
+    reject(
+        GrpcStatus.RESOURCE_EXHAUSTED,
+        "a call is larger than messageBytesMax %d: send less, or raise the limit on the member"
+            .formatted(messageBytesMax));
+  }
+
+  /**
+   * Ends the stream with an error, since a call that cannot be read has no id to answer. Earlier
+   * calls are answered first, and later ones are not executed.
+   */
+  private void reject(GrpcStatus error, String message) {
+    if (status == GrpcStatus.OK) {
+      status = error;
+      statusMessage = message;
+      endIfAnswered();
+    }
+  }
+
   private void read(GrpcMessage message) {
     int bytes = message.payload().length();
     if (bytes == 0) {
@@ -103,10 +138,6 @@ final class ServedStream {
     }
     ClientCall call;
     try {
-      if (!message.encoding().equals(IDENTITY)) {
-        // What expands on arrival cannot be bounded beforehand.
-        throw new ProtocolException("it is compressed with " + message.encoding());
-      }
       call = ClientCodec.parseCall(message.payload().getBytes());
     } catch (ProtocolException e) {
       service.malformed(e.getMessage());
@@ -196,10 +227,11 @@ final class ServedStream {
 
   /** A client that sends nothing more still gets all its answers. */
   private void endIfAnswered() {
-    if (halfClosed && callsInFlight == 0 && backlog.isEmpty() && !over) {
+    boolean takesNoMore = halfClosed || status != GrpcStatus.OK;
+    if (takesNoMore && callsInFlight == 0 && backlog.isEmpty() && !over) {
       end();
       try {
-        response.status(GrpcStatus.OK).end();
+        response.status(status).statusMessage(statusMessage).end();
       } catch (IllegalStateException e) {
         LOGGER.log(Level.TRACE, "a client's stream was over before it was ended", e);
       }

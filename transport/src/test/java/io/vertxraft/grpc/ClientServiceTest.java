@@ -18,6 +18,8 @@ import io.vertx.core.net.SocketAddress;
 import io.vertx.grpc.client.GrpcClient;
 import io.vertx.grpc.client.GrpcClientRequest;
 import io.vertx.grpc.client.GrpcClientResponse;
+import io.vertx.grpc.common.GrpcMessage;
+import io.vertx.grpc.common.GrpcStatus;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.grpc.ServingMember.Served;
 import io.vertxraft.grpc.proto.ClientAnswer;
@@ -68,6 +70,10 @@ class ClientServiceTest {
     private final GrpcClient grpc;
 
     RawClient(ServingMember member) {
+      this(member, "identity");
+    }
+
+    RawClient(ServingMember member, String encoding) {
       grpc =
           GrpcClient.client(
               vertx,
@@ -79,7 +85,8 @@ class ClientServiceTest {
               grpc.request(
                   SocketAddress.inetSocketAddress(member.address.port(), TestNode.HOST),
                   ClientMethod.CLIENT));
-      request.write(Buffer.buffer());
+      request.encoding(encoding);
+      request.writeMessage(GrpcMessage.message(encoding, Buffer.buffer()));
       response = get(request.response());
       response.handler(bytes -> answers.add(ClientCodec.parseAnswer(bytes.getBytes())));
       response.endHandler(ended::complete);
@@ -160,12 +167,38 @@ class ClientServiceTest {
     RawClient raw = new RawClient(n1);
     get(raw.request.write(Buffer.buffer(new byte[] {10, 127, 1})));
     get(raw.request.write(Buffer.buffer()));
-    get(raw.request.write(Buffer.buffer(new byte[200_000])));
     raw.write(call(1, "put"));
     n1.next().ok("done");
     assertThat(raw.next().getCallId()).isEqualTo(1);
     assertThat(n1.transport.stats().droppedMalformed()).isEqualTo(1);
-    assertThat(n1.transport.stats().droppedTooLarge()).isEqualTo(1);
+  }
+
+  @Test
+  void anOversizedCallEndsTheStreamAfterEarlierCallsAreAnswered() {
+    ServingMember n1 =
+        new ServingMember(vertx, serving().setMessageBytesMax(100_000), address("n1"));
+    RawClient raw = new RawClient(n1);
+    raw.write(call(1, "earlier"));
+    get(raw.request.write(Buffer.buffer(new byte[200_000])));
+    raw.write(call(2, "later"));
+    TestNode.until(vertx, () -> n1.transport.stats().droppedTooLarge() == 1);
+    n1.next().ok("done");
+
+    assertThat(raw.next().getCallId()).isEqualTo(1);
+    TestNode.until(vertx, () -> raw.response.status() != null);
+    assertThat(raw.response.status()).isEqualTo(GrpcStatus.RESOURCE_EXHAUSTED);
+    assertThat(n1.asked).isEmpty();
+  }
+
+  @Test
+  void aCompressedCallEndsTheStreamAndTheAcceptedEncodingIsNamed() {
+    ServingMember n1 = member(new ClientLimits());
+    RawClient raw = new RawClient(n1, "gzip");
+
+    TestNode.until(vertx, () -> raw.response.status() != null);
+    assertThat(raw.response.status()).isEqualTo(GrpcStatus.UNIMPLEMENTED);
+    assertThat(raw.response.headers().get("grpc-accept-encoding")).isEqualTo("identity");
+    assertThat(n1.asked).isEmpty();
   }
 
   @Test
