@@ -38,3 +38,22 @@ tool authority -gencert -alias authority -infile expired.csr -outfile expired.cr
 tool expired -importcert -noprompt -alias authority -file authority.pem
 tool expired -importcert -alias expired -file expired.crt
 rm expired.csr expired.crt
+
+# Certificates in the forms that raftctl issues, with a longer validity.
+make raftctl "CN=vertx-raft authority" bc:c
+
+# FILE NAME USAGES [ALTERNATIVE NAMES]
+issue() {
+  cp raftctl.p12 "$1.p12"
+  tool "$1" -genkeypair -alias "$1" -keyalg EC -validity 36500 -dname "CN=$2" -signer raftctl -ext "eku=$3" ${4:+-ext "san=$4"}
+  tool "$1" -delete -alias raftctl
+}
+
+# Before certificates stated a role: members without and with an address, and clients.
+for name in n1 n2 n3 client app; do
+  issue "roleless-$name" "$name" serverAuth,clientAuth
+done
+issue roleless-n4 n4 serverAuth,clientAuth dns:db4.example
+# With a role. The client has the name of a member.
+issue member-n5 n5 serverAuth,clientAuth uri:urn:vertx-raft:member
+issue client-n2 n2 clientAuth uri:urn:vertx-raft:client,uri:raft://client

@@ -58,6 +58,7 @@ final class GrpcDialer implements Dialer {
             new OutboundCall.Listener() {
               @Override
               public void opened(WriteStream<Buffer> stream, MultiMap said) {
+                reader.answered(said);
                 listener.opened(new GrpcOutlet(stream, Handshake.messageBytesMax(said)));
               }
 

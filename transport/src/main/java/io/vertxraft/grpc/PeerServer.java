@@ -123,7 +123,7 @@ final class PeerServer implements WireProtocol.Listening {
           }
         });
     request.connection().closeHandler(v -> inbound.forget());
-    Handshake.putResponse(response.headers(), streams.self());
+    streams.putResponse(response.headers());
     // At once: the opener waits for it before it sends anything.
     response.writeHead();
     GrpcOutlet outlet = new GrpcOutlet(response, Handshake.messageBytesMax(request.headers()));

@@ -1,5 +1,6 @@
 package io.vertxraft.peer;
 
+import io.vertx.core.MultiMap;
 import io.vertxraft.grpc.proto.Envelope;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.Message;
@@ -21,7 +22,17 @@ public final class FrameReader {
   private final StreamKind kind;
   private final boolean replies;
   private final Map<String, EntryCodec> codecs = new HashMap<>();
+  private final Source source;
   private long framesRead;
+
+  /** The stream that a reader belongs to. */
+  interface Source {
+    /** Receives the handshake response of the listener; called on the dialing side only. */
+    default void answered(MultiMap handshake) {}
+
+    /** Inspects a well-formed message, and returns whether its group is to receive it. */
+    boolean admits(JoinedGroup group, Origin origin, Message message);
+  }
 
   /**
    * Creates a reader.
@@ -29,13 +40,20 @@ public final class FrameReader {
    * @param peerId the verified sender of all frames
    * @param replies whether this is the response side of the stream
    */
-  FrameReader(TransportParts parts, String peerId, StreamKind kind, boolean replies) {
+  FrameReader(
+      TransportParts parts, String peerId, StreamKind kind, boolean replies, Source source) {
+    this.source = source;
     this.groups = parts.groups();
     this.counters = parts.counters();
     this.log = parts.log();
     this.peerId = peerId;
     this.kind = kind;
     this.replies = replies;
+  }
+
+  /** Takes the handshake response of a verified listener, before its first frame. */
+  public void answered(MultiMap handshake) {
+    source.answered(handshake);
   }
 
   /** How many frames have come so far. */
@@ -134,7 +152,9 @@ public final class FrameReader {
       foreign("of type %s on the wrong stream".formatted(message.getClass().getSimpleName()));
       return;
     }
-    group.deliver(peerId, origin, message, MessageCodec.bytesMax(message));
+    if (source.admits(group, origin, message)) {
+      group.deliver(peerId, origin, message, MessageCodec.bytesMax(message));
+    }
   }
 
   private EntryCodec codec(JoinedGroup group) {

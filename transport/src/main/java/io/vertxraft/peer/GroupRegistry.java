@@ -113,6 +113,16 @@ public final class GroupRegistry {
     }
   }
 
+  /** Returns whether any joined group knows its identity. */
+  boolean hasIdentity() {
+    return groups.values().stream().anyMatch(group -> group.origin().groupId() != 0);
+  }
+
+  /** Returns whether any joined group knows an id as that of a present or former member. */
+  boolean isMemberId(String nodeId) {
+    return groups.values().stream().anyMatch(group -> group.isMemberId(nodeId));
+  }
+
   /** Whether {@code nodeId} is another member of any joined group. */
   boolean hasPeer(String nodeId) {
     return groups.values().stream().anyMatch(group -> group.hasPeer(nodeId));

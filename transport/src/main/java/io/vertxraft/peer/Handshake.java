@@ -3,6 +3,7 @@ package io.vertxraft.peer;
 import io.vertx.core.MultiMap;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.PeerAddress;
+import java.util.stream.Collectors;
 
 /**
  * Who is speaking to whom: the metadata both ends of a stream exchange before anything else, and
@@ -35,6 +36,12 @@ public final class Handshake {
 
   /** The key of the number that tells the speaker from another one with the same id. */
   public static final String SPEAKER = "raft-speaker";
+
+  /** The key of the speaker's group identities, as {@code group:hex,group:hex}. */
+  private static final String IDENTITIES = "raft-identities";
+
+  /** Bounds the size of the handshake. The messages of further groups carry their identities. */
+  private static final int IDENTITIES_MAX = 16;
 
   /**
    * The largest message that a member accepts from another, whatever {@code messageBytesMax} is
@@ -85,16 +92,46 @@ public final class Handshake {
   public static void putRequest(
       MultiMap headers, GroupIdentity self, GroupRegistry groups, String peerId) {
     putRequest(headers, self, peerId);
-    headers.set(SPEAKER, Long.toHexString(groups.speaker()));
+    putProcess(headers, groups);
     PeerAddress own = groups.own();
     if (own != null) {
       headers.set(ADDRESS, own.host() + ":" + own.port());
     }
   }
 
-  /** The number that tells an opener from others; 0 if it says none, as in earlier versions. */
+  /** Adds what distinguishes this process from others that use the same node id. */
+  static void putProcess(MultiMap headers, GroupRegistry groups) {
+    headers.set(SPEAKER, Long.toHexString(groups.speaker()));
+    String identities =
+        groups.all().stream()
+            .filter(group -> group.origin().groupId() != 0)
+            .map(group -> "%s:%x".formatted(group.identity().groupId(), group.origin().groupId()))
+            .sorted()
+            .limit(IDENTITIES_MAX)
+            .collect(Collectors.joining(","));
+    if (!identities.isEmpty()) {
+      headers.set(IDENTITIES, identities);
+    }
+  }
+
+  /** Records the group identities that the other end states, ignoring malformed ones. */
+  static void readIdentities(MultiMap headers, PeerProcess process) {
+    String identities = headers.get(IDENTITIES);
+    for (String one : identities == null ? new String[0] : identities.split(",", -1)) {
+      int colon = one.indexOf(':');
+      long identity = colon < 0 ? 0 : hex(one.substring(colon + 1));
+      if (identity != 0) {
+        process.stated(one.substring(0, colon), identity);
+      }
+    }
+  }
+
+  /** Returns the number that identifies the other end's process, or 0 if it sends none. */
   static long speaker(MultiMap headers) {
-    String number = headers.get(SPEAKER);
+    return hex(headers.get(SPEAKER));
+  }
+
+  private static long hex(String number) {
     try {
       return number == null ? 0 : Long.parseUnsignedLong(number, 16);
     } catch (NumberFormatException e) {

@@ -4,29 +4,48 @@ import io.vertx.core.MultiMap;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.net.SocketAddress;
 import io.vertxraft.logging.Logs;
+import io.vertxraft.protocol.IntroductionReply;
+import io.vertxraft.protocol.IntroductionRequest;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
+import io.vertxraft.protocol.PeerRpc;
 import io.vertxraft.protocol.Speakers;
+import io.vertxraft.protocol.StatusReply;
+import io.vertxraft.protocol.StatusRequest;
 import io.vertxraft.spi.GroupIdentity;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The streams that peers have opened to this node: strangers' are refused, and for each peer and
- * kind the latest is kept, whose response side carries the answers back. Confined to the listening
- * port's context, unless said otherwise.
+ * The streams that peers have opened to this node, whose response sides carry the replies back. A
+ * new stream replaces an older one of the same node id and kind only if both come from the same
+ * process, or both are known to belong to this node's group. Others stay open side by side, so that
+ * a foreign or empty node gets its answers without disturbing the real member. Confined to the
+ * listening port's context, unless stated otherwise.
  */
 public final class InboundStreams {
   private static final Logger LOGGER = Logs.of(InboundStreams.class);
 
   private static final int STRANGERS_MAX = 32;
+
+  /** Streams of one kind under one node id, each from another process. */
+  private static final int PROCESSES_MAX = 4;
+
+  /** Unanswered introduction and status requests that are remembered for each stream. */
+  private static final int REQUESTS_MAX = 256;
 
   private static final long SOON_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -35,9 +54,20 @@ public final class InboundStreams {
   private final TransportParts parts;
   private final Peers peers;
   private final Bandwidth snapshotBandwidth;
-  private final Map<StreamId, Inbound> streams = new ConcurrentHashMap<>();
+  private final Map<StreamId, Slot> streams = new ConcurrentHashMap<>();
 
   private record StreamId(String peerId, StreamKind kind) {}
+
+  private record Request(String groupId, long requestId) {}
+
+  /** The open streams of one node id and kind. Read by any thread. */
+  private static final class Slot {
+    /** Oldest first. */
+    final List<Inbound> open = new CopyOnWriteArrayList<>();
+
+    /** The stream that carries replies: the one on which the member last sent. May be null. */
+    volatile Inbound current;
+  }
 
   InboundStreams(ContextInternal context, GroupIdentity self, TransportParts parts, Peers peers) {
     this.peers = peers;
@@ -71,14 +101,29 @@ public final class InboundStreams {
           "%d nodes that are members of no group of '%s' have streams to it already"
               .formatted(STRANGERS_MAX, self.nodeId()));
     }
-    if (refusal == null && parts.options().isTls()) {
-      String mismatch =
-          PeerCertificate.mismatch(caller, self.clusterId(), hello.get(Handshake.FROM));
-      if (mismatch != null) {
-        return new Handshake.Refusal(Handshake.Status.UNAUTHENTICATED, mismatch);
-      }
+    return refusal == null && parts.options().isTls()
+        ? checkCertificate(hello.get(Handshake.FROM), caller)
+        : refusal;
+  }
+
+  private Handshake.Refusal checkCertificate(String from, CertificateSource caller) {
+    String mismatch = PeerCertificate.mismatch(caller, self.clusterId(), from);
+    if (mismatch != null) {
+      return new Handshake.Refusal(Handshake.Status.UNAUTHENTICATED, mismatch);
     }
-    return refusal;
+    if (parts.groups().isMemberId(from) || PeerCertificate.statesMemberRole(caller)) {
+      return null;
+    }
+    // This node's configuration may be outdated. The answers decide the caller's next attempt.
+    peers.inquireMembers();
+    return new Handshake.Refusal(
+        Handshake.Status.PERMISSION_DENIED, PeerCertificate.unknownMember(from, self.nodeId()));
+  }
+
+  /** Adds the handshake response for a caller that has passed {@link #check}. */
+  public void putResponse(MultiMap headers) {
+    Handshake.putResponse(headers, self);
+    Handshake.putProcess(headers, parts.groups());
   }
 
   /**
@@ -163,24 +208,30 @@ public final class InboundStreams {
    */
   public Inbound accept(MultiMap hello, StreamKind kind, SocketAddress caller) {
     String peerId = hello.get(Handshake.FROM);
-    peers.heard(peerId, hello, caller);
-    return new Inbound(new StreamId(peerId, kind), Handshake.speaker(hello));
+    return new Inbound(new StreamId(peerId, kind), peers.heard(peerId, hello, caller));
   }
 
   /** The same for a peer that says no more than its id. */
   public Inbound accept(String peerId, StreamKind kind) {
-    return new Inbound(new StreamId(peerId, kind), 0);
+    return new Inbound(new StreamId(peerId, kind), new PeerProcess(parts.groups(), 0));
+  }
+
+  private List<Inbound> openStreams(String peerId, StreamKind kind) {
+    Slot slot = streams.get(new StreamId(peerId, kind));
+    return slot == null ? List.of() : slot.open;
   }
 
   /** Whether two processes push out each other's streams, since both use this id. Any thread. */
   boolean runsTwice(String peerId) {
-    Inbound inbound = streams.get(new StreamId(peerId, StreamKind.CONTROL));
-    return inbound != null && inbound.speakers.areTwo(System.nanoTime());
+    long now = System.nanoTime();
+    return openStreams(peerId, StreamKind.CONTROL).stream()
+        .anyMatch(inbound -> inbound.speakers.areTwo(now));
   }
 
-  /** Sends an answer back on the peer's stream, or drops it if the peer has none. Any thread. */
+  /** Sends a reply on the stream that it belongs to, or drops it if there is none. Any thread. */
   void reply(String peerId, String groupId, Origin origin, Message message) {
-    Inbound inbound = streams.get(new StreamId(peerId, StreamKind.of(message)));
+    Slot slot = streams.get(new StreamId(peerId, StreamKind.of(message)));
+    Inbound inbound = slot == null ? null : recipient(slot, groupId, message);
     if (inbound == null) {
       parts.counters().droppedDisconnected.increment();
     } else {
@@ -188,13 +239,39 @@ public final class InboundStreams {
     }
   }
 
+  private static Inbound recipient(Slot slot, String groupId, Message message) {
+    if (!(message instanceof IntroductionReply || message instanceof StatusReply)) {
+      return slot.current;
+    }
+    Request request = new Request(groupId, ((PeerRpc) message).requestId());
+    Inbound foreign = null;
+    for (Inbound inbound : slot.open) {
+      if (inbound.requests.remove(request)) {
+        return inbound;
+      }
+      if (inbound.process.isForeign()) {
+        foreign = inbound;
+      }
+    }
+    // An introduction that was not requested notifies a foreign leader of its mistake.
+    return foreign != null && message instanceof IntroductionReply ? foreign : slot.current;
+  }
+
   /** A peer's stream. */
   public final class Inbound {
     private final StreamId id;
-    private final long speaker;
+    private final PeerProcess process;
     private final SendQueue replies;
     private final FrameReader reader;
+    private final Queue<Request> requests = new LinkedBlockingQueue<>(REQUESTS_MAX);
+    private SocketAddress caller;
     private Consumer<String> end;
+
+    /** Null unless the stream is open. */
+    private Slot slot;
+
+    /** Whether a message with a matching group identity has arrived. */
+    private boolean hasMatched;
 
     /** When it replaced an earlier one; 0 if it did not. */
     private long replacedAtNanos;
@@ -202,10 +279,10 @@ public final class InboundStreams {
     /** Who has opened it and those before it, each of which was open when the next one came. */
     private volatile Speakers speakers;
 
-    private Inbound(StreamId id, long speaker) {
+    private Inbound(StreamId id, PeerProcess process) {
       this.id = id;
-      this.speaker = speaker;
-      this.speakers = Speakers.NONE.heard(speaker, 0);
+      this.process = process;
+      this.speakers = Speakers.NONE.heard(process.speaker(), 0);
       this.replies =
           new SendQueue(
               context,
@@ -213,7 +290,7 @@ public final class InboundStreams {
               id.kind == StreamKind.SNAPSHOT ? snapshotBandwidth : Bandwidth.unlimited(),
               parts,
               id.kind + " replies to " + id.peerId);
-      this.reader = new FrameReader(parts, id.peerId, id.kind, false);
+      this.reader = new FrameReader(parts, id.peerId, id.kind, false, this::admits);
     }
 
     /** Takes what the peer sends. */
@@ -222,37 +299,27 @@ public final class InboundStreams {
     }
 
     /**
-     * Lets answers out, and ends an earlier stream of the same peer and kind.
+     * Starts to carry replies, and ends the earlier streams that this one replaces.
      *
      * @param outlet where answers go
      * @param caller the address of the peer's end
      * @param endIt ends this stream when a newer one replaces it; told why
      */
     public void open(Outlet outlet, SocketAddress caller, Consumer<String> endIt) {
+      this.caller = caller;
       end = endIt;
       replies.attach(outlet);
-      Inbound previous = streams.get(id);
-      if (previous != null) {
-        speakers = previous.speakers.heard(speaker, System.nanoTime());
+      slot = streams.computeIfAbsent(id, ignored -> new Slot());
+      slot.open.add(this);
+      replaceEarlier();
+      if (slot.open.size() > PROCESSES_MAX) {
+        Collections.min(
+                slot.open.subList(0, PROCESSES_MAX),
+                Comparator.comparing(other -> other.process.affiliation()))
+            .close("too many processes use this node id");
       }
-      streams.put(id, this);
-      if (previous != null) {
-        // The peer has reconnected; it may not know yet that its earlier stream is gone.
-        previous.replies.detach();
-        replacedAtNanos = System.nanoTime();
-        // Once is what a restart looks like from here, if its end got lost.
-        if (previous.replacedAtNanos != 0
-            && replacedAtNanos - previous.replacedAtNanos < SOON_NANOS) {
-          parts
-              .log()
-              .warn(
-                  "replaced " + id,
-                  () ->
-                      "'%s' opens a new %s stream from %s again and again while its earlier one is"
-                              .formatted(id.peerId, id.kind, caller)
-                          + " open: two processes use this node id");
-        }
-        previous.end.accept("replaced by a newer stream of the same node");
+      if (slot.current == null && !process.isForeign()) {
+        slot.current = this;
       }
       LOGGER.log(
           Level.DEBUG, () -> "%s: %s stream from '%s' is open".formatted(self, id.kind, id.peerId));
@@ -267,11 +334,130 @@ public final class InboundStreams {
       }
     }
 
+    private void replaceEarlier() {
+      boolean compares = parts.groups().hasIdentity();
+      for (Inbound other : slot.open) {
+        boolean isSameNode =
+            !compares
+                || other.process.speaker() == process.speaker()
+                || (process.isConfirmed() && other.process.isConfirmed());
+        if (!equals(other) && isSameNode) {
+          replace(other);
+        }
+      }
+    }
+
+    /** The peer has reconnected; it may not know yet that its earlier stream is gone. */
+    private void replace(Inbound previous) {
+      replacedAtNanos = System.nanoTime();
+      speakers = previous.speakers.heard(process.speaker(), replacedAtNanos);
+      // Once is what a restart looks like from here, if its end got lost.
+      if (previous.replacedAtNanos != 0
+          && replacedAtNanos - previous.replacedAtNanos < SOON_NANOS) {
+        parts
+            .log()
+            .warn(
+                "replaced " + id,
+                () ->
+                    "'%s' opens a new %s stream from %s again and again while its earlier one is"
+                            .formatted(id.peerId, id.kind, caller)
+                        + " open: two processes use this node id");
+      }
+      if (previous.equals(slot.current)) {
+        slot.current = this;
+      }
+      previous.close("replaced by a newer stream of the same node");
+    }
+
+    private boolean admits(JoinedGroup group, Origin origin, Message message) {
+      String groupId = group.identity().groupId();
+      if (process.stated(groupId, origin.groupId())) {
+        peers.reviewAddresses(id.peerId);
+      }
+      boolean isRoutedById =
+          message instanceof IntroductionRequest || message instanceof StatusRequest;
+      if (isRoutedById) {
+        Request request = new Request(groupId, ((PeerRpc) message).requestId());
+        while (!requests.offer(request)) {
+          requests.poll();
+        }
+      }
+      Origin own = group.origin();
+      if (own.isForeignTo(origin)) {
+        if (slot != null && equals(slot.current) && process.isForeign()) {
+          slot.current = null;
+        }
+        // The group rejects it, and reports the other group.
+        return true;
+      }
+      boolean matches = own.groupId() != 0 && origin.groupId() != 0;
+      if (!matches && isContender()) {
+        return admitsFromContender(message);
+      }
+      if (slot != null) {
+        if (matches && !hasMatched) {
+          hasMatched = true;
+          replaceEarlier();
+        }
+        if (slot.current == null || (!isRoutedById && !equals(slot.current))) {
+          slot.current = this;
+        }
+      }
+      return true;
+    }
+
+    /** Returns whether this node is connected to the real member, and that is another process. */
+    private boolean isContender() {
+      PeerProcess member = peers.confirmed(id.peerId);
+      if (member == null || process.isConfirmed()) {
+        return false;
+      }
+      if (member.speaker() != 0) {
+        return member.speaker() != process.speaker();
+      }
+      // Earlier versions identify their process only when they dial.
+      return openStreams(id.peerId, StreamKind.CONTROL).stream()
+          .anyMatch(
+              other -> other.process.speaker() != process.speaker() && other.process.isConfirmed());
+    }
+
+    /** A contender may learn that the group exists, and nothing else. */
+    private boolean admitsFromContender(Message message) {
+      parts
+          .log()
+          .warn(
+              "contender " + id.peerId,
+              () ->
+                  ("a node without data of this group calls from %s as '%s', while '%s' is"
+                          + " connected to the real member of that id: it is ignored; check its"
+                          + " node id and its members list")
+                      .formatted(caller.host(), id.peerId, self));
+      if (message instanceof IntroductionRequest) {
+        return true;
+      }
+      parts.counters().droppedForeign.increment();
+      return false;
+    }
+
+    private void close(String why) {
+      forget();
+      end.accept(why);
+    }
+
     /** The stream is over; may be called again. */
     public void forget() {
-      if (streams.remove(id, this)) {
-        replies.detach();
+      if (slot == null) {
+        return;
       }
+      slot.open.remove(this);
+      if (equals(slot.current)) {
+        slot.current = null;
+      }
+      if (slot.open.isEmpty()) {
+        streams.remove(id);
+      }
+      slot = null;
+      replies.detach();
     }
   }
 }

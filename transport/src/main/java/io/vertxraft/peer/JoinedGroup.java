@@ -18,6 +18,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -40,6 +42,9 @@ public final class JoinedGroup {
 
   /** Where each member may be found, the likelier address first. */
   private volatile Map<String, List<PeerAddress>> members;
+
+  /** The ids of all present and former members seen since joining, and those peers have named. */
+  private final Set<String> memberIds = ConcurrentHashMap.newKeySet();
 
   private final PeerResolver resolver;
   private final Executor context;
@@ -86,6 +91,7 @@ public final class JoinedGroup {
               .formatted(identity.nodeId(), this.members.keySet(), identity.groupId()));
     }
     this.self = this.members.get(identity.nodeId()).get(0);
+    this.memberIds.addAll(this.members.keySet());
     this.resolver = resolver;
     this.context = context;
     this.receiver = receiver;
@@ -135,6 +141,17 @@ public final class JoinedGroup {
   /** Other members take part from now on, or the same at other addresses. Any thread. */
   void members(List<PeerAddress> newMembers) {
     members = byId(newMembers);
+    memberIds.addAll(members.keySet());
+  }
+
+  /** Records ids that another member lists as members. Any thread. */
+  void addMemberIds(List<String> nodeIds) {
+    memberIds.addAll(nodeIds);
+  }
+
+  /** Returns whether an id is known to be that of a present or former member, not of a client. */
+  boolean isMemberId(String nodeId) {
+    return memberIds.contains(nodeId);
   }
 
   /** Where a member may be found, the likelier address first; empty if it is none. */

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /**
  * Where peers may be found: what a resolver answers, what they last said of themselves, what the
@@ -22,73 +23,87 @@ import java.util.concurrent.TimeUnit;
  */
 final class PeerFinder {
   /** Nodes that are no members may introduce themselves, too. */
-  private static final int SAID_MAX = 1_024;
+  private static final int ANNOUNCED_MAX = 1_024;
 
   private final TransportParts parts;
+  private final Function<String, PeerAddress> confirmedAt;
   private final Map<String, PeerAddress> answers = new ConcurrentHashMap<>();
-  private final Map<String, Said> said =
+  private final Map<String, Announcements> announced =
       Collections.synchronizedMap(
-          new LinkedHashMap<>() {
+          new LinkedHashMap<>(16, 0.75f, true) {
             private static final long serialVersionUID = 1L;
 
             @Override
-            protected boolean removeEldestEntry(Map.Entry<String, Said> eldest) {
-              return size() > SAID_MAX;
+            protected boolean removeEldestEntry(Map.Entry<String, Announcements> eldest) {
+              return size() > ANNOUNCED_MAX;
             }
           });
 
   /**
-   * What a peer has told.
+   * Creates a finder.
    *
-   * @param itself where it says that it listens; null if it does not say, or only its own machine
-   *     knows that address
-   * @param caller the same port at the address it has called from, which is newer than any name
-   *     server if it has just moved; null if that tells nothing
+   * @param confirmedAt gives the address at which a peer is connected with a matching group
+   *     identity, or null
    */
-  private record Said(PeerAddress itself, PeerAddress caller) {
-    private static final Said NOTHING = new Said(null, null);
-  }
-
-  PeerFinder(TransportParts parts) {
+  PeerFinder(TransportParts parts, Function<String, PeerAddress> confirmedAt) {
+    this.confirmedAt = confirmedAt;
     this.parts = parts;
   }
 
   /** Where a peer may be, the likelier address first; empty if no group has it any more. */
   List<PeerAddress> known(String nodeId) {
+    if (parts.groups().addresses(nodeId).isEmpty()) {
+      return List.of();
+    }
+    Set<PeerAddress> all = trusted(nodeId);
+    PeerAddress confirmed = confirmedAt.apply(nodeId);
+    // While the real member is connected, no stream may try a candidate at another address.
+    announcements(nodeId).candidates().stream()
+        .filter(candidate -> confirmed == null || confirmed.equals(candidate))
+        .forEach(all::add);
+    return List.copyOf(all);
+  }
+
+  /** Returns whether an address is known only from a process that has no group identity. */
+  boolean isOnlyCandidate(PeerAddress address) {
+    return !trusted(address.nodeId()).contains(address);
+  }
+
+  private Set<PeerAddress> trusted(String nodeId) {
     Set<PeerAddress> all = new LinkedHashSet<>();
-    Said told = said.getOrDefault(nodeId, Said.NOTHING);
+    Announcements announcements = announcements(nodeId);
     all.add(answers.get(nodeId));
-    all.add(told.itself);
-    List<PeerAddress> listed = parts.groups().addresses(nodeId);
-    all.addAll(listed);
-    all.add(told.caller);
+    all.add(announcements.trusted());
+    all.addAll(parts.groups().addresses(nodeId));
+    all.add(announcements.trustedCaller());
     all.remove(null);
-    return listed.isEmpty() ? listed : List.copyOf(all);
+    return all;
   }
 
-  /** Where a peer says that it listens; null if it has not said. */
-  PeerAddress said(String nodeId) {
-    return said.getOrDefault(nodeId, Said.NOTHING).itself;
+  // --- what peers announce ----------------------------------------------------------------------
+
+  /** Returns what has been announced under a node id. */
+  Announcements announcements(String nodeId) {
+    return announced.computeIfAbsent(nodeId, id -> new Announcements(parts.groups()));
   }
 
-  // --- what peers say ---------------------------------------------------------------------------
+  /** Returns the process at the other end of a connection, updated from its handshake. */
+  PeerProcess process(String nodeId, MultiMap handshake) {
+    PeerProcess process = announcements(nodeId).process(Handshake.speaker(handshake));
+    Handshake.readIdentities(handshake, process);
+    return process;
+  }
 
-  /**
-   * Takes what a peer says about itself, who has proven to be it.
-   *
-   * @return where it has moved to since it last said something else; null if it has not
-   */
-  PeerAddress heard(String nodeId, MultiMap hello, SocketAddress caller) {
+  /** Records the address that an authenticated caller announces. */
+  void announce(String nodeId, PeerProcess process, MultiMap hello, SocketAddress caller) {
     PeerAddress address = address(nodeId, hello.get(Handshake.ADDRESS));
     if (address == null) {
-      return null;
+      return;
     }
     boolean isNear = caller.host() == null || OwnHost.isLocal(caller.host());
     PeerAddress itself = OwnHost.isLocal(address.host()) && !isNear ? null : address;
     PeerAddress from = isNear ? null : new PeerAddress(nodeId, caller.host(), address.port());
-    Said before = said.put(nodeId, new Said(itself, from));
-    boolean hasMoved = before != null && before.itself != null && !before.itself.equals(itself);
-    return hasMoved ? itself : null;
+    announcements(nodeId).announce(process, itself, from);
   }
 
   private static PeerAddress address(String nodeId, String text) {

@@ -1,12 +1,14 @@
 package io.vertxraft.peer;
 
 import io.vertx.core.Future;
+import io.vertx.core.MultiMap;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
+import io.vertxraft.protocol.StatusReply;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.PeerAddress;
 import java.lang.System.Logger;
@@ -31,6 +33,21 @@ final class PeerStream {
 
   private static final long NO_TIMER = -1;
 
+  /**
+   * A connection to a node of another group is kept for this many maximum reconnect delays, so that
+   * both sides can exchange introductions and report the mistake.
+   */
+  private static final int FOREIGN_DELAYS = 4;
+
+  /** All streams to the same peer, including this one. */
+  interface Siblings {
+    /** Re-evaluates the peer's announcements, because more is known about its identity. */
+    void reviewAddresses();
+
+    /** Disconnects from an address at which a node of another group listens. */
+    void leave(PeerAddress foreign);
+  }
+
   private final Vertx vertx;
   private final ContextInternal context;
   private final Function<PeerAddress, Dialer> newDialer;
@@ -47,6 +64,7 @@ final class PeerStream {
   private final SendQueue queue;
   private final Backoff backoff;
   private final LostPeer lost;
+  private final Siblings siblings;
 
   private Dialer dialer;
 
@@ -59,6 +77,7 @@ final class PeerStream {
   private FrameReader reader;
   private long retryTimer = NO_TIMER;
   private long idleTimer = NO_TIMER;
+  private long foreignTimer = NO_TIMER;
   private boolean saidUnknown;
   private long openedAtNanos;
   private boolean closed;
@@ -66,6 +85,7 @@ final class PeerStream {
   // Written on the context, read by anybody who asks for the status.
   private volatile PeerAddress peer;
   private volatile boolean connected;
+  private volatile PeerProcess process;
   private volatile long connects;
   private volatile String lastError = "";
 
@@ -80,7 +100,9 @@ final class PeerStream {
       PeerFinder finder,
       StreamKind kind,
       TransportParts parts,
-      PeerOutage outage) {
+      PeerOutage outage,
+      Siblings siblings) {
+    this.siblings = siblings;
     this.vertx = context.owner();
     this.context = context;
     this.newDialer = newDialer;
@@ -123,6 +145,7 @@ final class PeerStream {
             // Where it was, somebody else may be by now.
             moveTo(known.get(0));
           }
+          leaveSoonIfForeign();
         });
   }
 
@@ -134,6 +157,36 @@ final class PeerStream {
             moveTo(address);
           }
         });
+  }
+
+  /** Tries the next address, if this stream is at that of a foreign node. Any thread. */
+  void leave(PeerAddress foreign) {
+    context.runOnContext(
+        v -> {
+          if (!closed && connected && peer.equals(foreign) && !process.isConfirmed()) {
+            hangUp();
+            ended(
+                "the node there belongs to another group with the same ids: check the address",
+                Dialer.Ending.BROKEN);
+            missed = true;
+          }
+        });
+  }
+
+  /** The real member may be at another address, or its host name may resolve to one by now. */
+  private void leaveSoonIfForeign() {
+    if (foreignTimer != NO_TIMER || !connected || !process.isForeign()) {
+      return;
+    }
+    foreignTimer =
+        vertx.setTimer(
+            (long) FOREIGN_DELAYS * options.getReconnectDelayMaxMs(),
+            id -> {
+              foreignTimer = NO_TIMER;
+              if (connected && process.isForeign()) {
+                siblings.leave(peer);
+              }
+            });
   }
 
   private void moveTo(PeerAddress address) {
@@ -184,6 +237,11 @@ final class PeerStream {
     return new PeerStatus(peer, kind, connected, connects, lastError);
   }
 
+  /** Returns the process at the other end, or null if the stream is not connected. */
+  PeerProcess process() {
+    return connected ? process : null;
+  }
+
   int messageBytesMax() {
     return messageBytesMax;
   }
@@ -207,6 +265,7 @@ final class PeerStream {
           vertx.cancelTimer(retryTimer);
           connected = false;
           vertx.cancelTimer(idleTimer);
+          vertx.cancelTimer(foreignTimer);
           queue.detach();
           attempt = null;
           Future.join(dialers.values().stream().map(Dialer::hangUp).toList())
@@ -247,7 +306,8 @@ final class PeerStream {
 
   private void dial() {
     turnTo(likeliest());
-    reader = new FrameReader(parts, peer.nodeId(), kind, true);
+    process = new PeerProcess(parts.groups(), 0);
+    reader = new FrameReader(parts, peer.nodeId(), kind, true, new Replies());
     dialer.dial(
         reader,
         new Dialer.Listener() {
@@ -263,13 +323,45 @@ final class PeerStream {
         });
   }
 
+  /** Learns from the handshake and the replies which process answers. */
+  private final class Replies implements FrameReader.Source {
+    @Override
+    public void answered(MultiMap handshake) {
+      process = finder.process(peer.nodeId(), handshake);
+    }
+
+    @Override
+    public boolean admits(JoinedGroup group, Origin origin, Message message) {
+      if (process.stated(group.identity().groupId(), origin.groupId())) {
+        siblings.reviewAddresses();
+      }
+      boolean isForeign = group.origin().isForeignTo(origin);
+      if (isForeign) {
+        leaveSoonIfForeign();
+      }
+      if (!MemberInquiry.isAnswer(message)) {
+        return true;
+      }
+      if (!isForeign) {
+        group.addMemberIds(MemberInquiry.memberIds((StatusReply) message));
+      }
+      return false;
+    }
+  }
+
   private void opened(Outlet outlet) {
     LOGGER.log(Level.DEBUG, () -> "%s: %s stream to %s is open".formatted(self, kind, peer));
     openedAtNanos = System.nanoTime();
     connects++;
     connected = true;
     saidUnknown = false;
-    messageBytesMax = outlet.messageBytesMax();
+    if (!process.isForeign()) {
+      messageBytesMax = outlet.messageBytesMax();
+    }
+    leaveSoonIfForeign();
+    if (kind == StreamKind.CONTROL) {
+      siblings.reviewAddresses();
+    }
     if (!kind.onDemand()) {
       outage.opened(kind);
     }
@@ -319,7 +411,8 @@ final class PeerStream {
     missed = !wasOpen;
     if (wasOpen) {
       backoff.lasted(openMs());
-      lost.lost(peer, openMs());
+      // The end of a process that may not be the member says nothing about the member.
+      lost.lost(peer, mayBeMember() ? openMs() : -1);
     } else if (kind == StreamKind.CONTROL && lost.isGone(peer, ending)) {
       parts.groups().gone(peer.nodeId());
     }
@@ -345,6 +438,14 @@ final class PeerStream {
               ending == Dialer.Ending.UNKNOWN_KIND ? UNKNOWN_KIND_PAUSE_MS : pauseMs,
               id -> retry());
     }
+  }
+
+  private boolean mayBeMember() {
+    return switch (process.affiliation()) {
+      case CONFIRMED -> true;
+      case FOREIGN -> false;
+      case UNKNOWN -> !finder.isOnlyCandidate(peer);
+    };
   }
 
   /** Says at which address something was wrong, if there are several. */

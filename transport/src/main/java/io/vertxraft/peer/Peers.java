@@ -15,20 +15,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** The streams to all peers, shared by the groups. Changed by one thread, read by all. */
 final class Peers {
+  private static final long INQUIRY_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
   private final VertxInternal vertx;
   private final WireProtocol protocol;
   private final TransportParts parts;
   private final PeerFinder finder;
   private final Map<String, Map<StreamKind, PeerStream>> streams = new ConcurrentHashMap<>();
 
+  /** When members were last asked for their member lists. Confined to the port's context. */
+  private long inquiredAtNanos = System.nanoTime() - INQUIRY_PAUSE_NANOS;
+
   Peers(VertxInternal vertx, WireProtocol protocol, TransportParts parts) {
     this.vertx = vertx;
     this.protocol = protocol;
     this.parts = parts;
-    this.finder = new PeerFinder(parts);
+    this.finder = new PeerFinder(parts, this::confirmedAt);
   }
 
   /** The stream to a peer, or null if no group has this peer. */
@@ -75,29 +82,84 @@ final class Peers {
               finder,
               kind,
               parts,
-              outage);
+              outage,
+              siblings(peerId));
       kinds.put(kind, stream);
       stream.open();
     }
     return kinds;
   }
 
-  /** A peer has called, and proven who it is. Any thread. */
-  void heard(String peerId, MultiMap hello, SocketAddress caller) {
-    PeerAddress moved = finder.heard(peerId, hello, caller);
-    Map<StreamKind, PeerStream> kinds = streams.get(peerId);
-    if (moved != null && kinds != null) {
-      kinds.values().forEach(stream -> stream.moved(moved));
+  private PeerStream.Siblings siblings(String peerId) {
+    return new PeerStream.Siblings() {
+      @Override
+      public void reviewAddresses() {
+        Peers.this.reviewAddresses(peerId);
+      }
+
+      @Override
+      public void leave(PeerAddress foreign) {
+        forEachStream(peerId, stream -> stream.leave(foreign));
+      }
+    };
+  }
+
+  private void forEachStream(String peerId, Consumer<PeerStream> action) {
+    streams.getOrDefault(peerId, Map.of()).values().forEach(action);
+  }
+
+  /** Records the handshake of an authenticated caller, and returns its process. Any thread. */
+  PeerProcess heard(String peerId, MultiMap hello, SocketAddress caller) {
+    PeerProcess process = finder.process(peerId, hello);
+    finder.announce(peerId, process, hello, caller);
+    reviewAddresses(peerId);
+    return process;
+  }
+
+  /** Redirects the streams to a peer after an announcement or a change of identity. Any thread. */
+  void reviewAddresses(String peerId) {
+    PeerAddress moved = finder.announcements(peerId).takeMove();
+    forEachStream(peerId, moved == null ? PeerStream::lookAgain : stream -> stream.moved(moved));
+  }
+
+  /** Returns the process that this node is connected to, if its identity matches; else null. */
+  PeerProcess confirmed(String peerId) {
+    PeerStream stream = stream(peerId, StreamKind.CONTROL);
+    PeerProcess process = stream == null ? null : stream.process();
+    return process != null && process.isConfirmed() ? process : null;
+  }
+
+  private PeerAddress confirmedAt(String peerId) {
+    PeerStream stream = stream(peerId, StreamKind.CONTROL);
+    return stream == null || confirmed(peerId) == null ? null : stream.status().peer();
+  }
+
+  /** Asks the members of all groups for their member lists, unless that was just done. */
+  void inquireMembers() {
+    long now = System.nanoTime();
+    if (now - inquiredAtNanos < INQUIRY_PAUSE_NANOS) {
+      return;
+    }
+    inquiredAtNanos = now;
+    for (JoinedGroup group : parts.groups().all()) {
+      for (PeerAddress member : group.members()) {
+        PeerStream stream = stream(member.nodeId(), StreamKind.CONTROL);
+        if (stream != null && stream.process() != null) {
+          stream.send(group.identity().groupId(), group.origin(), MemberInquiry.REQUEST);
+        }
+      }
     }
   }
 
-  /** Where a peer is reached at present, if that is where it says that it is; else null. */
+  /** Returns the address at which a peer is connected, if it has announced that address. */
   PeerAddress foundAt(String peerId) {
     PeerStream stream = stream(peerId, StreamKind.CONTROL);
-    PeerStatus status = stream == null ? null : stream.status();
-    return status != null && status.connected() && status.peer().equals(finder.said(peerId))
-        ? status.peer()
-        : null;
+    PeerProcess process = stream == null ? null : stream.process();
+    if (process == null || (parts.groups().hasIdentity() && !process.isConfirmed())) {
+      return null;
+    }
+    PeerAddress address = stream.status().peer();
+    return finder.announcements(peerId).isCurrent(address) ? address : null;
   }
 
   /** What entries of a group have to keep to, so that each of its members takes them. */

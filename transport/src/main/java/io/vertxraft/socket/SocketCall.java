@@ -160,6 +160,7 @@ final class SocketCall implements Inflow.Sink, CallLife.Call {
       life.end(mismatch, Dialer.Ending.REFUSED);
       return;
     }
+    reader.answered(answer);
     int messageBytesMax = Handshake.messageBytesMax(answer);
     life.established(() -> listener.opened(new SocketOutlet(socket, messageBytesMax, life::heard)));
   }

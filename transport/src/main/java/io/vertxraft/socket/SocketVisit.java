@@ -64,7 +64,7 @@ final class SocketVisit implements Inflow.Sink {
     inbound = streams.accept(hello, kind, socket.remoteAddress());
     parser = new FrameParser(inbound.reader());
     MultiMap answer = MultiMap.caseInsensitiveMultiMap();
-    Handshake.putResponse(answer, streams.self());
+    streams.putResponse(answer);
     socket.writeMessage(Greeting.encode(answer));
     inbound.open(
         new SocketOutlet(socket, Handshake.messageBytesMax(hello), () -> {}),

@@ -23,7 +23,9 @@
  * raft-from}, {@code raft-to} and {@code raft-stream} (CONTROL, BULK or SNAPSHOT). The listener
  * answers with {@code raft-version}, {@code raft-cluster} and {@code raft-node}, or with {@code
  * raft-status} and {@code raft-message} if it refuses, and then closes. The opener sends nothing
- * else before it has verified the answer. Keys that are not known are ignored.
+ * else before it has verified the answer. Both ends may add {@code raft-speaker}, a random number
+ * of their process, and {@code raft-identities}, the identities of their groups as {@code
+ * group:hex,group:hex}. Keys that are not known are ignored.
  *
  * <pre>
  * type  content

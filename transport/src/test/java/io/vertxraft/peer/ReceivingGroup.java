@@ -29,7 +29,12 @@ public final class ReceivingGroup {
 
   /** A reader of the stream on which such a message travels. */
   public FrameReader reader(Message like) {
-    return new FrameReader(parts, "n2", StreamKind.of(like), StreamKind.isReply(like));
+    return new FrameReader(
+        parts,
+        "n2",
+        StreamKind.of(like),
+        StreamKind.isReply(like),
+        (group, origin, message) -> true);
   }
 
   public TransportStats stats() {

@@ -24,7 +24,8 @@ class RefusedTasksTest {
   private final TransportParts parts =
       new TransportParts(
           new PlainOptions(), groups, counters, new RateLimitedLog(System.getLogger("test")));
-  private final FrameReader reader = new FrameReader(parts, "n2", StreamKind.CONTROL, false);
+  private final FrameReader reader =
+      new FrameReader(parts, "n2", StreamKind.CONTROL, false, (group, origin, message) -> true);
 
   @Test
   void aGroupWhoseContextTakesNoTasksLosesItsOwnMessagesOnly() {

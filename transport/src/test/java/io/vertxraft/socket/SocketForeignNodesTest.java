@@ -1,0 +1,18 @@
+package io.vertxraft.socket;
+
+import io.vertxraft.peer.ForeignNodesContract;
+import io.vertxraft.peer.PeerTransport;
+import io.vertxraft.peer.PeerTransportOptions;
+import java.util.function.Consumer;
+
+class SocketForeignNodesTest extends ForeignNodesContract {
+  @Override
+  protected PeerTransport transport(Consumer<PeerTransportOptions<?>> settings) {
+    return Sockets.transport(vertx, settings);
+  }
+
+  @Override
+  protected Class<?> logger() {
+    return SocketTransport.class;
+  }
+}
