@@ -30,8 +30,17 @@ public class RaftAlarm {
    */
   public static final String DISK_FORGOT = "DISK_FORGOT";
 
-  /** The storage directory of the {@linkplain #getPeerId() peer} belongs to another group. */
+  /**
+   * A node with the id of the {@linkplain #getPeerId() peer} belongs to another group of the same
+   * name. Its messages are ignored.
+   */
   public static final String OTHER_GROUP = "OTHER_GROUP";
+
+  /**
+   * This member belongs to a group that was bootstrapped by mistake beside an existing one, and has
+   * accepted commands in it. It acknowledges nothing any more, and keeps its data.
+   */
+  public static final String SECOND_GROUP = "SECOND_GROUP";
 
   /**
    * A certificate by which members know each other expires within weeks, has expired, or cannot be

@@ -2,8 +2,6 @@ package io.vertxraft.consensus;
 
 import io.vertxraft.protocol.VoteReply;
 import io.vertxraft.protocol.VoteRequest;
-import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * Campaigns in a term of its own (§5.2).
@@ -12,12 +10,13 @@ import java.util.TreeMap;
  * crash, lead the same term again with another log.
  */
 final class Candidate extends Role {
-  private final Map<String, Boolean> votes = new TreeMap<>();
+  private final Ballots ballots;
   private long deadline;
   private long ownVoteSeq;
 
   Candidate(MemberState state, long now) {
     super(state);
+    this.ballots = new Ballots(state);
     this.deadline = now + state.waits().forLeader();
   }
 
@@ -54,18 +53,16 @@ final class Candidate extends Role {
   @Override
   void persisted(long seq, long now) {
     if (seq >= ownVoteSeq) {
-      count(state.nodeId(), true, now);
+      count(state.nodeId(), state.introductions().incarnation(), true, now);
     }
   }
 
   @Override
   void onVoteReply(String from, VoteReply reply, long now) {
-    if (state.countsSender(from)) {
-      if (!reply.granted()) {
-        refused(now);
-      }
-      count(from, reply.granted(), now);
+    if (!reply.granted()) {
+      refused(now);
     }
+    count(from, state.senderIncarnation(), reply.granted(), now);
   }
 
   /** The votes may be split. Silence alone says nothing: disks and network may be slow. */
@@ -75,10 +72,8 @@ final class Candidate extends Role {
     }
   }
 
-  private void count(String voter, boolean granted, long now) {
-    // A refusal may answer an older request and arrive late; a vote of this term stays given.
-    votes.merge(voter, granted, Boolean::logicalOr);
-    switch (Quorum.tally(state.configuration(), votes)) {
+  private void count(String voter, long incarnation, boolean granted, long now) {
+    switch (ballots.add(voter, incarnation, granted)) {
       case WON -> state.becomeLeader(now);
       case LOST -> state.becomeFollower(state.term(), null, "election lost", now);
       case PENDING -> {}

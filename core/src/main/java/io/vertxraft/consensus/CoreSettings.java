@@ -12,6 +12,7 @@ import java.util.Map;
  * @param nodeId this member
  * @param configuration the members of the group, as long as its log does not say who they are
  * @param members the same with all that the log says of them when the group is founded
+ * @param mayBootstrap whether this node may help to create the group while its log is empty
  * @param priorities how much each member is wanted as leader, see {@link Priorities}; 1 for a
  *     member that is not mentioned
  * @param electionTimeoutNanos shortest wait before a campaign; the longest is half as long again
@@ -30,6 +31,7 @@ public record CoreSettings(
     String nodeId,
     Configuration configuration,
     List<MembershipEntry.Member> members,
+    boolean mayBootstrap,
     Map<String, Integer> priorities,
     long electionTimeoutNanos,
     long heartbeatNanos,
@@ -69,6 +71,7 @@ public record CoreSettings(
         nodeId,
         configuration,
         List.of(),
+        true,
         priorities,
         electionTimeoutNanos,
         heartbeatNanos,
@@ -83,10 +86,10 @@ public record CoreSettings(
   }
 
   /**
-   * How long a leader may rely on an answer, counted from the sending of the question: the voters'
-   * election timeout on the fastest clock.
+   * Returns for how long a leader may rely on a promise, counted from when it sent the heartbeat:
+   * the length of the promise on the fastest clock.
    */
-  long leaseNanos() {
-    return electionTimeoutNanos * 100 / (100 + clockDriftMaxPercent);
+  long leaseNanos(long promiseNanos) {
+    return promiseNanos * 100 / (100 + clockDriftMaxPercent);
   }
 }

@@ -10,7 +10,7 @@ import java.util.List;
 
 /**
  * What is to be done after a turn, as values. They are carried out once, in this order: sends,
- * persist, compaction, loads, restore, commit, install, reads, notices.
+ * discovered group, persist, compaction, loads, restore, commit, install, reads, notices.
  *
  * <p>{@link #send} takes only messages that promise nothing about the disk; everything else can
  * only be given to {@link #sendWhenDurable}, and so leaves after the turn's {@link Persist} is
@@ -152,10 +152,19 @@ public final class Effects {
   private long restoreIndex;
   private long compactTo;
   private boolean snapshotWanted;
+  private long discoveredGroup;
 
   /** Messages that leave at once. */
   public List<Outbound> sends() {
     return sends;
+  }
+
+  /**
+   * Returns the new value of {@link DurableFacts#existingGroup()}, or 0 for no change. It must be
+   * durable no later than the turn's write.
+   */
+  public long discoveredGroup() {
+    return discoveredGroup;
   }
 
   /** The turn's write, or null if there is nothing to write and nothing waits for a write. */
@@ -250,6 +259,10 @@ public final class Effects {
 
   void compact(long firstIndex) {
     compactTo = firstIndex;
+  }
+
+  void discovered(long group) {
+    discoveredGroup = group;
   }
 
   void wantSnapshot() {

@@ -17,6 +17,7 @@ public final class Eligibility {
   private boolean shortOfRoom;
   private long damagedTerm;
   private boolean leaving;
+  private boolean fenced;
   private boolean withoutState;
   private boolean asked;
   private long askedUntil;
@@ -64,6 +65,15 @@ public final class Eligibility {
     leaving = true;
   }
 
+  /** Returns whether this member belongs to a second group, and takes no part in it any more. */
+  public boolean isFenced() {
+    return fenced;
+  }
+
+  void fence() {
+    fenced = true;
+  }
+
   StallDetector writes() {
     return writes;
   }
@@ -89,7 +99,17 @@ public final class Eligibility {
 
   /** Nobody gets this member's vote for an election timeout from now on, whatever happens. */
   void promiseSilence(long now) {
-    promise.owe(now + settings.electionTimeoutNanos());
+    promiseSilenceUntil(now + promiseNanos());
+  }
+
+  /** No candidate gets this member's vote before {@code instant}, whatever happens. */
+  void promiseSilenceUntil(long instant) {
+    promise.owe(instant);
+  }
+
+  /** Returns the length of the promises that this member makes. */
+  long promiseNanos() {
+    return settings.electionTimeoutNanos();
   }
 
   /** There is nobody any more for whom this member kept silent, but for what it has promised. */
@@ -115,7 +135,7 @@ public final class Eligibility {
 
   /** Whether this member, if it votes, may ever campaign as it is. */
   boolean isElectable() {
-    return priorities.mayLead() && !isDamaged() && !leaving;
+    return priorities.mayLead() && !isDamaged() && !leaving && !fenced;
   }
 
   /** How many election timeouts this member leaves to others before it campaigns. */

@@ -269,7 +269,8 @@ final class Follower extends Role {
                 state.lossTerm(),
                 HeartbeatReply.CONFIGURATIONS
                     | (state.eligibility().isShortOfRoom() ? HeartbeatReply.DISK_FULL : 0),
-                state.receiveWindow().advertisedBytes()));
+                state.receiveWindow().advertisedBytes(),
+                state.eligibility().promiseNanos()));
   }
 
   /**

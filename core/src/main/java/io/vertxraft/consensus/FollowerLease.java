@@ -17,17 +17,17 @@ final class FollowerLease {
   private boolean owed;
   private long owedUntil;
 
-  /** From now on votes wait until {@code instant}. */
+  /** From now on votes wait until {@code instant}, or for as long as is owed. */
   void give(long instant) {
+    until = owed && owedUntil - instant > 0 ? owedUntil : instant;
     given = true;
-    until = instant;
   }
 
   /** The same, and somebody may rely on it. */
   void owe(long instant) {
     give(instant);
     owed = true;
-    owedUntil = instant;
+    owedUntil = until;
   }
 
   /** Votes wait no longer than is owed. */

@@ -32,7 +32,7 @@ final class HeartbeatRounds {
       lease.begin(-1);
     }
     if (state.isLoneVoter()) {
-      lease.renew(state.configuration(), followers, startedAt, now);
+      renewLease(now);
     }
   }
 
@@ -74,17 +74,20 @@ final class HeartbeatRounds {
       return;
     }
     boolean wasSuspect = follower.isClockSuspect();
-    follower.heard(reply.sentAtNanos(), reply.clockNanos(), now);
+    follower.heard(reply.sentAtNanos(), reply.clockNanos(), reply.promiseNanos(), now);
     if (!wasSuspect && follower.isClockSuspect()) {
       state.reached(Mark.CLOCK_SUSPECTED);
     }
-    lease.renew(state.configuration(), followers, startedAt, now);
+    renewLease(now);
     confirmReads();
   }
 
   /** Check quorum. */
   boolean quorumIsAlive(long now) {
-    return Quorum.reached(state.configuration(), id -> isAlive(id, now));
+    return state
+            .voters()
+            .reachedValue(1, followers, follower -> isAlive(follower.nodeId(), now) ? 1 : 0)
+        > 0;
   }
 
   /** Whether a member has answered what was sent within an election timeout. */
@@ -104,12 +107,10 @@ final class HeartbeatRounds {
 
   /** When the newest round that a quorum has answered was sent, counted from the election. */
   private long answeredSince() {
-    return Quorum.reachedValue(
-        state.configuration(),
-        id ->
-            id.equals(state.nodeId())
-                ? lastSentAt - startedAt
-                : followers.get(id).contactSince(startedAt));
+    return state
+        .voters()
+        .reachedValue(
+            lastSentAt - startedAt, followers, follower -> follower.contactSince(startedAt));
   }
 
   // --- reads ------------------------------------------------------------------------------------
@@ -165,6 +166,11 @@ final class HeartbeatRounds {
 
   // --- lease ------------------------------------------------------------------------------------
 
+  /** Computes the lease from the promises of the voters that count now. */
+  void renewLease(long now) {
+    lease.renew(state.voters(), followers, startedAt, now);
+  }
+
   /** Somebody relies on the lease from now on: it begins with the next round. */
   void useLease() {
     if (!lease.isInUse()) {
@@ -176,7 +182,7 @@ final class HeartbeatRounds {
   LeaseState lease(long now) {
     if (state.isLoneVoter()) {
       // Nobody else can lead; but a process that stood still should look at the clock again.
-      lease.renew(state.configuration(), followers, startedAt, now);
+      renewLease(now);
     }
     LeaseState.Kind kind;
     if (lease.isGivenUp()) {

@@ -2,32 +2,27 @@ package io.vertxraft.consensus;
 
 import io.vertxraft.protocol.IntroductionReply;
 import io.vertxraft.protocol.MembershipEntry;
-import java.util.Map;
-import java.util.TreeMap;
+import io.vertxraft.protocol.Origin;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
- * What a member learns about itself from the others when it comes up. Its disk may have forgotten
- * what it has voted and confirmed, because it was emptied or put back to an older copy. So the
- * member asks before it votes, and who alive remembers more keeps it from harm.
+ * The startup handshake: what a node learns about itself from its peers. It detects a directory
+ * that was restored from an older copy, which keeps its incarnation, provided that a peer which
+ * remembers more answers within an election timeout. A lost disk needs no handshake, see {@link
+ * Voters}.
  */
 public final class Introductions {
-  /** An answer is believed for so many election timeouts. */
-  private static final int VALID_TIMEOUTS = 2;
-
-  /** Whether a member knows of anything that the group has committed, and when it said so. */
-  private record Answer(boolean founded, long at) {}
-
   private final MemberState state;
   private final long startedAt;
   private long incarnation;
-  private final Map<String, Answer> answers = new TreeMap<>();
+  private final Set<String> answers = new TreeSet<>();
 
   /** Whether enough others have been there to elect a leader. */
   private boolean hasCompany;
 
   /**
-   * The last entry that this member is known to have confirmed, or may have, if its disk is new: it
-   * votes for nobody who lacks it.
+   * The last entry that this member is known to have confirmed: it votes for nobody who lacks it.
    */
   private long heldIndex;
 
@@ -85,7 +80,7 @@ public final class Introductions {
 
   /** Whether another member has said what it knows of this one. */
   public boolean hasAnswered(String member) {
-    return answers.containsKey(member);
+    return answers.contains(member);
   }
 
   /** Whether this member has nothing yet of what its group has committed. */
@@ -93,17 +88,11 @@ public final class Introductions {
     return state.log().lastIndex() == 0;
   }
 
-  /** Whether somebody who answers knows of anything that the group has committed. */
-  public boolean isFounded(long now) {
-    long valid = VALID_TIMEOUTS * state.settings().electionTimeoutNanos();
-    return answers.values().stream()
-        .anyMatch(answer -> answer.founded() && now - answer.at() < valid);
-  }
-
-  /** Another member has answered. */
-  public void answered(String from, IntroductionReply reply, long now) {
+  /** Takes the answer of a peer. */
+  public void answered(String from, Origin origin, IntroductionReply reply, long now) {
     boolean wasOver = isOver(now);
-    answers.put(from, new Answer(reply.founded(), now));
+    answers.add(from);
+    state.bootstrap().heard(from, origin, reply.founded(), now);
     if (!wasOver) {
       learn(from, reply, now);
     }
@@ -118,8 +107,8 @@ public final class Introductions {
   public void lookAround(long now) {
     boolean isEnough =
         Quorum.reached(
-            state.configuration(), id -> id.equals(state.nodeId()) || answers.containsKey(id));
-    if (!hasCompany && isEnough && isOver(now)) {
+            state.configuration(), id -> id.equals(state.nodeId()) || answers.contains(id));
+    if (!hasCompany && isEnough && isOver(now) && !state.bootstrap().isListening(now)) {
       hasCompany = true;
       state.role().onCompany(now);
     }
@@ -127,7 +116,7 @@ public final class Introductions {
 
   private void learn(String from, IntroductionReply reply, long now) {
     if (isNew() && reply.founded()) {
-      // With another disk it may have promised something to a leader, as after any other start.
+      // A copy from before its first entry may hide a promise to a leader.
       state.eligibility().promiseSilence(now);
     }
     spentTerm = Math.max(spentTerm, reply.term());
@@ -156,7 +145,7 @@ public final class Introductions {
    * Whether this member's disk lacks what the group counts on it to have: it is a new one or an
    * older copy, and has not been given everything yet.
    */
-  public boolean hasForgotten(long now) {
+  public boolean hasForgotten() {
     MembershipEntry newest = state.log().memberships().inForce();
     MembershipEntry.Member self = newest.member(state.nodeId());
     boolean isCountedOn =
@@ -169,8 +158,9 @@ public final class Introductions {
     boolean isOtherDirectory =
         self != null
             && (self.arrival() == MembershipEntry.Arrival.REPLACED
-                || (self.incarnation() != 0 && self.incarnation() != incarnation));
-    return isOtherDirectory || isBehind() || (isNew() && isFounded(now));
+                || (self.incarnation() != MembershipEntry.Member.ABSENT
+                    && !self.matches(incarnation)));
+    return isOtherDirectory || isBehind() || (isNew() && state.bootstrap().knowsOfGroup());
   }
 
   /** Whether this member has confirmed entries that it does not have any more. */
@@ -178,25 +168,9 @@ public final class Introductions {
     return !covers(state.log().lastTerm(), state.log().lastIndex(), heldTerm, heldIndex);
   }
 
-  /**
-   * Whether this member may vote in a term. Who asks knows whose votes count; but nobody helps to
-   * found a group that there is already. One that has nothing, and is asked by somebody with a log,
-   * may have had all of it before its disk was put back.
-   *
-   * @param lastLogIndex where the log of the candidate ends
-   */
-  boolean mayVote(long term, long lastLogIndex, long now) {
-    if (incarnation == 0) {
-      return true;
-    }
-    if (isNew() && lastLogIndex == 0) {
-      boolean founded = isFounded(now);
-      if (founded) {
-        state.reached(Mark.SECOND_FOUNDING_REFUSED);
-      }
-      return !founded;
-    }
-    return isOver(now) && term > spentTerm;
+  /** Returns whether this member may vote in a term: an older copy may hide a vote in it. */
+  boolean mayVote(long term, long now) {
+    return incarnation == 0 || (isOver(now) && term > spentTerm);
   }
 
   /**
@@ -208,17 +182,13 @@ public final class Introductions {
         && covers(lastLogTerm, lastLogIndex, committedTerm, committedIndex);
   }
 
-  private boolean hasAll() {
+  /** Returns whether the log has all that the peers have said it must have. */
+  boolean hasAll() {
     return isCoveredBy(state.log().lastTerm(), state.log().lastIndex());
   }
 
   private static boolean covers(long lastTerm, long lastIndex, long term, long index) {
     return lastTerm > term || (lastTerm == term && lastIndex >= index);
-  }
-
-  /** Whether this member may campaign as far as its disk is concerned. */
-  boolean mayCampaign(long now) {
-    return incarnation == 0 || (isNew() ? !isFounded(now) : hasAll());
   }
 
   /**

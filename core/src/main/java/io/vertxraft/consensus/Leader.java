@@ -59,8 +59,12 @@ final class Leader extends Role {
         new ClockDrift(settings.electionTimeoutNanos(), settings.clockDriftMaxPercent());
     long next = state.log().lastIndex() + 1;
     Progress follower = new Progress(id, next, window, clock, now);
-    follower.expect(known == null ? 0 : known.incarnation());
+    follower.expect(known == null || !isBound(known) ? 0 : known.incarnation());
     followers.put(id, follower);
+  }
+
+  private static boolean isBound(MembershipEntry.Member member) {
+    return member.incarnation() != 0 && member.incarnation() != MembershipEntry.Member.ABSENT;
   }
 
   /** Announces itself, and appends the entry that lets earlier terms commit. */
@@ -129,7 +133,7 @@ final class Leader extends Role {
       gone.remove(member.id());
       Progress follower = followers.get(member.id());
       boolean isOther =
-          follower == null || (member.incarnation() != 0 && !follower.isOf(member.incarnation()));
+          follower == null || (isBound(member) && !follower.isOf(member.incarnation()));
       if (isOther && !member.id().equals(state.nodeId())) {
         follow(member.id(), member, now);
       }
@@ -138,6 +142,7 @@ final class Leader extends Role {
       transfer.leaves(id);
       followers.remove(id);
     }
+    rounds.renewLease(now);
   }
 
   private void updateMembership(long now) {
@@ -145,7 +150,7 @@ final class Leader extends Role {
     for (Progress follower : List.copyOf(followers.values())) {
       MembershipEntry.Member member = known.member(follower.nodeId());
       // As long as none is written down, any directory will do; but what it has is looked for anew.
-      boolean any = !known.isKnown() || (member != null && member.incarnation() == 0);
+      boolean any = !known.isKnown() || (member != null && !isBound(member));
       if (any && membership.replacement(follower, now) >= 0) {
         follow(follower.nodeId(), null, now);
       }
@@ -269,9 +274,8 @@ final class Leader extends Role {
 
   /** Whether enough members stay for a quorum. */
   boolean canCommit(long now) {
-    return Quorum.reached(
-        state.configuration(),
-        id -> id.equals(state.nodeId()) || !followers.get(id).isLeaving(now));
+    return state.voters().reachedValue(1, followers, follower -> follower.isLeaving(now) ? 0 : 1)
+        > 0;
   }
 
   // --- replication ------------------------------------------------------------------------------
@@ -368,7 +372,7 @@ final class Leader extends Role {
    */
   private void advanceCommit() {
     LogView log = state.log();
-    long index = Quorum.reachedValue(state.configuration(), this::durableOn);
+    long index = state.voters().reachedValue(log.durableIndex(), followers, Progress::countedIndex);
     if (index <= state.commitIndex()) {
       return;
     }
@@ -383,12 +387,6 @@ final class Leader extends Role {
     }
     state.commitTo(index);
     rounds.committed();
-  }
-
-  private long durableOn(String id) {
-    return id.equals(state.nodeId())
-        ? state.log().durableIndex()
-        : followers.get(id).countedIndex();
   }
 
   /** Sends every follower what its window has room for; called once at the end of a turn. */

@@ -1,19 +1,18 @@
 package io.vertxraft.consensus;
 
-import io.vertxraft.protocol.Configuration;
 import java.util.Map;
 
 /**
- * The leader's side of the follower leases: while a quorum has heard this leader within an election
- * timeout on its own clocks, nobody else can be elected (thesis 6.4.1). Counted from the time a
- * heartbeat was sent, shortened by the bound on how much faster other clocks run.
+ * The leader's lease: no other leader can be elected while the promises of a quorum last (thesis
+ * 6.4.1). Each promise is counted from when its heartbeat was sent, and is shortened by the bound
+ * on clock drift.
  */
 final class Lease {
   private final CoreSettings settings;
   private boolean held;
 
-  /** From the election to the sending of the newest round that a quorum has answered. */
-  private long answeredSince = -1;
+  /** Whether a quorum has answered rounds that obliged it, and that are not void. */
+  private boolean promised;
 
   /** What was sent up to here, counted from the election, proves nothing. */
   private long voidUpTo = -1;
@@ -28,20 +27,31 @@ final class Lease {
     this.settings = settings;
   }
 
-  /** A follower has answered. */
-  void renew(
-      Configuration configuration, Map<String, Progress> followers, long startedAt, long now) {
-    // Relative to the election, because clocks may be negative; never for whoever has not answered.
-    long since =
-        Quorum.reachedValue(
-            configuration,
-            id ->
-                id.equals(settings.nodeId())
-                    ? now - startedAt
-                    : followers.get(id).trustedContactSince(startedAt));
-    held = since >= 0;
-    answeredSince = since;
-    until = startedAt + since + settings.leaseNanos();
+  /** Computes the lease again, after a reply or a change of the configuration. */
+  void renew(Voters voters, Map<String, Progress> followers, long startedAt, long now) {
+    // Times are relative to the election, because clocks may be negative.
+    long own = now - startedAt;
+    held =
+        voters.reachedValue(own, followers, follower -> follower.trustedContactSince(startedAt))
+            >= 0;
+    long end =
+        voters.reachedValue(
+            own + settings.leaseNanos(settings.electionTimeoutNanos()),
+            followers,
+            follower -> promiseEnd(follower, startedAt));
+    promised = end >= 0;
+    until = startedAt + end;
+  }
+
+  private long promiseEnd(Progress follower, long startedAt) {
+    long sentSince = follower.trustedContactSince(startedAt);
+    if (sentSince < 0 || sentSince <= unpromisedUpTo || isVoid(sentSince)) {
+      return Voters.NOTHING;
+    }
+    // A leader steps down after its own timeout. Earlier versions state nothing and must share it.
+    long timeout = settings.electionTimeoutNanos();
+    long stated = follower.promiseNanos();
+    return sentSince + settings.leaseNanos(stated == 0 ? timeout : Math.min(stated, timeout));
   }
 
   /** From now on there is no lease in this term: another member may be elected at any time. */
@@ -56,6 +66,7 @@ final class Lease {
    */
   void clockStoodStill(long sentSince) {
     voidUpTo = sentSince;
+    promised = false;
   }
 
   /**
@@ -87,11 +98,7 @@ final class Lease {
   }
 
   boolean isValid(long now) {
-    return held
-        && !givenUp
-        && answeredSince > unpromisedUpTo
-        && !isVoid(answeredSince)
-        && now - until < 0;
+    return promised && !givenUp && now - until < 0;
   }
 
   long until() {

@@ -22,6 +22,8 @@ final class MemberState {
   private final Leadership leadership = new Leadership(this);
   private final Snapshots snapshots = new Snapshots(this);
   private final Introductions introductions;
+  private final BootstrapGuard bootstrap;
+  private final Voters voters = new Voters(this);
   private final HeldEntries heldEntries = new HeldEntries();
   private final ApplyGate applyGate;
   private long term;
@@ -37,6 +39,9 @@ final class MemberState {
   private boolean readyAnnounced;
   private long electionsStarted;
   private long announcedTerm = -1;
+
+  /** The term in which this node, since it started, has been elected with an empty log; or 0. */
+  private long bootstrapTerm;
 
   /** Where the message comes from that is being dealt with. */
   private Origin sender = Origin.NONE;
@@ -60,6 +65,13 @@ final class MemberState {
     this.log = recovery.log();
     this.waits = new ElectionWaits(settings, random);
     this.introductions = new Introductions(this, recovery.incarnation(), now);
+    DurableFacts facts = recovery.facts();
+    this.bootstrap =
+        new BootstrapGuard(
+            this,
+            recovery.groupId() != 0 && log.lastIndex() == 0
+                ? recovery.groupId()
+                : facts.existingGroup());
     this.term = recovery.hardState().term();
     this.votedFor = recovery.hardState().votedFor();
     this.commitIndex = recovery.commitIndex();
@@ -67,9 +79,13 @@ final class MemberState {
     this.appliedIndex = recovery.appliedIndex();
     this.eligibility = new Eligibility(settings, log.memberships(), recovery.damaged() ? term : 0);
     this.role = new Follower(this, null, now);
-    if (term > 0 && !isLoneVoter()) {
-      // An earlier life may have heard a leader just before it ended.
-      eligibility.promiseSilence(now - recovery.idleNanos());
+    if (facts.fenced()) {
+      eligibility.fence();
+    }
+    if ((term > 0 || facts.promiseNanos() > 0) && !isLoneVoter()) {
+      // The node may have answered a leader just before it stopped, with another timeout.
+      long promised = facts.promiseNanos() > 0 ? facts.promiseNanos() : eligibility.promiseNanos();
+      eligibility.promiseSilenceUntil(now - recovery.idleNanos() + promised);
     }
     if (log.lastIndex() > commitIndex) {
       reached(Mark.RECOVERED_UNCOMMITTED);
@@ -146,6 +162,14 @@ final class MemberState {
     return commitTold && log.termAt(commitIndex) == term;
   }
 
+  /**
+   * Returns whether the log may hold an acknowledged command. The first entry is none, and the
+   * leader of a bootstrap knows what it has committed of its own entries.
+   */
+  boolean mayHoldAcknowledged() {
+    return commitIndex > 0 || (log.lastIndex() > 1 && log.lastTerm() != bootstrapTerm);
+  }
+
   long electionsStarted() {
     return electionsStarted;
   }
@@ -168,6 +192,14 @@ final class MemberState {
 
   Introductions introductions() {
     return introductions;
+  }
+
+  BootstrapGuard bootstrap() {
+    return bootstrap;
+  }
+
+  Voters voters() {
+    return voters;
   }
 
   PeerTroubles troubles() {
@@ -205,15 +237,6 @@ final class MemberState {
   /** Incarnation of the directory of who has sent the message that is being dealt with. */
   long senderIncarnation() {
     return sender.incarnation();
-  }
-
-  /** Whether the answer that is being dealt with counts for the member that gives it. */
-  boolean countsSender(String from) {
-    boolean counts = log.memberships().inForce().counts(from, sender.incarnation());
-    if (!counts) {
-      reached(Mark.OTHER_DIRECTORY_IGNORED);
-    }
-    return counts;
   }
 
   /** Storage has completed all writes up to {@code seq}. */
@@ -285,39 +308,54 @@ final class MemberState {
   }
 
   /**
-   * Whether this member votes, with the disk that the log names and that has all that it ever had,
-   * so that it may lead. Who is removed by an entry that it does not know to be committed may, too:
-   * perhaps nobody else has that entry, and all wait for it (thesis 4.2.2). So may a learner that
-   * is asked for its vote by somebody with an older log: it votes by an entry that only others
-   * have, who need its consent and can never get it.
+   * Returns whether this member may campaign. {@link Voters} decides whose votes count, so two
+   * members that are no voters may campaign as well, because the group could otherwise stay without
+   * a leader. One is a voter that an entry removes which may not be committed: perhaps no other
+   * node has that entry (thesis 4.2.2). The other is a learner that was asked for its vote by a
+   * candidate with an older log, which holds an entry that promotes the learner and can never win
+   * with it.
    */
   boolean mayLead(long now) {
-    if (!introductions.mayCampaign(now)) {
+    if (log.lastIndex() == 0) {
+      return voters.countsSelf() && bootstrap.mayBootstrap(now);
+    }
+    if (!introductions.hasAll() || bootstrap.replaysUnboundSeat()) {
       return false;
     }
-    long incarnation = introductions.incarnation();
-    MembershipEntry newest = log.memberships().inForce();
-    if (!newest.isKnown()) {
-      return configuration().isVoter(nodeId());
-    }
-    if (newest.counts(nodeId(), incarnation)) {
+    if (voters.countsSelf()) {
       return true;
     }
-    // Of all that the log says of members only the last may not be committed, and after a start
-    // nobody knows whether it is.
+    // Only the newest configuration can be uncommitted, and after a restart that is unknown.
+    long incarnation = introductions.incarnation();
     long index = log.memberships().index();
     MembershipEntry before = log.memberships().at(index > commitIndex ? index - 1 : index);
-    boolean voted = before.isKnown() && before.counts(nodeId(), incarnation);
-    if (voted) {
+    if (before.isKnown() && before.counts(nodeId(), incarnation)) {
       reached(Mark.REMOVED_VOTER_CAMPAIGNED);
       return true;
     }
-    MembershipEntry.Member self = newest.member(nodeId());
-    boolean counted = self != null && !self.isLeaving() && eligibility.isAskedInVain(now);
-    if (counted) {
+    MembershipEntry.Member self = log.memberships().inForce().member(nodeId());
+    boolean isLearner = self != null && !self.isLeaving() && self.matches(incarnation);
+    boolean isNeeded = isLearner && eligibility.isAskedInVain(now);
+    if (isNeeded) {
       reached(Mark.LEARNER_CAMPAIGNED);
     }
-    return counted;
+    return isNeeded;
+  }
+
+  /**
+   * Returns whether this member may grant a vote or pre-vote as far as its own storage is
+   * concerned.
+   *
+   * @param lastLogIndex where the candidate's log ends
+   */
+  boolean mayVote(long campaignTerm, long lastLogIndex, long now) {
+    if (lastLogIndex > 0 || log.lastIndex() > 0) {
+      return !bootstrap.replaysUnboundSeat() && introductions.mayVote(campaignTerm, now);
+    }
+    if (bootstrap.knowsOfGroup()) {
+      reached(Mark.SECOND_FOUNDING_REFUSED);
+    }
+    return bootstrap.mayBootstrap(now);
   }
 
   /** The leader counts this member as whole from {@code index} on, and it holds that much. */
@@ -336,9 +374,7 @@ final class MemberState {
   /** Whether this member alone decides. */
   boolean isLoneVoter() {
     Configuration configuration = configuration();
-    return !configuration.isJoint()
-        && configuration.voters().size() == 1
-        && configuration.voters().contains(settings.nodeId());
+    return !configuration.isJoint() && configuration.voters().size() == 1 && voters.countsSelf();
   }
 
   void forEachOtherVoter(Consumer<String> action) {
@@ -446,6 +482,9 @@ final class MemberState {
 
   void becomeLeader(long now) {
     readyAnnounced = false;
+    if (log.lastIndex() == 0) {
+      bootstrapTerm = term;
+    }
     waits.leaderFound();
     if (isLoneVoter()) {
       reached(Mark.LONE_VOTER_ELECTED);

@@ -45,12 +45,8 @@ final class MembershipDriver implements MemberSight {
 
   /** What the first entry of a new group says: who has founded it, and its random identity. */
   static MembershipEntry founding(MemberState state) {
-    List<Member> members = new ArrayList<>();
-    for (Member member : state.settings().members()) {
-      boolean self = member.id().equals(state.nodeId());
-      members.add(self ? member.with(state.introductions().incarnation()) : member);
-    }
-    return new MembershipEntry(1 + state.random(Long.MAX_VALUE - 1), members);
+    return new MembershipEntry(
+        1 + state.random(Long.MAX_VALUE - 1), state.bootstrap().initialMembers());
   }
 
   /** What the change under way waits for, in words; null if there is none. */

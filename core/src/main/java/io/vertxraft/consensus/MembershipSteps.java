@@ -282,6 +282,10 @@ final class MembershipSteps {
   /** Binds incarnations and recovers lost disks, also while a change is pending. */
   private Step directories(MembershipEntry now) {
     for (Member member : now.members()) {
+      if (member.incarnation() == Member.ABSENT && sight.answers(member.id())) {
+        // No directory has counted for it, so it has nothing to catch up on first.
+        return Step.write(now.with(member.with(sight.incarnation(member.id()))));
+      }
       long replacement = sight.replacement(member.id());
       if (replacement != 0) {
         boolean keepsArrival = now.isChanging() && !member.votes();

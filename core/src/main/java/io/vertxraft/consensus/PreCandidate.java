@@ -2,15 +2,13 @@ package io.vertxraft.consensus;
 
 import io.vertxraft.protocol.PreVoteReply;
 import io.vertxraft.protocol.PreVoteRequest;
-import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * Asks whether an election could be won, without touching anybody's term (thesis 9.6). A member
  * that was cut off comes back without deposing a leader that works.
  */
 final class PreCandidate extends Role {
-  private final Map<String, Boolean> votes = new TreeMap<>();
+  private final Ballots ballots;
   private long deadline;
 
   /** Whether the members campaign one after the other. */
@@ -21,6 +19,7 @@ final class PreCandidate extends Role {
 
   PreCandidate(MemberState state, long now) {
     super(state);
+    this.ballots = new Ballots(state);
     this.takesTurns = state.waits().isPrompt();
     this.deadline = now + state.waits().forNextCampaign();
   }
@@ -40,7 +39,7 @@ final class PreCandidate extends Role {
     LogView log = state.log();
     PreVoteRequest request = new PreVoteRequest(state.term() + 1, log.lastIndex(), log.lastTerm());
     state.forEachOtherVoter(voter -> state.effects().send(voter, request));
-    count(state.nodeId(), true, now);
+    count(state.nodeId(), state.introductions().incarnation(), true, now);
   }
 
   @Override
@@ -79,14 +78,13 @@ final class PreCandidate extends Role {
 
   @Override
   void onPreVoteReply(String from, PreVoteReply reply, long now) {
-    if (!givesWay && reply.campaignTerm() == state.term() + 1 && state.countsSender(from)) {
-      count(from, reply.granted(), now);
+    if (!givesWay && reply.campaignTerm() == state.term() + 1) {
+      count(from, state.senderIncarnation(), reply.granted(), now);
     }
   }
 
-  private void count(String voter, boolean granted, long now) {
-    votes.put(voter, granted);
-    if (Quorum.tally(state.configuration(), votes) == Quorum.Tally.WON) {
+  private void count(String voter, long incarnation, boolean granted, long now) {
+    if (ballots.add(voter, incarnation, granted) == Quorum.Tally.WON) {
       state.becomeCandidate(false, "pre-vote won", now);
     }
   }

@@ -60,6 +60,10 @@ public final class Progress {
   private long lastContact;
   private boolean contacted;
   private long roundTripNanos = -1;
+
+  /** The promise that came with the newest heartbeat reply; 0 if the follower stated none. */
+  private long promiseNanos;
+
   private long lastProgress;
   private final ClockDrift clockDrift;
   private long installIndex;
@@ -111,6 +115,11 @@ public final class Progress {
   /** Only this directory is the follower; 0 for the first that answers. */
   void expect(long newIncarnation) {
     incarnation = newIncarnation;
+  }
+
+  /** Returns whether a directory has answered this leader in the follower's name. */
+  boolean hasAnswered(long directory) {
+    return incarnation == directory || (other != null && other.incarnation() == directory);
   }
 
   boolean isOf(long wanted) {
@@ -287,6 +296,11 @@ public final class Progress {
     return clockDrift.isTrusted() ? contactSince(start) : -1;
   }
 
+  /** Returns the length of the promise in the newest heartbeat reply; 0 if it stated none. */
+  long promiseNanos() {
+    return promiseNanos;
+  }
+
   /** Notes whether the follower is damaged; returns whether damage is news. */
   boolean damaged(boolean isDamaged) {
     boolean news = isDamaged && !damaged;
@@ -348,9 +362,10 @@ public final class Progress {
   }
 
   /** Notes an answer to the heartbeat sent at {@code sentAt}, given at {@code clock} over there. */
-  void heard(long sentAt, long clock, long now) {
+  void heard(long sentAt, long clock, long promised, long now) {
     if (sentAt - lastContact >= 0 || !contacted) {
       lastContact = sentAt;
+      promiseNanos = promised;
       roundTripNanos = Math.max(0, now - sentAt);
       clockDrift.sample(sentAt, now, clock);
     }

@@ -71,7 +71,13 @@ public final class RaftCore {
    * slept while the members changed; but only members' answers count.
    */
   public void receive(String from, Origin origin, RaftMessage message, long now) {
-    if (from.equals(settings.nodeId()) || !isHeard(from, message)) {
+    if (from.equals(settings.nodeId())
+        || state.eligibility().isFenced()
+        || isForeign(from, origin)) {
+      return;
+    }
+    state.bootstrap().heard(from, origin, message, now);
+    if (!isHeard(from, message) || (!isAnswer(message) && isOfUnknownBootstrap(from, origin))) {
       return;
     }
     state.hears(origin);
@@ -107,21 +113,60 @@ public final class RaftCore {
     return membersMayChange || configuration().isMember(from);
   }
 
-  private boolean isHeard(String from, RaftMessage message) {
-    boolean isAnswer =
-        message instanceof AppendEntriesReply
-            || message instanceof HeartbeatReply
-            || message instanceof VoteReply
-            || message instanceof PreVoteReply
-            || message instanceof InstallSnapshotReply;
-    // Who has nothing yet helps nobody to found another group than that of its own list.
-    boolean isCautious = log.lastIndex() == 0 && isOfFounder(message);
-    return configuration().isMember(from) || (!isAnswer && !isCautious && answers(from));
+  /**
+   * Returns whether a node belongs to another group, while this one does not know its own identity
+   * for certain. Once it does, its owner compares the identities and drops foreign messages.
+   */
+  public boolean isForeign(String from, Origin origin) {
+    return origin.groupId() != 0
+        && !isIdentified()
+        && state.bootstrap().isOfOtherBootstrap(from, origin);
+  }
+
+  private boolean isIdentified() {
+    return groupId != 0 || log.memberships().committedIndex(state.commitIndex()) > 0;
   }
 
   /**
-   * Whether a candidate has nothing that its group can have committed; the first entry alone is
-   * nothing yet, see {@link #isFounded}.
+   * Returns whether a directory knows no group identity and is no member here either. If it
+   * campaigns or leads, then in the bootstrap of another group, whose terms mean nothing here.
+   */
+  private boolean isOfUnknownBootstrap(String from, Origin origin) {
+    if (origin.groupId() != 0 || origin.incarnation() == 0 || !isIdentified()) {
+      return false;
+    }
+    MembershipEntry.Member member = log.memberships().inForce().member(from);
+    return member == null || !member.matches(origin.incarnation());
+  }
+
+  /**
+   * Returns whether a node may forward commands to this one: the configuration in force lists it,
+   * and it belongs to this group or is being refilled by this leader.
+   */
+  public boolean takesCommandsOf(String from, Origin origin) {
+    return configuration().isMember(from)
+        && (!isOfUnknownBootstrap(from, origin)
+            || followers().stream()
+                .anyMatch(f -> f.nodeId().equals(from) && f.hasAnswered(origin.incarnation())));
+  }
+
+  private static boolean isAnswer(RaftMessage message) {
+    return message instanceof AppendEntriesReply
+        || message instanceof HeartbeatReply
+        || message instanceof VoteReply
+        || message instanceof PreVoteReply
+        || message instanceof InstallSnapshotReply;
+  }
+
+  private boolean isHeard(String from, RaftMessage message) {
+    // Who has nothing yet helps nobody to found another group than that of its own list.
+    boolean isCautious = log.lastIndex() == 0 && isOfFounder(message);
+    return configuration().isMember(from) || (!isAnswer(message) && !isCautious && answers(from));
+  }
+
+  /**
+   * Whether a candidate has nothing that its group can have committed; the first entry alone is no
+   * command.
    */
   private static boolean isOfFounder(RaftMessage message) {
     return (message instanceof VoteRequest vote && vote.lastLogIndex() <= 1)
@@ -217,6 +262,13 @@ public final class RaftCore {
     if (isShortOfRoom && state.role() instanceof Leader leader) {
       leader.transfer().makeWay(now);
     }
+  }
+
+  /** This member belongs to a second group: it stops voting, leading and acknowledging for good. */
+  public void fence(String cause, long now) {
+    state.eligibility().fence();
+    state.becomeFollower(state.term(), null, cause, now);
+    state.stepped(Probe.Step.TICK);
   }
 
   /** Storage has completed all writes up to {@code seq}. */
@@ -379,6 +431,11 @@ public final class RaftCore {
     return state.snapshots();
   }
 
+  /** Returns what decides whether this node takes part in a bootstrap. */
+  public BootstrapGuard bootstrap() {
+    return state.bootstrap();
+  }
+
   /** What this member learns about itself from the others. */
   public Introductions introductions() {
     return state.introductions();
@@ -388,16 +445,10 @@ public final class RaftCore {
    * What another member that has come up should know.
    *
    * @param incarnation of its directory
-   * @param lastIndex index of its last entry
    */
-  public IntroductionReply introduce(
-      long requestId, String member, long incarnation, long lastIndex) {
+  public IntroductionReply introduce(long requestId, String member, long incarnation) {
     long commitIndex = state.commitIndex();
     HeldEntries.Held held = state.heldEntries().of(member, incarnation);
-    if (lastIndex == 0 && log.contains(commitIndex)) {
-      // What a new one had before nobody knows: perhaps all that is committed.
-      held = new HeldEntries.Held(incarnation, log.termAt(commitIndex), commitIndex);
-    }
     return new IntroductionReply(
         requestId,
         isFounded(),
@@ -412,12 +463,9 @@ public final class RaftCore {
         log.lastTerms());
   }
 
-  /**
-   * Whether this member knows of anything that its group has committed. The first entry alone is
-   * none: its leader may have died with it.
-   */
+  /** Returns whether the group exists, as far as this node can tell. */
   public boolean isFounded() {
-    return log.lastIndex() > 1 || state.commitIndex() > 0 || groupId != 0;
+    return state.mayHoldAcknowledged() || groupId != 0 || state.bootstrap().knowsOfGroup();
   }
 
   /** What speaks for and against this member as voter and leader. */

@@ -16,6 +16,7 @@ import io.vertxraft.protocol.HardState;
  *     no disk is ever emptied or put back
  * @param groupId the identity of the group that the directory belongs to; 0 if it is not known
  * @param idleNanos for how long there certainly was no earlier life of the member
+ * @param facts what else the storage has recorded
  */
 public record Recovery(
     HardState hardState,
@@ -25,11 +26,12 @@ public record Recovery(
     boolean damaged,
     long incarnation,
     long groupId,
-    long idleNanos) {
+    long idleNanos,
+    DurableFacts facts) {
   /** The same without the numbers that tell directories and groups apart. */
   public Recovery(
       HardState hardState, LogView log, long appliedIndex, long commitIndex, boolean damaged) {
-    this(hardState, log, appliedIndex, commitIndex, damaged, 0, 0, 0);
+    this(hardState, log, appliedIndex, commitIndex, damaged, 0, 0, 0, DurableFacts.NONE);
   }
 
   /** A whole log and a state machine that begins anew. */

@@ -152,7 +152,7 @@ abstract sealed class Role permits Follower, PreCandidate, Candidate, Leader {
             && upToDate
             && !leaderIsAlive
             && !state.eligibility().isDamaged()
-            && state.introductions().mayVote(request.term(), request.lastLogIndex(), now)
+            && state.mayVote(request.term(), request.lastLogIndex(), now)
             && !state.chooses(Choice.REFUSE_PRE_VOTE);
     if (leaderIsAlive) {
       state.reached(Mark.PRE_VOTE_REFUSED_LEADER_ALIVE);
@@ -174,8 +174,7 @@ abstract sealed class Role permits Follower, PreCandidate, Candidate, Leader {
     boolean free = state.votedFor() == null || state.votedFor().equals(from);
     boolean upToDate = state.isUpToDate(request.lastLogTerm(), request.lastLogIndex());
     boolean ready =
-        from.equals(state.votedFor())
-            || state.introductions().mayVote(request.term(), request.lastLogIndex(), now);
+        from.equals(state.votedFor()) || state.mayVote(request.term(), request.lastLogIndex(), now);
     boolean granted = free && upToDate && ready && !state.eligibility().isDamaged();
     if (!free) {
       state.reached(Mark.VOTE_REFUSED_GIVEN);

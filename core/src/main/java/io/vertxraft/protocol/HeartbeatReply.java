@@ -15,15 +15,34 @@ package io.vertxraft.protocol;
  *     #DISK_FULL}
  * @param windowBytes how many bytes of entries the follower wants ahead of its confirmations,
  *     because its disk is slow; 0 for as many as the leader likes
+ * @param promiseNanos for how long, on its own clock, the follower votes for no other candidate
+ *     after a heartbeat whose lease is in use; 0 from earlier versions, which do not state it
  */
 public record HeartbeatReply(
-    long term, long sentAtNanos, long clockNanos, long damagedTerm, int features, long windowBytes)
+    long term,
+    long sentAtNanos,
+    long clockNanos,
+    long damagedTerm,
+    int features,
+    long windowBytes,
+    long promiseNanos)
     implements Message.Immediate {
   /** The follower understands entries that say who the members are. */
   public static final int CONFIGURATIONS = 1;
 
   /** The follower's disk is too full to accept entries. Earlier versions never set this bit. */
   public static final int DISK_FULL = 1 << 8;
+
+  /** Creates the reply of a follower that does not state the length of its promise. */
+  public HeartbeatReply(
+      long term,
+      long sentAtNanos,
+      long clockNanos,
+      long damagedTerm,
+      int features,
+      long windowBytes) {
+    this(term, sentAtNanos, clockNanos, damagedTerm, features, windowBytes, 0);
+  }
 
   /** Of a follower that takes as much as it is sent. */
   public HeartbeatReply(

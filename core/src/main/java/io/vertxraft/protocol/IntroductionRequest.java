@@ -9,6 +9,15 @@ package io.vertxraft.protocol;
  * @param lastIndex index of its last entry
  * @param contradicts whether it has found that its log and that of the receiver come from different
  *     histories
+ * @param claim the committed membership of the sender's group, if the sender leads it and has found
+ *     that the receiver, which is one of those members, belongs to another group; otherwise {@link
+ *     MembershipEntry#UNKNOWN}
  */
 public record IntroductionRequest(
-    long requestId, boolean founded, long lastIndex, boolean contradicts) implements PeerRpc {}
+    long requestId, boolean founded, long lastIndex, boolean contradicts, MembershipEntry claim)
+    implements PeerRpc {
+  /** Creates a request without a claim. */
+  public IntroductionRequest(long requestId, boolean founded, long lastIndex, boolean contradicts) {
+    this(requestId, founded, lastIndex, contradicts, MembershipEntry.UNKNOWN);
+  }
+}

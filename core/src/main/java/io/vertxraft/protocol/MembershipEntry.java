@@ -133,7 +133,9 @@ public record MembershipEntry(
    * A member.
    *
    * @param id its id
-   * @param incarnation of its directory; 0 as long as none has taken part
+   * @param incarnation of its directory. {@link #ABSENT} for an initial member that has not been
+   *     heard yet; 0 for a new learner, for a storage without incarnations, and in entries of
+   *     earlier versions for a member that has not been heard yet: then any directory matches
    * @param host where it listens for its peers
    * @param port the same
    * @param priority how much it is wanted as leader
@@ -152,6 +154,12 @@ public record MembershipEntry(
       boolean outgoing,
       Seat wish,
       Arrival arrival) {
+    /**
+     * The incarnation of an initial member that took no part in the bootstrap. No directory has it,
+     * so the member counts for nothing until a later entry binds it to its directory.
+     */
+    public static final long ABSENT = -1;
+
     /** A voter whose directory has everything. */
     public static Member voter(String id, long incarnation, String host, int port, int priority) {
       return new Member(
@@ -202,6 +210,15 @@ public record MembershipEntry(
     /** The member with another wish. */
     public Member wished(Seat newWish) {
       return new Member(id, incarnation, host, port, priority, seat, outgoing, newWish, arrival);
+    }
+
+    /**
+     * Returns whether the member is the directory with the given incarnation. 0 on either side
+     * matches every directory.
+     */
+    public boolean matches(long directory) {
+      return incarnation == 0
+          || (directory == 0 ? incarnation != ABSENT : incarnation == directory);
     }
 
     /** Whether it votes, in either half. */
@@ -268,10 +285,7 @@ public record MembershipEntry(
    */
   public boolean counts(String id, long incarnation) {
     Member member = member(id);
-    return member == null
-        ? !isKnown()
-        : member.votes()
-            && (member.incarnation == 0 || incarnation == 0 || member.incarnation == incarnation);
+    return member == null ? !isKnown() : member.votes() && member.matches(incarnation);
   }
 
   /** The same members, but for one. */

@@ -1,5 +1,6 @@
 package io.vertxraft.runtime;
 
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.consensus.CoreSettings;
@@ -45,7 +46,8 @@ final class CoreFactory {
             recovered.health().damaged(),
             opened.storage().incarnation(),
             opened.storage().groupIdentity(),
-            opened.storage().idleNanos());
+            opened.storage().idleNanos(),
+            opened.metadata().facts(opened.isFenced()));
     return new RaftCore(
         settings(options, probe), recovery, scheduler::random, scheduler.nanoTime());
   }
@@ -67,6 +69,7 @@ final class CoreFactory {
         options.getNodeId(),
         Configuration.of(priorities.keySet()),
         members,
+        options.getBootstrap() == Bootstrap.AUTO,
         priorities,
         nanos(options.getElectionTimeoutMs()),
         nanos(options.getHeartbeatIntervalMs()),

@@ -12,6 +12,7 @@ import io.vertxraft.runtime.snapshot.SnapshotExecutor;
 import io.vertxraft.spi.RaftScheduler;
 import io.vertxraft.spi.Transport;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 
 /**
  * Carries out what the consensus core has decided in a turn: all of it in one place, and in this
@@ -28,6 +29,7 @@ final class EffectExecutor {
   private final MemberNotices notices;
   private final ChangeFeeds feeds;
   private final BooleanSupplier serves;
+  private final LongConsumer discovered;
   private Transport.Endpoint endpoint;
   private ReadRouter readRouter;
   private volatile LeaseState lease;
@@ -36,6 +38,7 @@ final class EffectExecutor {
    * Carries out nothing before it has started.
    *
    * @param serves whether the state machine does what it is asked
+   * @param discovered records {@link Effects#discoveredGroup()}
    */
   EffectExecutor(
       MemberContext parts,
@@ -46,7 +49,8 @@ final class EffectExecutor {
       SnapshotExecutor snapshots,
       MemberNotices notices,
       ChangeFeeds feeds,
-      BooleanSupplier serves) {
+      BooleanSupplier serves,
+      LongConsumer discovered) {
     this.scheduler = parts.scheduler();
     this.core = parts.core();
     this.logWriter = logWriter;
@@ -57,6 +61,7 @@ final class EffectExecutor {
     this.notices = notices;
     this.feeds = feeds;
     this.serves = serves;
+    this.discovered = discovered;
     this.lease = core.leadership().lease(scheduler.nanoTime());
   }
 
@@ -84,6 +89,9 @@ final class EffectExecutor {
     // Before a message can leave that makes the lease worthless.
     lease = core.leadership().lease(scheduler.nanoTime());
     effects.sends().forEach(this::send);
+    if (effects.discoveredGroup() != 0) {
+      discovered.accept(effects.discoveredGroup());
+    }
     if (effects.persist() != null) {
       skips.persisted(effects.persist(), core.log());
       logWriter.persist(effects.persist());

@@ -18,7 +18,6 @@ import io.vertxraft.consensus.LeaseState;
 import io.vertxraft.consensus.Mark;
 import io.vertxraft.consensus.Probe;
 import io.vertxraft.consensus.RaftCore;
-import io.vertxraft.protocol.IntroductionRequest;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.protocol.StatusReply;
@@ -67,6 +66,11 @@ final class GroupMember implements Applier.Listener {
 
     /** There is something new about that. */
     void news(String what);
+
+    /**
+     * The member has left a second group without commands, and is to start again as an empty one.
+     */
+    void rejoin();
   }
 
   private final RaftOptions options;
@@ -94,6 +98,8 @@ final class GroupMember implements Applier.Listener {
   private final MemberNotices notices;
   private final EffectExecutor effects;
   private final MemberIdentity identity;
+  private final ForeignGroups foreignGroups;
+  private final Fencing fencing;
   private final PeerIntroductions introductions;
   private Transport.Endpoint endpoint;
   private PeerCalls peerCalls;
@@ -102,6 +108,7 @@ final class GroupMember implements Applier.Listener {
   private EntrySkipCalls skipCalls;
   private MembershipRequests membership;
   private RemovalWatch removal;
+  private RaftScheduler.Timer promiseTimer;
 
   /** Whether the application has asked for the lease of this member. */
   private volatile boolean isLeaseAskedFor;
@@ -153,14 +160,7 @@ final class GroupMember implements Applier.Listener {
     this.transfers = new TransferCalls(scheduler, options, host, core);
     this.router =
         new ProposalRouter(parts, proposals, new SessionAdmission(), logWriter::writesInFlight);
-    this.leaderLoss =
-        new LeaderLoss(
-            scheduler,
-            events,
-            proposals,
-            monitor::heardAgeMs,
-            monitor::majorityHeardAgeMs,
-            monitor::trouble);
+    this.leaderLoss = newLeaderLoss();
     this.notices = newNotices();
     this.vitals = newVitals();
     this.effects =
@@ -173,9 +173,23 @@ final class GroupMember implements Applier.Listener {
             snapshots,
             notices,
             calls.feeds(),
-            this::serves);
+            this::serves,
+            this::discovered);
     this.identity = new MemberIdentity(parts);
-    this.introductions = new PeerIntroductions(parts, identity, failureSink);
+    this.foreignGroups = new ForeignGroups(parts, identity);
+    this.fencing = new Fencing(parts, opened.metadata(), monitor::fenced, failureSink);
+    this.introductions =
+        new PeerIntroductions(parts, identity, foreignGroups, fencing::claimedBy, failureSink);
+  }
+
+  private LeaderLoss newLeaderLoss() {
+    return new LeaderLoss(
+        scheduler,
+        events,
+        proposals,
+        monitor::heardAgeMs,
+        monitor::majorityHeardAgeMs,
+        monitor::trouble);
   }
 
   private MemberNotices newNotices() {
@@ -228,8 +242,9 @@ final class GroupMember implements Applier.Listener {
 
   void start(Transport.Endpoint newEndpoint) {
     endpoint = newEndpoint;
-    monitor.start(newEndpoint, introductions::trouble);
-    core.troubles(monitor.troubles(introductions::obstacle));
+    monitor.start(newEndpoint, introductions);
+    foreignGroups.start(newEndpoint);
+    core.troubles(monitor.troubles(foreignGroups::obstacle));
     peerCalls =
         new PeerCalls(
             scheduler,
@@ -276,6 +291,8 @@ final class GroupMember implements Applier.Listener {
     if (core.eligibility().isDamaged()) {
       events.publish(RaftEventType.DAMAGE_FOUND, null, opened.log().health().detail());
     }
+    fencing.start();
+    shortenRecordedPromise();
     vitals.start();
     snapshots.start(endpoint);
     if (opened.toLoad() != null) {
@@ -283,6 +300,22 @@ final class GroupMember implements Applier.Listener {
     } else {
       applier.commit(opened.commitIndex());
     }
+  }
+
+  /** Records a shorter election timeout once the promises made with the longer one have ended. */
+  private void shortenRecordedPromise() {
+    long recorded = opened.metadata().promiseNanos();
+    long promise = TimeUnit.MILLISECONDS.toNanos(options.getElectionTimeoutMs());
+    if (promise < recorded) {
+      promiseTimer =
+          scheduler.schedule(
+              recorded,
+              () -> opened.metadata().promiseNanos(promise).onFailure(this::storageFailed));
+    }
+  }
+
+  private void discovered(long group) {
+    opened.metadata().existingGroup(group).onFailure(this::storageFailed);
   }
 
   private void roomChanged(Room room) {
@@ -306,6 +339,9 @@ final class GroupMember implements Applier.Listener {
   void end(RaftEventType why, String cause, RaftException answer) {
     if (stuck != null) {
       stuck.stop();
+    }
+    if (promiseTimer != null) {
+      promiseTimer.cancel();
     }
     host.stop();
     monitor.end();
@@ -492,9 +528,6 @@ final class GroupMember implements Applier.Listener {
       monitor.heard(from, origin);
       identity.heard(origin, message);
       receiver.receive(from, origin, message);
-    } else if (message instanceof IntroductionRequest request) {
-      // So that the other one learns where it is.
-      receiver.receive(from, origin, request);
     }
   }
 
@@ -510,6 +543,7 @@ final class GroupMember implements Applier.Listener {
     identity.followMembers();
     effects.execute(decided);
     identity.turnEnded();
+    introductions.turnEnded();
     if (membership != null) {
       membership.turnEnded();
     }

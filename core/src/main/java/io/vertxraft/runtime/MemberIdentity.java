@@ -36,6 +36,7 @@ final class MemberIdentity {
 
   private boolean reachesOthers;
   private final AddressWatch addresses;
+  private final InitialMembersCheck initialMembers;
 
   /** Of the last leader that this member was sent something by; 0 if it said none. */
   private long groupOfLeader;
@@ -47,6 +48,7 @@ final class MemberIdentity {
     this.origin = new Origin(core.groupId(), storage.incarnation());
     this.told = committed();
     this.addresses = new AddressWatch(parts);
+    this.initialMembers = new InitialMembersCheck(parts.options());
   }
 
   private MembershipEntry committed() {
@@ -92,7 +94,7 @@ final class MemberIdentity {
    * Whether a message comes from another group of the same name: one that this group has left
    * behind does not know its identity, if it was founded by an earlier version.
    */
-  boolean isForeign(Origin sender, Message message) {
+  boolean isForeign(String from, Origin sender, Message message) {
     boolean isOfEarlierVersion =
         sender.groupId() == 0
             && origin.groupId() != 0
@@ -100,7 +102,7 @@ final class MemberIdentity {
             && (isOfLeader(message)
                 || message instanceof PreVoteRequest
                 || message instanceof VoteRequest);
-    return isOfEarlierVersion || origin.isForeignTo(sender);
+    return isOfEarlierVersion || origin.isForeignTo(sender) || core.isForeign(from, sender);
   }
 
   /** Where the group comes from, if it went on without its majority. */
@@ -130,6 +132,7 @@ final class MemberIdentity {
       return;
     }
     addresses.turnEnded(endpoint);
+    initialMembers.turnEnded(core);
     MembershipLog log = core.log().memberships();
     if (log.inForce() == told) {
       return;

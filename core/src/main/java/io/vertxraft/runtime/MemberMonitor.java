@@ -1,5 +1,6 @@
 package io.vertxraft.runtime;
 
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.NodeState;
 import io.vertxraft.RaftAlarm;
@@ -20,6 +21,8 @@ import io.vertxraft.spi.RaftScheduler;
 import io.vertxraft.spi.Transport;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -54,7 +57,8 @@ final class MemberMonitor {
 
   private boolean led;
   private long lookedAt;
-  private UnaryOperator<String> strangers = member -> null;
+  private Supplier<Map<String, String>> strangers = Map::of;
+  private Set<String> reportedStrangers = Set.of();
   private Supplier<String> certificates = () -> null;
   private Predicate<String> doubles = member -> false;
 
@@ -84,15 +88,15 @@ final class MemberMonitor {
    * Sets who knows of the others.
    *
    * @param endpoint the way to them
-   * @param newStrangers why a member's messages are not heard although they come, or null
+   * @param introductions knows whose messages are not accepted although they arrive
    */
-  void start(Transport.Endpoint endpoint, UnaryOperator<String> newStrangers) {
-    strangers = newStrangers;
+  void start(Transport.Endpoint endpoint, PeerIntroductions introductions) {
+    strangers = introductions::alarms;
     certificates = endpoint::certificateTrouble;
     doubles = endpoint::runsTwice;
     contacts.troubles(
         member -> {
-          String stranger = strangers.apply(member);
+          String stranger = introductions.trouble(member);
           return stranger == null ? endpoint.trouble(member) : stranger;
         });
   }
@@ -192,7 +196,7 @@ final class MemberMonitor {
     lookForLeader(now);
     List<Member> members = members();
     lookForPeers(members, now);
-    lookForStrangers(members, now);
+    lookForStrangers(now);
     lookAtCertificates(now);
     lookAtDirectory(now);
     lookAtStateMachine(now);
@@ -202,8 +206,8 @@ final class MemberMonitor {
 
   private void lookForLeader(long now) {
     String leader = core.leaderId();
-    if (CurrentMembers.state(options, core) != NodeState.RUNNING) {
-      // It waits to be added, or has left: nobody leads it, and nothing is wrong.
+    if (CurrentMembers.state(options, core) != NodeState.RUNNING || core.eligibility().isFenced()) {
+      // It waits to be added, has left, or has an alarm of its own: no leader is expected.
       ledAt = now;
     } else if (leader != null) {
       ledAt = now;
@@ -235,6 +239,18 @@ final class MemberMonitor {
         String trouble = contacts.trouble(id);
         silent.add(trouble == null ? id : id + " (" + trouble + ")");
       }
+    }
+    if (core.introductions().isNew() && core.bootstrap().knowsOfGroup()) {
+      return ("the storage of %s is empty, and it has learned that its group exists, so it waits for that"
+              + " group's leader: start the members that have data, and add %1$s if it was removed. To create a"
+              + " new group instead, stop all initial members and empty their directories")
+          .formatted(core.nodeId());
+    }
+    if (core.introductions().isNew() && options.getBootstrap() == Bootstrap.NEVER) {
+      return ("the storage of %s is empty and the option bootstrap is never, so it waits for the leader of"
+              + " an existing group: start the members that have data, or set bootstrap to auto for the"
+              + " first start of a new group")
+          .formatted(core.nodeId());
     }
     Configuration configuration = core.configuration();
     String forgetful = membersWithoutMemory(heard);
@@ -270,7 +286,7 @@ final class MemberMonitor {
       String id = member.getNodeId();
       boolean forgot =
           id.equals(core.nodeId())
-              ? core.introductions().hasForgotten(scheduler.nanoTime())
+              ? core.introductions().hasForgotten()
               : !membership.counts(id, contacts.incarnation(id));
       if (forgot) {
         forgetful.add(id);
@@ -334,16 +350,22 @@ final class MemberMonitor {
     }
   }
 
-  private void lookForStrangers(List<Member> members, long now) {
-    for (Member member : members) {
-      String id = member.getNodeId();
-      String stranger = id.equals(core.nodeId()) ? null : strangers.apply(id);
-      if (stranger == null) {
-        alarms.clear(RaftAlarm.OTHER_GROUP, id, () -> id + " belongs to this group", now);
-      } else {
-        alarms.raise(RaftAlarm.OTHER_GROUP, id, now, id + " is not heard: " + stranger, now);
+  private void lookForStrangers(long now) {
+    Map<String, String> texts = strangers.get();
+    for (String id : reportedStrangers) {
+      if (!texts.containsKey(id)) {
+        alarms.clear(
+            RaftAlarm.OTHER_GROUP, id, () -> "no node of another group is heard as " + id, now);
       }
     }
+    texts.forEach((id, text) -> alarms.raise(RaftAlarm.OTHER_GROUP, id, now, text, now));
+    reportedStrangers = texts.keySet();
+  }
+
+  /** Raises the alarm of a member of a second group, which lasts as long as its directory. */
+  void fenced(String advice) {
+    long now = scheduler.nanoTime();
+    alarms.raise(RaftAlarm.SECOND_GROUP, null, now, advice, now);
   }
 
   private void lookAtCertificates(long now) {
@@ -359,7 +381,7 @@ final class MemberMonitor {
   // --- this member's disk ------------------------------------------------------------------------
 
   private void lookAtDirectory(long now) {
-    if (core.introductions().hasForgotten(now)) {
+    if (core.introductions().hasForgotten()) {
       alarms.raise(
           RaftAlarm.DISK_FORGOT,
           null,

@@ -57,6 +57,7 @@ final class MemberRecovery {
    * @param toLoad the snapshot to be loaded, open and verified; null for none
    * @param unreadable last indexes of the snapshots that cannot be used, and why
    * @param memberships what log and snapshot say of the members, by index
+   * @param metadata what the member keeps beside its log
    */
   record Opened(
       GroupStorage storage,
@@ -66,7 +67,14 @@ final class MemberRecovery {
       StateAtStart state,
       StoredSnapshot toLoad,
       Map<Long, String> unreadable,
-      Map<Long, MembershipEntry> memberships) {}
+      Map<Long, MembershipEntry> memberships,
+      MemberMetadata metadata) {
+    /** Returns whether the member is of a second group that no operator has forced to continue. */
+    boolean isFenced() {
+      return metadata.claimedBy() != 0
+          && memberships.values().stream().allMatch(entry -> entry.ancestry().epoch() == 0);
+    }
+  }
 
   private static final Logger LOG = Logs.of(MemberRecovery.class);
   private static final long CONTEXT_CLOSE_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -80,6 +88,7 @@ final class MemberRecovery {
   private final Map<Long, String> unreadable = new TreeMap<>();
   private final Map<Long, MembershipEntry> memberships = new TreeMap<>();
   private GroupStorage storage;
+  private MemberMetadata metadata;
   private Executor context;
   private RecoveredLog log;
   private StoredSnapshot toLoad;
@@ -105,14 +114,7 @@ final class MemberRecovery {
 
   /** Opens everything; completes on the node's context. */
   Future<Opened> open(GroupIdentity identity) {
-    return GuardedCalls.guarded(() -> raftStorage.open(identity, scheduler))
-        .compose(
-            opened -> {
-              storage = opened;
-              log = opened.recovered();
-              requireHelpAgainstDamage();
-              return requireVoters();
-            })
+    return openStorage(identity)
         .compose(ignored -> stateMachineContext.open())
         .compose(
             opened -> {
@@ -121,6 +123,57 @@ final class MemberRecovery {
             })
         .compose(this::stand)
         .compose(this::findSkips);
+  }
+
+  /** Opens the storage again for a member that rejoins; its state machine has applied nothing. */
+  Future<Opened> reopen(GroupIdentity identity) {
+    memberships.clear();
+    return storage.close().compose(closed -> openStorage(identity)).compose(ignored -> stand(0L));
+  }
+
+  private Future<Void> openStorage(GroupIdentity identity) {
+    return GuardedCalls.guarded(() -> raftStorage.open(identity, scheduler))
+        .compose(
+            opened -> {
+              storage = opened;
+              log = opened.recovered();
+              metadata = new MemberMetadata(opened);
+              if (metadata.claimedBy() != 0 && holdsNoCommand()) {
+                return leaveSecondGroup().compose(left -> openStorage(identity));
+              }
+              requireHelpAgainstDamage();
+              return requireVoters().compose(ignored -> recordPromise());
+            });
+  }
+
+  private boolean holdsNoCommand() {
+    Set<Long> ofProtocol = new TreeSet<>();
+    log.termRuns().forEach(run -> ofProtocol.add(run.firstIndex()));
+    log.configurations().forEach(entry -> ofProtocol.add(entry.index()));
+    MembershipEntry newest = newestMembership();
+    return !log.health().damaged()
+        && storage.snapshots().list().isEmpty()
+        && (newest == null || newest.ancestry().epoch() == 0)
+        && SecondGroup.holdsNoCommand(log.firstIndex(), log.lastIndex(), ofProtocol::contains);
+  }
+
+  /** The claim is cleared last, so that the next start finishes what a crash has interrupted. */
+  private Future<Void> leaveSecondGroup() {
+    long claimant = metadata.claimedBy();
+    return storage
+        .write(new StorageWrite(null, new StorageWrite.LogStart(1, 0), 0, List.of()))
+        .compose(discarded -> storage.rememberGroup(claimant))
+        .compose(remembered -> metadata.existingGroup(claimant))
+        .compose(recorded -> metadata.claimedBy(0))
+        .compose(cleared -> storage.close());
+  }
+
+  /** A later start, perhaps with a shorter election timeout, must keep this start's promises. */
+  private Future<Void> recordPromise() {
+    long promise = TimeUnit.MILLISECONDS.toNanos(options.getElectionTimeoutMs());
+    return promise > metadata.promiseNanos()
+        ? metadata.promiseNanos(promise)
+        : Future.succeededFuture();
   }
 
   /** Each is the first entry of a term, so that few have to be read, however long the log is. */
@@ -500,6 +553,7 @@ final class MemberRecovery {
         new StateAtStart(applied, state, sessions, skips, keepsState),
         toLoad,
         unreadable,
-        memberships);
+        memberships,
+        metadata);
   }
 }

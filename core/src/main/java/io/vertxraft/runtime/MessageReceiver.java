@@ -5,6 +5,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftException;
+import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.consensus.Mark;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.protocol.AppendEntries;
@@ -127,7 +128,7 @@ final class MessageReceiver {
     if (message instanceof IntroductionRequest request) {
       introductions.answer(from, origin, request);
     } else if (message instanceof ForwardRequest request) {
-      forwarded(from, request);
+      forwarded(from, origin, request);
     } else if (message instanceof ReadIndexRequest request) {
       readRouter.ask(
           request.lease(),
@@ -168,10 +169,17 @@ final class MessageReceiver {
    * What an earlier life of this node appended in a term it led, nobody knows any more; of a
    * repeated request the first arrival is answered. Silence leaves the sender with Unknown.
    */
-  private void forwarded(String from, ForwardRequest request) {
+  private void forwarded(String from, Origin origin, ForwardRequest request) {
     if (!peerCalls.isNew(from, request)) {
       parts.probe().reached(Mark.FORWARD_REPEATED);
-    } else if (!introductions.mayHaveLed(request.term())) {
+      return;
+    }
+    if (introductions.mayHaveLed(request.term())) {
+      return;
+    }
+    if (!parts.core().takesCommandsOf(from, origin)) {
+      refuseNonMember(from, request);
+    } else {
       passOn(request)
           .onComplete(
               done ->
@@ -180,6 +188,20 @@ final class MessageReceiver {
                       done.succeeded()
                           ? ForwardReplies.applied(request.requestId(), done.result())
                           : ForwardReplies.failed(request.requestId(), done.cause())));
+    }
+  }
+
+  /** A repeated membership change gets no answer: it may be the one that has removed its sender. */
+  private void refuseNonMember(String from, ForwardRequest request) {
+    if (request.type() != EntryType.CONFIGURATION) {
+      String why =
+          "%s is not a member of the group, so %s refuses its commands: add it, or send them to a member"
+              .formatted(from, parts.core().nodeId());
+      endpoint.send(
+          from,
+          ForwardReplies.failed(
+              request.requestId(),
+              new Rejected(Rejected.Reason.NOT_LEADER, why, parts.core().leaderId())));
     }
   }
 

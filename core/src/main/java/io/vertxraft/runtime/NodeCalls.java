@@ -93,6 +93,16 @@ final class NodeCalls {
     reads.refuse(reason);
   }
 
+  /**
+   * Fails what is in flight, because the member starts again; later calls are rejected meanwhile.
+   */
+  void interrupt(Rejected reason) {
+    refuse(reason);
+    reads.failAll(reason);
+    feeds.detach(reason);
+    readiness.becomes(false);
+  }
+
   /** The node has failed. */
   void fail(RaftException.Fatal cause) {
     proposals.refuse(cause);

@@ -66,6 +66,10 @@ final class NodeLifecycle {
   private final Function<ClientRequest, Future<ClientReply>> clients;
   private final Promise<Void> started = Promise.promise();
   private final Promise<Void> closed = Promise.promise();
+
+  /** Completes when the latest attempt to start the member has ended. */
+  private Future<Void> startEnded;
+
   private Stage stage = Stage.STARTING;
   private boolean startCalled;
   private boolean closing;
@@ -138,50 +142,80 @@ final class NodeLifecycle {
     return started.future();
   }
 
-  private void open() {
-    GroupIdentity identity =
-        new GroupIdentity(options.getClusterId(), options.getGroupId(), options.getNodeId());
-    stateMachineContext.whenLeaving(() -> scheduler.execute(this::close));
-    recovery = new MemberRecovery(options, scheduler, storage, stateMachine, stateMachineContext);
-    recovery
-        .open(identity)
-        .compose(opened -> join(identity, opened))
-        .onComplete(done -> scheduler.execute(() -> opened(done.cause())));
+  private GroupIdentity identity() {
+    return new GroupIdentity(options.getClusterId(), options.getGroupId(), options.getNodeId());
   }
 
-  private Future<Void> join(GroupIdentity identity, MemberRecovery.Opened opened) {
+  private void open() {
+    stateMachineContext.whenLeaving(() -> scheduler.execute(this::close));
+    recovery = new MemberRecovery(options, scheduler, storage, stateMachine, stateMachineContext);
+    run(recovery.open(identity()));
+  }
+
+  private void run(Future<MemberRecovery.Opened> opening) {
+    Promise<Void> attempt = Promise.promise();
+    startEnded = attempt.future();
+    opening
+        .compose(this::join)
+        .onComplete(done -> scheduler.execute(() -> opened(done.cause()).onComplete(attempt)));
+  }
+
+  private Future<Void> join(MemberRecovery.Opened opened) {
     Promise<Void> joined = Promise.promise();
-    scheduler.execute(
-        () -> {
-          // A class that is missing here would otherwise leave whoever waits without an answer.
-          GuardedCalls.guarded(
-                  () -> {
-                    member =
-                        new GroupMember(
-                            options,
-                            scheduler,
-                            stateMachine,
-                            opened,
-                            calls,
-                            () -> status().toJson(),
-                            probe,
-                            new Failures());
-                    return transport
-                        .join(
-                            identity,
-                            addresses(),
-                            CurrentMembers.resolver(options),
-                            scheduler,
-                            new Inbound(member::receive, member::gone, clients))
-                        .<Void>map(
-                            newEndpoint -> {
-                              endpoint = newEndpoint;
-                              return null;
-                            });
-                  })
-              .onComplete(joined);
-        });
+    // A class that is missing here would otherwise leave the caller without an answer.
+    scheduler.execute(() -> GuardedCalls.guarded(() -> createMember(opened)).onComplete(joined));
     return joined.future();
+  }
+
+  private Future<Void> createMember(MemberRecovery.Opened opened) {
+    member =
+        new GroupMember(
+            options,
+            scheduler,
+            stateMachine,
+            opened,
+            calls,
+            () -> status().toJson(),
+            probe,
+            new Failures());
+    return transport
+        .join(
+            identity(),
+            addresses(),
+            CurrentMembers.resolver(options),
+            scheduler,
+            new Inbound(member::receive, member::gone, clients))
+        .map(
+            newEndpoint -> {
+              endpoint = newEndpoint;
+              return null;
+            });
+  }
+
+  /**
+   * Replaces a member that has left a second group by an empty one, with the same state machine.
+   */
+  private void rejoin() {
+    if (stage != Stage.RUNNING || closing) {
+      return;
+    }
+    String why =
+        "%s had bootstrapped a second group, which holds no command, and now rejoins the existing one"
+            .formatted(options.getNodeId());
+    LOG.log(
+        Logger.Level.WARNING,
+        "group ''{0}'': {1}; set the option bootstrap to never",
+        options.getGroupId(),
+        why);
+    Rejected interrupted = new Rejected(Rejected.Reason.NOT_LEADER, why + "; retry", null);
+    stage = Stage.STARTING;
+    member.end(RaftEventType.STOPPED, why, interrupted);
+    calls.interrupt(interrupted);
+    Transport.Endpoint left = endpoint;
+    endpoint = null;
+    Promise<Void> closedEndpoint = Promise.promise();
+    left.close().onComplete(done -> scheduler.execute(closedEndpoint::complete));
+    run(closedEndpoint.future().compose(done -> recovery.reopen(identity())));
   }
 
   private List<PeerAddress> addresses() {
@@ -194,23 +228,26 @@ final class NodeLifecycle {
         .toList();
   }
 
-  private void opened(Throwable cause) {
+  /** Runs the member, or releases what has been opened; completes when that is done. */
+  private Future<Void> opened(Throwable cause) {
     if (stage == Stage.STOPPED) {
       String why = "node '" + options.getNodeId() + "' was closed while it started";
-      release()
+      return release()
           .onComplete(released -> started.tryFail(cause == null ? new VertxException(why) : cause));
-    } else if (cause != null) {
-      LOG.log(Logger.Level.DEBUG, "{0} cannot start: {1}", options.getNodeId(), cause);
+    }
+    if (cause != null) {
+      Logger.Level level = started.future().isComplete() ? Logger.Level.ERROR : Logger.Level.DEBUG;
+      LOG.log(level, "{0} cannot start: {1}", options.getNodeId(), cause);
       failure = cause.getMessage();
       stage = Stage.FAILED;
       calls.fail(new RaftException.Fatal("node could not start: " + failure, cause));
-      release().onComplete(released -> started.tryFail(cause));
-    } else {
-      stage = Stage.RUNNING;
-      member.start(endpoint);
-      calls.open();
-      member.introduced().onComplete(done -> started.tryComplete());
+      return release().onComplete(released -> started.tryFail(cause));
     }
+    stage = Stage.RUNNING;
+    member.start(endpoint);
+    calls.open();
+    member.introduced().onComplete(done -> started.tryComplete());
+    return Future.succeededFuture();
   }
 
   // --- failure ----------------------------------------------------------------------------------
@@ -231,6 +268,11 @@ final class NodeLifecycle {
     @Override
     public RaftException stuck(StuckEntry where, Throwable cause) {
       return fail(Stage.STUCK, where.detail(), cause);
+    }
+
+    @Override
+    public void rejoin() {
+      NodeLifecycle.this.rejoin();
     }
 
     @Override
@@ -312,7 +354,7 @@ final class NodeLifecycle {
     if (starting) {
       recovery.abandon(rejected);
     }
-    Future<?> released = starting ? started.future().otherwiseEmpty() : release();
+    Future<?> released = starting ? startEnded : release();
     released.onComplete(done -> closed.tryComplete());
   }
 

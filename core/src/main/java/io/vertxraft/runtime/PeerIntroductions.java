@@ -14,6 +14,7 @@ import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.protocol.RaftMessage;
+import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.GuardedCalls;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.PeerCalls;
@@ -29,26 +30,24 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 
 /**
- * Introduces a member that comes up to the others, and keeps apart what does not belong together:
- * directories of two groups of the same name, and logs that were restored from two backups. A
- * member takes nothing from another one before it knows that both have the same history. Confined
- * to the node's context.
+ * Runs the startup handshake, and keeps apart logs that do not belong together: those of two groups
+ * of the same name, and those restored from two backups. A member accepts nothing from a peer
+ * before it knows that both have the same history. Confined to the node's context.
  */
 final class PeerIntroductions {
-  /** No question has this id. */
-  private static final long UNASKED = 0;
-
   /** What a member says against this one is believed for so many election timeouts. */
   private static final int ACCUSED_TIMEOUTS = 4;
-
-  private record ForeignGroup(long identity, long heardAt) {}
 
   private final MemberContext parts;
   private final RaftCore core;
   private final MemberIdentity identity;
   private final Consumer<Throwable> failureSink;
+  private final ForeignGroups foreignGroups;
+  private final LongConsumer claimed;
 
   /** Why nothing is exchanged with a member: what its directory holds, and what to do. */
   private final Map<String, String> strangers = new TreeMap<>();
@@ -60,14 +59,11 @@ final class PeerIntroductions {
    */
   private final Map<String, Long> accusedAt = new HashMap<>();
 
-  /** Whose directories belong to another group of the same name, and when they said so last. */
-  private final Map<String, ForeignGroup> foreignGroups = new TreeMap<>();
-
   /** Members whose logs come from the same history as this one. */
   private final Set<String> known = new TreeSet<>();
 
-  /** Which directory a member had when it was last heard, by its incarnation. */
-  private final Map<String, Long> directories = new HashMap<>();
+  /** The origin of the last message that was admitted from each node. */
+  private final Map<String, Origin> origins = new HashMap<>();
 
   private final Map<String, Long> askedAt = new HashMap<>();
 
@@ -90,12 +86,28 @@ final class PeerIntroductions {
   /** Whether a leader of this member's own group has answered. */
   private boolean isLed;
 
+  /** Whether this member has led or followed since it started. */
+  private boolean hasHadLeader;
+
   private boolean isEnding;
 
   /** What this member is told whose group went on without it; null if that is not so. */
   private String leftBehind;
 
-  PeerIntroductions(MemberContext parts, MemberIdentity identity, Consumer<Throwable> failureSink) {
+  /**
+   * Creates the handshake of one start.
+   *
+   * @param claimed takes the identity of the existing group when this member's turns out to be a
+   *     second one
+   */
+  PeerIntroductions(
+      MemberContext parts,
+      MemberIdentity identity,
+      ForeignGroups foreignGroups,
+      LongConsumer claimed,
+      Consumer<Throwable> failureSink) {
+    this.foreignGroups = foreignGroups;
+    this.claimed = claimed;
     this.parts = parts;
     this.core = parts.core();
     this.earlierTerm = core.term();
@@ -108,7 +120,18 @@ final class PeerIntroductions {
     endpoint = newEndpoint;
     peerCalls = newPeerCalls;
     compares = core.introductions().incarnation() != 0 && core.log().lastIndex() > 0;
+    if (core.introductions().incarnation() != 0) {
+      // One attempt to connect may fail just before this node listens, and a heartbeat must follow.
+      long heartbeat = TimeUnit.MILLISECONDS.toNanos(parts.options().getHeartbeatIntervalMs());
+      core.bootstrap()
+          .listenUntil(parts.scheduler().nanoTime() + 2 * (endpoint.redialNanos() + heartbeat));
+    }
     askAll();
+  }
+
+  /** Notes whether this member has a leader; at the end of each turn. */
+  void turnEnded() {
+    hasHadLeader = hasHadLeader || core.leaderId() != null;
   }
 
   /**
@@ -139,7 +162,7 @@ final class PeerIntroductions {
 
   private void askAll() {
     long now = parts.scheduler().nanoTime();
-    if (identity.origin().groupId() == 0) {
+    if (identity.origin().groupId() == 0 && !isAboutToLeadAlone(now)) {
       done.tryComplete();
     }
     completeIfOver(now);
@@ -156,13 +179,21 @@ final class PeerIntroductions {
     parts.host().step(raft -> raft.introductions().lookAround(now));
     asked.forEach(member -> ask(member, now));
     long pauseMs =
-        core.introductions().isNew() && core.introductions().isOver(now)
+        core.introductions().isNew()
+                && core.introductions().isOver(now)
+                && !core.bootstrap().isListening(now)
             ? parts.options().getElectionTimeoutMs() / 2
             : parts.options().getHeartbeatIntervalMs();
     timer =
         parts
             .scheduler()
             .schedule(TimeUnit.MILLISECONDS.toNanos(Math.max(1, pauseMs)), this::askAll);
+  }
+
+  /** The start of a sole initial member includes its listening period: it leads right after. */
+  private boolean isAboutToLeadAlone(long now) {
+    return core.bootstrap().isListening(now)
+        && core.configuration().members().equals(Set.of(core.nodeId()));
   }
 
   private void ask(String member, long now) {
@@ -245,13 +276,14 @@ final class PeerIntroductions {
     isLed |= answer.leads();
     strangers.remove(member);
     accusedAt.remove(member);
-    parts.host().step(raft -> raft.introductions().answered(member, answer, now));
+    Origin origin = origins.getOrDefault(member, Origin.NONE);
+    parts.host().step(raft -> raft.introductions().answered(member, origin, answer, now));
     completeIfOver(now);
   }
 
   /** Whoever is about to end because it does not belong here must not seem to have started. */
   private void completeIfOver(long now) {
-    if (!isEnding && core.introductions().isOver(now)) {
+    if (!isEnding && core.introductions().isOver(now) && !isAboutToLeadAlone(now)) {
       done.tryComplete();
     }
   }
@@ -260,12 +292,11 @@ final class PeerIntroductions {
 
   /** Tells a member that has come up what is known of it. */
   void answer(String from, Origin sender, IntroductionRequest request) {
-    IntroductionReply answer =
-        core.introduce(request.requestId(), from, sender.incarnation(), request.lastIndex());
+    IntroductionReply answer = core.introduce(request.requestId(), from, sender.incarnation());
     if (request.contradicts()) {
       strangers.put(from, "it says that its log comes from another history than this one");
       accusedAt.put(from, parts.scheduler().nanoTime());
-    } else if (!identity.origin().isForeignTo(sender)) {
+    } else {
       strangers.remove(from);
       accusedAt.remove(from);
     }
@@ -301,17 +332,18 @@ final class PeerIntroductions {
 
   /** Whether a message may be heard: it comes from the same group, and the same history. */
   boolean admits(String from, Origin sender, Message message) {
-    noteDirectory(from, sender.incarnation());
-    if (identity.isForeign(sender, message)) {
-      foreign(from, sender, MemberIdentity.isOfLeader(message));
-      if (message instanceof IntroductionReply answer
-          && answer.ancestry().leftBehind(identity.origin().groupId())) {
-        leftBehind(from, answer.ancestry());
-      }
+    if (identity.isForeign(from, sender, message)) {
+      foreign(from, sender, message);
       return false;
     }
-    foreignGroups.remove(from);
+    noteOrigin(from, sender);
+    foreignGroups.heardOwn(from);
     if (!(message instanceof RaftMessage)) {
+      if (core.introductions().isNew()) {
+        boolean founded = message instanceof IntroductionRequest request && request.founded();
+        long now = parts.scheduler().nanoTime();
+        parts.host().step(raft -> raft.bootstrap().heard(from, sender, founded, now));
+      }
       return true;
     }
     if (strangers.containsKey(from) && !isForgiven(from)) {
@@ -348,13 +380,14 @@ final class PeerIntroductions {
   }
 
   /** What was wrong with a member's directory is over when it has another one. */
-  private void noteDirectory(String member, long incarnation) {
-    Long before = directories.get(member);
-    if (incarnation == 0 || (before != null && before == incarnation)) {
+  private void noteOrigin(String member, Origin origin) {
+    Origin before = origins.get(member);
+    if (origin.incarnation() == 0 || origin.equals(before)) {
       return;
     }
-    directories.put(member, incarnation);
-    if (before != null && strangers.remove(member) != null) {
+    origins.put(member, origin);
+    boolean isOther = before != null && before.incarnation() != origin.incarnation();
+    if (isOther && strangers.remove(member) != null) {
       known.remove(member);
     }
   }
@@ -366,26 +399,39 @@ final class PeerIntroductions {
     return now - askedAt.getOrDefault(member, now - pause) >= pause;
   }
 
-  private void foreign(String from, Origin sender, boolean leads) {
-    foreignGroups.put(from, new ForeignGroup(sender.groupId(), parts.scheduler().nanoTime()));
-    if (identity.ancestry().leftBehind(sender.groupId())) {
-      // It is told, and ends. However many there are, this member stays.
-      strangers.put(
-          from,
-          "its storage directory is of before %s: start it with an empty one"
-              .formatted(identity.ancestry().words()));
+  private void foreign(String from, Origin sender, Message message) {
+    foreignGroups.heardForeign(from, sender, message);
+    if (message instanceof IntroductionRequest request && request.claim().isKnown()) {
+      considerClaim(sender.groupId(), request.claim());
+    } else if (message instanceof IntroductionRequest request) {
+      endpoint.send(from, core.introduce(request.requestId(), from, 0));
+    } else if (message instanceof IntroductionReply answer
+        && answer.ancestry().leftBehind(identity.origin().groupId())) {
+      leftBehind(from, answer.ancestry());
+    }
+  }
+
+  /**
+   * The leader of another group counts this node among its members. That never stops a member of a
+   * working group, unless the claim shows that group to be a second one.
+   */
+  private void considerClaim(long claimant, MembershipEntry claim) {
+    long own = identity.origin().groupId();
+    if (claim.ancestry().leftBehind(own)) {
+      leftBehind(claim.ancestry());
       return;
     }
-    String group = parts.options().getGroupId();
-    String theirs = Origin.text(sender.groupId());
-    String own = Origin.text(identity.origin().groupId());
-    stranger(
-        from,
-        leads,
-        "its storage directory belongs to another group '%s' (identity %s, here %s)"
-            .formatted(group, theirs, own),
-        "belongs to another group '%s' (identity %s) than %%s, whose group '%s' has identity %s"
-            .formatted(group, own, group, theirs));
+    if (core.eligibility().isFenced()
+        || identity.ancestry().leftBehind(claimant)
+        || !SecondGroup.isClaimed(claim, CurrentMembers.self(parts.options()))
+        || !SecondGroup.coversQuorum(claim, core.log().memberships().inForce())) {
+      return;
+    }
+    if (hasHadLeader || own == 0) {
+      claimed.accept(claimant);
+    } else {
+      endSoon(() -> foreignGroups.wrongDirectory(claimant), () -> !isLed && !hasHadLeader);
+    }
   }
 
   /**
@@ -395,10 +441,14 @@ final class PeerIntroductions {
    */
   private void leftBehind(String member, MembershipEntry.Ancestry ancestry) {
     strangers.put(member, ancestry.words());
+    leftBehind(ancestry);
+  }
+
+  private void leftBehind(MembershipEntry.Ancestry ancestry) {
     leftBehind =
-        "the storage directory of '%s' has data of group '%s' that no longer counts: %s: empty this directory"
+        "the storage directory of '%s' has data of group '%s' that no longer counts: %s: empty this directory, and start with bootstrap set to never"
             .formatted(core.nodeId(), parts.options().getGroupId(), ancestry.words());
-    endSoon(leftBehind, () -> !isLed && core.leaderId() == null);
+    endSoon(() -> leftBehind, () -> !isLed && core.leaderId() == null);
   }
 
   private void contradicted(String member, long index, long term, boolean leads) {
@@ -431,9 +481,6 @@ final class PeerIntroductions {
         strangers.put(member, there + ": start it with the right one, or empty") == null;
     Configuration own = core.configuration();
     if (!own.isMember(member)) {
-      if (leads) {
-        tell(member);
-      }
       return;
     }
     List<String> members = strangers.keySet().stream().filter(own::isMember).toList();
@@ -441,18 +488,11 @@ final class PeerIntroductions {
     if ((isNews || leads) && (leads || most)) {
       String others = String.join(" and ", members);
       endSoon(
-          ("the storage directory of '%s' %s: start this member with the right directory, or with"
-                  + " an empty one; nothing was changed in this one")
-              .formatted(core.nodeId(), here.formatted(others)),
+          () ->
+              ("the storage directory of '%s' %s: start this member with the right directory, or with"
+                      + " an empty one; nothing was changed in this one")
+                  .formatted(core.nodeId(), here.formatted(others)),
           () -> true);
-    }
-  }
-
-  /** A leader takes this one for a member, and has to know that it is none. */
-  private void tell(String leader) {
-    if (!stopped && isDue(leader)) {
-      askedAt.put(leader, parts.scheduler().nanoTime());
-      endpoint.send(leader, core.introduce(UNASKED, leader, 0, 0));
     }
   }
 
@@ -463,7 +503,7 @@ final class PeerIntroductions {
    * @param why unless it is told that its group went on without it
    * @param isSure asked in the end
    */
-  private void endSoon(String why, BooleanSupplier isSure) {
+  private void endSoon(Supplier<String> why, BooleanSupplier isSure) {
     if (isEnding) {
       return;
     }
@@ -473,7 +513,7 @@ final class PeerIntroductions {
     endAfter(parts.scheduler().nanoTime() + pause, why, isSure);
   }
 
-  private void endAfter(long deadline, String why, BooleanSupplier isSure) {
+  private void endAfter(long deadline, Supplier<String> why, BooleanSupplier isSure) {
     long now = parts.scheduler().nanoTime();
     if (!stopped && now < deadline) {
       // Whatever else they send does not say whether their group went on without this member.
@@ -488,19 +528,9 @@ final class PeerIntroductions {
     if (!stopped && isSure.getAsBoolean()) {
       failureSink.accept(
           new StorageException(
-              StorageException.Kind.WRONG_OWNER, leftBehind == null ? why : leftBehind));
+              StorageException.Kind.WRONG_OWNER, leftBehind == null ? why.get() : leftBehind));
     }
     completeIfOver(now);
-  }
-
-  /** Why a node cannot become a member as it is, or null. */
-  String obstacle(String node) {
-    ForeignGroup foreign = foreignGroups.get(node);
-    long recent = TimeUnit.MILLISECONDS.toNanos(2 * parts.options().getElectionTimeoutMs());
-    return foreign == null || parts.scheduler().nanoTime() - foreign.heardAt() > recent
-        ? null
-        : "%s has data of another group of this name (identity %s): give it an empty directory"
-            .formatted(node, Origin.text(foreign.identity()));
   }
 
   /**
@@ -508,6 +538,21 @@ final class PeerIntroductions {
    * belong here, and is about to say so.
    */
   String trouble(String member) {
-    return isEnding ? null : strangers.get(member);
+    return isEnding ? null : strangers.getOrDefault(member, foreignGroups.trouble(member));
+  }
+
+  /** Returns the text of an alarm for each node whose messages are not accepted, by its id. */
+  Map<String, String> alarms() {
+    if (isEnding) {
+      return Map.of();
+    }
+    Map<String, String> alarms = foreignGroups.alarms();
+    strangers.forEach(
+        (id, why) -> {
+          if (core.configuration().isMember(id)) {
+            alarms.put(id, id + " is not heard: " + why);
+          }
+        });
+    return alarms;
   }
 }

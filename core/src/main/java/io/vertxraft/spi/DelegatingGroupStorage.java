@@ -3,6 +3,7 @@ package io.vertxraft.spi;
 import io.vertx.core.Future;
 import io.vertxraft.protocol.LogEntry;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -47,6 +48,16 @@ public abstract class DelegatingGroupStorage implements GroupStorage {
   @Override
   public Future<Void> rememberGroup(long identity) {
     return delegate.rememberGroup(identity);
+  }
+
+  @Override
+  public Map<String, Long> metadata() {
+    return delegate.metadata();
+  }
+
+  @Override
+  public Future<Void> putMetadata(String key, long value) {
+    return delegate.putMetadata(key, value);
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.vertxraft.spi;
 import io.vertx.core.Future;
 import io.vertxraft.protocol.LogEntry;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -68,6 +69,27 @@ public interface GroupStorage {
    * @param identity the random number that the group got when it was founded
    */
   default Future<Void> rememberGroup(long identity) {
+    return Future.succeededFuture();
+  }
+
+  /**
+   * Returns the values that {@link #putMetadata} had stored when the group was opened, by key.
+   *
+   * <p>A member keeps a few numbers there that must outlive a restart: that its group exists, that
+   * another group has claimed it, and the length of its lease promise. A storage that keeps none,
+   * which is the default, protects against a second bootstrap only until the next restart.
+   */
+  default Map<String, Long> metadata() {
+    return Map.of();
+  }
+
+  /**
+   * Stores one value of the {@linkplain #metadata() metadata} atomically. It is durable no later
+   * than any {@link #write} that is called afterwards.
+   *
+   * @return completes when the value is durable
+   */
+  default Future<Void> putMetadata(String key, long value) {
     return Future.succeededFuture();
   }
 

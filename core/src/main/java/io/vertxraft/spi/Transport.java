@@ -165,6 +165,17 @@ public interface Transport {
       return null;
     }
 
+    /**
+     * Returns the longest pause between two attempts to connect to a member that is down. An empty
+     * node listens for longer than this before it takes part in a bootstrap, so that the leader of
+     * an existing group can reach it first.
+     *
+     * @return nanoseconds; half a second by default, and 0 for a transport without connections
+     */
+    default long redialNanos() {
+      return 500_000_000;
+    }
+
     /** Leaves the group; nothing is received after the future completes. Idempotent. */
     Future<Void> close();
   }

@@ -53,6 +53,7 @@ final class GroupOpener {
           new LevelDbGroup.Provenance(
               opened.directory().incarnation(),
               opened.directory().groupIdentity(identity.groupId()),
+              opened.directory().metadata(identity.groupId()),
               idle);
       if (found != null) {
         state.found = null;

@@ -34,6 +34,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -50,9 +51,11 @@ final class LevelDbGroup implements GroupStorage, JournaledDatabase.Growing {
    *
    * @param incarnation of the directory
    * @param groupIdentity as the directory knows it; 0 if it does not
+   * @param metadata what the group had stored when it was opened
    * @param idleNanos for how long nobody can have used the group before it was opened
    */
-  record Provenance(long incarnation, long groupIdentity, LongSupplier idleNanos) {}
+  record Provenance(
+      long incarnation, long groupIdentity, Map<String, Long> metadata, LongSupplier idleNanos) {}
 
   private static final System.Logger LOG = Logs.of(LevelDbGroup.class);
 
@@ -181,6 +184,18 @@ final class LevelDbGroup implements GroupStorage, JournaledDatabase.Growing {
     return closed != null
         ? Future.failedFuture(storage.closedFailure())
         : storage.inDirectory(directory -> directory.rememberGroup(groupId, identity), context);
+  }
+
+  @Override
+  public Map<String, Long> metadata() {
+    return provenance.metadata();
+  }
+
+  @Override
+  public Future<Void> putMetadata(String key, long value) {
+    return closed != null
+        ? Future.failedFuture(storage.closedFailure())
+        : storage.inDirectory(directory -> directory.putMetadata(groupId, key, value), context);
   }
 
   @Override

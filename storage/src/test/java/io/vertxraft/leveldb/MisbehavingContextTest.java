@@ -19,6 +19,7 @@ import io.vertxraft.spi.StorageException.Kind;
 import io.vertxraft.spi.StorageWrite;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -111,7 +112,7 @@ class MisbehavingContextTest {
             recovered,
             (GroupSnapshots) opened.snapshots(),
             Runnable::run,
-            new LevelDbGroup.Provenance(1, 0, () -> 0));
+            new LevelDbGroup.Provenance(1, 0, Map.of(), () -> 0));
     StorageException failure =
         catchThrowableOfType(StorageException.class, () -> TestLog.await(group.read(1, 3, 1_000)));
     assertThat(failure.kind()).isEqualTo(Kind.IO_ERROR);

@@ -12,7 +12,9 @@ import io.vertxraft.spi.StorageWrite;
 import io.vertxraft.spi.StorageWrite.LogStart;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.LongBinaryOperator;
 
 /**
@@ -26,6 +28,7 @@ public final class DiskImage {
   private Health health = Health.OK;
   private Set<String> voters;
   private long groupIdentity;
+  private final Map<String, Long> metadata = new TreeMap<>();
 
   /** An empty image, whose log knows nothing of what a snapshot stands for. */
   public DiskImage() {
@@ -90,6 +93,16 @@ public final class DiskImage {
     groupIdentity = identity;
   }
 
+  /** Returns a copy of the group's metadata. */
+  public Map<String, Long> metadata() {
+    return new TreeMap<>(metadata);
+  }
+
+  /** Stores one value of the group's metadata. */
+  public void putMetadata(String key, long value) {
+    metadata.put(key, value);
+  }
+
   /**
    * Carries out a write.
    *
@@ -146,6 +159,8 @@ public final class DiskImage {
     health = other.health;
     voters = other.voters;
     groupIdentity = other.groupIdentity;
+    metadata.clear();
+    metadata.putAll(other.metadata);
     log.copyFrom(other.log);
   }
 

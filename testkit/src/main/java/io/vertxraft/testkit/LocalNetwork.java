@@ -79,6 +79,11 @@ public final class LocalNetwork {
             }
 
             @Override
+            public long redialNanos() {
+              return 0;
+            }
+
+            @Override
             public boolean announce(Origin newOrigin) {
               origin = newOrigin;
               return true;

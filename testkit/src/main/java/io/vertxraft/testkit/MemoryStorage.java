@@ -186,6 +186,18 @@ public final class MemoryStorage implements RaftStorage {
     }
 
     @Override
+    public Map<String, Long> metadata() {
+      synchronized (data) {
+        return image.metadata();
+      }
+    }
+
+    @Override
+    public Future<Void> putMetadata(String key, long value) {
+      return change(() -> image.putMetadata(key, value));
+    }
+
+    @Override
     public Future<Void> write(StorageWrite write) {
       return change(() -> image.apply(write));
     }

@@ -71,7 +71,8 @@ final class CallCodec {
           .setRequestId(m.requestId())
           .setFounded(m.founded())
           .setLastIndex(m.lastIndex())
-          .setContradicts(m.contradicts());
+          .setContradicts(m.contradicts())
+          .setClaim(ConsensusCodec.encodeMembers(m.claim()));
     } else if (call instanceof IntroductionReply m) {
       envelope
           .getIntroductionReplyBuilder()
@@ -189,7 +190,8 @@ final class CallCodec {
             m.getRequestId(),
             m.getFounded(),
             number("last_index", m.getLastIndex()),
-            m.getContradicts());
+            m.getContradicts(),
+            ConsensusCodec.members(m.getClaim()));
       }
       case INTRODUCTION_REPLY -> {
         var m = envelope.getIntroductionReply();

@@ -56,19 +56,16 @@ final class ConsensusCodec {
           .setClockNanos(m.clockNanos())
           .setDamagedTerm(m.damagedTerm())
           .setFeatures(m.features())
-          .setWindowBytes(m.windowBytes());
+          .setWindowBytes(m.windowBytes())
+          .setPromiseNanos(m.promiseNanos());
     } else if (message instanceof InstallSnapshot m) {
       envelope
           .getInstallSnapshotBuilder()
           .setTerm(m.term())
           .setLastIndex(m.lastIndex())
           .setLastTerm(m.lastTerm())
-          .setMinIndex(m.minIndex());
-      if (m.members().isKnown()) {
-        envelope
-            .getInstallSnapshotBuilder()
-            .setMembers(UnsafeByteOperations.unsafeWrap(MembershipCodec.encode(m.members())));
-      }
+          .setMinIndex(m.minIndex())
+          .setMembers(encodeMembers(m.members()));
     } else if (message instanceof InstallSnapshotReply m) {
       envelope
           .getInstallSnapshotReplyBuilder()
@@ -151,7 +148,8 @@ final class ConsensusCodec {
             m.getClockNanos(),
             number("damaged_term", m.getDamagedTerm()),
             m.getFeatures(),
-            number("window_bytes", m.getWindowBytes()));
+            number("window_bytes", m.getWindowBytes()),
+            number("promise_nanos", m.getPromiseNanos()));
       }
       case INSTALL_SNAPSHOT -> {
         var m = envelope.getInstallSnapshot();
@@ -175,7 +173,13 @@ final class ConsensusCodec {
     };
   }
 
-  private static MembershipEntry members(ByteString payload) {
+  static ByteString encodeMembers(MembershipEntry members) {
+    return members.isKnown()
+        ? UnsafeByteOperations.unsafeWrap(MembershipCodec.encode(members))
+        : ByteString.EMPTY;
+  }
+
+  static MembershipEntry members(ByteString payload) {
     try {
       return payload.isEmpty()
           ? MembershipEntry.UNKNOWN

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 
 /**
  * What every transport between members does, whatever it writes: joins groups, listens while any is
@@ -334,6 +335,11 @@ public abstract class PeerTransport implements Transport {
       } else {
         stream.send(groupId, group.origin(), message);
       }
+    }
+
+    @Override
+    public long redialNanos() {
+      return TimeUnit.MILLISECONDS.toNanos(parts.options().getReconnectDelayMaxMs());
     }
 
     @Override

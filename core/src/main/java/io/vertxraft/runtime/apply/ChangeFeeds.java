@@ -66,6 +66,17 @@ public final class ChangeFeeds implements FeedSource {
     storageFailed = newStorageFailed;
   }
 
+  /** The log is discarded: the positions of its readers mean nothing in the next one. */
+  public void detach(RaftException cause) {
+    parts = null;
+    seenIndex = -1;
+    List<Wanted<?>> interrupted = new ArrayList<>(waiting);
+    interrupted.addAll(loading);
+    waiting.clear();
+    loading.clear();
+    interrupted.forEach(wanted -> wanted.promise.tryFail(cause));
+  }
+
   /** Something that somebody waits for. */
   private abstract static class Wanted<T> {
     final Promise<T> promise = Promise.promise();

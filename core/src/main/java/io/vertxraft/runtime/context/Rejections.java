@@ -1,7 +1,9 @@
 package io.vertxraft.runtime.context;
 
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.NodeState;
+import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftException;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftOptions;
@@ -81,6 +83,21 @@ public final class Rejections {
           Rejected.Reason.NOT_LEADER,
           "%s belongs to no group yet: run `raftctl members add %s` against a member's console"
               .formatted(self, argument),
+          null);
+    }
+    if (core.eligibility().isFenced()) {
+      return new Rejected(
+          Rejected.Reason.NOT_LEADER,
+          "%s belongs to a second group and accepts nothing: see its alarm %s"
+              .formatted(self, RaftAlarm.SECOND_GROUP),
+          null);
+    }
+    boolean waitsForGroup = core.log().lastIndex() == 0 && core.leaderId() == null;
+    if (waitsForGroup && options.getBootstrap() == Bootstrap.NEVER) {
+      return new Rejected(
+          Rejected.Reason.NOT_LEADER,
+          "%s does not lead: its storage is empty and bootstrap is never, so it waits for the leader of an existing group; try again later"
+              .formatted(self),
           null);
     }
     return notLeader(self, core.leaderId());

@@ -100,7 +100,8 @@ final class CommitBugs {
           "#9",
           "A leader counts itself for entries that are not on its disk yet.",
           List.of(
-              consensus("Leader", "? state.log().durableIndex()\n", "? state.log().lastIndex()\n")),
+              consensus(
+                  "Leader", "reachedValue(log.durableIndex(),", "reachedValue(log.lastIndex(),")),
           CommitBugs::theLeadersDiskIsSlow,
           "I7");
 

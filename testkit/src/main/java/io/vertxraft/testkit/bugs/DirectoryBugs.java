@@ -24,8 +24,8 @@ final class DirectoryBugs {
           "return lastTerm > term || (lastTerm == term && lastIndex >= index);",
           "return true;");
 
-  private static final SourceEdit MAY_ALWAYS_CAMPAIGN =
-      consensus("Introductions", "(isNew() ? !isFounded(now) : hasAll())", "true");
+  private static final SourceEdit IGNORES_EXISTING_GROUP =
+      consensus("BootstrapGuard", "state.settings().mayBootstrap() && !knowsOfGroup();", "true;");
 
   private static final SourceEdit NOTHING_COMPARED =
       SourceEdit.runtime(
@@ -47,10 +47,9 @@ final class DirectoryBugs {
           List.of(
               new SourceEdit(
                   "io.vertxraft.protocol.MembershipEntry",
-                  "(member.incarnation == 0 || incarnation == 0 ||"
-                      + " member.incarnation == incarnation)",
-                  "true"),
-              consensus("Introductions", "return !founded;", "return true;")),
+                  "member.votes() && member.matches(incarnation)",
+                  "member.votes()"),
+              IGNORES_EXISTING_GROUP),
           DirectoryBugs::theDiskOfAMajorityIsEmptied,
           "I5");
 
@@ -59,7 +58,7 @@ final class DirectoryBugs {
           "older-copy-votes",
           "classic",
           "A member whose disk was put back votes for candidates that lack what it confirmed.",
-          List.of(NO_FLOOR, MAY_ALWAYS_CAMPAIGN),
+          List.of(NO_FLOOR),
           DirectoryBugs::aDiskIsPutBack,
           "I5");
 
@@ -81,10 +80,7 @@ final class DirectoryBugs {
           "second-founding",
           "classic",
           "Members with emptied disks found a new group beside one that has data.",
-          List.of(
-              NO_FLOOR,
-              consensus("Introductions", "return !founded;", "return true;"),
-              MAY_ALWAYS_CAMPAIGN),
+          List.of(NO_FLOOR, IGNORES_EXISTING_GROUP),
           DirectoryBugs::twoDisksAreEmptied,
           "I5");
 

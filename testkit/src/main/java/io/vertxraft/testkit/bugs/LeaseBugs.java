@@ -21,9 +21,7 @@ final class LeaseBugs {
           "lease-without-promises",
           "fast election",
           "A lease begins at once, on answers that have promised nothing.",
-          List.of(
-              consensus(
-                  "HeartbeatRounds", "lease.begin(lastSentAt - startedAt);", "lease.begin(-1);")),
+          List.of(consensus("Lease", "|| sentSince <= unpromisedUpTo ", "")),
           LeaseBugs::aLeaderThatSeemsToBeGoneIsAskedForItsLease,
           "I10");
 
@@ -35,7 +33,7 @@ final class LeaseBugs {
           List.of(
               consensus(
                   "MemberState",
-                  "eligibility.promiseSilence(now - recovery.idleNanos());",
+                  "eligibility.promiseSilenceUntil(now - recovery.idleNanos() + promised);",
                   "eligibility.endSilence();")),
           LeaseBugs::allButALeaderWithLeaseStartAgain,
           "I10");

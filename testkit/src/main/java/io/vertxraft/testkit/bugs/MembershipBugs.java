@@ -157,7 +157,8 @@ final class MembershipBugs {
           "apache/ratis #943",
           "A member follows only leaders that its own, older list has.",
           List.of(
-              consensus("RaftCore", "(!isAnswer && !isCautious && answers(from))", "false"),
+              consensus(
+                  "RaftCore", "(!isAnswer(message) && !isCautious && answers(from))", "false"),
               consensus(
                   "RaftCore",
                   "return membersMayChange || configuration().isMember(from);",
@@ -187,9 +188,17 @@ final class MembershipBugs {
           List.of(
               consensus(
                   "HeartbeatRounds",
-                  "    return Quorum.reachedValue(\n        state.configuration(),\n",
-                  "    return Quorum.reachedValue(\n        io.vertxraft.protocol.Configuration.of("
-                      + "state.configuration().voters()),\n")),
+                  "private long answeredSince() {",
+"""
+private long answeredSince() {
+    if (state.configuration().isJoint()) {
+      return Quorum.reachedValue(
+          io.vertxraft.protocol.Configuration.of(state.configuration().voters()),
+          id -> id.equals(state.nodeId())
+              ? lastSentAt - startedAt
+              : followers.get(id).contactSince(startedAt));
+    }
+""")),
           MembershipBugs::theOldMembersElectAnotherLeader,
           Stories.FRESH);
 

@@ -108,14 +108,15 @@ final class VoteBugs {
           "A candidate counts its own vote twice.",
           List.of(
               consensus(
-                  "Candidate",
-                  "switch (Quorum.tally(state.configuration(), votes)) {",
-                  """
-                    long given = 1 + votes.values().stream().filter(vote -> vote).count();
-                        boolean enough =
-                            given >= Quorum.majority(state.configuration().voters().size());
-                        switch (enough ? Quorum.Tally.WON : Quorum.Tally.PENDING) {
-                    """)),
+                  "Ballots",
+                  "return Quorum.tally(state.configuration(), votes);",
+"""
+long given = 1 + votes.values().stream().filter(vote -> vote).count();
+    boolean enough = given >= Quorum.majority(state.configuration().voters().size());
+    return state.role() instanceof Candidate && enough
+        ? Quorum.Tally.WON
+        : Quorum.tally(state.configuration(), votes);
+""")),
           VoteBugs::twoCandidatesWithNoVoteButTheirOwn,
           "I1");
 

@@ -140,6 +140,11 @@ public final class NewerVersion {
     }
 
     @Override
+    public long redialNanos() {
+      return endpoint.redialNanos();
+    }
+
+    @Override
     public boolean announce(Origin origin) {
       return endpoint.announce(origin);
     }

@@ -15,6 +15,7 @@ import io.vertxraft.spi.SnapshotStorage;
 import io.vertxraft.spi.StorageException;
 import io.vertxraft.spi.StorageException.Kind;
 import io.vertxraft.spi.StorageWrite;
+import io.vertxraft.testkit.DiskImage;
 import io.vertxraft.testkit.snapshot.ShelvedSnapshots;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -253,6 +254,20 @@ final class SimStorage implements RaftStorage {
     /** At once, as the list of voters. */
     @Override
     public Future<Void> rememberGroup(long identity) {
+      return changeAtOnce(image -> image.rememberGroup(identity));
+    }
+
+    @Override
+    public Map<String, Long> metadata() {
+      return volume.durable.metadata();
+    }
+
+    @Override
+    public Future<Void> putMetadata(String key, long value) {
+      return changeAtOnce(image -> image.putMetadata(key, value));
+    }
+
+    private Future<Void> changeAtOnce(Consumer<DiskImage> change) {
       return disk.call(
           epoch,
           () -> {
@@ -260,8 +275,8 @@ final class SimStorage implements RaftStorage {
             if (refusal != null) {
               return failed(refusal, context);
             }
-            volume.durable.rememberGroup(identity);
-            volume.accepted.rememberGroup(identity);
+            change.accept(volume.durable);
+            change.accept(volume.accepted);
             Promise<Void> promise = Promise.promise();
             context.execute(promise::complete);
             return promise.future();

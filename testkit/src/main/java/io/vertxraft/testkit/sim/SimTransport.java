@@ -141,6 +141,11 @@ final class SimTransport implements Transport {
     }
 
     @Override
+    public long redialNanos() {
+      return 0;
+    }
+
+    @Override
     public boolean announce(Origin newOrigin) {
       origin = newOrigin;
       return true;

@@ -15,6 +15,9 @@ import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.SnapshotOptions;
+import io.vertxraft.protocol.AppendEntries;
+import io.vertxraft.protocol.PreVoteRequest;
+import io.vertxraft.testkit.sim.MessageRule;
 import io.vertxraft.testkit.sim.SimCommand;
 import io.vertxraft.testkit.sim.SimCommand.Operation;
 import io.vertxraft.testkit.sim.SimRandom;
@@ -412,8 +415,13 @@ class MembershipStoriesTest {
   }
 
   @Test
-  void aFounderThatWasNeverThereVotesForAMemberThatItsOptionsDoNotList() {
-    begin(1, 3, 4);
+  void aFounderWithAnEmptyLogVotesForAMemberThatItsOptionsDoNotList() {
+    MessageRule noEntries = cluster.network().drop(AppendEntries.class).to("n2");
+    cluster.network().drop(PreVoteRequest.class).from("n2");
+    begin(1, 2, 3, 4);
+    assertThat(n(2).lastIndex()).isZero();
+    n(2).machine().crash();
+    noEntries.stop();
     done(n(1).runtime().changeMembership(new MembershipChange().add(member(4))));
     cluster.run(2 * T);
     cluster.network().cutOneWay("n1", "n3");
@@ -447,19 +455,22 @@ class MembershipStoriesTest {
 
   @Test
   void aChangeWaitsUntilANewDirectoryIsTakenIn() {
-    // With other seeds the step that follows the joint one is often written in the same moment.
-    cluster = new SimCluster(12, NODES, 3, options());
     begin(1, 2, 3, 4);
     n(3).machine().crash();
     n(3).machine().disk().empty();
     cluster.boot(n(3));
     until(
         () ->
-            n(1).memberships().inForce().isJoint()
-                && n(1).commitIndex() >= n(1).memberships().index(),
+            cluster.leader() != null
+                && cluster.leader().memberships().inForce().isJoint()
+                && cluster.leader().commitIndex() >= cluster.leader().memberships().index(),
         "n3 is about to vote again");
 
-    done(n(1).runtime().changeMembership(new MembershipChange().replace("n2", member(4))));
+    done(
+        cluster
+            .leader()
+            .runtime()
+            .changeMembership(new MembershipChange().replace("n2", member(4))));
 
     assertThat(voters()).containsExactly("n1", "n3", "n4");
     cluster.finish();

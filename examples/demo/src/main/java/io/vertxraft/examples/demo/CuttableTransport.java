@@ -127,6 +127,11 @@ final class CuttableTransport implements Transport {
     }
 
     @Override
+    public long redialNanos() {
+      return endpoint.redialNanos();
+    }
+
+    @Override
     public boolean announce(Origin origin) {
       return endpoint.announce(origin);
     }

@@ -10,6 +10,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -182,6 +183,18 @@ public final class DataDirectory implements AutoCloseable {
       more.write(home);
       numbers = more;
     }
+  }
+
+  /** Returns what a group has stored with {@link #putMetadata}. */
+  public Map<String, Long> metadata(String groupId) {
+    return Map.copyOf(numbers.metadata().getOrDefault(groupId, Map.of()));
+  }
+
+  /** Stores one value of a group's metadata durably. */
+  public void putMetadata(String groupId, String key, long value) throws IOException {
+    IdentityFile more = numbers.withMetadata(groupId, key, value);
+    more.write(home);
+    numbers = more;
   }
 
   /** Whether versions are kept out that know no entries about members. */

@@ -9,6 +9,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -22,8 +23,12 @@ import java.util.TreeMap;
  *
  * @param incarnation the number of the directory, made when it was created
  * @param groups identities of the groups in it that are known
+ * @param metadata what each group has stored, see {@link io.vertxraft.spi.GroupStorage#metadata}
  */
-public record IdentityFile(long incarnation, SortedMap<String, Long> groups) {
+public record IdentityFile(
+    long incarnation,
+    SortedMap<String, Long> groups,
+    SortedMap<String, Map<String, Long>> metadata) {
   /** The file's name. */
   public static final String NAME = "incarnation.json";
 
@@ -48,7 +53,7 @@ public record IdentityFile(long incarnation, SortedMap<String, Long> groups) {
       for (String groupId : identities.fieldNames()) {
         groups.put(groupId, number(identities, groupId));
       }
-      return new IdentityFile(number(json, "incarnation"), groups);
+      return new IdentityFile(number(json, "incarnation"), groups, metadata(json));
     } catch (DecodeException
         | CharacterCodingException
         | ClassCastException
@@ -63,6 +68,18 @@ public record IdentityFile(long incarnation, SortedMap<String, Long> groups) {
     }
   }
 
+  private static SortedMap<String, Map<String, Long>> metadata(JsonObject json) {
+    SortedMap<String, Map<String, Long>> metadata = new TreeMap<>();
+    JsonObject byGroup = json.getJsonObject("metadata", new JsonObject());
+    for (String groupId : byGroup.fieldNames()) {
+      JsonObject stored = byGroup.getJsonObject(groupId);
+      Map<String, Long> values = new TreeMap<>();
+      stored.fieldNames().forEach(key -> values.put(key, number(stored, key)));
+      metadata.put(groupId, values);
+    }
+    return metadata;
+  }
+
   private static long number(JsonObject json, String name) {
     return Long.parseUnsignedLong(json.getString(name), HEXADECIMAL);
   }
@@ -74,7 +91,8 @@ public record IdentityFile(long incarnation, SortedMap<String, Long> groups) {
       return known;
     }
     IdentityFile made =
-        new IdentityFile(1 + (RANDOM.nextLong() >>> 1) % (Long.MAX_VALUE - 1), new TreeMap<>());
+        new IdentityFile(
+            1 + (RANDOM.nextLong() >>> 1) % (Long.MAX_VALUE - 1), new TreeMap<>(), new TreeMap<>());
     made.write(home);
     return made;
   }
@@ -83,15 +101,33 @@ public record IdentityFile(long incarnation, SortedMap<String, Long> groups) {
   IdentityFile with(String groupId, long identity) {
     SortedMap<String, Long> more = new TreeMap<>(groups);
     more.put(groupId, identity);
-    return new IdentityFile(incarnation, more);
+    return new IdentityFile(incarnation, more, metadata);
+  }
+
+  /** Returns a copy with one more value in the metadata of a group. */
+  IdentityFile withMetadata(String groupId, String key, long value) {
+    Map<String, Long> values = new TreeMap<>(metadata.getOrDefault(groupId, Map.of()));
+    values.put(key, value);
+    SortedMap<String, Map<String, Long>> more = new TreeMap<>(metadata);
+    more.put(groupId, values);
+    return new IdentityFile(incarnation, groups, more);
   }
 
   void write(Path home) throws IOException {
-    JsonObject identities = new JsonObject();
-    groups.forEach((groupId, identity) -> identities.put(groupId, Origin.text(identity)));
+    JsonObject byGroup = new JsonObject();
+    metadata.forEach((groupId, values) -> byGroup.put(groupId, json(values)));
     Identity.write(
         home,
         home.resolve(NAME),
-        new JsonObject().put("incarnation", Origin.text(incarnation)).put("groups", identities));
+        new JsonObject()
+            .put("incarnation", Origin.text(incarnation))
+            .put("groups", json(groups))
+            .put("metadata", byGroup));
+  }
+
+  private static JsonObject json(Map<String, Long> numbers) {
+    JsonObject json = new JsonObject();
+    numbers.forEach((name, number) -> json.put(name, "%016x".formatted(number)));
+    return json;
   }
 }

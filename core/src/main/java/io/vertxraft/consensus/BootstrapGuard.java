@@ -1,0 +1,156 @@
+package io.vertxraft.consensus;
+
+import io.vertxraft.protocol.AppendEntries;
+import io.vertxraft.protocol.Heartbeat;
+import io.vertxraft.protocol.InstallSnapshot;
+import io.vertxraft.protocol.MembershipEntry;
+import io.vertxraft.protocol.MembershipEntry.Member;
+import io.vertxraft.protocol.Origin;
+import io.vertxraft.protocol.RaftMessage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Decides whether this node takes part in a bootstrap, which is the election of a candidate with an
+ * empty log. A node that has ever learned that its group exists never does.
+ */
+public final class BootstrapGuard {
+  /** Stands for an existing group whose identity is not known. */
+  public static final long UNIDENTIFIED = -1;
+
+  private final MemberState state;
+
+  /** The incarnation that each peer had when it was last heard with the log here still empty. */
+  private final Map<String, Long> present = new TreeMap<>();
+
+  /** The group that this node heard of while its log was empty; 0 for none. Durable. */
+  private long existingGroup;
+
+  /** The group that won against the bootstrap in this node's log; 0 if none is known to have. */
+  private long winningRival;
+
+  private boolean listens;
+  private long listenUntil;
+
+  BootstrapGuard(MemberState state, long existingGroup) {
+    this.state = state;
+    this.existingGroup = existingGroup;
+  }
+
+  /** Holds a bootstrap back until the leader of an existing group has had time to connect. */
+  public void listenUntil(long instant) {
+    listens = true;
+    listenUntil = instant;
+  }
+
+  /** Returns whether only the listening period keeps this node from a bootstrap. */
+  public boolean isListening(long now) {
+    return listens && now - listenUntil < 0 && isEmpty() && isWilling();
+  }
+
+  /** Returns whether this node learned that its group exists while its log was empty. */
+  public boolean knowsOfGroup() {
+    return existingGroup != 0;
+  }
+
+  /** Returns whether this node, with an empty log, may campaign or vote for an empty candidate. */
+  boolean mayBootstrap(long now) {
+    return isWilling() && !isListening(now);
+  }
+
+  private boolean isWilling() {
+    return state.settings().mayBootstrap() && !knowsOfGroup();
+  }
+
+  private boolean isEmpty() {
+    return state.log().lastIndex() == 0;
+  }
+
+  /** Notes what a message of the algorithm reveals about its sender and the sender's group. */
+  void heard(String from, Origin origin, RaftMessage message, long now) {
+    boolean hasCommitted =
+        (message instanceof AppendEntries append && append.leaderCommit() > 0)
+            || (message instanceof Heartbeat heartbeat && heartbeat.commitIndex() > 0)
+            || message instanceof InstallSnapshot;
+    heard(from, origin, hasCommitted, now);
+  }
+
+  /**
+   * Notes a peer.
+   *
+   * @param founded whether the peer says that the group exists
+   */
+  public void heard(String from, Origin origin, boolean founded, long now) {
+    if (!isEmpty()) {
+      return;
+    }
+    if (state.configuration().isMember(from)) {
+      present.put(from, origin.incarnation());
+    }
+    if (origin.groupId() != 0) {
+      discovered(origin.groupId(), now);
+    } else if (founded) {
+      discovered(UNIDENTIFIED, now);
+    }
+  }
+
+  private void discovered(long group, long now) {
+    if (existingGroup > 0 || existingGroup == group) {
+      return;
+    }
+    existingGroup = group;
+    state.effects().discovered(group);
+    if (!(state.role() instanceof Follower)) {
+      state.becomeFollower(state.term(), null, "the group exists already", now);
+    }
+  }
+
+  /**
+   * Returns whether the log names this node as a voter without naming its directory, although the
+   * directory was created after the group. Earlier versions wrote such entries, and they stand for
+   * an earlier directory: while its log ends among them, the node must neither vote nor campaign.
+   */
+  boolean replaysUnboundSeat() {
+    MembershipEntry inForce = state.log().memberships().inForce();
+    Member self = inForce.member(state.nodeId());
+    boolean isUnbound =
+        !inForce.isKnown() || (self != null && self.votes() && self.incarnation() == 0);
+    return existingGroup > 0 && state.introductions().incarnation() != 0 && !isEmpty() && isUnbound;
+  }
+
+  /**
+   * Returns the initial members as the first entry of a new group records them: each bound to the
+   * directory that was heard during the bootstrap, or absent.
+   */
+  List<Member> initialMembers() {
+    List<Member> members = new ArrayList<>();
+    for (Member member : state.settings().members()) {
+      members.add(
+          member.with(
+              member.id().equals(state.nodeId())
+                  ? state.introductions().incarnation()
+                  : present.getOrDefault(member.id(), Member.ABSENT)));
+    }
+    return members;
+  }
+
+  /**
+   * Returns whether the sender belongs to another group than the one whose first entry this node
+   * holds without knowing that it is committed. Logs of two groups can agree in index and term, so
+   * they must not meet. The exception is a rival from the same bootstrap, which has won once a
+   * directory named in the entry here has joined it; its log replaces this one as usual.
+   */
+  public boolean isOfOtherBootstrap(String from, Origin origin) {
+    MembershipEntry first = state.log().memberships().at(1);
+    long group = origin.groupId();
+    if (group == 0 || !first.isKnown() || group == first.groupId() || group == existingGroup) {
+      return false;
+    }
+    if (first.counts(from, origin.incarnation())) {
+      winningRival = group;
+    }
+    return group != winningRival;
+  }
+}

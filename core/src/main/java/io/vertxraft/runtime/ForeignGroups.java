@@ -1,0 +1,183 @@
+package io.vertxraft.runtime;
+
+import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.protocol.IntroductionRequest;
+import io.vertxraft.protocol.MembershipEntry;
+import io.vertxraft.protocol.Message;
+import io.vertxraft.protocol.Origin;
+import io.vertxraft.runtime.context.MemberContext;
+import io.vertxraft.spi.Transport;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Keeps track of nodes that belong to another group of the same name. Their messages are dropped
+ * and reported, and have no effect on the traffic with this group's own member of the same id.
+ * Confined to the node's context.
+ */
+final class ForeignGroups {
+  /** No request has this id. */
+  private static final long UNASKED = 0;
+
+  /** A foreign node counts as active for so many election timeouts after its last message. */
+  private static final int ACTIVE_TIMEOUTS = 2;
+
+  /** Bounds the memory that foreign traffic can take. */
+  private static final int NODES_MAX = 64;
+
+  /** The foreign node of one id. */
+  private static final class Foreigner {
+    private long identity;
+    private long heardAt;
+    private long toldAt;
+
+    /** Whether this group's own member of that id has been heard since the foreigner was first. */
+    private boolean isBesideMember;
+  }
+
+  private final MemberContext parts;
+  private final RaftCore core;
+  private final MemberIdentity identity;
+  private final Map<String, Foreigner> foreigners = new TreeMap<>();
+  private Transport.Endpoint endpoint;
+
+  ForeignGroups(MemberContext parts, MemberIdentity identity) {
+    this.parts = parts;
+    this.core = parts.core();
+    this.identity = identity;
+  }
+
+  void start(Transport.Endpoint newEndpoint) {
+    endpoint = newEndpoint;
+  }
+
+  /** Notes a message of this node's own group. */
+  void heardOwn(String from) {
+    Foreigner foreigner = foreigners.isEmpty() ? null : foreigners.get(from);
+    if (foreigner != null && isActive(foreigner)) {
+      foreigner.isBesideMember = true;
+    } else if (foreigner != null) {
+      foreigners.remove(from);
+    }
+  }
+
+  /** Notes a message of another group, and lets the sender know where that helps. */
+  void heardForeign(String from, Origin sender, Message message) {
+    long now = parts.scheduler().nanoTime();
+    long pause = TimeUnit.MILLISECONDS.toNanos(parts.options().getHeartbeatIntervalMs());
+    Foreigner foreigner = foreigners.get(from);
+    if (foreigner == null) {
+      if (foreigners.size() >= NODES_MAX) {
+        return;
+      }
+      foreigner = new Foreigner();
+      foreigner.toldAt = now - pause;
+      foreigners.put(from, foreigner);
+    }
+    foreigner.identity = sender.groupId();
+    foreigner.heardAt = now;
+    if (now - foreigner.toldAt < pause) {
+      return;
+    }
+    if (core.isLeader()
+        && core.configuration().isMember(from)
+        && identity.origin().groupId() != 0) {
+      foreigner.toldAt = now;
+      MembershipEntry claim = core.log().memberships().at(core.commitIndex());
+      endpoint.send(from, new IntroductionRequest(UNASKED, true, 0, false, claim));
+    } else if (MemberIdentity.isOfLeader(message)) {
+      // The origin of any reply shows that leader that this node is not its member.
+      foreigner.toldAt = now;
+      endpoint.send(from, core.introduce(UNASKED, from, 0));
+    }
+  }
+
+  private boolean isActive(Foreigner foreigner) {
+    long timeout = TimeUnit.MILLISECONDS.toNanos(parts.options().getElectionTimeoutMs());
+    return parts.scheduler().nanoTime() - foreigner.heardAt <= ACTIVE_TIMEOUTS * timeout;
+  }
+
+  /** Returns why a node cannot become a member as it is, or null. */
+  String obstacle(String node) {
+    Foreigner foreigner = foreigners.get(node);
+    return foreigner == null || foreigner.isBesideMember || !isActive(foreigner)
+        ? null
+        : "%s has data of another group of this name (identity %s): give it an empty directory"
+            .formatted(node, Origin.text(foreigner.identity));
+  }
+
+  /** Returns why no message of a member is accepted, or null. */
+  String trouble(String member) {
+    Foreigner foreigner = foreigners.get(member);
+    if (foreigner == null || foreigner.isBesideMember) {
+      return null;
+    }
+    if (identity.ancestry().leftBehind(foreigner.identity)) {
+      return "its storage directory is of before %s: start it with an empty one"
+          .formatted(identity.ancestry().words());
+    }
+    return ("its storage directory belongs to another group '%s' (identity %s, here %s): correct the"
+            + " address if that is another deployment; otherwise restart the node that has the wrong"
+            + " directory with the right one, or with an empty one and bootstrap set to never")
+        .formatted(parts.options().getGroupId(), Origin.text(foreigner.identity), ownIdentity());
+  }
+
+  private String ownIdentity() {
+    long own = identity.origin().groupId();
+    return Origin.text(own == 0 ? core.log().memberships().inForce().groupId() : own);
+  }
+
+  /** Returns the text of an alarm for each foreign node by id, and forgets those that are gone. */
+  Map<String, String> alarms() {
+    Map<String, String> alarms = new TreeMap<>();
+    for (Iterator<Map.Entry<String, Foreigner>> all = foreigners.entrySet().iterator();
+        all.hasNext(); ) {
+      Map.Entry<String, Foreigner> entry = all.next();
+      String id = entry.getKey();
+      Foreigner foreigner = entry.getValue();
+      if (core.configuration().isMember(id)
+          && !foreigner.isBesideMember
+          && missesTraffic(foreigner)) {
+        alarms.put(id, id + " is not heard: " + trouble(id));
+      } else if (isActive(foreigner)) {
+        alarms.put(
+            id,
+            ("%s of another group '%s' (identity %s, here %s) sends messages to %s, which ignores"
+                    + " them: correct the address in that group, and give each deployment its own"
+                    + " clusterId")
+                .formatted(
+                    id,
+                    parts.options().getGroupId(),
+                    Origin.text(foreigner.identity),
+                    ownIdentity(),
+                    core.nodeId()));
+      } else {
+        all.remove();
+      }
+    }
+    return alarms;
+  }
+
+  /** Followers do not talk to each other, so only a leader can miss a member that stays silent. */
+  private boolean missesTraffic(Foreigner foreigner) {
+    return isActive(foreigner) || core.isLeader() || core.leaderId() == null;
+  }
+
+  /** Returns what a node reports whose directory belongs to another group than its peers' do. */
+  String wrongDirectory(long claimant) {
+    String group = parts.options().getGroupId();
+    String others =
+        String.join(
+            " and ",
+            foreigners.entrySet().stream()
+                .filter(entry -> entry.getValue().identity == claimant)
+                .map(Map.Entry::getKey)
+                .toList());
+    return ("the storage directory of '%s' belongs to another group '%s' (identity %s) than %s, whose"
+            + " group '%s' has identity %s: start this member with the right directory, or with an"
+            + " empty one and bootstrap set to never; nothing was changed in this one")
+        .formatted(core.nodeId(), group, ownIdentity(), others, group, Origin.text(claimant));
+  }
+}

@@ -1,0 +1,68 @@
+package io.vertxraft.runtime;
+
+import io.vertx.core.Future;
+import io.vertxraft.consensus.DurableFacts;
+import io.vertxraft.spi.GroupStorage;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The values that a member keeps in the {@linkplain GroupStorage#metadata() metadata} of its
+ * storage. The keys are part of the format on disk.
+ */
+final class MemberMetadata {
+  private static final String EXISTING_GROUP = "existingGroup";
+  private static final String CLAIMED_BY = "claimedBy";
+  private static final String PROMISE_NANOS = "promiseNanos";
+
+  private final GroupStorage storage;
+  private final Map<String, Long> values;
+
+  /** The longest promise that may have been made before the storage was opened. */
+  private final long earlierPromiseNanos;
+
+  MemberMetadata(GroupStorage storage) {
+    this.storage = storage;
+    this.values = new TreeMap<>(storage.metadata());
+    this.earlierPromiseNanos = get(PROMISE_NANOS);
+  }
+
+  /** Returns what the consensus core starts with. */
+  DurableFacts facts(boolean fenced) {
+    return new DurableFacts(get(EXISTING_GROUP), earlierPromiseNanos, fenced);
+  }
+
+  /** Records that the group exists; see {@link DurableFacts#existingGroup()}. */
+  Future<Void> existingGroup(long identity) {
+    return put(EXISTING_GROUP, identity);
+  }
+
+  /** Returns the identity of the group that has claimed this node from a second group, or 0. */
+  long claimedBy() {
+    return get(CLAIMED_BY);
+  }
+
+  /** Records the group that has claimed this node; 0 once the node has rejoined it. */
+  Future<Void> claimedBy(long identity) {
+    return put(CLAIMED_BY, identity);
+  }
+
+  /** Returns the recorded length of the longest lease promise that may still hold, or 0. */
+  long promiseNanos() {
+    return get(PROMISE_NANOS);
+  }
+
+  /** Records the length of the longest lease promise that may hold from now on. */
+  Future<Void> promiseNanos(long nanos) {
+    return put(PROMISE_NANOS, nanos);
+  }
+
+  private long get(String key) {
+    return values.getOrDefault(key, 0L);
+  }
+
+  private Future<Void> put(String key, long value) {
+    values.put(key, value);
+    return storage.putMetadata(key, value);
+  }
+}
