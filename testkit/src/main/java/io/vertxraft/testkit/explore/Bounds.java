@@ -78,7 +78,7 @@ public record Bounds(
     }
   }
 
-  private static void check(String name, int value, int min, int max) {
+  static void check(String name, int value, int min, int max) {
     if (value < min || value > max) {
       throw new IllegalArgumentException(
           "%s is %d, but must be between %d and %d".formatted(name, value, min, max));

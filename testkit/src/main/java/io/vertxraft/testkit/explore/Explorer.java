@@ -19,7 +19,8 @@ import java.util.Arrays;
  *
  * <p>Beyond the bounds nothing is known. Not tried at all: several events in one turn of a member,
  * half a write (storage promises whole ones), a member that stays down (it is the same as one that
- * nobody reaches), changes of the membership.
+ * nobody reaches). Bootstrap, disk loss and membership changes are covered by a second search,
+ * whose presets {@link ExplorerMain} offers.
  */
 public final class Explorer {
   /** Hears how a search goes on. */

@@ -80,12 +80,29 @@ final class Fingerprint {
   private final Map<Class<?>, Field[]> fieldsOf = new HashMap<>();
   private final List<Object> path = new ArrayList<>();
   private final List<String> nodes;
+  private final Set<String> omitted;
+  private final boolean coarseTime;
   private int[] renaming;
   private long now;
   private long newestSeq;
 
   Fingerprint(List<String> nodes) {
+    this(nodes, REPORTED, false);
+  }
+
+  private Fingerprint(List<String> nodes, Set<String> omitted, boolean coarseTime) {
     this.nodes = nodes;
+    this.omitted = omitted;
+    this.coarseTime = coarseTime;
+  }
+
+  /**
+   * Returns a fingerprint without renaming that only distinguishes past, present and future.
+   *
+   * @param omitted the fields to omit, as Class.field
+   */
+  static Fingerprint withCoarseTime(Set<String> omitted) {
+    return new Fingerprint(List.of(), omitted, true);
   }
 
   /**
@@ -125,7 +142,8 @@ final class Fingerprint {
   }
 
   private void number(Digest digest, long number) {
-    digest.add(number >= INSTANTS ? OPEN + (number - now) : number);
+    long distance = coarseTime ? Long.signum(number - now) : number - now;
+    digest.add(number >= INSTANTS ? OPEN + distance : number);
   }
 
   private void text(Digest digest, String text) {
@@ -216,7 +234,7 @@ final class Fingerprint {
 
   private void fields(Digest digest, Object object) throws IllegalAccessException {
     text(digest, object.getClass().getSimpleName());
-    for (Field field : fieldsOf.computeIfAbsent(object.getClass(), Fingerprint::fieldsOf)) {
+    for (Field field : fieldsOf.computeIfAbsent(object.getClass(), this::fieldsOf)) {
       if (isSequenceNumber(field)) {
         digest.add(newestSeq - field.getLong(object));
       } else {
@@ -231,11 +249,11 @@ final class Fingerprint {
   }
 
   /** All fields that matter, those of superclasses too, in an order that every JVM has. */
-  private static Field[] fieldsOf(Class<?> type) {
+  private Field[] fieldsOf(Class<?> type) {
     List<Field> fields = new ArrayList<>();
     for (Class<?> at = type; at != Object.class; at = at.getSuperclass()) {
       List<Field> own = new ArrayList<>(List.of(at.getDeclaredFields()));
-      own.removeIf(Fingerprint::isWithoutEffect);
+      own.removeIf(this::isWithoutEffect);
       own.sort(Comparator.comparing(Field::getName));
       own.forEach(field -> field.setAccessible(true));
       fields.addAll(own);
@@ -243,10 +261,10 @@ final class Fingerprint {
     return fields.toArray(Field[]::new);
   }
 
-  private static boolean isWithoutEffect(Field field) {
+  private boolean isWithoutEffect(Field field) {
     return Modifier.isStatic(field.getModifiers())
         || field.isSynthetic()
         || FIXED.contains(field.getType())
-        || REPORTED.contains(field.getDeclaringClass().getSimpleName() + "." + field.getName());
+        || omitted.contains(field.getDeclaringClass().getSimpleName() + "." + field.getName());
   }
 }

@@ -2,11 +2,14 @@ package io.vertxraft.testkit.explore;
 
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.LogEntry;
+import io.vertxraft.protocol.MembershipCodec;
+import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.testkit.ChainHash;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 
 /**
  * Every log met so far, as a tree: a log is a number, its prefixes are its ancestors, and equal
@@ -36,9 +39,19 @@ final class LogTree {
     String value =
         entry.type() == EntryType.COMMAND
             ? "v" + (entry.payload().get(0) - 1)
-            : entry.type() == EntryType.NO_OP ? "-" : entry.type().name();
+            : entry.type() == EntryType.NO_OP ? "-" : text(MembershipCodec.decode(entry));
     nodes.add(new Node(parent, (int) entry.index(), entry.term(), value));
     return nodes.size() - 1;
+  }
+
+  /** Lists id and incarnation of each member; marks learners with ~ and outgoing voters with ^. */
+  private static String text(MembershipEntry configuration) {
+    StringJoiner text = new StringJoiner(",", "{", "}");
+    for (MembershipEntry.Member member : configuration.members()) {
+      String seat = member.seat() == MembershipEntry.Seat.VOTER ? "" : "~";
+      text.add(seat + (member.outgoing() ? "^" : "") + member.id() + ":" + member.incarnation());
+    }
+    return text.toString();
   }
 
   /** Index of the last entry. */

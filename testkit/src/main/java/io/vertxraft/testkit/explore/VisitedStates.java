@@ -41,6 +41,10 @@ final class VisitedStates {
     return true;
   }
 
+  boolean contains(long high, long low) {
+    return highs[slotOf(high == 0 ? 1 : high, low)] != 0;
+  }
+
   int size() {
     return size;
   }

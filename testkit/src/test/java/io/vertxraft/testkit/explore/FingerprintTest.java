@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertxraft.consensus.RaftCore;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class FingerprintTest {
@@ -45,6 +48,17 @@ class FingerprintTest {
   }
 
   @Test
+  void coarse_time_distinguishes_only_past_present_and_future() {
+    Fingerprint coarse = Fingerprint.withCoarseTime(Set.of());
+
+    assertThat(
+            LongStream.of(-9, -1, 0, 1, 9)
+                .map(offset -> coarse.of(new Timer(NOON + offset), NOBODY, NOON, 0).high())
+                .distinct())
+        .hasSize(3);
+  }
+
+  @Test
   void write_numbers_count_from_the_newest() {
     assertThat(of(new Write(7), NOBODY, NOON, 9))
         .isEqualTo(of(new Write(1), NOBODY, NOON, 3))
@@ -80,12 +94,19 @@ class FingerprintTest {
   @Test
   void the_fields_that_are_left_out_exist() throws ReflectiveOperationException {
     List<String> found = new ArrayList<>();
-    for (String name : Fingerprint.REPORTED) {
+    Set<String> named = new HashSet<>(Fingerprint.REPORTED);
+    named.addAll(NodeFingerprints.OMITTED);
+    named.addAll(NodeFingerprints.INCLUDED);
+    named.addAll(NodeFingerprints.OF_CHANGES);
+    named.addAll(NodeFingerprints.OF_BOOTSTRAP);
+    named.addAll(NodeFingerprints.OF_LEARNERS);
+    named.addAll(NodeFingerprints.OF_ROUNDS);
+    for (String name : named) {
       String[] parts = name.split("\\.", -1);
       Class<?> type = Class.forName(RaftCore.class.getPackageName() + "." + parts[0]);
       found.add(type.getSimpleName() + "." + type.getDeclaredField(parts[1]).getName());
     }
 
-    assertThat(found).containsExactlyInAnyOrderElementsOf(Fingerprint.REPORTED);
+    assertThat(found).containsExactlyInAnyOrderElementsOf(named);
   }
 }

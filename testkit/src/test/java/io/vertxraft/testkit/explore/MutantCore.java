@@ -50,6 +50,11 @@ final class MutantCore {
     }
   }
 
+  /** Returns this mutant with a line of another file replaced as well. */
+  MutantCore and(String file, String line, String replacement) {
+    return of(classes.getParent(), file, line, replacement);
+  }
+
   private static void compile(Path source, Path classes) throws IOException {
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     ByteArrayOutputStream errors = new ByteArrayOutputStream();

@@ -1,0 +1,195 @@
+package io.vertxraft.testkit.explore;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The safety properties of an {@link ExchangeSearch}, and the history that they need. Nodes forget
+ * when they lose their disks; the history does not. A group is identified by its first log entry,
+ * which holds the group identity.
+ */
+final class GroupRules {
+  private record Commit(long term, int log) {}
+
+  private record Leadership(int group, long term, long incarnation) {}
+
+  /**
+   * What has happened in a deployment.
+   *
+   * @param groupExists whether a majority of the initial members has ever stored entries
+   * @param commits the longest log that was first committed in each term, in order
+   */
+  private record History(boolean groupExists, List<Commit> commits, Set<Leadership> leaders) {
+    int committedUpTo(long term) {
+      int log = 0;
+      for (Commit commit : commits) {
+        log = commit.term() <= term ? commit.log() : log;
+      }
+      return log;
+    }
+  }
+
+  private final Scope scope;
+  private final NodeStates nodes;
+  private final LogTree logs;
+  private final Map<History, Integer> numbers = new HashMap<>();
+  private final List<History> histories = new ArrayList<>();
+  private String violation;
+
+  GroupRules(Scope scope, NodeStates nodes, LogTree logs) {
+    this.scope = scope;
+    this.nodes = nodes;
+    this.logs = logs;
+    number(new History(false, List.of(), Set.of()));
+  }
+
+  private int number(History history) {
+    return numbers.computeIfAbsent(
+        history,
+        added -> {
+          histories.add(added);
+          return histories.size() - 1;
+        });
+  }
+
+  boolean groupExists(int history) {
+    return histories.get(history).groupExists();
+  }
+
+  /** Returns the property that the last call of {@link #after} found violated. */
+  String violation() {
+    return violation;
+  }
+
+  /**
+   * Checks a step of one node.
+   *
+   * @param state the states of all nodes after the step
+   * @param before the state of the node before the step
+   * @return the number of the history that includes the step, or -1 if a property is violated
+   */
+  int after(int number, int[] state, NodeStates.State before) {
+    NodeStates.State node = nodes.state(state[before.node()]);
+    History history = histories.get(number);
+    violation = electionSafety(history, node);
+    violation = violation != null ? violation : commitSafety(history, node);
+    violation = violation != null ? violation : truncation(history, before, node);
+    if (violation != null) {
+      return -1;
+    }
+    History next = extended(history, state, node);
+    for (int other = 0; violation == null && other < scope.nodes().size(); other++) {
+      NodeStates.State peer = nodes.state(state[other]);
+      violation = leaderCompleteness(next, peer);
+      violation = violation != null ? violation : logMatching(node, peer);
+    }
+    if (violation != null) {
+      return -1;
+    }
+    return next == history ? number : number(next);
+  }
+
+  private History extended(History history, int[] state, NodeStates.State node) {
+    History next = history;
+    if (!history.groupExists() && scope.isInitialMajority(initialMembersWithEntries(state))) {
+      next = new History(true, next.commits(), next.leaders());
+    }
+    if (node.isLeader() && !history.leaders().contains(leadership(node))) {
+      Set<Leadership> leaders = new HashSet<>(history.leaders());
+      leaders.add(leadership(node));
+      next = new History(next.groupExists(), next.commits(), leaders);
+    }
+    if (logs.length(node.committed()) > logs.length(history.committedUpTo(Long.MAX_VALUE))) {
+      List<Commit> commits = new ArrayList<>(history.commits());
+      commits.removeIf(commit -> commit.term() >= node.term());
+      commits.add(new Commit(node.term(), node.committed()));
+      next = new History(true, commits, next.leaders());
+    }
+    return next;
+  }
+
+  private int initialMembersWithEntries(int[] state) {
+    int count = 0;
+    for (String member : scope.initial()) {
+      count += nodes.state(state[scope.nodes().indexOf(member)]).log() == 0 ? 0 : 1;
+    }
+    return count;
+  }
+
+  private Leadership leadership(NodeStates.State node) {
+    return new Leadership(node.group(), node.term(), node.disk().incarnation());
+  }
+
+  private int group(int log) {
+    return logs.prefix(log, 1);
+  }
+
+  private String name(NodeStates.State node) {
+    return scope.nodes().get(node.node());
+  }
+
+  private String electionSafety(History history, NodeStates.State node) {
+    if (!node.isLeader()) {
+      return null;
+    }
+    Leadership own = leadership(node);
+    for (Leadership other : history.leaders()) {
+      if (other.term() == own.term() && other.group() == own.group() && !other.equals(own)) {
+        return "election safety: %s is the second leader of term %d"
+            .formatted(name(node), own.term());
+      }
+    }
+    return null;
+  }
+
+  private String commitSafety(History history, NodeStates.State node) {
+    int committed = history.committedUpTo(Long.MAX_VALUE);
+    if (logs.isPrefix(node.committed(), committed) || logs.isPrefix(committed, node.committed())) {
+      return null;
+    }
+    return "%s: %s commits %s, but committed was %s"
+        .formatted(
+            group(committed) == node.group() ? "state machine safety" : "second group",
+            name(node),
+            logs.text(node.committed()),
+            logs.text(committed));
+  }
+
+  private String truncation(History history, NodeStates.State before, NodeStates.State node) {
+    if (before.disk().incarnation() != node.disk().incarnation()
+        || logs.isPrefix(before.log(), node.log())) {
+      return null;
+    }
+    // A leader of an earlier term may replace entries that were only committed in a later one.
+    int held = history.committedUpTo(node.term());
+    while (!logs.isPrefix(held, before.log())) {
+      held = logs.prefix(held, logs.length(held) - 1);
+    }
+    return logs.isPrefix(held, node.log())
+        ? null
+        : "committed entries lost: %s replaces %s by %s"
+            .formatted(name(node), logs.text(held), logs.text(node.log()));
+  }
+
+  private String leaderCompleteness(History history, NodeStates.State node) {
+    int committed = node.isLeader() ? history.committedUpTo(node.term()) : 0;
+    return committed == 0
+            || logs.isPrefix(committed, node.log())
+            || group(committed) != node.group()
+        ? null
+        : "leader completeness: %s leads term %d with %s, but committed was %s"
+            .formatted(name(node), node.term(), logs.text(node.log()), logs.text(committed));
+  }
+
+  private String logMatching(NodeStates.State one, NodeStates.State other) {
+    int index = one.group() == other.group() ? logs.mismatch(one.log(), other.log()) : 0;
+    return index == 0
+        ? null
+        : "log matching: %s has %s and %s has %s, which differ although index %d has one term"
+            .formatted(name(one), logs.text(one.log()), name(other), logs.text(other.log()), index);
+  }
+}

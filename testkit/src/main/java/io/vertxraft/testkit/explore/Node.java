@@ -1,0 +1,365 @@
+package io.vertxraft.testkit.explore;
+
+import io.vertxraft.consensus.Choice;
+import io.vertxraft.consensus.CoreSettings;
+import io.vertxraft.consensus.DurableFacts;
+import io.vertxraft.consensus.Effects;
+import io.vertxraft.consensus.Mark;
+import io.vertxraft.consensus.MembershipRequest;
+import io.vertxraft.consensus.Probe;
+import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.consensus.Recovery;
+import io.vertxraft.consensus.RoleKind;
+import io.vertxraft.protocol.AppendEntries;
+import io.vertxraft.protocol.Configuration;
+import io.vertxraft.protocol.EntryCodec;
+import io.vertxraft.protocol.Heartbeat;
+import io.vertxraft.protocol.HeartbeatReply;
+import io.vertxraft.protocol.IntroductionReply;
+import io.vertxraft.protocol.IntroductionRequest;
+import io.vertxraft.protocol.MembershipEntry;
+import io.vertxraft.protocol.Message;
+import io.vertxraft.protocol.Origin;
+import io.vertxraft.protocol.PreVoteRequest;
+import io.vertxraft.protocol.RaftMessage;
+import io.vertxraft.protocol.VoteReply;
+import io.vertxraft.protocol.VoteRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * One node of an {@link ExchangeSearch}: the real {@link RaftCore}, its disk, and the parts of the
+ * runtime on which safety depends. These are the origin of each message, the filter for messages of
+ * other groups, the startup handshake and the stored group identity. Writes and reads complete
+ * within the event that issues them.
+ *
+ * <p>The clock stands still except for jumps that outlast every timeout, so an instant is either
+ * recent or long ago. The random part of the election timeout is negative: the timer is always due,
+ * and fires whenever the search chooses. The clock jumps by itself when a follower has heard its
+ * leader, and after each event of a leader that is not part of a round of heartbeats.
+ */
+final class Node implements Probe {
+  private static final long START = Fingerprint.INSTANTS << 8;
+  private static final long ELECTION_TIMEOUT = 1_000_000;
+  private static final long LONG_TIME = 1L << 40;
+  private static final long STORAGE_STALL = 1L << 62;
+  private static final int BYTES_MAX = 1 << 20;
+
+  /** The first incarnations of a, b and c are 100, 200 and 300. */
+  private static final long INCARNATIONS = 100;
+
+  private final Scope scope;
+  private final String id;
+  private final Set<Mark> marks;
+  private final List<Transmission> sent = new ArrayList<>();
+
+  /** The voters that were empty and unaware of a group when they voted in the current election. */
+  private final Set<String> unawareVoters = new TreeSet<>();
+
+  private NodeDisk disk;
+  private RaftCore core;
+  private long now;
+  private long newestSeq;
+  private long groupOfLeader;
+  private boolean heartbeatIsDue;
+  private boolean isInRound;
+  private boolean bootstrappedUnaware;
+
+  /** Starts a node from a disk, with the commit index that its state machine has kept. */
+  Node(Scope scope, String id, NodeDisk disk, long commitIndex, Set<Mark> marks) {
+    this.scope = scope;
+    this.id = id;
+    this.marks = marks;
+    boot(disk, commitIndex);
+  }
+
+  static NodeDisk firstDisk(int position) {
+    return NodeDisk.empty(INCARNATIONS * (position + 1));
+  }
+
+  private void boot(NodeDisk from, long commitIndex) {
+    disk = from;
+    now = START;
+    newestSeq = 0;
+    groupOfLeader = 0;
+    Recovery recovery =
+        new Recovery(
+            disk.hardState(),
+            disk.recover(BYTES_MAX),
+            commitIndex,
+            commitIndex,
+            false,
+            disk.incarnation(),
+            disk.groupId(),
+            0,
+            new DurableFacts(disk.existingGroup(), 0, false));
+    core = new RaftCore(settings(), recovery, this::random, now);
+    if (Limit.HANDSHAKES.left(scope.budgets()) == 0) {
+      // Without a handshake, a node that has just started only refuses more.
+      now += LONG_TIME;
+    }
+  }
+
+  private CoreSettings settings() {
+    return new CoreSettings(
+        "explored",
+        id,
+        Configuration.of(new TreeSet<>(scope.initial())),
+        scope.initial().stream().map(m -> MembershipEntry.Member.voter(m, 0, m, 1, 1)).toList(),
+        !scope.never() || disk.incarnation() % INCARNATIONS == 0,
+        Map.of(),
+        ELECTION_TIMEOUT,
+        0,
+        0,
+        ELECTION_TIMEOUT,
+        STORAGE_STALL,
+        1,
+        BYTES_MAX,
+        1,
+        BYTES_MAX,
+        this);
+  }
+
+  /** Returns a group identity that no other bootstrap draws, or a wait that is already over. */
+  private long random(long bound) {
+    return bound > LONG_TIME ? disk.incarnation() * 100 + core.term() - 1 : -LONG_TIME;
+  }
+
+  @Override
+  public void reached(Mark mark) {
+    marks.add(mark);
+  }
+
+  @Override
+  public boolean chooses(Choice choice) {
+    boolean chosen = choice == Choice.EARLY_HEARTBEAT && heartbeatIsDue;
+    heartbeatIsDue &= !chosen;
+    return chosen;
+  }
+
+  /**
+   * Processes one event and completes its effects.
+   *
+   * @param arrival the message if the event is {@link NodeEvent#RECEIVE}
+   * @return false if the event is not possible in this state
+   */
+  boolean take(int code, Transmission arrival) {
+    sent.clear();
+    boolean wasUnaware = disk.isUnaware() && (arrival == null || !arrival.provesGroup());
+    if (!begin(code, arrival)) {
+      return false;
+    }
+    finishTurns();
+    if (NodeEvent.of(code) != NodeEvent.HEARTBEATS) {
+      // Heartbeats are an event of their own, so that they can take other routes than entries.
+      sent.removeIf(transmission -> transmission.message() instanceof Heartbeat);
+    }
+    bootstrappedUnaware =
+        wasUnaware
+            && core.isLeader()
+            && !disk.entries().isEmpty()
+            && scope.isInitialMajority(1 + unawareVoters.size());
+    if (core.roleKind() != RoleKind.CANDIDATE || NodeEvent.of(code) == NodeEvent.TIME_OUT) {
+      unawareVoters.clear();
+    }
+    isInRound =
+        NodeEvent.of(code) == NodeEvent.HEARTBEATS
+            || (arrival != null && arrival.message() instanceof HeartbeatReply);
+    if (core.isLeader() ? !isInRound : core.leaderId() != null && hasRecentContact()) {
+      now += LONG_TIME;
+    }
+    return true;
+  }
+
+  private boolean begin(int code, Transmission arrival) {
+    switch (NodeEvent.of(code)) {
+      case TIME_OUT -> {
+        // A granted pre-vote can postpone the timer by a fixed time.
+        now += core.deadline() > now ? LONG_TIME : 0;
+        core.tick(now);
+      }
+      case TICK -> {
+        // The round of heartbeats before it may have deposed the leader.
+        if (core.isLeader()) {
+          core.tick(now);
+        }
+      }
+      case AGE -> now += LONG_TIME;
+      case HEARTBEATS -> heartbeatIsDue = true;
+      case PROPOSE -> {
+        byte[] command = EntryCodec.allocate(1);
+        command[EntryCodec.HEADER_BYTES] = 1;
+        return !core.leadership().holdsProposals() && core.propose(List.of(command)) > 0;
+      }
+      case HANDSHAKE -> {
+        return askPeers();
+      }
+      case RESTART -> boot(disk, 0);
+      case RESTART_APPLIED -> boot(disk, core.commitIndex());
+      case LOSE_DISK -> boot(NodeDisk.empty(disk.incarnation() + 1), 0);
+      case CHANGE -> {
+        return change(scope.change(NodeEvent.argument(code)));
+      }
+      case RECEIVE -> receive(arrival);
+    }
+    return true;
+  }
+
+  private boolean askPeers() {
+    boolean isEmpty = disk.entries().isEmpty();
+    for (String peer : core.configuration().members()) {
+      if (!peer.equals(id) && (isEmpty || !core.introductions().hasAnswered(peer))) {
+        send(peer, new IntroductionRequest(1, core.isFounded(), disk.entries().size(), false));
+      }
+    }
+    return !sent.isEmpty();
+  }
+
+  private boolean change(Change change) {
+    long last = core.log().lastIndex();
+    if (change.isCancel()) {
+      core.leadership().cancelChange(now);
+    } else {
+      MembershipRequest request = change.request(last + 1);
+      core.leadership().changeMembers(request, false, now);
+    }
+    return core.log().lastIndex() > last;
+  }
+
+  private void receive(Transmission arrival) {
+    String from = arrival.from();
+    Message message = Transmission.stamped(arrival.message(), now);
+    if (arrival.provesGroup()) {
+      disk = disk.withEvidence();
+    }
+    Origin sender = arrival.origin();
+    if (origin().isForeignTo(sender) || core.isForeign(from, sender)) {
+      return;
+    }
+    if (message instanceof RaftMessage raftMessage) {
+      deliver(arrival, raftMessage);
+      return;
+    }
+    boolean founded = message instanceof IntroductionRequest request && request.founded();
+    core.bootstrap().heard(from, sender, founded, now);
+    if (!core.answers(from)) {
+      return;
+    }
+    if (message instanceof IntroductionReply reply) {
+      core.introductions().answered(from, sender, reply, now);
+    } else {
+      send(from, core.introduce(1, from, sender.incarnation()));
+    }
+  }
+
+  private void deliver(Transmission arrival, RaftMessage message) {
+    if (message instanceof Heartbeat || message instanceof AppendEntries) {
+      groupOfLeader = arrival.origin().groupId();
+    } else if (message instanceof PreVoteRequest || message instanceof VoteRequest) {
+      // An earlier request would be refused, which has the effect of a lost one.
+      now += hasRecentContact() ? LONG_TIME : 0;
+    } else if (message instanceof VoteReply vote && vote.granted() && arrival.unaware()) {
+      if (vote.term() == core.term() && scope.initial().contains(arrival.from())) {
+        unawareVoters.add(arrival.from());
+      }
+    }
+    core.receive(arrival.from(), arrival.origin(), message, now);
+  }
+
+  private void finishTurns() {
+    boolean again = true;
+    while (again) {
+      Effects effects = core.endTurn(now);
+      effects.sends().forEach(out -> send(out.to(), out.message()));
+      if (effects.commitIndex() > 0) {
+        core.applied(effects.commitIndex());
+      }
+      if (effects.discoveredGroup() != 0) {
+        disk = disk.withExistingGroup(effects.discoveredGroup());
+      }
+      rememberGroup();
+      again = persist(effects.persist()) || !effects.loads().isEmpty();
+      for (Effects.Load load : effects.loads()) {
+        core.loaded(
+            load, disk.entries().subList((int) load.fromIndex() - 1, (int) load.toIndex()), now);
+      }
+    }
+  }
+
+  private boolean persist(Effects.Persist write) {
+    if (write == null) {
+      return false;
+    }
+    write.messages().forEach(out -> send(out.to(), out.message()));
+    if (write.nothingToWrite()) {
+      return false;
+    }
+    disk = disk.with(write);
+    newestSeq = write.seq();
+    core.persisted(write.seq(), now);
+    return true;
+  }
+
+  /** Stores the group identity once a configuration is committed, as the runtime does. */
+  private void rememberGroup() {
+    MembershipEntry committed = core.log().memberships().at(core.commitIndex());
+    if (disk.groupId() == 0 && committed.isKnown()) {
+      disk = disk.withGroup(groupOfLeader == 0 ? committed.groupId() : groupOfLeader);
+    }
+  }
+
+  private Origin origin() {
+    return new Origin(disk.groupId(), disk.incarnation());
+  }
+
+  private void send(String to, Message message) {
+    boolean unaware = message instanceof VoteReply && disk.isUnaware();
+    sent.add(new Transmission(id, to, origin(), Transmission.stamped(message, 0), unaware));
+  }
+
+  /** Returns whether the node refuses votes because it may have heard a leader recently. */
+  private boolean hasRecentContact() {
+    return !core.isLeader() && core.eligibility().silenceRemaining(now) > 0;
+  }
+
+  /** Returns the fingerprint of everything that the future of the node depends on. */
+  Digest fingerprint(NodeFingerprints fingerprints, int log) {
+    List<Object> everything =
+        List.of(
+            core,
+            log,
+            disk.incarnation(),
+            disk.hardState(),
+            disk.groupId(),
+            disk.existingGroup(),
+            disk.aware(),
+            disk.groupId() == 0 ? groupOfLeader : 0,
+            hasRecentContact(),
+            unawareVoters);
+    return fingerprints.of(core, isInRound).of(everything, new int[0], now, newestSeq);
+  }
+
+  RaftCore core() {
+    return core;
+  }
+
+  NodeDisk disk() {
+    return disk;
+  }
+
+  /** Returns the messages that the last event sent. */
+  List<Transmission> sent() {
+    return sent;
+  }
+
+  /**
+   * Returns whether the last event created a group with the votes of a majority of the initial
+   * members that were all empty and had no evidence of an existing group.
+   */
+  boolean bootstrappedUnaware() {
+    return bootstrappedUnaware;
+  }
+}

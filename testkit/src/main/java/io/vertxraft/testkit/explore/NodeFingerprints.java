@@ -1,0 +1,102 @@
+package io.vertxraft.testkit.explore;
+
+import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.protocol.MembershipEntry;
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * Chooses the fields of a core that distinguish the states of a {@link Node}. A field that is not
+ * listed here counts, so a new field can only add states.
+ */
+final class NodeFingerprints {
+  /** Fields that the fingerprint omits in addition to most of {@link Fingerprint#REPORTED}. */
+  static final Set<String> OMITTED =
+      Set.of(
+          // The log is on disk after every event, and the fingerprint holds its number.
+          "LogView.cache",
+          "LogView.terms",
+          "LogView.memberships",
+          "Priorities.memberships",
+          // Only reports, or the event that sets them, read these.
+          "MemberState.sender",
+          "MemberState.announcedTerm",
+          "MemberState.readyAnnounced",
+          "Follower.lastLeaderContact",
+          "MembershipDriver.now",
+          "MembershipDriver.waitsFor",
+          // These only decide when a timer is due, and here it is always due.
+          "Follower.timeoutsPassed",
+          "Follower.isLeaderless",
+          "Introductions.hasCompany",
+          "ElectionWaits.promptCampaigns",
+          "PreCandidate.takesTurns",
+          // The fingerprint holds whether the promise is still in force.
+          "Eligibility.promise",
+          // One message is in flight per follower.
+          "Progress.window",
+          // This is only read after a heartbeat reply, which sets it.
+          "Progress.features",
+          // Only leases read this.
+          "Progress.promiseNanos",
+          // These only let a leader forget a removed member earlier than its silence does.
+          "Progress.toldAt",
+          "Progress.toldCommit",
+          "Progress.knownCommit",
+          // Second references to the same object.
+          "MembershipDriver.followers",
+          "MembershipDriver.transfer");
+
+  /** Fields of {@link Fingerprint#REPORTED} that affect behaviour when members can change. */
+  static final Set<String> INCLUDED =
+      Set.of(
+          "MemberState.introductions",
+          "Leader.membership",
+          "Progress.rounds",
+          "HeartbeatRounds.lastSentAt");
+
+  /** Fields that are only read while a member joins, leaves or recovers. */
+  static final Set<String> OF_CHANGES = Set.of("Progress.rounds", "MembershipDriver.clock");
+
+  /** Fields that are only read while the log is empty. */
+  static final Set<String> OF_BOOTSTRAP = Set.of("BootstrapGuard.present");
+
+  /** Fields that only decide whether a member that does not count may campaign. */
+  static final Set<String> OF_LEARNERS =
+      Set.of(
+          "Eligibility.asked",
+          "Eligibility.askedUntil",
+          "Follower.electionDeadline",
+          "PreCandidate.deadline");
+
+  /** Fields that are only read while they are recent, which is during a round of heartbeats. */
+  static final Set<String> OF_ROUNDS = Set.of("Progress.other");
+
+  private final Fingerprint[] fingerprints = new Fingerprint[16];
+
+  /** Returns the fingerprint that omits the fields without effect in the state of {@code core}. */
+  Fingerprint of(RaftCore core, boolean isInRound) {
+    MembershipEntry inForce = core.log().memberships().inForce();
+    boolean isEmpty = core.log().lastIndex() == 0;
+    boolean isStable = inForce.members().stream().allMatch(NodeFingerprints::isSettled);
+    boolean counts = inForce.counts(core.nodeId(), core.introductions().incarnation());
+    int kind = (isEmpty ? 1 : 0) | (isStable ? 2 : 0) | (counts ? 4 : 0) | (isInRound ? 8 : 0);
+    if (fingerprints[kind] == null) {
+      Set<String> omitted = new HashSet<>(Fingerprint.REPORTED);
+      omitted.removeAll(INCLUDED);
+      omitted.addAll(OMITTED);
+      omitted.addAll(isEmpty ? Set.of() : OF_BOOTSTRAP);
+      omitted.addAll(isStable ? OF_CHANGES : Set.of());
+      omitted.addAll(counts ? OF_LEARNERS : Set.of());
+      omitted.addAll(isInRound ? Set.of() : OF_ROUNDS);
+      fingerprints[kind] = Fingerprint.withCoarseTime(omitted);
+    }
+    return fingerprints[kind];
+  }
+
+  private static boolean isSettled(MembershipEntry.Member member) {
+    return member.seat() == member.wish()
+        && member.arrival() == MembershipEntry.Arrival.SETTLED
+        && member.incarnation() > 0;
+  }
+}

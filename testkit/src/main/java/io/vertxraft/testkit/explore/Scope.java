@@ -1,0 +1,114 @@
+package io.vertxraft.testkit.explore;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * The deployment, start state and bounds of an {@link ExchangeSearch}.
+ *
+ * @param nodes the ids of all nodes
+ * @param initial the initial members, which every node has in its options
+ * @param established whether the search starts with a group that has bootstrapped and is idle;
+ *     otherwise all disks are empty
+ * @param setup membership requests that an established group completes before the search
+ * @param requests membership requests that the search may submit to any leader
+ * @param never whether a node that has lost its disk restarts with bootstrap mode NEVER
+ * @param budgets the packed {@link Limit}s
+ * @param states the number of states at which the search stops
+ */
+record Scope(
+    List<String> nodes,
+    List<String> initial,
+    boolean established,
+    List<Change> setup,
+    List<Change> requests,
+    boolean never,
+    int budgets,
+    int states) {
+
+  private static final int STATES_DEFAULT = 30_000_000;
+
+  /** Returns a scope of empty nodes without any budget. Each letter is a node. */
+  static Scope empty(String nodes, String initial) {
+    return new Scope(
+        ids(nodes), ids(initial), false, List.of(), List.of(), false, 0, STATES_DEFAULT);
+  }
+
+  private static List<String> ids(String letters) {
+    return letters.chars().mapToObj(Character::toString).toList();
+  }
+
+  /** Returns this scope with a group that has bootstrapped and completed the given requests. */
+  Scope establishedWith(String... changes) {
+    return new Scope(nodes, initial, true, parse(changes), requests, never, budgets, states);
+  }
+
+  /** Returns this scope with the requests that the search may submit. */
+  Scope requesting(String... changes) {
+    return new Scope(nodes, initial, established, setup, parse(changes), never, budgets, states);
+  }
+
+  private static List<Change> parse(String... changes) {
+    return Arrays.stream(changes).map(Change::new).toList();
+  }
+
+  /**
+   * Returns this scope with other bounds.
+   *
+   * @param bounds of the form {@code name=number}, separated by spaces
+   * @throws IllegalArgumentException if a name is unknown or a number is out of range
+   */
+  Scope with(String bounds) {
+    Scope scope = this;
+    for (String bound : bounds.split(" ", -1)) {
+      scope = scope.with(ExplorerMain.name(bound), ExplorerMain.number(bound));
+    }
+    return scope;
+  }
+
+  private Scope with(String name, int value) {
+    if (name.equals("never")) {
+      return new Scope(nodes, initial, established, setup, requests, value != 0, budgets, states);
+    }
+    if (name.equals("states")) {
+      Bounds.check(name, value, 1, VisitedStates.MAX);
+      return new Scope(nodes, initial, established, setup, requests, never, budgets, value);
+    }
+    for (Limit limit : Limit.values()) {
+      if (limit.key().equals(name)) {
+        Bounds.check(name, value, 0, limit == Limit.DELAYS ? Exchange.HELD_MAX : Bounds.COUNT_MAX);
+        int changed = limit.add(budgets, value - limit.left(budgets));
+        return new Scope(nodes, initial, established, setup, requests, never, changed, states);
+      }
+    }
+    throw new IllegalArgumentException(
+        "no bound is called %s; use one of %s, never or states"
+            .formatted(name, Arrays.stream(Limit.values()).map(Limit::key).toList()));
+  }
+
+  /** Returns the request at a position, counting those of the setup first. */
+  Change change(int position) {
+    return position < setup.size() ? setup.get(position) : requests.get(position - setup.size());
+  }
+
+  /** Returns whether {@code count} initial members are a majority of them. */
+  boolean isInitialMajority(int count) {
+    return count * 2 > initial.size();
+  }
+
+  @Override
+  public String toString() {
+    return "nodes %s, initial members %s, %s, requests %s, %s never=%d states=%d"
+        .formatted(
+            nodes,
+            initial,
+            established ? "established " + setup : "empty disks",
+            requests,
+            Arrays.stream(Limit.values())
+                .map(limit -> limit.key() + "=" + limit.left(budgets))
+                .collect(Collectors.joining(" ")),
+            never ? 1 : 0,
+            states);
+  }
+}

@@ -1,0 +1,50 @@
+package io.vertxraft.testkit.explore;
+
+import io.vertxraft.protocol.Heartbeat;
+import io.vertxraft.protocol.HeartbeatReply;
+import io.vertxraft.protocol.IntroductionReply;
+import io.vertxraft.protocol.Message;
+import io.vertxraft.protocol.Origin;
+
+/**
+ * A message between two {@link Node}s, with the origin that the transport attaches.
+ *
+ * @param unaware whether the sender was empty and had no evidence of an existing group; only the
+ *     search reads this, never a core
+ */
+record Transmission(String from, String to, Origin origin, Message message, boolean unaware) {
+
+  /** Returns whether the message proves to its receiver that a group exists. */
+  boolean provesGroup() {
+    return origin.groupId() != 0 || (message instanceof IntroductionReply reply && reply.founded());
+  }
+
+  /** Returns the message with all its clock readings set to {@code instant}. */
+  static Message stamped(Message message, long instant) {
+    if (message instanceof Heartbeat beat) {
+      return new Heartbeat(
+          beat.term(),
+          beat.commitIndex(),
+          beat.commitTerm(),
+          instant,
+          beat.healIndex(),
+          beat.leaseInUse());
+    }
+    return message instanceof HeartbeatReply reply
+        ? new HeartbeatReply(
+            reply.term(),
+            instant,
+            0,
+            reply.damagedTerm(),
+            reply.features(),
+            0,
+            reply.promiseNanos())
+        : message;
+  }
+
+  @Override
+  public String toString() {
+    return "%s:%d -> %s, group %d, %s"
+        .formatted(from, origin.incarnation(), to, origin.groupId(), message);
+  }
+}

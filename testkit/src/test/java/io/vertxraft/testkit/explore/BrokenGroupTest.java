@@ -1,0 +1,91 @@
+package io.vertxraft.testkit.explore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The exchange search finds injected bugs in bootstrap, recovery and membership changes. It starts
+ * from empty nodes or an idle group, and gets only budgets.
+ */
+class BrokenGroupTest {
+  @TempDir Path directory;
+
+  @Test
+  void a_wiped_voter_that_counts_itself_by_its_id_is_elected_without_committed_entries() {
+    MutantCore mutant =
+        MutantCore.of(
+            directory,
+            "Voters.java",
+            "return inForce.isKnown() ?",
+            "return inForce.isKnown() && !id.equals(state.nodeId()) ?");
+
+    assertThat(mutant.explore("refill-restart", "restarts=0"))
+        .contains("leader completeness", "restart with an empty disk");
+  }
+
+  @Test
+  @Tag("long")
+  void a_half_refilled_voter_that_campaigns_as_a_learner_and_counts_its_own_vote_is_found() {
+    MutantCore mutant =
+        MutantCore.of(directory, "MemberState.java", " && self.matches(incarnation);", ";")
+            .and(
+                "Ballots.java",
+                "if (state.voters().counts(id, incarnation))",
+                "if (id.equals(state.nodeId()) || state.voters().counts(id, incarnation))");
+
+    assertThat(mutant.explore("disk-loss", "cuts=1"))
+        .contains("leader completeness", "restart with an empty disk", "LEARNER_CAMPAIGNED");
+  }
+
+  @Test
+  void a_sole_initial_member_that_bootstraps_whenever_it_is_empty_creates_a_second_group() {
+    MutantCore mutant =
+        MutantCore.of(
+            directory,
+            "MemberState.java",
+            "voters.countsSelf() && bootstrap.mayBootstrap(now);",
+            "voters.countsSelf();");
+
+    assertThat(mutant.explore("growth", "values=0")).contains("second group: a commits [");
+    assertThat(mutant.explore("growth", "never=1")).contains("second group: a commits [");
+  }
+
+  @Test
+  void an_empty_node_that_forgets_the_group_in_a_restart_creates_a_second_group() {
+    MutantCore mutant =
+        MutantCore.of(directory, "BootstrapGuard.java", "state.effects().discovered(group);", "");
+
+    assertThat(mutant.explore("empty-majority", "handshakes=0"))
+        .contains("second group")
+        .containsPattern("\\d\\. [abc]: restart\\R");
+  }
+
+  @Test
+  void an_empty_node_that_forgets_the_group_after_a_timeout_creates_a_second_group() {
+    MutantCore mutant =
+        MutantCore.of(
+            directory,
+            "BootstrapGuard.java",
+            "return isWilling() && !isListening(now);",
+            "return isWilling() || state.introductions().isOver(now);");
+
+    assertThat(mutant.explore("empty-majority", "restarts=0")).contains("second group");
+  }
+
+  @Test
+  void a_leader_that_commits_without_the_outgoing_voters_is_found() {
+    MutantCore mutant =
+        MutantCore.of(
+            directory,
+            "Quorum.java",
+            "Math.min(incoming, reachedValue(configuration.outgoing(), value))",
+            "incoming");
+
+    assertThat(mutant.explore("joint-restart", "restarts=0", "values=0"))
+        .contains("leader completeness", "membership request -b-c");
+  }
+}

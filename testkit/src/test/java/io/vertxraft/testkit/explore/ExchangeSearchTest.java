@@ -1,0 +1,82 @@
+package io.vertxraft.testkit.explore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertxraft.consensus.Mark;
+import io.vertxraft.testkit.explore.Exchange.Fault;
+import io.vertxraft.testkit.explore.Exchange.Move;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Exhausts the presets with reduced bounds, and checks that each reaches its subject. */
+class ExchangeSearchTest {
+  private static ExchangeSearch search(GroupPreset preset, String bounds) {
+    return new ExchangeSearch(
+        preset.scope().with(bounds), (states, transitions, depth, waiting) -> {});
+  }
+
+  private static void exhaust(GroupPreset preset, String bounds, Mark subject) {
+    Result result = search(preset, bounds).run();
+
+    assertThat(result.violation()).isNull();
+    assertThat(result.complete()).isTrue();
+    assertThat(result.marks()).contains(subject);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "REFILL_RESTART, timeouts=0, DIRECTORY_TAKEN_IN",
+    "BOOTSTRAP, values=0 cuts=0, LEADER_DEPOSED",
+    "GROWTH, values=0 timeouts=1, MEMBERSHIP_CHANGED",
+    "PROMOTION, values=0 timeouts=0, MEMBERSHIP_CHANGE_CANCELLED",
+    "JOINT_DISK_LOSS, values=0 timeouts=0, REMOVED_LEADER_HANDED_OVER"
+  })
+  void small_scopes_are_safe(GroupPreset preset, String bounds, Mark subject) {
+    exhaust(preset, bounds, subject);
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @CsvSource({
+    "REFILL_RESTART, restarts=0, OTHER_DIRECTORY_IGNORED",
+    "BOOTSTRAP, values=0 cuts=1, CONFLICT_TRUNCATED",
+    "GROWTH, values=0 timeouts=2, DIRECTORY_TAKEN_IN",
+    "JOINT_RESTART, values=0, REMOVED_VOTER_CAMPAIGNED"
+  })
+  void scopes_with_an_election_during_the_recovery_are_safe(
+      GroupPreset preset, String bounds, Mark subject) {
+    exhaust(preset, bounds, subject);
+  }
+
+  @Test
+  void bootstraps_are_excluded_only_in_the_mode_auto_and_with_an_empty_majority() {
+    assertThat(excluded("diskLosses=2")).isPositive();
+    assertThat(excluded("diskLosses=2 never=1")).isZero();
+    assertThat(excluded("diskLosses=1")).isZero();
+  }
+
+  private static long excluded(String bounds) {
+    ExchangeSearch search =
+        search(GroupPreset.EMPTY_MAJORITY, "handshakes=0 restarts=0 states=3000 " + bounds);
+    assertThat(search.run().violation()).isNull();
+    return search.excluded();
+  }
+
+  @Test
+  void the_same_scope_gives_the_same_result_and_stops_at_its_number_of_states() {
+    Result result = search(GroupPreset.LATE_HANDSHAKE, "states=2000").run();
+
+    assertThat(result).isEqualTo(search(GroupPreset.LATE_HANDSHAKE, "states=2000").run());
+    assertThat(result.states()).isEqualTo(2_000);
+    assertThat(result.complete()).isFalse();
+  }
+
+  @Test
+  void a_move_survives_packing() {
+    Move move = new Move(4, NodeEvent.CHANGE.code(15), 31, 17, Fault.DELAY, 255);
+
+    assertThat(Move.unpack(move.pack())).isEqualTo(move);
+  }
+}
