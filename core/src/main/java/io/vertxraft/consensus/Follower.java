@@ -125,7 +125,8 @@ final class Follower extends Role {
   }
 
   private boolean mayCampaign(long now) {
-    if (!state.eligibility().isElectable() || !state.mayLead(now)) {
+    // A promise from before a restart may outlast the timeout, and covers the node's own vote too.
+    if (state.owesSilence(now) || !state.eligibility().isElectable() || !state.mayLead(now)) {
       return false;
     }
     if (state.eligibility().isStorageStalled(now)) {
