@@ -12,6 +12,7 @@ import io.vertxraft.spi.StorageWrite;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -83,6 +84,26 @@ class DirectoryIdentityTest {
 
     LevelDbStorage again = LevelDbStorage.create(TestLog.options(directory));
     assertThat(TestLog.open(again).groupIdentity()).isEqualTo(GROUP_IDENTITY);
+    TestLog.await(again.close());
+  }
+
+  @Test
+  void metadataOutlastsARestartBesideTheIdentity() throws Exception {
+    LevelDbStorage storage = LevelDbStorage.create(TestLog.options(directory));
+    GroupStorage group = TestLog.open(storage);
+    long incarnation = group.incarnation();
+    assertThat(group.metadata()).isEmpty();
+    TestLog.await(group.putMetadata("negative", -1));
+    TestLog.await(group.putMetadata("cleared", 5));
+    TestLog.await(group.rememberGroup(GROUP_IDENTITY));
+    TestLog.await(group.putMetadata("cleared", 0));
+    TestLog.await(storage.close());
+
+    LevelDbStorage again = LevelDbStorage.create(TestLog.options(directory));
+    GroupStorage reopened = TestLog.open(again);
+    assertThat(reopened.metadata()).isEqualTo(Map.of("negative", -1L, "cleared", 0L));
+    assertThat(reopened.groupIdentity()).isEqualTo(GROUP_IDENTITY);
+    assertThat(reopened.incarnation()).isEqualTo(incarnation);
     TestLog.await(again.close());
   }
 }

@@ -11,6 +11,7 @@ import io.vertxraft.protocol.ForwardReply;
 import io.vertxraft.protocol.ForwardRequest;
 import io.vertxraft.protocol.InstallSnapshot;
 import io.vertxraft.protocol.IntroductionReply;
+import io.vertxraft.protocol.IntroductionRequest;
 import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.protocol.MembershipCodec;
 import io.vertxraft.protocol.Message;
@@ -188,6 +189,9 @@ public final class MessageCodec {
     }
     if (message instanceof InstallSnapshot m) {
       return ENVELOPE_OVERHEAD_BYTES + MembershipCodec.bytesMax(m.members());
+    }
+    if (message instanceof IntroductionRequest m) {
+      return ENVELOPE_OVERHEAD_BYTES + MembershipCodec.bytesMax(m.claim());
     }
     if (message instanceof IntroductionReply m) {
       return ENVELOPE_OVERHEAD_BYTES

@@ -146,14 +146,15 @@ final class FrameParser {
         in.readLong(),
         number("damaged_term", in.readLong()),
         in.readableBytes() < Integer.BYTES ? 0 : in.readInt(),
-        windowBytes(in));
+        behindOrigin(in, 0, "window_bytes"),
+        behindOrigin(in, Long.BYTES, "promise_nanos"));
   }
 
-  /** What stands behind the origin, if the sender's disk is slow. */
-  private static long windowBytes(ByteBuf in) {
-    return in.readableBytes() < ORIGIN_BYTES + Long.BYTES
+  /** Returns an optional number that follows the origin; 0 if the sender has left it out. */
+  private static long behindOrigin(ByteBuf in, int offset, String name) {
+    return in.readableBytes() < ORIGIN_BYTES + offset + Long.BYTES
         ? 0
-        : number("window_bytes", in.getLong(in.readerIndex() + ORIGIN_BYTES));
+        : number(name, in.getLong(in.readerIndex() + ORIGIN_BYTES + offset));
   }
 
   /** What follows the content; members of earlier versions do not say it. */

@@ -48,8 +48,9 @@
  * group, u64 incarnation of the sender's directory; nothing if both are 0. Earlier versions leave
  * out this, and the features.
  *
- * <p>Behind that a heartbeat has an u8 of 1 if nobody relies on the leader's lease, and its reply
- * an u64 with the bytes of the sender's window, if it has one.
+ * <p>Behind that a heartbeat has an u8 of 1 if nobody relies on the leader's lease, and its reply a
+ * u64 with the bytes of the sender's window and a u64 with the nanoseconds of its lease promise.
+ * Earlier versions leave out the promise, and the window if it is 0.
  *
  * <p>Frames of other types are dropped, and bytes behind the content are ignored, so that later
  * versions may add to both.

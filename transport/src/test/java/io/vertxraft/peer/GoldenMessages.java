@@ -13,6 +13,7 @@ import io.vertxraft.protocol.InstallSnapshotReply;
 import io.vertxraft.protocol.IntroductionReply;
 import io.vertxraft.protocol.IntroductionRequest;
 import io.vertxraft.protocol.LogSample;
+import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.PreVoteReply;
 import io.vertxraft.protocol.PreVoteRequest;
@@ -68,7 +69,19 @@ public final class GoldenMessages {
           new SnapshotReply(15, SnapshotReply.Outcome.FAILED, bytes("disk"), false, 0),
           new IntroductionRequest(16, true, 300, true),
           new IntroductionReply(16, true, 7, 300, 6, true, new LogSample(237, 300, 6, 99)),
-          new StatusRequest(17, true));
+          new StatusRequest(17, true),
+          new HeartbeatReply(7, -5, 99, 0, HeartbeatReply.CONFIGURATIONS, 0, 1_000_000_000),
+          new IntroductionRequest(
+              0,
+              true,
+              0,
+              false,
+              new MembershipEntry(
+                  42,
+                  List.of(
+                      MembershipEntry.Member.voter("n1", 5, "h1", 7100, 1),
+                      MembershipEntry.Member.voter(
+                          "n2", MembershipEntry.Member.ABSENT, "h2", 7100, 1)))));
 
   private GoldenMessages() {}
 

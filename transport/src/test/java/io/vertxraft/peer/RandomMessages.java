@@ -65,6 +65,7 @@ public final class RandomMessages {
               random.nextLong(),
               number(),
               random.nextInt(4),
+              random.nextBoolean() ? 0 : number(),
               random.nextBoolean() ? 0 : number());
       case 8 -> new ForwardRequest(random.nextLong(), number(), bytes(300));
       case 9 -> forwardReply();
@@ -91,7 +92,11 @@ public final class RandomMessages {
       case 18 -> snapshotReply();
       case 19 ->
           new IntroductionRequest(
-              random.nextLong(), random.nextBoolean(), number(), random.nextBoolean());
+              random.nextLong(),
+              random.nextBoolean(),
+              number(),
+              random.nextBoolean(),
+              random.nextBoolean() ? MembershipEntry.UNKNOWN : members());
       case 20 ->
           new IntroductionReply(
               random.nextLong(),
