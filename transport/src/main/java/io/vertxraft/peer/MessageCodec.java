@@ -194,7 +194,9 @@ public final class MessageCodec {
       return ENVELOPE_OVERHEAD_BYTES + MembershipCodec.bytesMax(m.claim());
     }
     if (message instanceof IntroductionReply m) {
+      // It has more numbers than the overhead of an envelope allows for.
       return ENVELOPE_OVERHEAD_BYTES
+          + 4 * NUMBER_BYTES_MAX
           + ENTRY_OVERHEAD_BYTES
           + BYTES_PER_CHAR_MAX * m.ancestry().from().length()
           + Long.BYTES * m.ancestry().epoch()
