@@ -70,10 +70,10 @@ public final class PeerCertificate {
 
   /** Explains the refusal of an unknown node whose certificate states no role. */
   static String unknownMember(String nodeId, String listenerId) {
-    return ("the certificate of '%1$s' does not state the member role, and neither '%2$s' nor a"
-            + " member it can reach knows '%1$s' as a member: if it is no client, add it to the"
-            + " group or give it a member certificate (raftctl certs --renew --members %1$s, or"
-            + " the URI %3$s as a subject alternative name)")
+    return ("the certificate of '%1$s' does not state the member role, and '%2$s' does not know it"
+            + " as a member: it is refused until a reachable member lists it. If this persists and"
+            + " it is not a client, add it to the group or give it a member certificate (raftctl"
+            + " certs --renew --members %1$s, or the URI %3$s as a subject alternative name)")
         .formatted(nodeId, listenerId, MEMBER_URI);
   }
 
