@@ -89,7 +89,9 @@ final class MembershipSteps {
 
   /** Ends the joint phase: the incoming voters decide alone. */
   private MembershipEntry settled(MembershipEntry joint) {
-    return without(each(joint, member -> member.seated(member.seat(), false)), this::isGone);
+    return without(
+        each(joint, member -> member.outgoing() ? member.seated(member.seat(), false) : member),
+        this::isGone);
   }
 
   private Step farewell(MembershipEntry now) {
@@ -119,6 +121,7 @@ final class MembershipSteps {
   /** A change does not wait for a voter that recovers from a lost disk. */
   private static boolean isDone(Member member) {
     return !member.outgoing()
+        && member.arrival() != Arrival.NEW
         && (member.seat() == member.wish()
             || (member.arrival() == Arrival.REPLACED && !member.isLeaving()));
   }

@@ -132,7 +132,7 @@ public final class RaftCore {
    * campaigns or leads, then in the bootstrap of another group, whose terms mean nothing here.
    */
   private boolean isOfUnknownBootstrap(String from, Origin origin) {
-    if (origin.groupId() != 0 || origin.incarnation() == 0 || !isIdentified()) {
+    if (origin.groupId() != 0 || state.introductions().incarnation() == 0 || !isIdentified()) {
       return false;
     }
     MembershipEntry.Member member = log.memberships().inForce().member(from);

@@ -24,6 +24,7 @@ final class SecondGroup {
     return claimed != null
         && claimed.arrival() != MembershipEntry.Arrival.NEW
         && claimed.incarnation() != MembershipEntry.Member.ABSENT
+        && claimed.incarnation() != 0
         && !claimed.isLeaving()
         && claimed.host().equalsIgnoreCase(node.getHost())
         && claimed.port() == node.getPort();

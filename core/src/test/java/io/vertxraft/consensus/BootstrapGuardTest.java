@@ -258,6 +258,15 @@ class BootstrapGuardTest {
   }
 
   @Test
+  void aForeignLeaderOfAVersionWithoutIncarnationsDoesNotDisturbAMember() {
+    n1.startWith(voters(1, 2, 3));
+
+    n1.receive("n9", Origin.NONE, new Heartbeat(5, 0, 0, 0, 0, false));
+
+    assertThat(n1.core.term()).isEqualTo(1);
+  }
+
+  @Test
   void aMemberThatDoesNotKnowTheIdentityYetMayLead() {
     n1.startWith(voters(1, 2, 3));
 

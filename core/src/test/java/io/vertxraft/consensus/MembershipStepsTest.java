@@ -162,6 +162,31 @@ class MembershipStepsTest {
   }
 
   @Test
+  void thePromotionOfARefilledVoterDoesNotCompleteAChangeThatWaitsForANewLearner()
+      throws Exception {
+    MembershipEntry three = group("n1", "n2", "n3");
+    MembershipEntry refilling = three.with(three.member("n3").replacedBy(99));
+    MembershipRequest addLearner =
+        new MembershipRequest(
+            REQUEST,
+            -1,
+            60_000,
+            false,
+            List.of(new MembershipRequest.Member("r1", "h-r1", 7_100, 1, false)),
+            Set.of());
+    sight.silence.put("r1", 2 * TIMEOUT);
+
+    MembershipEntry waiting =
+        last(steps.begun(new MembershipPlan(refilling, addLearner, sight).wished(10)));
+
+    assertThat(waiting.configuration().voters()).contains("n3");
+    assertThat(waiting.isChanging()).isTrue();
+    sight.silence.put("r1", 61 * TIMEOUT);
+    assertThat(last(waiting).ended().outcome()).isEqualTo(Outcome.GIVEN_UP);
+    assertThat(last(waiting).member("r1")).isNull();
+  }
+
+  @Test
   void aNewMemberLearnsThenVotesInAJointConfigurationThenStays() {
     MembershipEntry begun = ask(group("n1", "n2", "n3"), Set.of(), "n4");
 
