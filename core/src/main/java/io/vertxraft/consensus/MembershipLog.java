@@ -51,6 +51,11 @@ public final class MembershipLog {
     return index == null ? 0 : index;
   }
 
+  /** Returns whether any configuration is at or before {@code commitIndex}. */
+  boolean hasCommitted(long commitIndex) {
+    return !entries.isEmpty() && entries.firstKey() <= commitIndex;
+  }
+
   /** What was in force as of the entry at {@code index}. */
   public MembershipEntry at(long index) {
     Map.Entry<Long, MembershipEntry> entry = entries.floorEntry(index);

@@ -124,7 +124,7 @@ public final class RaftCore {
   }
 
   private boolean isIdentified() {
-    return groupId != 0 || log.memberships().committedIndex(state.commitIndex()) > 0;
+    return groupId != 0 || log.memberships().hasCommitted(state.commitIndex());
   }
 
   /**

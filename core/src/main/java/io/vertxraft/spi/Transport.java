@@ -12,6 +12,10 @@ import java.util.concurrent.Executor;
  * <p>A transport may lose, delay, repeat and reorder messages: the protocol copes. It never
  * delivers a message to another cluster, group or node than it was meant for, and never one whose
  * sender is not who it claims to be, as far as the transport's own authentication goes.
+ *
+ * <p>It carries every component of a message. A component that it drops is taken to come from an
+ * earlier version: without {@link io.vertxraft.protocol.HeartbeatReply#promiseNanos()}, for
+ * example, leases are safe only if all members have the same election timeout.
  */
 public interface Transport {
   /**
