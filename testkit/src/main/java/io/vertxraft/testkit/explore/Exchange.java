@@ -175,7 +175,7 @@ final class Exchange {
       fail(scope.nodes().get(node) + ": " + step.failure());
     } else if (step.next() < 0) {
       outcome = Outcome.IMPOSSIBLE;
-    } else if (step.bootstrappedUnaware() && !scope.never() && rules.groupExists(next[historyAt])) {
+    } else if (step.isUndetectable() && !scope.never()) {
       outcome = Outcome.EXCLUDED;
     } else {
       next[node] = step.next();

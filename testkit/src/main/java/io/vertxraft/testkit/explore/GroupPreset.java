@@ -3,7 +3,7 @@ package io.vertxraft.testkit.explore;
 /** The scopes of the {@link ExchangeSearch} that {@link ExplorerMain} offers. */
 enum GroupPreset {
   /** Any of three voters loses its disk and is refilled, with two elections at any time. */
-  DISK_LOSS(established(), "values=2 diskLosses=1 timeouts=2"),
+  DISK_LOSS(established(), "values=1 diskLosses=1 timeouts=2"),
 
   /** The refill may stop at any message, and any node restarts before, during or after it. */
   REFILL_RESTART(established(), "values=1 diskLosses=1 restarts=1 timeouts=1 cuts=1"),
@@ -12,33 +12,36 @@ enum GroupPreset {
   LATE_MESSAGE(established(), "values=1 diskLosses=1 timeouts=1 delays=1"),
 
   /** Any number of three voters lose their disks and restart with the bootstrap mode NEVER. */
-  ALL_DISKS(established(), "values=1 diskLosses=3 timeouts=1 never=1"),
+  ALL_DISKS(established(), "diskLosses=3 timeouts=1 never=1"),
 
   /** Three empty nodes bootstrap, with late initial members and competing first entries. */
-  BOOTSTRAP(Scope.empty("abc", "abc"), "values=1 timeouts=2 cuts=2"),
+  BOOTSTRAP(Scope.empty("abc", "abc"), "values=1 timeouts=2 cuts=1"),
 
   /** A node loses its disk at any time during the bootstrap. */
   BOOTSTRAP_DISK_LOSS(Scope.empty("abc", "abc"), "diskLosses=1 timeouts=2 cuts=1"),
 
+  /** The same, but the node that has lost its disk restarts with the bootstrap mode NEVER. */
+  BOOTSTRAP_NEVER(Scope.empty("abc", "abc"), "diskLosses=1 timeouts=2 cuts=1 never=1"),
+
   /** Two of three initial members lose their disks, and may learn that the group exists. */
   EMPTY_MAJORITY(established(), "diskLosses=2 handshakes=1 restarts=1 timeouts=1"),
 
-  /** The same without a restart, but a message of the handshake or any other may be late. */
-  LATE_HANDSHAKE(established(), "diskLosses=2 handshakes=1 timeouts=1 delays=1"),
+  /** A node loses its disk, and a message of its handshake or any other message may be late. */
+  LATE_HANDSHAKE(established(), "diskLosses=1 handshakes=1 timeouts=1 delays=1"),
 
   /** A single initial member bootstraps and adds two voters, and any node loses its disk. */
-  GROWTH(Scope.empty("abc", "a").requesting("+b+c"), "values=1 changes=1 diskLosses=1 timeouts=3"),
+  GROWTH(Scope.empty("abc", "a").requesting("+b+c"), "changes=1 diskLosses=1 timeouts=3"),
 
   /** The learner of a group of two voters is promoted, and the promotion may be cancelled. */
   PROMOTION(
       Scope.empty("abc", "ab").establishedWith("~c").requesting("+c", "cancel"),
-      "values=1 changes=2 timeouts=2 cuts=1"),
+      "changes=2 timeouts=2 cuts=1"),
 
   /** Three voters shrink to one through a joint configuration, and any node restarts. */
   JOINT_RESTART(shrinking(), "values=1 changes=1 restarts=1 timeouts=1"),
 
   /** Three voters shrink to one through a joint configuration, and any node loses its disk. */
-  JOINT_DISK_LOSS(shrinking(), "values=1 changes=1 diskLosses=1 timeouts=1"),
+  JOINT_DISK_LOSS(shrinking(), "changes=1 diskLosses=1 timeouts=1"),
 
   /** A fourth node replaces the leader. */
   REPLACEMENT(

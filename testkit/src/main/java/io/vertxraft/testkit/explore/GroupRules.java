@@ -20,10 +20,9 @@ final class GroupRules {
   /**
    * What has happened in a deployment.
    *
-   * @param groupExists whether a majority of the initial members has ever stored entries
    * @param commits the longest log that was first committed in each term, in order
    */
-  private record History(boolean groupExists, List<Commit> commits, Set<Leadership> leaders) {
+  private record History(List<Commit> commits, Set<Leadership> leaders) {
     int committedUpTo(long term) {
       int log = 0;
       for (Commit commit : commits) {
@@ -44,7 +43,7 @@ final class GroupRules {
     this.scope = scope;
     this.nodes = nodes;
     this.logs = logs;
-    number(new History(false, List.of(), Set.of()));
+    number(new History(List.of(), Set.of()));
   }
 
   private int number(History history) {
@@ -54,10 +53,6 @@ final class GroupRules {
           histories.add(added);
           return histories.size() - 1;
         });
-  }
-
-  boolean groupExists(int history) {
-    return histories.get(history).groupExists();
   }
 
   /** Returns the property that the last call of {@link #after} found violated. */
@@ -81,7 +76,7 @@ final class GroupRules {
     if (violation != null) {
       return -1;
     }
-    History next = extended(history, state, node);
+    History next = extended(history, node);
     for (int other = 0; violation == null && other < scope.nodes().size(); other++) {
       NodeStates.State peer = nodes.state(state[other]);
       violation = leaderCompleteness(next, peer);
@@ -93,31 +88,20 @@ final class GroupRules {
     return next == history ? number : number(next);
   }
 
-  private History extended(History history, int[] state, NodeStates.State node) {
+  private History extended(History history, NodeStates.State node) {
     History next = history;
-    if (!history.groupExists() && scope.isInitialMajority(initialMembersWithEntries(state))) {
-      next = new History(true, next.commits(), next.leaders());
-    }
     if (node.isLeader() && !history.leaders().contains(leadership(node))) {
       Set<Leadership> leaders = new HashSet<>(history.leaders());
       leaders.add(leadership(node));
-      next = new History(next.groupExists(), next.commits(), leaders);
+      next = new History(next.commits(), leaders);
     }
     if (logs.length(node.committed()) > logs.length(history.committedUpTo(Long.MAX_VALUE))) {
       List<Commit> commits = new ArrayList<>(history.commits());
       commits.removeIf(commit -> commit.term() >= node.term());
       commits.add(new Commit(node.term(), node.committed()));
-      next = new History(true, commits, next.leaders());
+      next = new History(commits, next.leaders());
     }
     return next;
-  }
-
-  private int initialMembersWithEntries(int[] state) {
-    int count = 0;
-    for (String member : scope.initial()) {
-      count += nodes.state(state[scope.nodes().indexOf(member)]).log() == 0 ? 0 : 1;
-    }
-    return count;
   }
 
   private Leadership leadership(NodeStates.State node) {

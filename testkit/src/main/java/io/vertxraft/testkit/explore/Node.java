@@ -24,10 +24,12 @@ import io.vertxraft.protocol.PreVoteRequest;
 import io.vertxraft.protocol.RaftMessage;
 import io.vertxraft.protocol.VoteReply;
 import io.vertxraft.protocol.VoteRequest;
+import io.vertxraft.testkit.explore.NodeDisk.Awareness;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -56,8 +58,8 @@ final class Node implements Probe {
   private final Set<Mark> marks;
   private final List<Transmission> sent = new ArrayList<>();
 
-  /** The voters that were empty and unaware of a group when they voted in the current election. */
-  private final Set<String> unawareVoters = new TreeSet<>();
+  /** The initial members that voted for this candidate without knowing of a group. */
+  private final Map<String, Awareness> unawareVoters = new TreeMap<>();
 
   private NodeDisk disk;
   private RaftCore core;
@@ -66,7 +68,7 @@ final class Node implements Probe {
   private long groupOfLeader;
   private boolean heartbeatIsDue;
   private boolean isInRound;
-  private boolean bootstrappedUnaware;
+  private boolean isUndetectable;
 
   /** Starts a node from a disk, with the commit index that its state machine has kept. */
   Node(Scope scope, String id, NodeDisk disk, long commitIndex, Set<Mark> marks) {
@@ -148,7 +150,7 @@ final class Node implements Probe {
    */
   boolean take(int code, Transmission arrival) {
     sent.clear();
-    boolean wasUnaware = disk.isUnaware() && (arrival == null || !arrival.provesGroup());
+    Awareness own = arrival != null && arrival.provesGroup() ? Awareness.AWARE : disk.awareness();
     if (!begin(code, arrival)) {
       return false;
     }
@@ -157,11 +159,11 @@ final class Node implements Probe {
       // Heartbeats are an event of their own, so that they can take other routes than entries.
       sent.removeIf(transmission -> transmission.message() instanceof Heartbeat);
     }
-    bootstrappedUnaware =
-        wasUnaware
+    isUndetectable =
+        own != Awareness.AWARE
             && core.isLeader()
-            && !disk.entries().isEmpty()
-            && scope.isInitialMajority(1 + unawareVoters.size());
+            && scope.isInitialMajority(1 + unawareVoters.size())
+            && (own == Awareness.FORGOT || unawareVoters.containsValue(Awareness.FORGOT));
     if (core.roleKind() != RoleKind.CANDIDATE || NodeEvent.of(code) == NodeEvent.TIME_OUT) {
       unawareVoters.clear();
     }
@@ -199,7 +201,7 @@ final class Node implements Probe {
       }
       case RESTART -> boot(disk, 0);
       case RESTART_APPLIED -> boot(disk, core.commitIndex());
-      case LOSE_DISK -> boot(NodeDisk.empty(disk.incarnation() + 1), 0);
+      case LOSE_DISK -> boot(disk.lost(), 0);
       case CHANGE -> {
         return change(scope.change(NodeEvent.argument(code)));
       }
@@ -261,9 +263,11 @@ final class Node implements Probe {
     } else if (message instanceof PreVoteRequest || message instanceof VoteRequest) {
       // An earlier request would be refused, which has the effect of a lost one.
       now += hasRecentContact() ? LONG_TIME : 0;
-    } else if (message instanceof VoteReply vote && vote.granted() && arrival.unaware()) {
+    } else if (message instanceof VoteReply vote
+        && vote.granted()
+        && arrival.voter() != Awareness.AWARE) {
       if (vote.term() == core.term() && scope.initial().contains(arrival.from())) {
-        unawareVoters.add(arrival.from());
+        unawareVoters.put(arrival.from(), arrival.voter());
       }
     }
     core.receive(arrival.from(), arrival.origin(), message, now);
@@ -316,8 +320,8 @@ final class Node implements Probe {
   }
 
   private void send(String to, Message message) {
-    boolean unaware = message instanceof VoteReply && disk.isUnaware();
-    sent.add(new Transmission(id, to, origin(), Transmission.stamped(message, 0), unaware));
+    Awareness voter = message instanceof VoteReply ? disk.awareness() : null;
+    sent.add(new Transmission(id, to, origin(), Transmission.stamped(message, 0), voter));
   }
 
   /** Returns whether the node refuses votes because it may have heard a leader recently. */
@@ -336,6 +340,7 @@ final class Node implements Probe {
             disk.groupId(),
             disk.existingGroup(),
             disk.aware(),
+            disk.forgot(),
             disk.groupId() == 0 ? groupOfLeader : 0,
             hasRecentContact(),
             unawareVoters);
@@ -356,10 +361,11 @@ final class Node implements Probe {
   }
 
   /**
-   * Returns whether the last event created a group with the votes of a majority of the initial
-   * members that were all empty and had no evidence of an existing group.
+   * Returns whether the last event completed a bootstrap that the mode AUTO cannot prevent: a
+   * majority of the initial members voted while empty and without evidence of a group, and one of
+   * them was empty because it had lost its disk.
    */
-  boolean bootstrappedUnaware() {
-    return bootstrappedUnaware;
+  boolean isUndetectable() {
+    return isUndetectable;
   }
 }

@@ -20,6 +20,8 @@ import java.util.TreeMap;
  * @param existingGroup the group that the core has recorded as existing, or 0
  * @param aware whether a message has proved to this incarnation, while its log was empty, that a
  *     group exists; the search keeps this by itself, so that a core that forgets it is caught
+ * @param forgot whether an earlier incarnation of the node took part in an election or a group;
+ *     false once the log has entries
  */
 record NodeDisk(
     long incarnation,
@@ -27,10 +29,27 @@ record NodeDisk(
     List<LogEntry> entries,
     long groupId,
     long existingGroup,
-    boolean aware) {
+    boolean aware,
+    boolean forgot) {
+
+  /** What a node can know about a group when it votes. */
+  enum Awareness {
+    /** It has entries, or evidence that a group exists. */
+    AWARE,
+    /** It has neither, and has never lost anything. */
+    NEW,
+    /** It has neither, because it lost the disk with which it took part earlier. */
+    FORGOT
+  }
 
   static NodeDisk empty(long incarnation) {
-    return new NodeDisk(incarnation, HardState.INITIAL, List.of(), 0, 0, false);
+    return new NodeDisk(incarnation, HardState.INITIAL, List.of(), 0, 0, false, false);
+  }
+
+  /** Returns the empty disk that replaces this one. */
+  NodeDisk lost() {
+    boolean tookPart = forgot || hardState.term() > 0;
+    return new NodeDisk(incarnation + 1, HardState.INITIAL, List.of(), 0, 0, false, tookPart);
   }
 
   NodeDisk with(Effects.Persist write) {
@@ -40,23 +59,34 @@ record NodeDisk(
     }
     log.addAll(write.entries());
     HardState state = write.hardState() == null ? hardState : write.hardState();
-    return new NodeDisk(incarnation, state, log, groupId, existingGroup, aware && log.isEmpty());
+    return new NodeDisk(
+        incarnation,
+        state,
+        log,
+        groupId,
+        existingGroup,
+        aware && log.isEmpty(),
+        forgot && log.isEmpty());
   }
 
   NodeDisk withGroup(long identity) {
-    return new NodeDisk(incarnation, hardState, entries, identity, existingGroup, aware);
+    return new NodeDisk(incarnation, hardState, entries, identity, existingGroup, aware, forgot);
   }
 
   NodeDisk withExistingGroup(long identity) {
-    return new NodeDisk(incarnation, hardState, entries, groupId, identity, aware);
+    return new NodeDisk(incarnation, hardState, entries, groupId, identity, aware, forgot);
   }
 
   NodeDisk withEvidence() {
-    return new NodeDisk(incarnation, hardState, entries, groupId, existingGroup, entries.isEmpty());
+    return new NodeDisk(
+        incarnation, hardState, entries, groupId, existingGroup, entries.isEmpty(), forgot);
   }
 
-  boolean isUnaware() {
-    return entries.isEmpty() && !aware;
+  Awareness awareness() {
+    if (aware || !entries.isEmpty()) {
+      return Awareness.AWARE;
+    }
+    return forgot ? Awareness.FORGOT : Awareness.NEW;
   }
 
   /** Returns the log as recovery presents it to a core. */

@@ -48,10 +48,10 @@ final class NodeStates {
    * @param next the state that it leads to, or -1 if the event is not possible
    * @param sent the numbers of the messages sent
    * @param isNews whether the log, the commit index or the leadership has changed
-   * @param bootstrappedUnaware see {@link Node#bootstrappedUnaware}
+   * @param isUndetectable see {@link Node#isUndetectable}
    * @param failure the exception of the core, or null
    */
-  record Step(int next, int[] sent, boolean isNews, boolean bootstrappedUnaware, String failure) {}
+  record Step(int next, int[] sent, boolean isNews, boolean isUndetectable, String failure) {}
 
   private static final int[] NOTHING = {};
 
@@ -115,7 +115,7 @@ final class NodeStates {
             || after.committed() != before.committed()
             || after.isLeader() != before.isLeader();
     int[] sent = node.sent().stream().mapToInt(this::number).toArray();
-    return new Step(next, sent, isNews, node.bootstrappedUnaware(), null);
+    return new Step(next, sent, isNews, node.isUndetectable(), null);
   }
 
   private Transmission arrival(int event) {

@@ -9,10 +9,10 @@ import io.vertxraft.protocol.Origin;
 /**
  * A message between two {@link Node}s, with the origin that the transport attaches.
  *
- * @param unaware whether the sender was empty and had no evidence of an existing group; only the
- *     search reads this, never a core
+ * @param voter what the sender of a vote knew, otherwise null; only the search reads this
  */
-record Transmission(String from, String to, Origin origin, Message message, boolean unaware) {
+record Transmission(
+    String from, String to, Origin origin, Message message, NodeDisk.Awareness voter) {
 
   /** Returns whether the message proves to its receiver that a group exists. */
   boolean provesGroup() {

@@ -37,7 +37,7 @@ class BrokenGroupTest {
                 "if (state.voters().counts(id, incarnation))",
                 "if (id.equals(state.nodeId()) || state.voters().counts(id, incarnation))");
 
-    assertThat(mutant.explore("disk-loss", "cuts=1"))
+    assertThat(mutant.explore("disk-loss", "values=2", "cuts=1"))
         .contains("leader completeness", "restart with an empty disk", "LEARNER_CAMPAIGNED");
   }
 
@@ -50,7 +50,7 @@ class BrokenGroupTest {
             "voters.countsSelf() && bootstrap.mayBootstrap(now);",
             "voters.countsSelf();");
 
-    assertThat(mutant.explore("growth", "values=0")).contains("second group: a commits [");
+    assertThat(mutant.explore("growth")).contains("second group: a commits [");
     assertThat(mutant.explore("growth", "never=1")).contains("second group: a commits [");
   }
 

@@ -29,9 +29,9 @@ class ExchangeSearchTest {
   @CsvSource({
     "REFILL_RESTART, timeouts=0, DIRECTORY_TAKEN_IN",
     "BOOTSTRAP, values=0 cuts=0, LEADER_DEPOSED",
-    "GROWTH, values=0 timeouts=1, MEMBERSHIP_CHANGED",
-    "PROMOTION, values=0 timeouts=0, MEMBERSHIP_CHANGE_CANCELLED",
-    "JOINT_DISK_LOSS, values=0 timeouts=0, REMOVED_LEADER_HANDED_OVER"
+    "GROWTH, timeouts=1, MEMBERSHIP_CHANGED",
+    "PROMOTION, timeouts=0, MEMBERSHIP_CHANGE_CANCELLED",
+    "JOINT_DISK_LOSS, timeouts=0, REMOVED_LEADER_HANDED_OVER"
   })
   void small_scopes_are_safe(GroupPreset preset, String bounds, Mark subject) {
     exhaust(preset, bounds, subject);
@@ -42,7 +42,7 @@ class ExchangeSearchTest {
   @CsvSource({
     "REFILL_RESTART, restarts=0, OTHER_DIRECTORY_IGNORED",
     "BOOTSTRAP, values=0 cuts=1, CONFLICT_TRUNCATED",
-    "GROWTH, values=0 timeouts=2, DIRECTORY_TAKEN_IN",
+    "GROWTH, timeouts=2, DIRECTORY_TAKEN_IN",
     "JOINT_RESTART, values=0, REMOVED_VOTER_CAMPAIGNED"
   })
   void scopes_with_an_election_during_the_recovery_are_safe(
