@@ -36,6 +36,11 @@ public final class CommitLedger {
     return committed.chainHashAt(index);
   }
 
+  /** Returns the committed entry at {@code index}. */
+  public LogEntry entryAt(long index) {
+    return committed.entryAt(index);
+  }
+
   /** Term of the committed entry at {@code index}. */
   public long termAt(long index) {
     return committed.termAt(index);

@@ -26,7 +26,7 @@ public enum Rule {
   /** Leases. */
   I10("while a lease serves reads, nobody commits in a higher term", null),
   /** Membership. */
-  I11("consecutive configurations share their quorums, one change at a time", "R-40"),
+  I11("consecutive configurations share their quorums, one change at a time", null),
   /** Sessions. */
   I12("each command of a session is applied once, each retry gets the same reply", "R-10"),
   /** Snapshots. */
@@ -60,7 +60,15 @@ public enum Rule {
   /** Order. */
   R01("of a stream the group applies the first commands, in the order of their writing", null),
   /** Callers. */
-  R06("every command gets one outcome, on its caller's context", null);
+  R06("every command gets one outcome, on its caller's context", null),
+  /** Bootstrap. */
+  I16("one deployment never has two groups that acknowledge writes", null),
+  /** Foreign traffic. */
+  I17("traffic of other groups and non-members stops no member and commits nothing", null),
+  /** Outcomes of membership changes. */
+  I18("the reported outcome of a membership change is true", null),
+  /** Progress of membership changes. */
+  L3("every membership change ends in bounded time under load, and writes continue", null);
 
   private final String statement;
   private final String pendingFor;

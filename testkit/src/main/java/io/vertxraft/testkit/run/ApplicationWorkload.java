@@ -60,6 +60,11 @@ final class ApplicationWorkload implements Workload {
   }
 
   @Override
+  public void pause() {
+    running = false;
+  }
+
+  @Override
   public void stop() {
     running = false;
   }

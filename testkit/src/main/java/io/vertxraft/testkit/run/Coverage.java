@@ -3,6 +3,7 @@ package io.vertxraft.testkit.run;
 import io.vertxraft.consensus.Mark;
 import io.vertxraft.testkit.sim.WorldMark;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -54,6 +55,7 @@ public final class Coverage {
           boolean reachable =
               (profile.takesSnapshots() || !isAboutSnapshots(mark))
                   && (profile.changesMembers() || !isAboutMembers(mark))
+                  && (profile.hasRecoveries() || !isAboutRecoveries(mark))
                   // What tells the histories apart may be in snapshots by then.
                   && (!profile.takesSnapshots()
                       || !mark.equals(WorldMark.DISK_OF_ANOTHER_HISTORY_MOUNTED.name()))
@@ -94,6 +96,12 @@ public final class Coverage {
         || mark.equals(Mark.REMOVED_LEADER_HANDED_OVER.name())
         || mark.equals(Mark.REMOVED_VOTER_CAMPAIGNED.name())
         || mark.equals(Mark.LEARNER_CAMPAIGNED.name());
+  }
+
+  private static boolean isAboutRecoveries(String mark) {
+    return EnumSet.range(WorldMark.FAULT_AT_FIRST_CONTACT, WorldMark.CHANGED_WITH_WRONG_NODE)
+        .stream()
+        .anyMatch(each -> each.name().equals(mark));
   }
 
   private static boolean isAboutSnapshots(String mark) {

@@ -24,6 +24,7 @@ final class DirectoryFaults {
   private static final int LEADER_TIMEOUTS = 10;
 
   private final SimCluster cluster;
+  private final MembershipHistory history;
   private final RaftOptions options;
   private final int founders;
 
@@ -35,8 +36,9 @@ final class DirectoryFaults {
   private final boolean versionsStay;
   private boolean disksAreKnown;
 
-  DirectoryFaults(SimCluster cluster, SimulationPlan plan) {
+  DirectoryFaults(SimCluster cluster, MembershipHistory history, SimulationPlan plan) {
     this.cluster = cluster;
+    this.history = history;
     this.options = plan.options();
     this.founders = plan.members();
     this.fragile = plan.fragile();
@@ -61,10 +63,37 @@ final class DirectoryFaults {
 
   /** A new, empty disk takes the place of the node's. */
   void empty(SimNode node) {
-    if (disksAreKnown()) {
-      node.takeOut();
-      node.machine().disk().empty();
+    if (disksAreKnown() || leavesQuorum(node)) {
+      wipe(node);
     }
+  }
+
+  /**
+   * Any node loses its disk, once the group exists.
+   *
+   * @param evenWithoutQuorum whether the loss may stop the group for good; safety must still hold
+   */
+  void lose(SimNode node, boolean evenWithoutQuorum) {
+    if (leavesQuorum(node) || (evenWithoutQuorum && history.newest().isKnown())) {
+      wipe(node);
+    }
+  }
+
+  private boolean leavesQuorum(SimNode lost) {
+    return history.newest().isKnown()
+        && history.isCountingQuorum(node -> node != lost && !fragile.contains(node.nodeId()));
+  }
+
+  private void wipe(SimNode node) {
+    MembershipEntry.Member member = history.newest().member(node.nodeId());
+    if (member != null && member.votes()) {
+      cluster.world().loop().reached(WorldMark.VOTER_LOST_DISK);
+      if (founders == 1 && node == cluster.nodes().get(0)) {
+        cluster.world().loop().reached(WorldMark.SOLE_FOUNDER_LOST_DISK);
+      }
+    }
+    node.takeOut();
+    node.machine().disk().empty();
   }
 
   /**

@@ -13,13 +13,22 @@ import java.util.List;
  * @param kind what is done
  * @param nodes to whom, see {@link FaultKind}; {@link #LEADER} for the leader
  * @param value how much, see {@link FaultKind}
+ * @param trigger the state for which the fault waits from {@code atMs} on; null to strike at once
  */
-public record Fault(long atMs, FaultKind kind, List<String> nodes, long value) {
+public record Fault(long atMs, FaultKind kind, List<String> nodes, long value, Trigger trigger) {
   /**
    * In place of a member's id: whoever leads when the time comes, or any member if nobody does. A
    * {@link FaultKind#RESTART} of it is about all members struck in this way.
    */
   public static final String LEADER = "leader";
+
+  /** In place of a member's id: the node that the state of the {@link #trigger} is about. */
+  public static final String SUBJECT = "subject";
+
+  /** A fault that strikes at its time. */
+  public Fault(long atMs, FaultKind kind, List<String> nodes, long value) {
+    this(atMs, kind, nodes, value, null);
+  }
 
   /** Copies the list. */
   public Fault {
@@ -31,13 +40,23 @@ public record Fault(long atMs, FaultKind kind, List<String> nodes, long value) {
     return nodes.get(0);
   }
 
+  /** Returns this fault with a node in the place of {@link #SUBJECT}. */
+  Fault about(String subject) {
+    return new Fault(
+        atMs, kind, nodes.stream().map(id -> id.equals(SUBJECT) ? subject : id).toList(), value);
+  }
+
   /** As JSON; see {@link #fromJson}. */
   public JsonObject toJson() {
-    return new JsonObject()
-        .put("atMs", atMs)
-        .put("kind", kind.name())
-        .put("nodes", new JsonArray(nodes))
-        .put("value", value);
+    JsonObject json =
+        new JsonObject()
+            .put("atMs", atMs)
+            .put("kind", kind.name())
+            .put("nodes", new JsonArray(nodes))
+            .put("value", value);
+    return trigger == null
+        ? json
+        : json.put("when", trigger.state().name()).put("afterMs", trigger.afterMs());
   }
 
   /**
@@ -53,17 +72,22 @@ public record Fault(long atMs, FaultKind kind, List<String> nodes, long value) {
         json.getLong("atMs"),
         FaultKind.valueOf(json.getString("kind")),
         json.getJsonArray("nodes", new JsonArray()).stream().map(Object::toString).toList(),
-        json.getLong("value", 0L));
+        json.getLong("value", 0L),
+        json.containsKey("when")
+            ? new Trigger(
+                Trigger.State.valueOf(json.getString("when")), json.getLong("afterMs", 0L))
+            : null);
   }
 
   @Override
   public String toString() {
-    return "%6d.%03d s %s %s%s"
+    return "%6d.%03d s %s %s%s%s"
         .formatted(
             atMs / 1_000,
             atMs % 1_000,
             kind,
             String.join(" ", nodes),
-            value == 0 ? "" : " (" + value + ")");
+            value == 0 ? "" : " (" + value + ")",
+            trigger == null ? "" : ", " + trigger);
   }
 }

@@ -132,7 +132,17 @@ final class FaultDraw {
           MOUNT_FOREIGN_DISK,
           MOUNT_TWIN_DISK,
           CHANGE_MEMBERS,
-          PART_MEMBERS ->
+          PART_MEMBERS,
+          LOSE_DISK,
+          SET_BOOTSTRAP,
+          SET_ELECTION_TIMEOUT,
+          SET_LIMITS,
+          RESIZE,
+          MISDIRECT,
+          FORWARD_AS_NON_MEMBER,
+          CHANGE_WITH_DISTANT_MEMBER,
+          CHANGE_WITH_FULL_DISK,
+          CHANGE_WITH_WRONG_NODE ->
           throw new IllegalStateException(kind + " is not drawn by itself");
     }
   }

@@ -19,36 +19,59 @@ final class FaultInjector {
   private final Workload workload;
   private final Operator operator;
   private final SimRandom random;
-  private MembershipTraffic members;
-  private DirectoryFaults directories;
-  private String groupId;
+  private final SimulationPlan plan;
+  private final MembershipTraffic members;
+  private final DirectoryFaults directories;
+  private final OptionFaults options;
+  private final ForeignTraffic foreign;
+  private final TriggeredFaults triggered;
+  private final String groupId;
 
   /** Members struck as leaders; they may have to be started again. */
   private final Set<SimNode> felled = new LinkedHashSet<>();
 
-  FaultInjector(SimCluster cluster, Workload workload, Operator operator) {
-    this.cluster = cluster;
-    this.workload = workload;
-    this.operator = operator;
+  FaultInjector(RunContext run, ForeignTraffic foreign) {
+    this.cluster = run.cluster();
+    this.workload = run.workload();
+    this.operator = run.operator();
+    this.plan = run.plan();
+    this.foreign = foreign;
     this.random = cluster.world().loop().random("faults");
+    this.groupId = plan.options().getGroupId();
+    this.members = new MembershipTraffic(cluster, run.outcomes(), plan);
+    this.directories = new DirectoryFaults(cluster, run.history(), plan);
+    this.options = new OptionFaults(cluster);
+    BootstrapWatch bootstraps = new BootstrapWatch(cluster, run.history(), plan.members());
+    this.triggered =
+        new TriggeredFaults(cluster, bootstraps, plan.options().getElectionTimeoutMs());
   }
 
-  /** Runs the cluster for {@code plan.ms()} of virtual time and strikes at the times planned. */
-  void run(SimulationPlan plan) {
-    groupId = plan.options().getGroupId();
-    members = new MembershipTraffic(cluster, plan);
-    directories = new DirectoryFaults(cluster, plan);
+  /**
+   * Starts the cluster and its clients, runs them for {@code plan.ms()} of virtual time, and
+   * strikes at the times and in the states planned.
+   */
+  void run() {
+    plan.faults().stream()
+        .filter(fault -> fault.atMs() == 0 && OptionFaults.isAboutOptions(fault))
+        .forEach(this::strike);
+    cluster.bootAll();
+    workload.start(plan.load().commandsPerSecond());
     long now = 0;
     for (Fault fault : plan.faults()) {
       if (fault.atMs() > plan.ms()) {
         break;
       }
-      cluster.run(fault.atMs() - now);
+      triggered.run(fault.atMs() - now, this::strike);
       now = fault.atMs();
       directories.look();
-      strike(fault);
+      if (fault.trigger() == null) {
+        strike(fault);
+      } else {
+        triggered.arm(fault);
+      }
     }
-    cluster.run(plan.ms() - now);
+    triggered.run(plan.ms() - now, this::strike);
+    foreign.stop();
   }
 
   private void strike(Fault fault) {
@@ -87,6 +110,14 @@ final class FaultInjector {
       case UPGRADE -> {
         operator.begin(fault.value());
         operator.upgrade(cluster.node(fault.node()));
+      }
+      case SET_BOOTSTRAP, SET_ELECTION_TIMEOUT, SET_LIMITS ->
+          options.strike(fault, target(fault.node()));
+      case MISDIRECT ->
+          foreign.misdirect(
+              fault.nodes(), fault.value(), plan.spares() == 0 && plan.members() >= 3);
+      case CHANGE_WITH_DISTANT_MEMBER, CHANGE_WITH_FULL_DISK, CHANGE_WITH_WRONG_NODE -> {
+        // The liveness phase plays them.
       }
       case SWIZZLE_CLOG -> cluster.network().swizzleClog(random, fault.value() * NANOS_PER_MS);
       case RESTART -> {
@@ -152,6 +183,7 @@ final class FaultInjector {
         }
       }
       case EMPTY_DISK -> directories.empty(node);
+      case LOSE_DISK -> directories.lose(node, fault.value() == 1);
       case COPY_DISK -> directories.copy(node);
       case PUT_DISK_BACK -> {
         if (fault.value() == 2) {
@@ -191,6 +223,8 @@ final class FaultInjector {
         }
       }
       case CHANGE_MEMBERS -> members.ask(node, fault.value());
+      case RESIZE -> members.resize(node, (int) fault.value());
+      case FORWARD_AS_NON_MEMBER -> foreign.forward(node, fault.value());
       case PART_MEMBERS -> members.part(node, fault.value());
       case CLOSE -> node.runtime().close();
       case TAKE_SNAPSHOT -> node.runtime().snapshot();

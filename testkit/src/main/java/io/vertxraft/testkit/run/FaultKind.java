@@ -113,7 +113,36 @@ public enum FaultKind {
   /** The node's wall clock is set; value: milliseconds, either way. */
   SET_WALL_CLOCK(FaultFamily.CLOCKS),
   /** The node's monotonic clock runs at another rate; value: per mille of true time. */
-  CLOCK_RATE(FaultFamily.CLOCKS);
+  CLOCK_RATE(FaultFamily.CLOCKS),
+  /**
+   * The node loses its disk, whichever node it is, provided that a quorum of counting voters
+   * remains; value: 1 to lose it even if none remains.
+   */
+  LOSE_DISK(null),
+  /** The node's next lives use bootstrap AUTO (value 0) or NEVER (value 1) on a replaced disk. */
+  SET_BOOTSTRAP(null),
+  /** The node's next lives use another election timeout; value: milliseconds. */
+  SET_ELECTION_TIMEOUT(null),
+  /** The node's next lives use other limits for replication and snapshots; value: their seed. */
+  SET_LIMITS(null),
+  /** The node is asked to make the first nodes the only members; value: how many. */
+  RESIZE(null),
+  /**
+   * A second group with the same cluster, group and node ids has the addresses of the nodes named
+   * for its own members, for some election timeouts; value: seed of that group.
+   */
+  MISDIRECT(null),
+  /** A non-member forwards a command and a membership change to the node; value: their seed. */
+  FORWARD_AS_NON_MEMBER(null),
+  /**
+   * After the faults, and under load, a member with a long round trip joins or recovers; value:
+   * seed of the change.
+   */
+  CHANGE_WITH_DISTANT_MEMBER(null),
+  /** The same for a change while one voter has a full disk. */
+  CHANGE_WITH_FULL_DISK(null),
+  /** The same for a change that adds a node that never starts, or replaces an unknown id. */
+  CHANGE_WITH_WRONG_NODE(null);
 
   private final FaultFamily family;
 

@@ -40,6 +40,11 @@ final class KeyValueWorkload implements Workload {
   }
 
   @Override
+  public void pause() {
+    cluster.clients().pause();
+  }
+
+  @Override
   public void stop() {
     cluster.clients().stop();
   }

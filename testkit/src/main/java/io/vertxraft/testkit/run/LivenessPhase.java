@@ -6,11 +6,13 @@ import io.vertxraft.SnapshotOptions;
 import io.vertxraft.testkit.oracle.Violation;
 import io.vertxraft.testkit.run.SimulationPlan.Ending;
 import io.vertxraft.testkit.sim.ClientOperation.Outcome;
-import io.vertxraft.testkit.sim.SimLoop;
 import io.vertxraft.testkit.sim.SimRandom;
+import io.vertxraft.testkit.sim.WorldMark;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /**
  * What must happen once the faults are over. A majority, the core, is whole again; what lies
@@ -25,104 +27,132 @@ final class LivenessPhase {
   /** So that each member may lose patience, whatever its clock. */
   private static final int STABLE_FOR_MIN = 4;
 
-  private static final int ROUNDS_MAX = 50;
-
   /** Changes of members that may have to end before the last one. */
   private static final int MEMBERS_WITHIN = 100;
 
-  /** A group that has to be helped more often than this gets nowhere. */
-  private static final long HELPS_MAX = 100;
+  /** Commands per second while the leader's stability is judged. */
+  private static final double LIGHT_LOAD = 3;
 
-  /** So many terms in one wait are a storm of elections, in which there is no end to wait for. */
-  private static final long TERMS_MAX = 1_000;
+  static final long CLEAN_DELAY_NANOS = 500_000;
 
-  /** Longest pause of a member after its disk has failed to take a snapshot from another one. */
-  private static final long PAUSE_AFTER_DISK_MS = 30_000;
-
-  /** The same after nobody could give it one. */
-  private static final long PAUSE_AFTER_SOURCES_MS = 5_000;
-
-  /** So often a source is asked in vain that has sent something before. */
-  private static final int STALLS = 6;
-
-  /** More than members can fall behind by it. */
-  private static final long OPERATOR_STEP = 1L << 40;
-
-  private static final double CLEAN_DELAY_NANOS = 500_000;
-
+  private final RunContext run;
   private final SimCluster cluster;
   private final Workload workload;
-  private final Operator operator;
   private final SimulationPlan plan;
+  private final LivenessClock clock;
   private final List<SimNode> core = new ArrayList<>();
   private final long unitMs;
   private final long restMs;
-  private final long helpsBefore;
-  private long mendedNanos;
 
-  LivenessPhase(SimCluster cluster, Workload workload, Operator operator, SimulationPlan plan) {
-    this.cluster = cluster;
-    this.workload = workload;
-    this.operator = operator;
-    this.plan = plan;
-    plan.ending().core().forEach(id -> core.add(cluster.node(id)));
-    // A wait is drawn between one and one and a half of these, on a clock that may run slow.
-    this.unitMs = plan.options().getElectionTimeoutMs() * 2;
+  LivenessPhase(RunContext run) {
+    this.run = run;
+    this.cluster = run.cluster();
+    this.workload = run.workload();
+    this.plan = run.plan();
+    this.clock = new LivenessClock(run);
+    this.unitMs = clock.unitMs();
     // No longer than the faults lasted: in the same time, more worlds find more.
     this.restMs = Math.min(STABLE_FOR * unitMs, Math.max(STABLE_FOR_MIN * unitMs, plan.ms()));
-    this.helpsBefore = operator.steps();
   }
 
   /**
    * Mends the core and breaks the rest, and sees that the core works.
    *
-   * @throws Violation L2 if it does not, I14 if something stays in flight for ever
+   * @throws Violation L2 if it does not, L3 if a membership change does not end, I14 if something
+   *     stays in flight for ever
    */
   void run() {
-    if (plan.spares() > 0) {
-      bringFoundersBack();
+    if ((plan.spares() > 0 || !coreSuffices()) && !reunite()) {
+      cluster.world().loop().reached(WorldMark.QUORUM_LOST_FOR_GOOD);
+      workload.stop();
+      return;
     }
+    core.clear();
+    plan.ending().core().forEach(id -> core.add(cluster.node(id)));
     mend();
     serve();
     converge();
     staysStable();
+    comesToRest();
     bearsALostLink();
     strangersStayOut();
   }
 
   /**
-   * With all nodes whole, whatever change was under way comes to an end, and another one makes the
-   * founders the members again, of whom the rest of this phase speaks. Clients are silent: what
-   * they write would pass for progress.
+   * Returns whether the planned core can work without the others. It cannot if too few of its
+   * voters count, or if only an outsider holds a bootstrap in progress.
    */
-  private void bringFoundersBack() {
-    workload.stop();
+  private boolean coreSuffices() {
+    List<String> ids = plan.ending().core();
+    Set<String> fragile = plan.fragile();
+    Predicate<SimNode> isSolid =
+        node -> ids.contains(node.nodeId()) && !fragile.contains(node.nodeId());
+    boolean outsiderBootstraps =
+        cluster.ledger().lastIndex() == 0
+            && cluster.nodes().stream().anyMatch(node -> node.log().lastIndex() > 0)
+            && cluster.nodes().stream()
+                .filter(isSolid)
+                .allMatch(node -> node.log().lastIndex() == 0);
+    return !outsiderBootstraps && run.history().isCountingQuorum(isSolid);
+  }
+
+  /**
+   * Makes all nodes whole. Under load, any change in progress ends, the planned changes follow, and
+   * a last one makes the founders the members again, of whom the rest of this phase speaks.
+   *
+   * @return false if fewer than a majority of the voters count, so that no liveness can be demanded
+   */
+  private boolean reunite() {
     mendLinks();
     cluster.nodes().forEach(this::makeWhole);
-    operator.careFor(cluster.nodes(), unitMs);
-    mendedNanos = cluster.world().loop().nowNanos();
-    core.clear();
     core.addAll(cluster.nodes());
+    clock.mended(cluster.nodes());
+    if (!followersCanCatchUpUnderLoad()) {
+      workload.pause();
+    }
     // What was asked for last is still asked for until its time is up.
     cluster.run(plan.options().getApplyTimeoutMs() + unitMs);
-    MembershipTraffic members = new MembershipTraffic(cluster, plan);
-    require(
-        areBack(members) || (foundAnew() && areBack(members)),
-        "the founders could not be made members again");
+    MembershipTraffic members = new MembershipTraffic(cluster, run.outcomes(), plan);
+    if (!areBack(members) && !(foundAnew() && areBack(members))) {
+      if (!hasCountingQuorum()) {
+        return false;
+      }
+      throw clock.violation("L2", "the founders could not be made members again");
+    }
     SimNode deceived = members.whoTakesItselfForAMember();
     if (deceived != null) {
-      throw violation(
-          "R-40", deceived.nodeId() + " is no member any more, and was not told; " + describe());
+      throw clock.violation("R-40", deceived.nodeId() + " is no member any more, and was not told");
     }
-    core.clear();
-    plan.ending().core().forEach(id -> core.add(cluster.node(id)));
+    if (followersCanCatchUpUnderLoad() && new ChangeTrials(run, clock).play()) {
+      clock.require(areBack(members), "the founders could not be made members again");
+    }
+    if (!clock.happens(() -> run.outcomes().unanswered() == null, SERVES_WITHIN)) {
+      throw clock.violation("L3", run.outcomes().unanswered());
+    }
+    return true;
+  }
+
+  /** A leader that keeps no log for its followers may compact faster than they fetch snapshots. */
+  private boolean followersCanCatchUpUnderLoad() {
+    return plan.options().getSnapshots().getRetainForFollowersBytesMax()
+        == SnapshotOptions.DEFAULT_RETAIN_FOR_FOLLOWERS_BYTES_MAX;
+  }
+
+  /** A voter whose disk has lost entries abstains until it has them again. */
+  private boolean hasCountingQuorum() {
+    Set<String> fragile = plan.fragile();
+    return run.history()
+        .isCountingQuorum(node -> !fragile.contains(node.nodeId()) || !node.hasLostEntries());
   }
 
   private boolean areBack(MembershipTraffic members) {
     boolean back = false;
-    for (int i = 0; i < MEMBERS_WITHIN && !back && !isHopeless(); i++) {
+    for (int i = 0; i < MEMBERS_WITHIN && !back && !clock.isHopeless(); i++) {
       members.askForFounders();
-      back = happens(members::foundersAreBack, 2);
+      back = clock.happens(members::foundersAreBack, 2);
+      if (!back && i >= SERVES_WITHIN / 2 && cluster.leader() == null && !hasCountingQuorum()) {
+        break;
+      }
     }
     return back;
   }
@@ -134,8 +164,8 @@ final class LivenessPhase {
         .network()
         .eachLink(
             link ->
-                link.delay((long) CLEAN_DELAY_NANOS)
-                    .jitter((long) CLEAN_DELAY_NANOS)
+                link.delay(CLEAN_DELAY_NANOS)
+                    .jitter(CLEAN_DELAY_NANOS)
                     .dropProbability(0)
                     .duplicateProbability(0)
                     .lateReplay(0, 1)
@@ -176,9 +206,8 @@ final class LivenessPhase {
       }
     }
     core.forEach(this::makeWhole);
-    operator.careFor(core, unitMs);
+    clock.mended(core);
     cluster.serveFrom(ending.core());
-    mendedNanos = cluster.world().loop().nowNanos();
   }
 
   private boolean isStuck(SimNode node) {
@@ -193,8 +222,9 @@ final class LivenessPhase {
     // Enough that some reach the leader even where members do not pass commands on.
     workload.start(Math.max(50, plan.load().commandsPerSecond()));
     BooleanSupplier serves = () -> workload.count(Outcome.APPLIED) > before;
-    require(
-        happens(serves, SERVES_WITHIN) || (foundAnew() && happens(serves, SERVES_WITHIN)),
+    clock.require(
+        clock.happens(serves, SERVES_WITHIN)
+            || (foundAnew() && clock.happens(serves, SERVES_WITHIN)),
         "no command was applied within %d election timeouts after %s was whole"
             .formatted(2 * SERVES_WITHIN, plan.ending().core()));
   }
@@ -224,18 +254,25 @@ final class LivenessPhase {
   }
 
   private void converge() {
-    workload.stop();
-    require(
-        happens(() -> cluster.hasConverged(core), CONVERGES_WITHIN),
+    workload.pause();
+    clock.require(
+        clock.happens(() -> cluster.hasConverged(core), CONVERGES_WITHIN),
         "the members %s did not come to the same log within %d election timeouts"
             .formatted(plan.ending().core(), 2 * CONVERGES_WITHIN));
+  }
+
+  private void comesToRest() {
+    workload.stop();
+    clock.require(
+        clock.happens(() -> cluster.hasConverged(core), CONVERGES_WITHIN),
+        "the core did not converge again when the load ended");
     // Every command has an outcome once its deadline has passed.
     cluster.run(plan.options().getApplyTimeoutMs() + unitMs);
     for (SimNode node : core) {
       // Sessions give signs of life now and then, and one may be on its way.
       if (!cluster.runUntil(() -> node.runtime().proposalsInFlight() == 0, unitMs)) {
         int left = node.runtime().proposalsInFlight();
-        throw violation(
+        throw cluster.violation(
             "I14", "%s counts %d commands as in flight for ever".formatted(node.nodeId(), left));
       }
     }
@@ -243,11 +280,11 @@ final class LivenessPhase {
 
   private void staysStable() {
     SimNode leader = cluster.leaderAmong(core);
-    require(leader != null, "the leader of a core that had converged is gone");
+    clock.require(leader != null, "the leader of a core that had converged is gone");
     long term = leader.term();
+    workload.start(LIGHT_LOAD);
     cluster.run(restMs);
     requireLeads(leader, term, "the core was whole");
-    require(cluster.hasConverged(core), "the core did not stay converged");
   }
 
   /**
@@ -274,7 +311,8 @@ final class LivenessPhase {
     cluster.network().heal(leader.nodeId(), follower.nodeId());
     cluster.run(restMs);
     requireLeads(leader, term, "%s was back".formatted(follower.nodeId()));
-    require(cluster.hasConverged(core), "the core did not converge again when a link was back");
+    clock.require(
+        cluster.hasConverged(core), "the core did not converge again when a link was back");
   }
 
   /** Who has a directory that is not its own is refused, says why, and harms nobody. */
@@ -295,7 +333,7 @@ final class LivenessPhase {
       cluster.run(unitMs);
       String said = status.succeeded() ? status.result().getFailure() : null;
       if (said == null || !said.contains(node.strangeness())) {
-        throw violation(
+        throw cluster.violation(
             "R-49",
             "%s has a directory that %s, and says only: %s"
                 .formatted(node.nodeId(), node.strangeness(), said));
@@ -305,101 +343,9 @@ final class LivenessPhase {
   }
 
   private void requireLeads(SimNode leader, long term, String event) {
-    require(
+    clock.require(
         cluster.leaderAmong(core) == leader && leader.term() == term,
         "the leadership of %s in term %d, heard by a majority, did not last when %s"
             .formatted(leader.nodeId(), term, event));
-  }
-
-  /**
-   * Whether something happens in time. A member that lags far behind, on a slow disk and with the
-   * tiniest messages, may take longer; as long as it comes closer, the time starts anew. One that
-   * needs a snapshot may have to wait, see {@link #snapshotPatienceMs}.
-   */
-  private boolean happens(BooleanSupplier condition, int within) {
-    long progress = -1;
-    for (int round = 0; round < ROUNDS_MAX && progress() > progress && !isHopeless(); round++) {
-      progress = progress();
-      long patienceMs = within * unitMs + (snapshotIsNeeded() ? snapshotPatienceMs() : 0);
-      long term = highestTerm();
-      if (cluster.runUntil(condition, patienceMs)) {
-        return true;
-      }
-      long terms = highestTerm() - term;
-      require(terms <= TERMS_MAX, "leaders came and went for %d terms in a row".formatted(terms));
-    }
-    return false;
-  }
-
-  private long highestTerm() {
-    return cluster.nodes().stream()
-        .filter(SimNode::isRunning)
-        .mapToLong(SimNode::term)
-        .max()
-        .orElse(0);
-  }
-
-  private boolean isHopeless() {
-    return operator.steps() - helpsBefore > HELPS_MAX;
-  }
-
-  /**
-   * What a member waits for that needs a snapshot. Once, because of what its disk did before it was
-   * mended: for a call that hangs, and for the pause after that. At any time: for members that are
-   * gone for ever, of which each is asked once, and one until it is certain that it sends no more;
-   * and for the pause after nobody could give it one.
-   */
-  private long snapshotPatienceMs() {
-    SnapshotOptions options = plan.options().getSnapshots();
-    long sinceMs = (cluster.world().loop().nowNanos() - mendedNanos) / 1_000_000;
-    long forDiskMs = options.getReceiveTimeoutMs() + PAUSE_AFTER_DISK_MS - sinceMs;
-    return Math.max(0, forDiskMs)
-        + (plan.members() + STALLS) * options.getChunkTimeoutMs()
-        + PAUSE_AFTER_SOURCES_MS;
-  }
-
-  /** Whether the leader's log does not have what a member of the core needs next. */
-  private boolean snapshotIsNeeded() {
-    SimNode leader = cluster.leaderAmong(core);
-    for (SimNode node : core) {
-      if (leader != null && node.isRunning() && node.lastIndex() < leader.log().firstIndex() - 1) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  /**
-   * Rises as members of the core catch up, and as the group gets over commands that nobody can
-   * apply: for that, members begin anew.
-   */
-  private long progress() {
-    long sum = operator.steps() * OPERATOR_STEP;
-    for (SimNode node : core) {
-      if (node.isRunning()) {
-        sum += node.lastIndex() + node.commitIndex() + node.appliedIndex();
-      }
-    }
-    return sum;
-  }
-
-  private void require(boolean holds, String what) {
-    if (!holds) {
-      throw violation("L2", what + "; " + describe());
-    }
-  }
-
-  private Violation violation(String rule, String text) {
-    SimLoop loop = cluster.world().loop();
-    return new Violation(rule, text, loop.seed(), loop.nowNanos(), null);
-  }
-
-  /** Who waits for what. */
-  private String describe() {
-    StringBuilder text = new StringBuilder();
-    for (SimNode node : cluster.nodes()) {
-      text.append(text.length() == 0 ? "" : ", ").append(node.describe());
-    }
-    return text.toString();
   }
 }

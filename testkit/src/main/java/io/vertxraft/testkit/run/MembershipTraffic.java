@@ -1,6 +1,5 @@
 package io.vertxraft.testkit.run;
 
-import io.vertx.core.Future;
 import io.vertxraft.Member;
 import io.vertxraft.MembershipChange;
 import io.vertxraft.NodeState;
@@ -23,6 +22,7 @@ final class MembershipTraffic {
   private static final int PATIENCE_TIMEOUTS = 5;
 
   private final SimCluster cluster;
+  private final ChangeOutcomes outcomes;
   private final int founders;
   private final long electionTimeoutMs;
 
@@ -32,8 +32,9 @@ final class MembershipTraffic {
   /** Members that may lose what they have: never so many that a majority needs one of them. */
   private final Set<String> fragile;
 
-  MembershipTraffic(SimCluster cluster, SimulationPlan plan) {
+  MembershipTraffic(SimCluster cluster, ChangeOutcomes outcomes, SimulationPlan plan) {
     this.cluster = cluster;
+    this.outcomes = outcomes;
     this.founders = plan.members();
     this.electionTimeoutMs = plan.options().getElectionTimeoutMs();
     this.fragile = plan.fragile();
@@ -77,7 +78,19 @@ final class MembershipTraffic {
         change.addLearner(comes);
       }
     }
-    node.runtime().changeMembership(change);
+    outcomes.submit(node, change);
+  }
+
+  /** Asks a node to make the first {@code size} nodes the only members. */
+  void resize(SimNode node, int size) {
+    List<String> ids = cluster.nodes().stream().limit(size).map(SimNode::nodeId).toList();
+    if (isSolid(ids)) {
+      outcomes.submit(node, onlyVoters(ids));
+    }
+  }
+
+  static MembershipChange onlyVoters(List<String> ids) {
+    return new MembershipChange().setMembers(ids.stream().map(MembershipTraffic::member).toList());
   }
 
   /**
@@ -127,7 +140,7 @@ final class MembershipTraffic {
     return voters.isEmpty() || solid > voters.size() / 2;
   }
 
-  private static Member member(String id) {
+  static Member member(String id) {
     return new Member(id, HOST, Integer.parseInt(id.substring(1)));
   }
 
@@ -142,6 +155,9 @@ final class MembershipTraffic {
         || (!now.isChanging()
             && leader.commitIndex() >= leader.memberships().index()
             && now.configuration().learners().isEmpty()
+            && cluster.nodes().stream()
+                .limit(founders)
+                .allMatch(node -> MembershipHistory.isOnRecordedDisk(now, node))
             && now.configuration().voters().equals(new TreeSet<>(founderIds())));
   }
 
@@ -174,12 +190,7 @@ final class MembershipTraffic {
           following.put(node, node.life());
         }
       }
-      Future<?> unused =
-          leader
-              .runtime()
-              .changeMembership(
-                  new MembershipChange()
-                      .setMembers(founderIds().stream().map(MembershipTraffic::member).toList()));
+      outcomes.submit(leader, onlyVoters(founderIds()));
     }
   }
 }

@@ -41,7 +41,9 @@ public enum Profile {
   /** What clocks and schedulers do. */
   CLOCK(EnumSet.of(FaultFamily.CLOCKS, FaultFamily.PAUSES, FaultFamily.PARTITIONS)),
   /** Nothing: for measuring, and to see that a quiet world is quiet. */
-  CALM(EnumSet.noneOf(FaultFamily.class));
+  CALM(EnumSet.noneOf(FaultFamily.class)),
+  /** Disk loss and resizing in every run, with further faults during each recovery. */
+  RECOVERY(EnumSet.complementOf(EnumSet.of(FaultFamily.DAMAGE)));
 
   private final Set<FaultFamily> families;
 
@@ -51,7 +53,7 @@ public enum Profile {
 
   /** Whether members take snapshots. */
   public boolean takesSnapshots() {
-    return this == SNAPSHOTS || this == MEMBERS;
+    return this == SNAPSHOTS || this == MEMBERS || this == RECOVERY;
   }
 
   /** Whether clients of some runs use sessions. */
@@ -69,7 +71,12 @@ public enum Profile {
 
   /** Whether members come and go. */
   public boolean changesMembers() {
-    return this == DEFAULT || this == SNAPSHOTS || this == MEMBERS;
+    return this == DEFAULT || this == SNAPSHOTS || this == MEMBERS || this == RECOVERY;
+  }
+
+  /** Returns whether some runs have disk loss of any node, unequal options and foreign traffic. */
+  boolean hasRecoveries() {
+    return this == RECOVERY;
   }
 
   /** The families it allows, in their order. */

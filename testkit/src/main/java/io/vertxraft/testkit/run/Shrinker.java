@@ -56,7 +56,7 @@ public final class Shrinker {
     int before;
     do {
       before = size(best.plan());
-      if (!"L2".equals(rule)) {
+      if (best.virtualMs() < best.plan().ms()) {
         // What happens after the rule is broken plays no part.
         attempt(p -> p.withMs(Math.min(p.ms(), best.virtualMs() + 1)));
       }

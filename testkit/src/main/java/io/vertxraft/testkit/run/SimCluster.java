@@ -10,6 +10,7 @@ import io.vertxraft.StateMachine;
 import io.vertxraft.consensus.Probe;
 import io.vertxraft.protocol.Configuration;
 import io.vertxraft.protocol.HardState;
+import io.vertxraft.protocol.Message;
 import io.vertxraft.testkit.LogChain;
 import io.vertxraft.testkit.oracle.CommitLedger;
 import io.vertxraft.testkit.oracle.NodeProbe;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -46,6 +48,9 @@ public final class SimCluster {
   private Function<SimNode, Probe> probes = node -> Probe.NONE;
   private Function<String, StateMachine> stateMachines = nodeId -> new SimStateMachine();
   private Set<String> servedNodes;
+  private SimNetwork.SendListener sendListener = (from, to, message) -> {};
+  private Consumer<SimNode> stepListener = node -> {};
+  private Consumer<SimNode> bootListener = node -> {};
 
   /**
    * Creates a cluster whose nodes are all down.
@@ -83,13 +88,25 @@ public final class SimCluster {
   }
 
   SimCluster(long seed, List<Integer> priorities, int founders, RaftOptions options) {
+    this(seed, priorities, founders, options, id -> "sim");
+  }
+
+  /**
+   * @param hosts gives the host in an initial member's address
+   */
+  SimCluster(
+      long seed,
+      List<Integer> priorities,
+      int founders,
+      RaftOptions options,
+      Function<String, String> hosts) {
     int size = priorities.size();
     List<String> ids = new ArrayList<>();
     RaftOptions shared = new RaftOptions(options).setMembers(List.of());
     for (int i = 1; i <= size; i++) {
       ids.add("n" + i);
       if (i <= founders) {
-        shared.addMember(new Member("n" + i, "sim", i, priorities.get(i - 1)));
+        shared.addMember(new Member("n" + i, hosts.apply("n" + i), i, priorities.get(i - 1)));
       }
     }
     world = new SimWorld(seed, ids);
@@ -101,11 +118,47 @@ public final class SimCluster {
     Configuration configuration = Configuration.of(new TreeSet<>(ids.subList(0, founders)));
     oracles = new OracleSuite(seed, world.loop()::nowNanos, probes, configuration).addAll();
     world.machines().forEach(m -> m.disk().chains(oracles.ledger()::chainOfSnapshot));
-    world
-        .loop()
-        .onStep(owner -> oracles.afterStep(owner >= 0 && owner < size ? nodes.get(owner) : null));
-    world.network().onSend(oracles::sent);
+    world.loop().onStep(this::afterStep);
+    world.network().onSend(this::sent);
     clients = new SimClients(world, CLIENTS, this::target).onAcknowledged(oracles::acknowledged);
+  }
+
+  private void afterStep(int owner) {
+    SimNode node = owner >= 0 && owner < nodes.size() ? nodes.get(owner) : null;
+    if (node != null) {
+      stepListener.accept(node);
+    }
+    oracles.afterStep(node);
+  }
+
+  private void sent(String from, String to, Message message) {
+    oracles.sent(from, to, message);
+    sendListener.sent(from, to, message);
+  }
+
+  /** Adds a listener that is called after each event of a node, before the oracles. */
+  void afterEachStep(Consumer<SimNode> listener) {
+    stepListener = stepListener.andThen(listener);
+  }
+
+  /** Adds a listener that is called after each start of a node. */
+  void afterEachBoot(Consumer<SimNode> listener) {
+    bootListener = bootListener.andThen(listener);
+  }
+
+  /** Adds a listener for the messages that nodes send. */
+  void onEachSend(SimNetwork.SendListener listener) {
+    SimNetwork.SendListener earlier = sendListener;
+    sendListener =
+        (from, to, message) -> {
+          earlier.sent(from, to, message);
+          listener.sent(from, to, message);
+        };
+  }
+
+  /** Returns a violation of a rule at the current instant. */
+  Violation violation(String rule, String text) {
+    return new Violation(rule, text, world.loop().seed(), world.loop().nowNanos(), null);
   }
 
   /** Takes commands for a node; null if it is down, or not for clients. */
@@ -242,6 +295,7 @@ public final class SimCluster {
   /** Starts a node that is down. */
   public void boot(SimNode node) {
     node.boot(oracles, stateMachines.apply(node.nodeId()), probes);
+    bootListener.accept(node);
   }
 
   /** Starts a node that is down; ends and starts one that is up but serves no more. */

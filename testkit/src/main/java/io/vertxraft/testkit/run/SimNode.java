@@ -1,5 +1,6 @@
 package io.vertxraft.testkit.run;
 
+import io.vertxraft.Bootstrap;
 import io.vertxraft.LeaderLease;
 import io.vertxraft.Member;
 import io.vertxraft.NodeState;
@@ -15,6 +16,7 @@ import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.NodeRuntime;
 import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.StateMachineContext;
+import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.testkit.DiskImage;
 import io.vertxraft.testkit.LogChain;
 import io.vertxraft.testkit.oracle.NodeProbe;
@@ -35,7 +37,12 @@ import java.util.stream.Collectors;
 /** A member on its machine: the production code, life after life, as the oracles see it. */
 public final class SimNode implements NodeProbe {
   private final SimMachine machine;
-  private final RaftOptions options;
+
+  /** The options of the current life. */
+  private RaftOptions options;
+
+  private final RaftOptions nextOptions;
+  private Bootstrap bootstrapOnNewDisk = Bootstrap.AUTO;
   private final SimRandom pace;
   private long savePauseNanos;
   private double savingHangs;
@@ -63,6 +70,7 @@ public final class SimNode implements NodeProbe {
     if (!isFounder) {
       this.options.setAddress("sim:" + machine.nodeId().substring(1));
     }
+    this.nextOptions = new RaftOptions(this.options);
   }
 
   /** Tells the oracles what the node's state machine does. */
@@ -116,6 +124,25 @@ public final class SimNode implements NodeProbe {
     return this;
   }
 
+  /** Returns the options of the node's next lives, to be modified. */
+  public RaftOptions nextOptions() {
+    return nextOptions;
+  }
+
+  /** Returns the options of the node's current or last life. */
+  RaftOptions options() {
+    return options;
+  }
+
+  /** Sets the bootstrap mode of the next lives, once the node's first disk has been replaced. */
+  void bootstrapOnNewDisk(Bootstrap mode) {
+    bootstrapOnNewDisk = mode;
+  }
+
+  GroupIdentity identity() {
+    return new GroupIdentity(options.getClusterId(), options.getGroupId(), nodeId());
+  }
+
   /** The node's next lives run in a newer version. */
   void upgrade() {
     newer = true;
@@ -131,6 +158,10 @@ public final class SimNode implements NodeProbe {
     if (isBehind(oracles)) {
       machine.database().empty();
       machine.disk().empty();
+    }
+    options = new RaftOptions(nextOptions);
+    if (disks() > 1 && bootstrapOnNewDisk == Bootstrap.NEVER) {
+      options.setBootstrap(Bootstrap.NEVER);
     }
     SimMachine.Life life = machine.boot();
     StateMachine paced =

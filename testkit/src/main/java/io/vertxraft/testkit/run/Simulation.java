@@ -28,6 +28,8 @@ public final class Simulation {
   private final RunProbe probe;
   private final Workload workload;
   private final Recording recording;
+  private final MembershipHistory history;
+  private final ForeignTraffic foreign;
 
   private Simulation(SimulationPlan plan, Application<?> application, Recording recording) {
     this.plan = plan;
@@ -38,6 +40,8 @@ public final class Simulation {
             plan.machines().stream().map(SimulationPlan.Machine::priority).toList(),
             plan.members(),
             plan.options());
+    this.history = new MembershipHistory(cluster);
+    this.foreign = new ForeignTraffic(cluster, history, plan.options());
     SimLoop loop = cluster.world().loop();
     this.probe =
         new RunProbe(
@@ -76,6 +80,7 @@ public final class Simulation {
     return Probes.all(
         recording == null ? Probe.NONE : recording.probeOf(node),
         new VoteAnswers(what -> loop.fail("R-35", what, null)),
+        foreign.probeOf(node),
         probe);
   }
 
@@ -148,12 +153,13 @@ public final class Simulation {
   private SimulationResult run() {
     Violation violation = null;
     try {
-      cluster.bootAll();
-      workload.start(plan.load().commandsPerSecond());
-      Operator operator = new Operator(cluster);
-      new FaultInjector(cluster, workload, operator).run(plan);
+      ChangeOutcomes outcomes = new ChangeOutcomes(cluster, history);
+      RunContext run =
+          new RunContext(plan, cluster, workload, new Operator(cluster), history, outcomes);
+      new FaultInjector(run, foreign).run();
       probe.stopChoosing();
-      new LivenessPhase(cluster, workload, operator, plan).run();
+      new LivenessPhase(run).run();
+      outcomes.check();
       cluster.finish();
       workload.finish();
       if (recording != null) {

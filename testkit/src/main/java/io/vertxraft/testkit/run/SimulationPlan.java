@@ -3,6 +3,7 @@ package io.vertxraft.testkit.run;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftOptions;
+import io.vertxraft.SnapshotOptions;
 import io.vertxraft.consensus.Choice;
 import java.util.ArrayList;
 import java.util.List;
@@ -198,9 +199,27 @@ public record SimulationPlan(
         seed, ms, members, options, links, machines, load, choices, newFaults, ending);
   }
 
-  /** The same as far as the checked specification goes: directories stay where they are. */
+  /** Returns the longest election timeout that any node has at any time, in milliseconds. */
+  long electionTimeoutMsMax() {
+    return faults.stream()
+        .filter(fault -> fault.kind() == FaultKind.SET_ELECTION_TIMEOUT)
+        .mapToLong(Fault::value)
+        .reduce(options.getElectionTimeoutMs(), Math::max);
+  }
+
+  /** Returns this plan without what the checked specification lacks: snapshots and other disks. */
   SimulationPlan withinSpecification() {
-    return withFaults(faults.stream().filter(fault -> !isAboutDirectories(fault)).toList());
+    SnapshotOptions none =
+        new SnapshotOptions(options.getSnapshots()).setEntries(0).setLogBytes(0).setIntervalMs(0);
+    return withFaults(faults.stream().filter(SimulationPlan::isSpecified).toList())
+        .withOptions(new RaftOptions(options).setSnapshots(none));
+  }
+
+  private static boolean isSpecified(Fault fault) {
+    return switch (fault.kind()) {
+      case TAKE_SNAPSHOT, LOSE_DISK, MISDIRECT, CHANGE_WITH_DISTANT_MEMBER -> false;
+      default -> !isAboutDirectories(fault);
+    };
   }
 
   /** The same, shorter or longer; faults beyond the end are left out. */

@@ -48,11 +48,22 @@ final class Swarm {
   private static final double MEMBERS_PROBABILITY = 0.3;
   private static final double PARTED_PROBABILITY = 0.2;
   private static final double FORGETFUL_PROBABILITY = 0.2;
+  private static final double RECOVERY_PROBABILITY = 0.3;
+  private static final double UNEQUAL_OPTIONS_PROBABILITY = 0.15;
+  private static final double FOREIGN_TRAFFIC_PROBABILITY = 0.1;
+
+  /** A recovery gets nowhere if too much else goes wrong. */
+  private static final double FAMILY_WITH_RECOVERY_PROBABILITY = 0.15;
+
+  private static final int[] SIZES_WITH_RECOVERY = {1, 1, 1, 2, 3, 3, 3, 3, 4, 5};
   private static final long[] SNAPSHOT_ENTRIES = {0, 2, 2, 10, 10, 1_000};
   private static final int[] SIZES = {1, 2, 3, 3, 3, 3, 4, 5, 5, 5, 6, 7};
 
   private final long seed;
   private final SimRandom draw;
+  private final Profile profile;
+  private final SimRandom recovery;
+  private final boolean recovers;
   private final boolean takesSnapshots;
   private final boolean usesSessions;
   private final boolean hasSpecialCommands;
@@ -65,7 +76,15 @@ final class Swarm {
   private Swarm(long seed, Profile profile) {
     this.seed = seed;
     this.draw = new SimRandom(seed, "world");
-    this.takesSnapshots = profile.takesSnapshots();
+    this.profile = profile;
+    this.recovery = new SimRandom(seed, "recovery");
+    this.recovers =
+        profile == Profile.RECOVERY
+            || (profile.hasRecoveries() && recovery.chance(RECOVERY_PROBABILITY));
+    this.takesSnapshots =
+        profile == Profile.SNAPSHOTS
+            || profile == Profile.MEMBERS
+            || (profile.takesSnapshots() && new SimRandom(seed, "with snapshots").chance(0.5));
     this.usesSessions = profile.usesSessions() && new SimRandom(seed, "sessions").chance(0.5);
     this.databases = new SimRandom(seed, "databases");
     this.hasSpecialCommands = profile.isBroad();
@@ -74,9 +93,16 @@ final class Swarm {
     this.keepsStates = profile.isBroad() && databases.chance(DATABASE_PROBABILITY);
     this.families = EnumSet.noneOf(FaultFamily.class);
     for (FaultFamily family : profile.families()) {
-      if (draw.chance(FAMILY_PROBABILITY)) {
+      if (draw.chance(recovers ? FAMILY_WITH_RECOVERY_PROBABILITY : FAMILY_PROBABILITY)) {
         families.add(family);
       }
+    }
+    if (recovers) {
+      // Corruption is confined to a fixed minority, which assumes that the others keep their disks.
+      families.remove(FaultFamily.DAMAGE);
+    }
+    if (!takesSnapshots) {
+      families.remove(FaultFamily.SNAPSHOTS);
     }
   }
 
@@ -110,13 +136,20 @@ final class Swarm {
    */
   private long drawMs(long electionTimeoutMs) {
     SimRandom own = new SimRandom(seed, "length");
-    return own.chance(takesSnapshots ? LONG_WITH_SNAPSHOTS_PROBABILITY : LONG_PROBABILITY)
+    if (recovers) {
+      return Math.min(Simulation.DEFAULT_MS, RecoveryDraw.lengthMs(own, electionTimeoutMs));
+    }
+    return own.chance(
+            profile == Profile.SNAPSHOTS || profile == Profile.MEMBERS
+                ? LONG_WITH_SNAPSHOTS_PROBABILITY
+                : LONG_PROBABILITY)
         ? Simulation.DEFAULT_MS
         : magnitude(own, TIMEOUTS_MIN * electionTimeoutMs, SHORT_MS_MAX);
   }
 
   private SimulationPlan plan(long fixedMs, int fixedMembers) {
-    int drawn = SIZES[(int) draw.below(SIZES.length)];
+    int[] sizes = recovers ? SIZES_WITH_RECOVERY : SIZES;
+    int drawn = sizes[(int) draw.below(sizes.length)];
     int members = fixedMembers > 0 ? fixedMembers : drawn;
     List<String> ids = new ArrayList<>();
     List<Machine> machines = new ArrayList<>();
@@ -125,12 +158,16 @@ final class Swarm {
       machines.add(machine());
     }
     Set<String> damaged = damaged(ids);
-    Set<String> forgetful = damaged.isEmpty() ? forgetful(ids) : damaged;
+    Set<String> forgetful = damaged.isEmpty() && !recovers ? forgetful(ids) : damaged;
     boolean steadyClocks = draw.chance(0.4);
     SimRandom changes = new SimRandom(seed, "members");
     boolean membersChange = changes.chance(membersProbability);
     List<String> nodes = new ArrayList<>(ids);
-    for (long spares = membersChange ? changes.between(1, 3) : 0; spares > 0; spares--) {
+    long spares = membersChange ? changes.between(1, 3) : 0;
+    if (recovers && (members < 3 || recovery.chance(0.7))) {
+      spares = Math.max(recovery.between(4, 5) - members, 1);
+    }
+    for (; spares > 0; spares--) {
       nodes.add("n" + (nodes.size() + 1));
       machines.add(machines.get(machines.size() - members));
     }
@@ -145,17 +182,20 @@ final class Swarm {
         machines,
         load(),
         choices(),
-        withMembers(
-            withCommands(
-                withOtherDisks(
-                    new FaultDraw(draw, families, nodes, damaged, steadyClocks).draw(ms),
-                    ids,
-                    forgetful,
+        withRecoveries(
+            withMembers(
+                withCommands(
+                    withOtherDisks(
+                        new FaultDraw(draw, families, nodes, damaged, steadyClocks).draw(ms),
+                        ids,
+                        forgetful,
+                        ms),
+                    nodes,
                     ms),
-                nodes,
+                membersChange ? nodes : List.of(),
+                changes,
                 ms),
-            membersChange ? nodes : List.of(),
-            changes,
+            new RecoveryDraw(recovery, nodes, members, options.getElectionTimeoutMs()),
             ms),
         ending(ids, forgetful));
   }
@@ -172,7 +212,7 @@ final class Swarm {
             .setApplyTimeoutMs(5_000);
     options.setHeartbeatIntervalMs(
         draw.between(options.getElectionTimeoutMs() / 10, options.getElectionTimeoutMs() / 3));
-    if (draw.chance(0.4)) {
+    if (draw.chance(recovers ? 0.6 : 0.4)) {
       options.setAppendEntriesMax((int) draw.between(1, 4));
     }
     if (draw.chance(0.3)) {
@@ -273,6 +313,24 @@ final class Swarm {
       }
     }
     return taken;
+  }
+
+  private List<Fault> withRecoveries(List<Fault> faults, RecoveryDraw more, long ms) {
+    if (profile.hasRecoveries()) {
+      more.addBootstrapModes();
+      if (recovery.chance(UNEQUAL_OPTIONS_PROBABILITY)) {
+        more.addOptions(ms);
+      }
+      if (recovery.chance(FOREIGN_TRAFFIC_PROBABILITY)) {
+        more.addForeignTraffic(ms);
+      }
+    }
+    if (recovers) {
+      more.addRecoveries(ms);
+    }
+    faults.addAll(more.faults());
+    faults.sort(Comparator.comparingLong(Fault::atMs));
+    return faults;
   }
 
   /** Adds other directories than their own, for members that may lose what they have. */

@@ -16,6 +16,9 @@ interface Workload {
   /** Sends a member a command that only a newer version knows, if there is such a one. */
   default void sendNewer(String nodeId) {}
 
+  /** Sends nothing until the next {@link #start}. */
+  void pause();
+
   /** Sends nothing more; answers are still taken. */
   void stop();
 

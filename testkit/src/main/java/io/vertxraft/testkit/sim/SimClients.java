@@ -260,6 +260,11 @@ public final class SimClients {
             });
   }
 
+  /** Sends no new commands until the next {@link #start}. Sessions and streams stay open. */
+  public void pause() {
+    running = false;
+  }
+
   /** Sends no new commands; answers are still recorded. Sessions end. */
   public void stop() {
     running = false;

@@ -4,6 +4,8 @@ import io.vertxraft.grpc.proto.Envelope;
 import io.vertxraft.peer.MessageCodec;
 import io.vertxraft.peer.ProtocolException;
 import io.vertxraft.protocol.Message;
+import io.vertxraft.protocol.Origin;
+import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.Transport;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +27,13 @@ public final class SimNetwork {
     void sent(String from, String to, Message message);
   }
 
+  /** Sees every message at the moment its receiver processes it. */
+  @FunctionalInterface
+  public interface ReceiveListener {
+    /** Called on the receiver's context, before the receiver. */
+    void received(String to, Origin sender, Message message);
+  }
+
   private static final long GONE_NANOS_MIN = 5_000_000;
   private static final long GONE_NANOS_SPREAD = 15_000_000;
 
@@ -35,6 +44,7 @@ public final class SimNetwork {
   private final NetworkStatistics statistics = new NetworkStatistics();
   private final Wire wire = new Wire();
   private SendListener sendListener;
+  private ReceiveListener receiveListener = (to, sender, message) -> {};
   private long sent;
   private long healings;
 
@@ -69,12 +79,20 @@ public final class SimNetwork {
   }
 
   int indexOf(String nodeId) {
+    int index = find(nodeId);
+    if (index < 0) {
+      throw new IllegalArgumentException("there is no node '" + nodeId + "' in the network");
+    }
+    return index;
+  }
+
+  private int find(String nodeId) {
     for (int i = 0; i < stations.size(); i++) {
       if (stations.get(i).nodeId.equals(nodeId)) {
         return i;
       }
     }
-    throw new IllegalArgumentException("there is no node '" + nodeId + "' in the network");
+    return -1;
   }
 
   /**
@@ -296,6 +314,40 @@ public final class SimNetwork {
     this.sendListener = listener;
   }
 
+  /** Sets the listener for received messages; replaces an earlier one. */
+  public void onReceive(ReceiveListener listener) {
+    this.receiveListener = listener;
+  }
+
+  void received(String to, Origin sender, Message message) {
+    receiveListener.received(to, sender, message);
+  }
+
+  /** Returns the origin that a node puts on its messages, or {@link Origin#NONE} if it is down. */
+  public Origin originOf(GroupIdentity node) {
+    SimTransport.SimEndpoint endpoint = endpointOf(node.nodeId(), node);
+    return endpoint == null ? Origin.NONE : endpoint.origin();
+  }
+
+  /**
+   * Delivers a message whose sender is outside this network. The message bypasses the links, and is
+   * lost if the receiver is down.
+   */
+  public void inject(GroupIdentity from, Origin origin, String to, Message message) {
+    SimTransport.SimEndpoint endpoint = endpointOf(to, from);
+    if (endpoint != null) {
+      byte[] bytes = MessageCodec.encode(from.groupId(), origin, message).toByteArray();
+      fault("external " + from.nodeId() + " -> " + to + ": " + MessageKind.of(message));
+      endpoint.deliver(
+          from.nodeId(), origin, MessageCodec.decode(Wire.parse(bytes), endpoint.codec()));
+    }
+  }
+
+  private SimTransport.SimEndpoint endpointOf(String nodeId, GroupIdentity sender) {
+    SimTransport transport = stations.get(indexOf(nodeId)).transport;
+    return transport == null ? null : transport.endpointFor(sender);
+  }
+
   /** Counts of messages. */
   public NetworkStatistics statistics() {
     return statistics;
@@ -306,7 +358,11 @@ public final class SimNetwork {
     if (sendListener != null) {
       sendListener.sent(sender.nodeId, to, message);
     }
-    int toIndex = indexOf(to);
+    int toIndex = find(to);
+    if (toIndex < 0) {
+      // Nothing listens at the address.
+      return;
+    }
     MessageKind kind = MessageKind.of(message);
     byte[] bytes =
         wire.encode(

@@ -176,6 +176,7 @@ final class SimTransport implements Transport {
       context.execute(
           () -> {
             if (open) {
+              network.received(nodeId, sender, message);
               receiver.receive(from, sender, message);
             }
           });

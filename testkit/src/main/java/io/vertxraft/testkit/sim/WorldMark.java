@@ -86,7 +86,43 @@ public enum WorldMark {
   /** A state machine failed at a command that nobody can apply. */
   STATE_MACHINE_FAILED,
   /** The group decided to skip such a command. */
-  ENTRY_SKIPPED;
+  ENTRY_SKIPPED,
+  /** A fault struck when an empty node had just heard from its group. */
+  FAULT_AT_FIRST_CONTACT,
+  /** A fault struck while a node that had lost its disk held part of the log. */
+  FAULT_DURING_REFILL,
+  /** A fault struck while a node was fetching a snapshot. */
+  FAULT_DURING_SNAPSHOT_INSTALL,
+  /** A fault struck when a learner was about to be promoted. */
+  FAULT_BEFORE_PROMOTION,
+  /** A fault struck while the leader was in a joint configuration. */
+  FAULT_IN_JOINT_PHASE,
+  /** A voter lost its disk. */
+  VOTER_LOST_DISK,
+  /** The only initial member lost its disk after the group had grown. */
+  SOLE_FOUNDER_LOST_DISK,
+  /** An empty node started with bootstrap NEVER. */
+  EMPTY_START_WITH_NEVER,
+  /** A majority of the initial members was empty, in AUTO, while their group existed. */
+  EMPTY_MAJORITY_IN_AUTO,
+  /** Empty nodes in AUTO heard no member of their group, and began a second bootstrap. */
+  UNDETECTABLE_BOOTSTRAP,
+  /** Liveness was not demanded, because less than a majority of the voters still counted. */
+  QUORUM_LOST_FOR_GOOD,
+  /** A node started with another election timeout than a running node. */
+  UNEQUAL_ELECTION_TIMEOUTS,
+  /** A node restarted with a shorter election timeout than before. */
+  ELECTION_TIMEOUT_SHORTENED,
+  /** A message from the leader of another group reached a member that followed its own leader. */
+  FOREIGN_LEADER_HEARD,
+  /** A non-member forwarded a command and a membership change to the leader. */
+  NON_MEMBER_FORWARDED,
+  /** A membership change with a distant member ended under load. */
+  CHANGED_WITH_DISTANT_MEMBER,
+  /** A membership change ended under load while a voter's disk was full. */
+  CHANGED_WITH_FULL_DISK,
+  /** A membership change that named a node that never started, or an unknown id, ended. */
+  CHANGED_WITH_WRONG_NODE;
 
   static final WorldMark[] ALL = values();
 }

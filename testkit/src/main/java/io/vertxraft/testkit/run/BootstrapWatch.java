@@ -1,0 +1,176 @@
+package io.vertxraft.testkit.run;
+
+import io.vertxraft.Bootstrap;
+import io.vertxraft.protocol.HardState;
+import io.vertxraft.protocol.Origin;
+import io.vertxraft.testkit.sim.SimDisk;
+import io.vertxraft.testkit.sim.SimLoop;
+import io.vertxraft.testkit.sim.WorldMark;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Checks I16: one deployment never has two groups that acknowledge writes. It reports a second
+ * group as soon as empty nodes have elected its leader, which is before its first write.
+ *
+ * <p>One case is exempt, because bootstrap AUTO cannot detect it: a majority of the initial members
+ * is empty, and hears no node of the existing group for the transport's redial interval. Then the
+ * documented remedy is applied: these nodes restart empty with bootstrap NEVER.
+ */
+final class BootstrapWatch {
+  /** A node with a working disk has recorded what it heard after this time. */
+  private static final long RECORDED_AFTER_NANOS = 1_000_000_000;
+
+  private final SimCluster cluster;
+  private final MembershipHistory history;
+  private final List<SimNode> founders;
+  private final Map<String, Contact> contacts = new HashMap<>();
+
+  /** What a node has heard of its group with its current disk. */
+  private static final class Contact {
+    private int disk;
+
+    /** By the node's own clock. */
+    private long startedAt;
+
+    /** Time of the first message of the group in this life; -1 before it. */
+    private long heardAt = -1;
+
+    private boolean isRecorded;
+    private long checkedTerm;
+  }
+
+  BootstrapWatch(SimCluster cluster, MembershipHistory history, int founders) {
+    this.cluster = cluster;
+    this.history = history;
+    this.founders = cluster.nodes().subList(0, founders);
+    cluster.nodes().forEach(node -> contacts.put(node.nodeId(), new Contact()));
+    cluster.afterEachBoot(this::started);
+    cluster.afterEachStep(this::check);
+    cluster.network().onReceive((to, sender, message) -> received(to, sender));
+  }
+
+  /** Returns whether the node has received a message from its group in its current life. */
+  boolean hasHeardGroup(SimNode node) {
+    return contacts.get(node.nodeId()).heardAt >= 0;
+  }
+
+  private void started(SimNode node) {
+    Contact contact = contacts.get(node.nodeId());
+    contact.isRecorded &= contact.disk == node.disks();
+    contact.disk = node.disks();
+    contact.startedAt = node.machine().clock().nanoTime();
+    contact.heardAt = -1;
+    contact.checkedTerm = 0;
+    if (cluster.ledger().lastIndex() == 0 || node.log().lastIndex() > 0) {
+      return;
+    }
+    if (!isEmptyInAuto(node)) {
+      loop().reached(WorldMark.EMPTY_START_WITH_NEVER);
+    } else if (isMajority(founders.stream().filter(BootstrapWatch::isEmptyInAuto).count())) {
+      loop().reached(WorldMark.EMPTY_MAJORITY_IN_AUTO);
+    }
+  }
+
+  private static boolean isEmptyInAuto(SimNode node) {
+    return node.log().lastIndex() == 0 && node.options().getBootstrap() == Bootstrap.AUTO;
+  }
+
+  private void received(String to, Origin sender) {
+    Contact contact = contacts.get(to);
+    if (contact.heardAt < 0 && sender.groupId() != 0) {
+      contact.heardAt = loop().nowNanos();
+    }
+  }
+
+  private void check(SimNode node) {
+    if (!node.isRunning() || node.isStranger()) {
+      return;
+    }
+    Contact contact = contacts.get(node.nodeId());
+    if (!contact.isRecorded && contact.heardAt >= 0) {
+      SimDisk disk = node.machine().disk();
+      if (node.hasFailed()
+          || node.isShortOfRoom()
+          || disk.isStalled()
+          || node.machine().isFrozen()) {
+        contact.heardAt = loop().nowNanos();
+      }
+      contact.isRecorded =
+          loop().nowNanos() - contact.heardAt > RECORDED_AFTER_NANOS && disk.pendingWrites() == 0;
+    }
+    if (node.isLeader() && contact.checkedTerm != node.term()) {
+      contact.checkedTerm = node.term();
+      checkLeader(node);
+    }
+  }
+
+  private void checkLeader(SimNode leader) {
+    long groupId = history.newest().groupId();
+    if (groupId == 0 || leader.memberships().inForce().groupId() == groupId) {
+      return;
+    }
+    // A candidate of the first bootstrap may win a past term late. Its voters have the group's log.
+    List<SimNode> voters =
+        founders.stream().filter(node -> node == leader || isEmptyVoter(node, leader)).toList();
+    if (!isMajority(voters.size()) || voters.stream().allMatch(node -> node.disks() == 1)) {
+      return;
+    }
+    List<String> objections =
+        voters.stream().map(this::objection).filter(Objects::nonNull).toList();
+    if (!objections.isEmpty()) {
+      throw cluster.violation(
+          "I16",
+          "%s leads a second group beside the one that has committed %d entries, although %s"
+              .formatted(
+                  leader.nodeId(), cluster.ledger().lastIndex(), String.join(" and ", objections)));
+    }
+    loop().reached(WorldMark.UNDETECTABLE_BOOTSTRAP);
+    voters.forEach(SimNode::takeOut);
+    voters.forEach(this::rejoin);
+  }
+
+  private static boolean isEmptyVoter(SimNode node, SimNode leader) {
+    HardState state = node.disk().hardState();
+    return node.log().lastIndex() == 0
+        && state.term() == leader.term()
+        && leader.nodeId().equals(state.votedFor());
+  }
+
+  /** Returns why a node must not have taken part in a bootstrap, or null. */
+  private String objection(SimNode node) {
+    Contact contact = contacts.get(node.nodeId());
+    if (contact.isRecorded || contact.heardAt >= 0) {
+      return node.nodeId() + " has heard from that group";
+    }
+    if (node.options().getBootstrap() == Bootstrap.NEVER) {
+      return node.nodeId() + " has bootstrap NEVER";
+    }
+    long listenedNanos = node.machine().clock().nanoTime() - contact.startedAt;
+    return listenedNanos < 500_000_000L
+        ? "%s has listened for only %d ms".formatted(node.nodeId(), listenedNanos / 1_000_000)
+        : null;
+  }
+
+  private void rejoin(SimNode node) {
+    for (SimNode other : cluster.nodes()) {
+      if (other != node) {
+        cluster.network().reset(node.nodeId(), other.nodeId());
+      }
+    }
+    cluster.network().forgetLate();
+    node.machine().disk().empty();
+    node.bootstrapOnNewDisk(Bootstrap.NEVER);
+    cluster.boot(node);
+  }
+
+  private boolean isMajority(long count) {
+    return count > founders.size() / 2;
+  }
+
+  private SimLoop loop() {
+    return cluster.world().loop();
+  }
+}

@@ -1,0 +1,242 @@
+package io.vertxraft.testkit.run;
+
+import io.vertxraft.testkit.run.Trigger.State;
+import io.vertxraft.testkit.sim.SimRandom;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Draws what happens to a deployment over its life: it grows and shrinks, loses disks, changes its
+ * options and receives foreign traffic. Further faults wait for the states of each recovery. The
+ * result is a flat list, so any part of an episode can be left out.
+ */
+final class RecoveryDraw {
+  /** Election timeouts that an episode gets before the next one begins, at most. */
+  private static final int EPISODE_TIMEOUTS = 16;
+
+  /** Time for the bootstrap, beside some election timeouts. */
+  private static final long BOOTSTRAP_MS = 1_000;
+
+  private static final long SEEDS = 1L << 40;
+
+  private final SimRandom draw;
+  private final List<String> nodes;
+  private final int founders;
+  private final long timeoutMs;
+  private final List<Fault> faults = new ArrayList<>();
+
+  /** How many nodes, from the first on, are voters if all resizing so far has succeeded. */
+  private int size;
+
+  RecoveryDraw(SimRandom draw, List<String> nodes, int founders, long timeoutMs) {
+    this.draw = draw;
+    this.nodes = nodes;
+    this.founders = founders;
+    this.timeoutMs = timeoutMs;
+    this.size = founders;
+  }
+
+  /** Returns a length of a run that leaves time for one to three episodes. */
+  static long lengthMs(SimRandom draw, long timeoutMs) {
+    return BOOTSTRAP_MS + (8 + draw.between(1, 3) * EPISODE_TIMEOUTS) * timeoutMs;
+  }
+
+  /** Returns the faults drawn so far. */
+  List<Fault> faults() {
+    return faults;
+  }
+
+  /** Adds episodes of disk loss and resizing, and changes for the liveness phase. */
+  void addRecoveries(long ms) {
+    long at = BOOTSTRAP_MS + timeouts(2, 4);
+    if (founders < 3 && nodes.size() >= 3) {
+      resize(at, (int) draw.between(3, nodes.size()));
+      at += timeouts(3, 5);
+    }
+    for (; at < ms; at += timeouts(EPISODE_TIMEOUTS / 2, EPISODE_TIMEOUTS)) {
+      switch ((int) draw.below(nodes.size() > founders ? 5 : 3)) {
+        case 3 -> scaleDownAndUp(at);
+        case 4 -> change(at);
+        default -> loseDisk(at);
+      }
+    }
+    for (FaultKind trial :
+        List.of(
+            FaultKind.CHANGE_WITH_DISTANT_MEMBER,
+            FaultKind.CHANGE_WITH_FULL_DISK,
+            FaultKind.CHANGE_WITH_WRONG_NODE)) {
+      if (nodes.size() > founders && draw.chance(0.25)) {
+        add(0, trial, draw.below(SEEDS));
+      }
+    }
+  }
+
+  /** Adds options that differ between the nodes, from the start and by a rolling restart. */
+  void addOptions(long ms) {
+    boolean hasOwnLimits = draw.chance(0.5);
+    for (String node : nodes) {
+      add(0, FaultKind.SET_ELECTION_TIMEOUT, anyTimeoutMs(), node);
+      if (hasOwnLimits) {
+        add(0, FaultKind.SET_LIMITS, draw.below(SEEDS), node);
+      }
+    }
+    long at = draw.below(ms);
+    long rolledTo = anyTimeoutMs();
+    // The leader is left out, and isolated while it may still rely on what its followers promised.
+    long pauseMs = draw.chance(0.5) ? 0 : timeouts(0, 3);
+    for (String node : nodes) {
+      if (draw.chance(0.7)) {
+        add(at, FaultKind.SET_ELECTION_TIMEOUT, rolledTo, node);
+        add(at, FaultKind.KILL, 0, node);
+        add(at, FaultKind.RESTART, 0, node);
+        at += pauseMs;
+      }
+    }
+    for (long isolatedAt : List.of(at + draw.below(timeoutMs / 10), draw.below(ms))) {
+      add(isolatedAt, FaultKind.PARTITION, 0, Fault.LEADER);
+      add(isolatedAt + timeouts(2, 8), FaultKind.HEAL, 0);
+    }
+  }
+
+  /** Never shorter than the group's, which the heartbeat interval is drawn for. */
+  private long anyTimeoutMs() {
+    return draw.chance(0.5) ? timeoutMs : timeouts(1, 4);
+  }
+
+  /** Makes some or all nodes use bootstrap NEVER once their disk has been replaced. */
+  void addBootstrapModes() {
+    double never = draw.chance(0.5) ? 0 : draw.chance(0.5) ? 1 : 0.5;
+    for (String node : nodes) {
+      if (draw.chance(never)) {
+        add(0, FaultKind.SET_BOOTSTRAP, 1, node);
+      }
+    }
+  }
+
+  /** Adds traffic from a second group and from a non-member. */
+  void addForeignTraffic(long ms) {
+    List<String> reached = new ArrayList<>(List.of(anyVoter()));
+    nodes.stream()
+        .filter(node -> !reached.contains(node) && draw.chance(0.3))
+        .toList()
+        .forEach(reached::add);
+    faults.add(new Fault(1 + draw.below(ms), FaultKind.MISDIRECT, reached, draw.below(SEEDS)));
+    add(1 + draw.below(ms), FaultKind.FORWARD_AS_NON_MEMBER, draw.below(SEEDS), Fault.LEADER);
+  }
+
+  private void loseDisk(long start) {
+    String victim = founders == 1 && draw.chance(0.5) ? nodes.get(0) : anyVoter();
+    String lagging = anyVoter();
+    long at = start;
+    boolean lags = !lagging.equals(victim) && draw.chance(0.7);
+    if (lags) {
+      // A voter that is low on disk space answers heartbeats, so the leader keeps its quorum.
+      add(at, FaultKind.RUN_LOW, 0, lagging);
+      at += timeouts(1, 3);
+      add(at + timeouts(4, 8), FaultKind.FREE_DISK, 0, lagging);
+    }
+    add(at, FaultKind.LOSE_DISK, draw.chance(0.05) ? 1 : 0, victim);
+    if (draw.chance(0.3)) {
+      add(at, FaultKind.PARTITION, 0, victim);
+      add(at + timeouts(0, 3), FaultKind.HEAL, 0);
+    }
+    add(at + draw.below(timeoutMs / 4), FaultKind.RESTART, 0, victim);
+    State state = draw.chance(0.4) ? State.REFILL : anyOf(List.of(State.values()));
+    if (lags) {
+      when(at, state, 0, FaultKind.FREE_DISK, lagging);
+    }
+    strikeDuring(at, state);
+  }
+
+  /** The removed nodes return with empty disks, before they are added again. */
+  private void scaleDownAndUp(long start) {
+    int before = size;
+    resize(start, (int) draw.between(1, Math.max(1, before / 2)));
+    long at = start + timeouts(2, 4);
+    for (String node : nodes.subList(size, before)) {
+      add(at, FaultKind.LOSE_DISK, 0, node);
+      add(at + draw.below(timeoutMs), FaultKind.RESTART, 0, node);
+    }
+    if (draw.chance(0.7)) {
+      strikeDuring(at, State.FIRST_CONTACT);
+    }
+    at += timeouts(1, 8);
+    resize(at, (int) draw.between(Math.min(3, nodes.size()), nodes.size()));
+    strikeDuring(at, anyOf(List.of(State.values())));
+  }
+
+  private void change(long at) {
+    if (draw.chance(0.5)) {
+      resize(at, (int) draw.between(Math.min(3, nodes.size()), nodes.size()));
+    } else {
+      add(at, FaultKind.CHANGE_MEMBERS, draw.below(SEEDS), Fault.LEADER);
+    }
+    strikeDuring(at, anyOf(List.of(State.PROMOTION, State.JOINT, State.SNAPSHOT_INSTALL)));
+  }
+
+  /** Asks twice, in case there is no leader the first time. */
+  private void resize(long at, int newSize) {
+    size = newSize;
+    add(at, FaultKind.RESIZE, size, Fault.LEADER);
+    add(at + 2 * timeoutMs, FaultKind.RESIZE, size, Fault.LEADER);
+  }
+
+  /** Adds faults for the leader, the recovering node, or both, and what ends them. */
+  private void strikeDuring(long at, State state) {
+    long after = draw.chance(0.5) ? 0 : Swarm.magnitude(draw, 1, timeoutMs);
+    long over = after + timeouts(2, 10);
+    switch ((int) draw.below(7)) {
+      case 0, 1, 2 -> {
+        when(at, state, after, FaultKind.PARTITION, Fault.LEADER);
+        when(at, state, over, FaultKind.HEAL);
+      }
+      case 3, 4 -> {
+        when(at, state, after, draw.chance(0.5) ? FaultKind.CRASH : FaultKind.KILL, Fault.LEADER);
+        when(at, state, over, FaultKind.RESTART, Fault.LEADER);
+      }
+      case 5 -> {
+        when(at, state, after, FaultKind.LOSE_DISK, Fault.LEADER);
+        when(at, state, after + timeouts(0, 2), FaultKind.RESTART, Fault.LEADER);
+      }
+      default -> {}
+    }
+    switch ((int) draw.below(7)) {
+      case 0, 1, 2 ->
+          when(
+              at, state, after, draw.chance(0.5) ? FaultKind.CRASH : FaultKind.KILL, Fault.SUBJECT);
+      case 3 -> when(at, state, after, FaultKind.LOSE_DISK, Fault.SUBJECT);
+      case 4 -> {
+        when(
+            at,
+            state,
+            after,
+            draw.chance(0.5) ? FaultKind.PARTITION : FaultKind.RUN_LOW,
+            Fault.SUBJECT);
+        when(at, state, over, FaultKind.HEAL);
+        when(at, state, over, FaultKind.FREE_DISK, Fault.SUBJECT);
+      }
+      default -> {}
+    }
+    when(at, state, after + draw.below(timeoutMs), FaultKind.RESTART, Fault.SUBJECT);
+  }
+
+  private void add(long at, FaultKind kind, long value, String... ids) {
+    faults.add(new Fault(at, kind, List.of(ids), value));
+  }
+
+  private void when(long at, State state, long afterMs, FaultKind kind, String... ids) {
+    faults.add(new Fault(at, kind, List.of(ids), 0, new Trigger(state, afterMs)));
+  }
+
+  private long timeouts(int low, int high) {
+    return draw.between(low * timeoutMs, high * timeoutMs);
+  }
+
+  private String anyVoter() {
+    return anyOf(nodes.subList(0, size));
+  }
+
+  private <T> T anyOf(List<T> from) {
+    return from.get((int) draw.below(from.size()));
+  }
+}
