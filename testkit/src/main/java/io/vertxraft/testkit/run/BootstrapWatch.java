@@ -149,7 +149,8 @@ final class BootstrapWatch {
       return node.nodeId() + " has bootstrap NEVER";
     }
     long listenedNanos = node.machine().clock().nanoTime() - contact.startedAt;
-    return listenedNanos < 500_000_000L
+    // The simulated transport redials at once, so only the leader's next heartbeat is awaited.
+ return listenedNanos < node.options().getHeartbeatIntervalMs() * 1_000_000
         ? "%s has listened for only %d ms".formatted(node.nodeId(), listenedNanos / 1_000_000)
         : null;
   }

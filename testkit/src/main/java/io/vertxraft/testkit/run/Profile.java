@@ -7,9 +7,9 @@ import java.util.Set;
 
 /** Which families of faults a run may draw from. */
 public enum Profile {
-  /** All but those of snapshots; no snapshot is ever taken. */
-  DEFAULT(EnumSet.complementOf(EnumSet.of(FaultFamily.SNAPSHOTS))),
-  /** All of them, among members that take snapshots and cut their logs. */
+  /** All of them; in half of the runs, members take snapshots and compact their logs. */
+  DEFAULT(EnumSet.allOf(FaultFamily.class)),
+  /** All of them, with snapshots in every run and sessions in half of the runs. */
   SNAPSHOTS(EnumSet.allOf(FaultFamily.class)),
   /** What networks do. */
   NETWORK(
@@ -51,10 +51,9 @@ public enum Profile {
     this.families = Collections.unmodifiableSet(families);
   }
 
-  /** Whether members take snapshots. */
+  /** Returns whether members take snapshots, in all runs or in some. */
   public boolean takesSnapshots() {
-    return this == SNAPSHOTS || this == MEMBERS || this == RECOVERY;
-  }
+    return this == DEFAULT || this == SNAPSHOTS || this == MEMBERS || this == RECOVERY; }
 
   /** Whether clients of some runs use sessions. */
   public boolean usesSessions() {
@@ -76,7 +75,7 @@ public enum Profile {
 
   /** Returns whether some runs have disk loss of any node, unequal options and foreign traffic. */
   boolean hasRecoveries() {
-    return this == RECOVERY;
+    return this == DEFAULT || this == RECOVERY;
   }
 
   /** The families it allows, in their order. */
