@@ -152,7 +152,7 @@ final class MembershipTraffic {
     }
     MembershipEntry now = leader.memberships().inForce();
     return !now.isKnown()
-        || (!now.isChanging()
+        || (!now.isChanging() && !now.isJoint()
             && leader.commitIndex() >= leader.memberships().index()
             && now.configuration().learners().isEmpty()
             && cluster.nodes().stream()

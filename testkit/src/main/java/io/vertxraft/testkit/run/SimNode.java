@@ -1,5 +1,6 @@
 package io.vertxraft.testkit.run;
 
+import io.vertxraft.testkit.Probes;
 import io.vertxraft.Bootstrap;
 import io.vertxraft.LeaderLease;
 import io.vertxraft.Member;
@@ -50,6 +51,7 @@ public final class SimNode implements NodeProbe {
   private boolean keepsState;
   private boolean newer;
   private NodeRuntime runtime;
+ private Throwable failure;
 
   /** Number of the disk that is not this node's own; 0 if there was none. */
   private int strangeDisk;
@@ -71,6 +73,15 @@ public final class SimNode implements NodeProbe {
       this.options.setAddress("sim:" + machine.nodeId().substring(1));
     }
     this.nextOptions = new RaftOptions(this.options);
+  }
+
+  /** Keeps the cause of the node's failure for reports. */
+  private final class FailureRecorder implements Probe {
+    @Override
+    public boolean failed(Throwable cause) {
+      failure = cause;
+      return false;
+    }
   }
 
   /** Tells the oracles what the node's state machine does. */
@@ -163,7 +174,8 @@ public final class SimNode implements NodeProbe {
     if (disks() > 1 && bootstrapOnNewDisk == Bootstrap.NEVER) {
       options.setBootstrap(Bootstrap.NEVER);
     }
-    SimMachine.Life life = machine.boot();
+    failure = null;
+SimMachine.Life life = machine.boot();
     StateMachine paced =
         new PacedStateMachine(application, life.scheduler(), pace, savePauseNanos, savingHangs);
     RecordingStateMachine recording = new RecordingStateMachine(paced, new Reporter(oracles));
@@ -183,7 +195,7 @@ public final class SimNode implements NodeProbe {
             newer ? NewerVersion.storage(life.storage()) : life.storage(),
             newer ? NewerVersion.transport(life.transport()) : life.transport(),
             life.scheduler(),
-            probes.apply(this));
+            Probes.all(new FailureRecorder(), probes.apply(this)));
     runtime.start().onFailure(this::notStarted);
   }
 
@@ -264,15 +276,14 @@ public final class SimNode implements NodeProbe {
     if (!isRunning()) {
       return nodeId() + " is " + (machine.isUp() ? "up without serving" : "down");
     }
-    return "%s is %s%s of term %d, log ..%d, committed %d, applied %d"
+    return "%s is %s%s of term %d, log ..%d, committed %d, applied %d%s"
         .formatted(
             nodeId(),
             (machine.isFrozen() ? "frozen " : "") + (hasFailed() ? "ended " : ""),
             core().roleKind(),
             term(),
             lastIndex(),
-            commitIndex(),
-            appliedIndex());
+            commitIndex(), appliedIndex(), failure == null ? "" : " (" + failure + ")");
   }
 
   /** The machine the node runs on. */

@@ -42,7 +42,8 @@ final class NodeRecorder implements Probe {
             trace.emit(start(core));
           } else {
             trace.requireRunning(nodeId, this);
-            LogChange change = changeOf(core.log(), message);
+            forgetBefore(core.log().firstIndex());
+ LogChange change = changeOf(core.log(), message);
             NodeState state = NodeState.of(core);
             trace.emit(
                 new TraceEvent.Stepped(trace.now(), nodeId, step, from, message, state, change));
@@ -75,6 +76,14 @@ final class NodeRecorder implements Probe {
         NodeState.of(core),
         List.copyOf(known),
         core.eligibility().isDamaged());
+  }
+
+  /** Follows compaction and the installation of snapshots, which the trace does not show. */
+  private void forgetBefore(long newFirstIndex) {
+    if (newFirstIndex > firstIndex) {
+      known.subList(0, Math.min(known.size(), slot(newFirstIndex))).clear();
+      firstIndex = newFirstIndex;
+    }
   }
 
   private LogEntry recovered(LogView log, long index) {
