@@ -28,7 +28,8 @@ public final class BugBank {
     all.addAll(DirectoryBugs.all());
     all.addAll(MembershipBugs.all());
     all.addAll(ChangeOutcomeBugs.all());
-    all.addAll(PendingBugs.all());
+    all.addAll(RecoveryBugs.all());
+ all.addAll(PendingBugs.all());
     return List.copyOf(all);
   }
 

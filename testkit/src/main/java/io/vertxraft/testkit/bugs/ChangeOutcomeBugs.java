@@ -104,15 +104,14 @@ final class ChangeOutcomeBugs {
   private ChangeOutcomeBugs() {}
 
   static List<PlantedBug> all() {
-    return Stream.of(
+    return List.of(
             DISTANT_MEMBER_NEVER_PROMOTED,
             FULL_MEMBER_AWAITED_FOREVER,
             CHANGE_STOPS_WRITES,
             LEARNER_REMOVED_EARLY,
             UNKNOWN_ID_ACCEPTED,
             REMOVED_NODE_FORWARDS)
-        .map(bug -> bug.among(Profile.MEMBERS))
-        .toList();
+        ;
   }
 
   private static Future<Buffer> put(SimNode node, long sequence) {

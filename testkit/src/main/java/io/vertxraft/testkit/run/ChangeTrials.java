@@ -56,7 +56,7 @@ final class ChangeTrials {
       if (trial != null && cluster.nodes().size() >= 4) {
         run.workload().start(LOAD);
         trial.accept(new SimRandom(fault.value(), "trial"));
-        run.outcomes().check();
+        run.changes().check();
         played = true;
       }
     }
@@ -175,7 +175,7 @@ final class ChangeTrials {
     Throwable failure = null;
     for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
       failure = end(new MembershipChange(change), handicap);
-      if (failure == null || ChangeOutcomes.fulfils(run.history().newest(), change)) {
+      if (failure == null || ChangeRequests.fulfils(run.history().newest(), change)) {
         return;
       }
       cluster.run(2 * clock.unitMs());
@@ -191,7 +191,7 @@ final class ChangeTrials {
     require(() -> cluster.leader() != null, "no leader was elected when " + handicap);
     SimNode asked = cluster.leader();
     int life = asked.life();
-    Future<MembershipReport> outcome = run.outcomes().submit(asked, change);
+    Future<MembershipReport> outcome = run.changes().submit(asked, change);
     require(
         () ->
             (outcome.isComplete() || asked.life() != life) && !run.history().newest().isChanging(),

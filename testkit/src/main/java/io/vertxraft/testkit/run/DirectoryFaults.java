@@ -69,12 +69,14 @@ final class DirectoryFaults {
   }
 
   /**
-   * Any node loses its disk, once the group exists.
+   * Any node loses its disk. During the first election it must restart with bootstrap NEVER: in
+   * AUTO it would complete a majority that is empty and cannot know of the group.
    *
    * @param evenWithoutQuorum whether the loss may stop the group for good; safety must still hold
    */
   void lose(SimNode node, boolean evenWithoutQuorum) {
-    if (leavesQuorum(node) || (evenWithoutQuorum && history.newest().isKnown())) {
+    boolean isAllowed = history.newest().isKnown() ? evenWithoutQuorum || leavesQuorum(node) : founders >= 3 && node.neverBootstrapsAgain();
+ if (isAllowed) {
       wipe(node);
     }
   }

@@ -38,7 +38,7 @@ final class FaultInjector {
     this.foreign = foreign;
     this.random = cluster.world().loop().random("faults");
     this.groupId = plan.options().getGroupId();
-    this.members = new MembershipTraffic(cluster, run.outcomes(), plan);
+    this.members = new MembershipTraffic(cluster, run.changes(), plan);
     this.directories = new DirectoryFaults(cluster, run.history(), plan);
     this.options = new OptionFaults(cluster);
     BootstrapWatch bootstraps = new BootstrapWatch(cluster, run.history(), plan.members());

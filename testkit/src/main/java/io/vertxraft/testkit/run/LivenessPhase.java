@@ -1,5 +1,6 @@
 package io.vertxraft.testkit.run;
 
+import io.vertxraft.Bootstrap;
 import io.vertx.core.Future;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.SnapshotOptions;
@@ -87,9 +88,8 @@ final class LivenessPhase {
     Set<String> fragile = plan.fragile();
     Predicate<SimNode> isSolid =
         node -> ids.contains(node.nodeId()) && !fragile.contains(node.nodeId());
-    boolean outsiderBootstraps =
-        cluster.ledger().lastIndex() == 0
-            && cluster.nodes().stream().anyMatch(node -> node.log().lastIndex() > 0)
+    if (cluster.ledger().lastIndex() == 0 && cluster.nodes().stream().anyMatch(n -> n.disks() > 1)) { return false; }
+ boolean outsiderBootstraps = cluster.ledger().lastIndex() == 0 && cluster.nodes().stream().anyMatch(node -> node.log().lastIndex() > 0)
             && cluster.nodes().stream()
                 .filter(isSolid)
                 .allMatch(node -> node.log().lastIndex() == 0);
@@ -112,7 +112,7 @@ final class LivenessPhase {
     }
     // What was asked for last is still asked for until its time is up.
     cluster.run(plan.options().getApplyTimeoutMs() + unitMs);
-    MembershipTraffic members = new MembershipTraffic(cluster, run.outcomes(), plan);
+    MembershipTraffic members = new MembershipTraffic(cluster, run.changes(), plan);
     if (!areBack(members) && !(foundAnew() && areBack(members))) {
       if (!hasCountingQuorum()) {
         return false;
@@ -126,8 +126,8 @@ final class LivenessPhase {
     if (followersCanCatchUpUnderLoad() && new ChangeTrials(run, clock).play()) {
       clock.require(areBack(members), "the founders could not be made members again");
     }
-    if (!clock.happens(() -> run.outcomes().unanswered() == null, SERVES_WITHIN)) {
-      throw clock.violation("L3", run.outcomes().unanswered());
+    if (!clock.happens(() -> run.changes().unanswered() == null, SERVES_WITHIN)) {
+      throw clock.violation("L3", run.changes().unanswered());
     }
     return true;
   }
@@ -139,9 +139,9 @@ final class LivenessPhase {
   }
 
   /** A voter whose disk has lost entries abstains until it has them again. */
-  private boolean hasCountingQuorum() {
-    Set<String> fragile = plan.fragile();
-    return run.history()
+  private boolean hasCountingQuorum() { Set<String> fragile = plan.fragile();
+ long mayBootstrap = cluster.nodes().stream().limit(plan.members()).filter(node -> node.options().getBootstrap() == Bootstrap.AUTO).count();
+ return (cluster.ledger().lastIndex() > 0 || mayBootstrap > plan.members() / 2) && run.history()
         .isCountingQuorum(node -> !fragile.contains(node.nodeId()) || !node.hasLostEntries());
   }
 

@@ -22,7 +22,7 @@ final class MembershipTraffic {
   private static final int PATIENCE_TIMEOUTS = 5;
 
   private final SimCluster cluster;
-  private final ChangeOutcomes outcomes;
+  private final ChangeRequests changes;
   private final int founders;
   private final long electionTimeoutMs;
 
@@ -32,9 +32,9 @@ final class MembershipTraffic {
   /** Members that may lose what they have: never so many that a majority needs one of them. */
   private final Set<String> fragile;
 
-  MembershipTraffic(SimCluster cluster, ChangeOutcomes outcomes, SimulationPlan plan) {
+  MembershipTraffic(SimCluster cluster, ChangeRequests changes, SimulationPlan plan) {
     this.cluster = cluster;
-    this.outcomes = outcomes;
+    this.changes = changes;
     this.founders = plan.members();
     this.electionTimeoutMs = plan.options().getElectionTimeoutMs();
     this.fragile = plan.fragile();
@@ -78,14 +78,14 @@ final class MembershipTraffic {
         change.addLearner(comes);
       }
     }
-    outcomes.submit(node, change);
+    changes.submit(node, change);
   }
 
   /** Asks a node to make the first {@code size} nodes the only members. */
   void resize(SimNode node, int size) {
     List<String> ids = cluster.nodes().stream().limit(size).map(SimNode::nodeId).toList();
     if (isSolid(ids)) {
-      outcomes.submit(node, onlyVoters(ids));
+      changes.submit(node, onlyVoters(ids));
     }
   }
 
@@ -151,8 +151,7 @@ final class MembershipTraffic {
       return false;
     }
     MembershipEntry now = leader.memberships().inForce();
-    return !now.isKnown()
-        || (!now.isChanging() && !now.isJoint()
+    return !now.isKnown() || (!now.isChanging() && !now.isJoint()
             && leader.commitIndex() >= leader.memberships().index()
             && now.configuration().learners().isEmpty()
             && cluster.nodes().stream()
@@ -190,7 +189,7 @@ final class MembershipTraffic {
           following.put(node, node.life());
         }
       }
-      outcomes.submit(leader, onlyVoters(founderIds()));
+      changes.submit(leader, onlyVoters(founderIds()));
     }
   }
 }

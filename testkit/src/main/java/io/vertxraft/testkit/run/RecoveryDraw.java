@@ -11,13 +11,14 @@ import java.util.List;
  * result is a flat list, so any part of an episode can be left out.
  */
 final class RecoveryDraw {
-  /** Election timeouts that an episode gets before the next one begins, at most. */
-  private static final int EPISODE_TIMEOUTS = 16;
+  /** Election timeouts that an episode gets at most. A leader begins a refill after ten. */
+  private static final int EPISODE_TIMEOUTS = 24;
 
   /** Time for the bootstrap, beside some election timeouts. */
-  private static final long BOOTSTRAP_MS = 1_000;
+  private static final long BOOTSTRAP_MS = 200;
 
   private static final long SEEDS = 1L << 40;
+ private static final List<State> STATES = List.of(State.FIRST_CONTACT, State.REFILL, State.SNAPSHOT_INSTALL, State.PROMOTION, State.JOINT);
 
   private final SimRandom draw;
   private final List<String> nodes;
@@ -36,9 +37,9 @@ final class RecoveryDraw {
     this.size = founders;
   }
 
-  /** Returns a length of a run that leaves time for one to three episodes. */
+  /** Returns a length of a run that leaves time for a few episodes. */
   static long lengthMs(SimRandom draw, long timeoutMs) {
-    return BOOTSTRAP_MS + (8 + draw.between(1, 3) * EPISODE_TIMEOUTS) * timeoutMs;
+    return BOOTSTRAP_MS + (8 + draw.between(1, 2) * EPISODE_TIMEOUTS) * timeoutMs;
   }
 
   /** Returns the faults drawn so far. */
@@ -48,6 +49,7 @@ final class RecoveryDraw {
 
   /** Adds episodes of disk loss and resizing, and changes for the liveness phase. */
   void addRecoveries(long ms) {
+ if (founders >= 3 && draw.chance(0.4)) { disturbBootstrap(); }
     long at = BOOTSTRAP_MS + timeouts(2, 4);
     if (founders < 3 && nodes.size() >= 3) {
       resize(at, (int) draw.between(3, nodes.size()));
@@ -124,6 +126,25 @@ final class RecoveryDraw {
     add(1 + draw.below(ms), FaultKind.FORWARD_AS_NON_MEMBER, draw.below(SEEDS), Fault.LEADER);
   }
 
+  /** One initial member misses the bootstrap, or one loses its disk in the middle of it. */
+  private void disturbBootstrap() {
+    if (draw.chance(0.5)) {
+      add(0, FaultKind.PARTITION, 0, anyVoter());
+      add(timeouts(1, 6), FaultKind.HEAL, 0);
+    }
+    if (draw.chance(0.7)) {
+      nodes.forEach(node -> add(0, FaultKind.SET_BOOTSTRAP, 1, node));
+      long after = Swarm.magnitude(draw, 1, 30) - 1;
+      String victim = draw.chance(0.5) ? Fault.SUBJECT : anyVoter();
+      when(0, State.BOOTSTRAP, after, FaultKind.LOSE_DISK, victim);
+      when(0, State.BOOTSTRAP, after + timeouts(0, 1), FaultKind.RESTART, victim);
+      if (draw.chance(0.5)) {
+        when(0, State.BOOTSTRAP, after, FaultKind.PARTITION, Fault.LEADER);
+        when(0, State.BOOTSTRAP, timeouts(2, 5), FaultKind.HEAL);
+      }
+    }
+  }
+
   private void loseDisk(long start) {
     String victim = founders == 1 && draw.chance(0.5) ? nodes.get(0) : anyVoter();
     String lagging = anyVoter();
@@ -133,7 +154,7 @@ final class RecoveryDraw {
       // A voter that is low on disk space answers heartbeats, so the leader keeps its quorum.
       add(at, FaultKind.RUN_LOW, 0, lagging);
       at += timeouts(1, 3);
-      add(at + timeouts(4, 8), FaultKind.FREE_DISK, 0, lagging);
+      add(at + timeouts(12, 16), FaultKind.FREE_DISK, 0, lagging);
     }
     add(at, FaultKind.LOSE_DISK, draw.chance(0.05) ? 1 : 0, victim);
     if (draw.chance(0.3)) {
@@ -141,7 +162,7 @@ final class RecoveryDraw {
       add(at + timeouts(0, 3), FaultKind.HEAL, 0);
     }
     add(at + draw.below(timeoutMs / 4), FaultKind.RESTART, 0, victim);
-    State state = draw.chance(0.4) ? State.REFILL : anyOf(List.of(State.values()));
+    State state = draw.chance(0.4) ? State.REFILL : anyOf(STATES);
     if (lags) {
       when(at, state, 0, FaultKind.FREE_DISK, lagging);
     }
@@ -162,7 +183,7 @@ final class RecoveryDraw {
     }
     at += timeouts(1, 8);
     resize(at, (int) draw.between(Math.min(3, nodes.size()), nodes.size()));
-    strikeDuring(at, anyOf(List.of(State.values())));
+    strikeDuring(at, anyOf(STATES));
   }
 
   private void change(long at) {

@@ -7,4 +7,4 @@ record RunContext(
     Workload workload,
     Operator operator,
     MembershipHistory history,
-    ChangeOutcomes outcomes) {}
+    ChangeRequests changes) {}

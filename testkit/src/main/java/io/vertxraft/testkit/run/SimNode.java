@@ -260,6 +260,16 @@ SimMachine.Life life = machine.boot();
     return runtime != null && runtime.hasEnded();
   }
 
+  /** Returns why the current life has failed, or null. */
+  Throwable failure() {
+    return failure;
+  }
+
+  /** Returns whether the node would start with bootstrap NEVER on a new disk. */
+  boolean neverBootstrapsAgain() {
+    return bootstrapOnNewDisk == Bootstrap.NEVER;
+  }
+
   /** What the node says of itself. */
   NodeState state() {
     return CurrentMembers.state(options, core());

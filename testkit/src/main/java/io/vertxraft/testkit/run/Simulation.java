@@ -52,6 +52,7 @@ public final class Simulation {
       recording.attach(cluster);
     }
     cluster.probes(this::probeOf);
+ cluster.afterEachStep(this::checkNoError);
     cluster.clients().keys(plan.load().keys()).paddingMax(plan.load().paddingMax());
     if (plan.load().sessions()) {
       cluster.useSessions();
@@ -72,6 +73,13 @@ public final class Simulation {
     configure(plan.links());
     this.workload =
         application == null ? new KeyValueWorkload(cluster) : newApplicationWorkload(application);
+  }
+
+  /** After a stack overflow, the probe may lack the stack to report it. */
+  private void checkNoError(SimNode node) {
+    if (node.failure() instanceof StackOverflowError) {
+      throw cluster.violation("SELF", node.nodeId() + " failed by itself: " + node.failure());
+    }
   }
 
   /** What looks into a node's next life. */
@@ -153,13 +161,13 @@ public final class Simulation {
   private SimulationResult run() {
     Violation violation = null;
     try {
-      ChangeOutcomes outcomes = new ChangeOutcomes(cluster, history);
+      ChangeRequests changes = new ChangeRequests(cluster, history);
       RunContext run =
-          new RunContext(plan, cluster, workload, new Operator(cluster), history, outcomes);
+          new RunContext(plan, cluster, workload, new Operator(cluster), history, changes);
       new FaultInjector(run, foreign).run();
       probe.stopChoosing();
       new LivenessPhase(run).run();
-      outcomes.check();
+      changes.check();
       cluster.finish();
       workload.finish();
       if (recording != null) {

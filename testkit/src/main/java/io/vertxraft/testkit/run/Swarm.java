@@ -208,7 +208,7 @@ final class Swarm {
     RaftOptions options =
         new RaftOptions()
             .setGroupId("sim")
-            .setElectionTimeoutMs(draw.between(150, 1_000))
+            .setElectionTimeoutMs(draw.between(150, recovers ? 400 : 1_000))
             .setApplyTimeoutMs(5_000);
     options.setHeartbeatIntervalMs(
         draw.between(options.getElectionTimeoutMs() / 10, options.getElectionTimeoutMs() / 3));

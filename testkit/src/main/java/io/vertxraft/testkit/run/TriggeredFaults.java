@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 /** Holds faults that have a {@link Trigger}, and releases them when their state occurs. */
 final class TriggeredFaults {
   /** A fault waits for its state for this many election timeouts. */
-  private static final int PATIENCE_TIMEOUTS = 30;
+  private static final int PATIENCE_TIMEOUTS = 40;
 
   private static final long NANOS_PER_MS = 1_000_000;
 
@@ -112,7 +112,8 @@ final class TriggeredFaults {
 
   private static WorldMark markOf(Trigger.State state) {
     return switch (state) {
-      case FIRST_CONTACT -> WorldMark.FAULT_AT_FIRST_CONTACT;
+      case BOOTSTRAP -> WorldMark.FAULT_DURING_BOOTSTRAP;
+ case FIRST_CONTACT -> WorldMark.FAULT_AT_FIRST_CONTACT;
       case REFILL -> WorldMark.FAULT_DURING_REFILL;
       case SNAPSHOT_INSTALL -> WorldMark.FAULT_DURING_SNAPSHOT_INSTALL;
       case PROMOTION -> WorldMark.FAULT_BEFORE_PROMOTION;
@@ -123,7 +124,8 @@ final class TriggeredFaults {
   /** Returns the id of a node that is in the state, or null. */
   private String subjectOf(Trigger.State state) {
     return switch (state) {
-      case FIRST_CONTACT -> runningNode(this::isAtFirstContact);
+      case BOOTSTRAP -> runningNode(this::hasVotedInBootstrap);
+ case FIRST_CONTACT -> runningNode(this::isAtFirstContact);
       case REFILL -> runningNode(this::isHalfRefilled);
       case SNAPSHOT_INSTALL -> fetchingAt == loop.nowNanos() ? fetching : null;
       case PROMOTION -> memberOfLeader(TriggeredFaults::isBeforePromotion);
@@ -138,6 +140,10 @@ final class TriggeredFaults {
       }
     }
     return null;
+  }
+
+  private boolean hasVotedInBootstrap(SimNode node) {
+    return cluster.ledger().lastIndex() == 0 && node.votedFor() != null && !node.votedFor().equals(node.nodeId());
   }
 
   private boolean isAtFirstContact(SimNode node) {

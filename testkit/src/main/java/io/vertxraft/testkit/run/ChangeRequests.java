@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * Submits membership changes and checks I18: the outcome that the caller gets agrees with the
  * committed configurations.
  */
-final class ChangeOutcomes {
+final class ChangeRequests {
   /**
    * A change and its outcome.
    *
@@ -29,7 +29,7 @@ final class ChangeOutcomes {
   private final MembershipHistory history;
   private final List<Request> requests = new ArrayList<>();
 
-  ChangeOutcomes(SimCluster cluster, MembershipHistory history) {
+  ChangeRequests(SimCluster cluster, MembershipHistory history) {
     this.cluster = cluster;
     this.history = history;
   }

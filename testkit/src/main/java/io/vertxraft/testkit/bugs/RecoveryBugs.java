@@ -1,0 +1,222 @@
+package io.vertxraft.testkit.bugs;
+
+import java.util.ArrayList;
+import io.vertxraft.testkit.run.Fault;
+import io.vertxraft.testkit.run.FaultKind;
+import java.util.List;
+import io.vertxraft.testkit.run.SimCluster;
+import io.vertxraft.testkit.run.SimNode;
+import io.vertxraft.testkit.run.Simulation;
+import io.vertxraft.testkit.run.SimulationPlan;
+import io.vertxraft.testkit.run.SimulationResult;
+import io.vertxraft.testkit.run.Trigger;
+import static io.vertxraft.testkit.bugs.SourceEdit.consensus;
+import static io.vertxraft.testkit.bugs.SourceEdit.runtime;
+
+import io.vertxraft.testkit.run.SimulationPlan.Ending;
+import io.vertxraft.testkit.run.SimulationPlan.Links;
+import io.vertxraft.testkit.run.SimulationPlan.Load;
+import io.vertxraft.testkit.run.SimulationPlan.Machine;
+import io.vertxraft.testkit.run.SimulationPlan.Saving;
+import io.vertxraft.testkit.run.Trigger.State;
+import java.util.Collections;
+
+/** Bugs in disk loss, bootstrap, leases with unequal timeouts, and traffic from outside the group. */
+final class RecoveryBugs {
+  private static final String SOURCE = "an earlier version";
+
+  private static final PlantedBug WIPED_VOTER_COUNTS_ITSELF =
+      new PlantedBug(
+          "wiped-voter-counts-itself",
+          SOURCE,
+          "A half-refilled node counts its own vote by an entry that names its lost disk.",
+          List.of(
+              consensus(
+                  "Voters",
+                  "return inForce.isKnown() ?",
+                  "return inForce.isKnown() && !id.equals(state.nodeId()) ?")),
+          RecoveryBugs::theLeaderIsCutOffDuringARefill,
+          "I5");
+
+  private static final PlantedBug BOOTSTRAP_WITHOUT_LISTENING =
+      new PlantedBug(
+          "bootstrap-without-listening",
+          SOURCE,
+          "A sole founder that has lost its disk elects itself before its group can reach it.",
+          List.of(consensus("BootstrapGuard", "listens = true;", "")),
+          RecoveryBugs::theFounderOfAGrownGroupLosesItsDisk,
+          "I16");
+
+  private static final PlantedBug EXISTING_GROUP_FORGOTTEN =
+      new PlantedBug(
+          "existing-group-forgotten",
+          SOURCE,
+          "An empty node forgets after two election timeouts that its group exists.",
+          List.of(
+              consensus("BootstrapGuard", "private boolean listens;", "private boolean listens;\n  private long heardAt;"),
+              consensus("BootstrapGuard", "discovered(origin.groupId(), now);", "heardAt = now;\n      discovered(origin.groupId(), now);"),
+              consensus(
+                  "BootstrapGuard",
+                  "return isWilling() && !isListening(now);",
+                  "if (heardAt != 0 && now - heardAt > 2 * state.settings().electionTimeoutNanos()) {\n"
+                      + "      existingGroup = 0;\n    }\n    return isWilling() && !isListening(now);")),
+          () -> emptyNodesLoseTheOnlyMember(false),
+          "I16");
+
+  private static final PlantedBug EXISTING_GROUP_NOT_RECORDED =
+      new PlantedBug(
+          "existing-group-not-recorded",
+          SOURCE,
+          "An empty node forgets at a restart that its group exists.",
+          List.of(consensus("BootstrapGuard", "state.effects().discovered(group);", "")),
+          () -> emptyNodesLoseTheOnlyMember(true),
+          "I16");
+
+  private static final PlantedBug LEASE_BY_OWN_TIMEOUT =
+      new PlantedBug(
+          "lease-by-own-timeout",
+          SOURCE,
+          "A lease lasts for the leader's election timeout, whatever the followers promised.",
+          List.of(consensus("Lease", "stated == 0 ? timeout : Math.min(stated, timeout)", "timeout")),
+          () -> aLeaderWithALongTimeoutIsCutOff(false),
+          "I10");
+
+  private static final PlantedBug PROMISE_SHORTENED_BY_A_RESTART =
+      new PlantedBug(
+          "promise-shortened-by-a-restart",
+          SOURCE,
+          "A follower that restarts with a shorter election timeout cuts its lease promise short.",
+          List.of(
+              consensus(
+                  "MemberState",
+                  "facts.promiseNanos() > 0 ? facts.promiseNanos() : eligibility.promiseNanos()",
+                  "eligibility.promiseNanos()")),
+          () -> aLeaderWithALongTimeoutIsCutOff(true),
+          "I10");
+
+  private static final PlantedBug FOREIGN_LEADER_STOPS_A_MEMBER =
+      new PlantedBug(
+          "foreign-leader-stops-a-member",
+          SOURCE,
+          "A member that hears the leader of another group takes its own directory for wrong.",
+          List.of(
+              runtime(
+                  "PeerIntroductions",
+                  "foreignGroups.heardForeign(from, sender, message);",
+                  "foreignGroups.heardForeign(from, sender, message);\n"
+                      + "    if (MemberIdentity.isOfLeader(message)) {\n"
+                      + "      endSoon(() -> foreignGroups.wrongDirectory(sender.groupId()), () -> true);\n    }")),
+          () -> play(3, at(2_000, FaultKind.MISDIRECT, 1, "n1", "n2", "n3")),
+          "I17");
+
+  private static final PlantedBug NON_MEMBER_OBEYED =
+      new PlantedBug(
+          "non-member-obeyed",
+          SOURCE,
+          "A leader accepts the commands and membership changes that a non-member forwards.",
+          List.of(runtime("MessageReceiver", "!parts.core().takesCommandsOf(from, origin)", "false")),
+          () -> play(3, at(2_000, FaultKind.FORWARD_AS_NON_MEMBER, 1, Fault.LEADER)),
+          "I17");
+
+  private RecoveryBugs() {}
+
+  static List<PlantedBug> all() {
+    return List.of(
+        WIPED_VOTER_COUNTS_ITSELF,
+        BOOTSTRAP_WITHOUT_LISTENING,
+        EXISTING_GROUP_FORGOTTEN,
+        EXISTING_GROUP_NOT_RECORDED,
+        LEASE_BY_OWN_TIMEOUT,
+        PROMISE_SHORTENED_BY_A_RESTART,
+        FOREIGN_LEADER_STOPS_A_MEMBER,
+        NON_MEMBER_OBEYED);
+  }
+
+  private static void theLeaderIsCutOffDuringARefill() {
+    play(
+        3,
+        at(1_000, FaultKind.RUN_LOW, 0, "n2"),
+        at(2_500, FaultKind.LOSE_DISK, 0, "n3"),
+        at(2_500, FaultKind.RESTART, 0, "n3"),
+        duringRefill(FaultKind.FREE_DISK, "n2"),
+        duringRefill(FaultKind.PARTITION, "n1"),
+        duringRefill(FaultKind.KILL, "n3"),
+        duringRefill(FaultKind.RESTART, "n3"));
+  }
+
+  private static void theFounderOfAGrownGroupLosesItsDisk() {
+    play(
+        1,
+        at(1_000, FaultKind.RESIZE, 3, "n1"),
+        at(3_000, FaultKind.LOSE_DISK, 0, "n1"),
+        at(4_000, FaultKind.RESTART, 0, "n1"));
+  }
+
+  /** The group is scaled down to n1. The others return empty, reach n1, and then n1 stops. */
+  private static void emptyNodesLoseTheOnlyMember(boolean theyRestart) {
+    play(
+        3,
+        at(1_000, FaultKind.RESIZE, 1, Fault.LEADER),
+        at(2_500, FaultKind.LOSE_DISK, 0, "n2"),
+        at(2_500, FaultKind.LOSE_DISK, 0, "n3"),
+        at(2_600, FaultKind.RESTART, 0, "n2"),
+        at(2_600, FaultKind.RESTART, 0, "n3"),
+        at(4_000, FaultKind.CRASH, 0, "n1"),
+        at(4_000, theyRestart ? FaultKind.KILL : FaultKind.RESTART, 0, "n2"),
+        at(4_000, theyRestart ? FaultKind.KILL : FaultKind.RESTART, 0, "n3"),
+        at(4_100, FaultKind.RESTART, 0, "n2"),
+        at(4_100, FaultKind.RESTART, 0, "n3"));
+  }
+
+  /**
+   * A rolling change shortens the election timeout of the followers.
+   *
+   * @param atOnce whether n1 is cut off during their restart, rather than some time after it
+   */
+  private static void aLeaderWithALongTimeoutIsCutOff(boolean atOnce) {
+    SimCluster cluster = Stories.ledByFirst(Stories.options().setElectionTimeoutMs(2_000));
+    cluster.node("n1").runtime().leaderLease();
+    cluster.run(2_000);
+    for (String follower : List.of("n2", "n3")) {
+      SimNode node = cluster.node(follower);
+      node.nextOptions().setElectionTimeoutMs(200);
+      node.machine().crash();
+      cluster.boot(node);
+    }
+    if (!atOnce) {
+      cluster.run(5_000);
+      cluster.node("n1").runtime().leaderLease();
+      cluster.run(500);
+    }
+    cluster.network().isolate("n1");
+    cluster.run(5_000);
+  }
+
+  private static Fault at(long ms, FaultKind kind, long value, String... nodes) {
+    return new Fault(ms, kind, List.of(nodes), value);
+  }
+
+  private static Fault duringRefill(FaultKind kind, String node) {
+    return new Fault(2_500, kind, List.of(node), 0, new Trigger(State.REFILL, 0));
+  }
+
+  /** Runs faults on three nodes, of which n1 is preferred as leader. */
+  private static void play(int founders, Fault... faults) {
+    List<Machine> machines = new ArrayList<>(List.of(new Machine(1, 100_000, 2, Saving.QUICK)));
+    machines.addAll(Collections.nCopies(2, new Machine(1, 100_000, 1, Saving.QUICK)));
+    SimulationResult result =
+        Simulation.run(
+            new SimulationPlan(
+                1,
+                8_000,
+                founders,
+                Stories.options().setAppendEntriesMax(2).setReplicationMessagesInFlightMax(1).setApplyTimeoutMs(1_000),
+                new Links(500_000, 100_000, true, 0, 0, 0, 1, 0),
+                machines,
+                new Load(20, 64, 0),
+                List.of(),
+                List.of(faults),
+                new Ending(List.of("n1", "n2", "n3").subList(0, founders), List.of(), List.of())));
+    Stories.require(result.ok(), result.rule(), result.violation());
+  }
+}
