@@ -55,7 +55,7 @@ final class SimulatorOptions {
       paramLabel = "NAME",
       defaultValue = "default",
       description =
-          "faults to draw from: default, snapshots, network, disk, members, directories, clock, calm")
+          "faults to draw from: default, snapshots, network, disk, members, directories, recovery, clock, calm")
   private String profileName;
 
   @Option(
@@ -107,7 +107,7 @@ final class SimulatorOptions {
 
   @Option(
       names = "--spec",
-      description = "check each run's protocol trace against the Raft specification as well")
+      description = "check each run's protocol trace against the Raft specification as well; leaves out snapshots and replaced disks")
   private boolean spec;
 
   @Option(
@@ -233,7 +233,7 @@ final class SimulatorOptions {
       throw invalid(
           "--profile",
           profileName,
-          "default, snapshots, network, disk, members, directories, clock or calm");
+          "default, snapshots, network, disk, members, directories, recovery, clock or calm");
     }
   }
 

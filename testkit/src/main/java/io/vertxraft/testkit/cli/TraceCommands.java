@@ -28,10 +28,9 @@ final class TraceCommands {
   }
 
   /** Runs a plan and writes its trace. */
-  static SimulationResult record(SimulationPlan plan, Path file, PrintStream out) {
-    SimulationResult result;
+  static SimulationResult record(SimulationPlan plan, boolean spec, Path file, PrintStream out) { Recording recording = spec ? Recording.againstSpecification() : Recording.ofTimeline(); SimulationResult result;
     try (TraceFile trace = new TraceFile(file)) {
-      result = Simulation.run(plan, Recording.ofTimeline().writeTo(trace));
+      result = Simulation.run(plan, recording.writeTo(trace));
     }
     out.println("trace written to " + file);
     return result;

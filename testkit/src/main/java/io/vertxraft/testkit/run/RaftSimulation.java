@@ -69,7 +69,7 @@ public final class RaftSimulation<S extends StateMachine> {
     return this;
   }
 
-  /** Sets which faults may strike; all by default. */
+  /** Sets which faults may strike; by default all, with snapshots in half of the runs. */
   public RaftSimulation<S> profile(Profile newProfile) {
     this.profile = newProfile;
     return this;

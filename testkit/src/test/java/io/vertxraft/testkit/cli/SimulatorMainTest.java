@@ -50,7 +50,7 @@ class SimulatorMainTest {
   void aSeedWritesATraceThatTheSpecificationAccepts() throws InterruptedException {
     String trace = directory.resolve("trace.ndjson").toString();
 
-    assertThat(run("--seed", "3", "--time", "5s", "--trace", trace)).isZero();
+    assertThat(run("--seed", "3", "--time", "5s", "--spec", "--trace", trace)).isZero();
     assertThat(run("--check-trace", trace)).isZero();
 
     assertThat(output()).contains("trace written to", "transitions checked, ok");
@@ -59,7 +59,7 @@ class SimulatorMainTest {
   @Test
   void aTraceThatWasTamperedWithIsRefused() throws InterruptedException, IOException {
     Path trace = directory.resolve("trace.ndjson");
-    run("--seed", "3", "--time", "5s", "--trace", trace.toString());
+    run("--seed", "3", "--time", "5s", "--spec", "--trace", trace.toString());
     String text = Files.readString(trace);
     Files.writeString(trace, text.replaceFirst("\"role\":\"CANDIDATE\"", "\"role\":\"LEADER\""));
 
