@@ -210,8 +210,9 @@ public final class MembershipRequests {
           call.report = new MembershipReport(answer.getJsonObject("report"));
         }
         // A leader of an earlier version also says DONE of a request that was given up.
-        look(call);
-        end(call, null);
+        MembershipEntry.Ended last = outcomes.ended();
+        boolean givenUp = last.requestId() == id(call) && last.outcome() != Outcome.DONE;
+        end(call, givenUp ? withdrawn(last.cause()) : null);
       }
       case ENDED -> end(call, withdrawn(why));
       case NOT_YET -> later(call, "the leader is not ready for it");
