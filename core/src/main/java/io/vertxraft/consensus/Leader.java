@@ -450,7 +450,8 @@ final class Leader extends Role {
     if (!snapshots.canOffer() || state.chooses(Choice.RENEW_SNAPSHOT)) {
       state.reached(Mark.SNAPSHOT_WANTED);
       state.effects().wantSnapshot();
-    } else if (!follower.probing()) {
+    } else if (!follower.probing() && !follower.isSuperseded()) {
+      // The replies of a new directory are ignored, so it would install one snapshot after another.
       follower.probeSent();
       state
           .effects()

@@ -126,6 +126,11 @@ public final class Progress {
     return incarnation == wanted;
   }
 
+  /** Returns whether another directory has answered for the follower since its own last did. */
+  boolean isSuperseded() {
+    return other != null && other.heardAt() - lastContact > 0;
+  }
+
   /** Whether an answer comes from the directory that is written to; notes if it does not. */
   boolean isFrom(long answering, long now) {
     if (incarnation == 0) {
