@@ -29,7 +29,7 @@ public final class BugBank {
     all.addAll(MembershipBugs.all());
     all.addAll(ChangeOutcomeBugs.all());
     all.addAll(RecoveryBugs.all());
- all.addAll(PendingBugs.all());
+    all.addAll(PendingBugs.all());
     return List.copyOf(all);
   }
 

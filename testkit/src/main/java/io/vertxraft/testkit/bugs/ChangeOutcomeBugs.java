@@ -14,14 +14,12 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.MembershipChange;
 import io.vertxraft.MembershipReport;
-import io.vertxraft.testkit.run.Profile;
 import io.vertxraft.testkit.run.SimCluster;
 import io.vertxraft.testkit.run.SimNode;
 import io.vertxraft.testkit.sim.SimCommand;
 import io.vertxraft.testkit.sim.SimCommand.Operation;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** Bugs that make a membership change hang, stop writes or report a false outcome. */
 final class ChangeOutcomeBugs {
@@ -105,13 +103,12 @@ final class ChangeOutcomeBugs {
 
   static List<PlantedBug> all() {
     return List.of(
-            DISTANT_MEMBER_NEVER_PROMOTED,
-            FULL_MEMBER_AWAITED_FOREVER,
-            CHANGE_STOPS_WRITES,
-            LEARNER_REMOVED_EARLY,
-            UNKNOWN_ID_ACCEPTED,
-            REMOVED_NODE_FORWARDS)
-        ;
+        DISTANT_MEMBER_NEVER_PROMOTED,
+        FULL_MEMBER_AWAITED_FOREVER,
+        CHANGE_STOPS_WRITES,
+        LEARNER_REMOVED_EARLY,
+        UNKNOWN_ID_ACCEPTED,
+        REMOVED_NODE_FORWARDS);
   }
 
   private static Future<Buffer> put(SimNode node, long sequence) {

@@ -1,27 +1,30 @@
 package io.vertxraft.testkit.bugs;
 
-import java.util.ArrayList;
+import static io.vertxraft.testkit.bugs.SourceEdit.consensus;
+import static io.vertxraft.testkit.bugs.SourceEdit.runtime;
+
 import io.vertxraft.testkit.run.Fault;
 import io.vertxraft.testkit.run.FaultKind;
-import java.util.List;
 import io.vertxraft.testkit.run.SimCluster;
 import io.vertxraft.testkit.run.SimNode;
 import io.vertxraft.testkit.run.Simulation;
 import io.vertxraft.testkit.run.SimulationPlan;
-import io.vertxraft.testkit.run.SimulationResult;
-import io.vertxraft.testkit.run.Trigger;
-import static io.vertxraft.testkit.bugs.SourceEdit.consensus;
-import static io.vertxraft.testkit.bugs.SourceEdit.runtime;
-
 import io.vertxraft.testkit.run.SimulationPlan.Ending;
 import io.vertxraft.testkit.run.SimulationPlan.Links;
 import io.vertxraft.testkit.run.SimulationPlan.Load;
 import io.vertxraft.testkit.run.SimulationPlan.Machine;
 import io.vertxraft.testkit.run.SimulationPlan.Saving;
+import io.vertxraft.testkit.run.SimulationResult;
+import io.vertxraft.testkit.run.Trigger;
 import io.vertxraft.testkit.run.Trigger.State;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
 
-/** Bugs in disk loss, bootstrap, leases with unequal timeouts, and traffic from outside the group. */
+/**
+ * Bugs in disk loss, bootstrap, leases with unequal timeouts, and traffic from outside the group.
+ */
 final class RecoveryBugs {
   private static final String SOURCE = "an earlier version";
 
@@ -53,14 +56,21 @@ final class RecoveryBugs {
           SOURCE,
           "An empty node forgets after two election timeouts that its group exists.",
           List.of(
-              consensus("BootstrapGuard", "private boolean listens;", "private boolean listens;\n  private long heardAt;"),
-              consensus("BootstrapGuard", "discovered(origin.groupId(), now);", "heardAt = now;\n      discovered(origin.groupId(), now);"),
+              consensus(
+                  "BootstrapGuard",
+                  "private boolean listens;",
+                  "private boolean listens;\n  private long heardAt;"),
+              consensus(
+                  "BootstrapGuard",
+                  "discovered(origin.groupId(), now);",
+                  "heardAt = now;\n      discovered(origin.groupId(), now);"),
+              consensus("RaftCore", " || state.bootstrap().knowsOfGroup()", ""),
               consensus(
                   "BootstrapGuard",
                   "return isWilling() && !isListening(now);",
                   "if (heardAt != 0 && now - heardAt > 2 * state.settings().electionTimeoutNanos()) {\n"
                       + "      existingGroup = 0;\n    }\n    return isWilling() && !isListening(now);")),
-          () -> emptyNodesLoseTheOnlyMember(false),
+          RecoveryBugs::emptyNodesLoseTheOnlyMember,
           "I16");
 
   private static final PlantedBug EXISTING_GROUP_NOT_RECORDED =
@@ -69,7 +79,7 @@ final class RecoveryBugs {
           SOURCE,
           "An empty node forgets at a restart that its group exists.",
           List.of(consensus("BootstrapGuard", "state.effects().discovered(group);", "")),
-          () -> emptyNodesLoseTheOnlyMember(true),
+          RecoveryBugs::emptyNodesRestartWithoutTheOnlyMember,
           "I16");
 
   private static final PlantedBug LEASE_BY_OWN_TIMEOUT =
@@ -77,7 +87,8 @@ final class RecoveryBugs {
           "lease-by-own-timeout",
           SOURCE,
           "A lease lasts for the leader's election timeout, whatever the followers promised.",
-          List.of(consensus("Lease", "stated == 0 ? timeout : Math.min(stated, timeout)", "timeout")),
+          List.of(
+              consensus("Lease", "stated == 0 ? timeout : Math.min(stated, timeout)", "timeout")),
           () -> aLeaderWithALongTimeoutIsCutOff(false),
           "I10");
 
@@ -114,7 +125,8 @@ final class RecoveryBugs {
           "non-member-obeyed",
           SOURCE,
           "A leader accepts the commands and membership changes that a non-member forwards.",
-          List.of(runtime("MessageReceiver", "!parts.core().takesCommandsOf(from, origin)", "false")),
+          List.of(
+              runtime("MessageReceiver", "!parts.core().takesCommandsOf(from, origin)", "false")),
           () -> play(3, at(2_000, FaultKind.FORWARD_AS_NON_MEMBER, 1, Fault.LEADER)),
           "I17");
 
@@ -152,20 +164,34 @@ final class RecoveryBugs {
         at(4_000, FaultKind.RESTART, 0, "n1"));
   }
 
-  /** The group is scaled down to n1. The others return empty, reach n1, and then n1 stops. */
-  private static void emptyNodesLoseTheOnlyMember(boolean theyRestart) {
-    play(
-        3,
-        at(1_000, FaultKind.RESIZE, 1, Fault.LEADER),
-        at(2_500, FaultKind.LOSE_DISK, 0, "n2"),
-        at(2_500, FaultKind.LOSE_DISK, 0, "n3"),
-        at(2_600, FaultKind.RESTART, 0, "n2"),
-        at(2_600, FaultKind.RESTART, 0, "n3"),
+  /** The others return empty and reach n1 after their startup handshake. Then n1 stops. */
+  private static void emptyNodesLoseTheOnlyMember() {
+    scaleDownAndEmpty(
+        at(2_600, FaultKind.PARTITION, 0, "n2"),
+        at(2_600, FaultKind.PARTITION, 0, "n3"),
+        at(3_000, FaultKind.HEAL, 0),
+        at(4_000, FaultKind.CRASH, 0, "n1"));
+  }
+
+  private static void emptyNodesRestartWithoutTheOnlyMember() {
+    scaleDownAndEmpty(
         at(4_000, FaultKind.CRASH, 0, "n1"),
-        at(4_000, theyRestart ? FaultKind.KILL : FaultKind.RESTART, 0, "n2"),
-        at(4_000, theyRestart ? FaultKind.KILL : FaultKind.RESTART, 0, "n3"),
+        at(4_000, FaultKind.KILL, 0, "n2"),
+        at(4_000, FaultKind.KILL, 0, "n3"),
         at(4_100, FaultKind.RESTART, 0, "n2"),
         at(4_100, FaultKind.RESTART, 0, "n3"));
+  }
+
+  /** Scales a group of three down to n1, and restarts the others empty before further faults. */
+  private static void scaleDownAndEmpty(Fault... further) {
+    Stream<Fault> first =
+        Stream.of(
+            at(1_000, FaultKind.RESIZE, 1, Fault.LEADER),
+            at(2_500, FaultKind.LOSE_DISK, 0, "n2"),
+            at(2_500, FaultKind.LOSE_DISK, 0, "n3"),
+            at(2_600, FaultKind.RESTART, 0, "n2"),
+            at(2_600, FaultKind.RESTART, 0, "n3"));
+    play(3, Stream.concat(first, Stream.of(further)).toArray(Fault[]::new));
   }
 
   /**
@@ -210,7 +236,10 @@ final class RecoveryBugs {
                 1,
                 8_000,
                 founders,
-                Stories.options().setAppendEntriesMax(2).setReplicationMessagesInFlightMax(1).setApplyTimeoutMs(1_000),
+                Stories.options()
+                    .setAppendEntriesMax(2)
+                    .setReplicationMessagesInFlightMax(1)
+                    .setApplyTimeoutMs(1_000),
                 new Links(500_000, 100_000, true, 0, 0, 0, 1, 0),
                 machines,
                 new Load(20, 64, 0),

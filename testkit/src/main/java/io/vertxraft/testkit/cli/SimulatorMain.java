@@ -173,7 +173,9 @@ public final class SimulatorMain {
   /** Runs one plan and shows what can be known about it. */
   private int detail(SimulationPlan plan) throws IOException {
     SimulationResult result =
-        options.trace() == null ? run(plan) : TraceCommands.record(plan, options.spec(), options.trace(), out);
+        options.trace() == null
+            ? run(plan)
+            : TraceCommands.record(plan, options.spec(), options.trace(), out);
     out.println(result);
     if (options.marks()) {
       result

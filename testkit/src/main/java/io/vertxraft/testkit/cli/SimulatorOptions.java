@@ -107,7 +107,8 @@ final class SimulatorOptions {
 
   @Option(
       names = "--spec",
-      description = "check each run's protocol trace against the Raft specification as well; leaves out snapshots and replaced disks")
+      description =
+          "check each run's protocol trace against the Raft specification as well; leaves out snapshots and replaced disks")
   private boolean spec;
 
   @Option(

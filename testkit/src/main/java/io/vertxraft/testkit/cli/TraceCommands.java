@@ -28,7 +28,9 @@ final class TraceCommands {
   }
 
   /** Runs a plan and writes its trace. */
-  static SimulationResult record(SimulationPlan plan, boolean spec, Path file, PrintStream out) { Recording recording = spec ? Recording.againstSpecification() : Recording.ofTimeline(); SimulationResult result;
+  static SimulationResult record(SimulationPlan plan, boolean spec, Path file, PrintStream out) {
+    Recording recording = spec ? Recording.againstSpecification() : Recording.ofTimeline();
+    SimulationResult result;
     try (TraceFile trace = new TraceFile(file)) {
       result = Simulation.run(plan, recording.writeTo(trace));
     }

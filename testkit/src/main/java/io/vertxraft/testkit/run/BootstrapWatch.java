@@ -150,7 +150,7 @@ final class BootstrapWatch {
     }
     long listenedNanos = node.machine().clock().nanoTime() - contact.startedAt;
     // The simulated transport redials at once, so only the leader's next heartbeat is awaited.
- return listenedNanos < node.options().getHeartbeatIntervalMs() * 1_000_000
+    return listenedNanos < node.options().getHeartbeatIntervalMs() * 1_000_000
         ? "%s has listened for only %d ms".formatted(node.nodeId(), listenedNanos / 1_000_000)
         : null;
   }

@@ -57,7 +57,9 @@ public final class Coverage {
                   && (profile.changesMembers() || !isAboutMembers(mark))
                   && (profile.hasRecoveries() || !isAboutRecoveries(mark))
                   // What tells the histories apart may be in snapshots by then.
-                  && (profile == Profile.DEFAULT || !profile.takesSnapshots() || !mark.equals(WorldMark.DISK_OF_ANOTHER_HISTORY_MOUNTED.name()))
+                  && (profile == Profile.DEFAULT
+                      || !profile.takesSnapshots()
+                      || !mark.equals(WorldMark.DISK_OF_ANOTHER_HISTORY_MOUNTED.name()))
                   && (profile.usesSessions() || !mark.equals(WorldMark.STREAM_ANSWERED.name()));
           if (count == 0 && reachable && !isTooRare(mark)) {
             missed.add(mark);

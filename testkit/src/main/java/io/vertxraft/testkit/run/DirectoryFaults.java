@@ -42,7 +42,7 @@ final class DirectoryFaults {
     this.options = plan.options();
     this.founders = plan.members();
     this.fragile = plan.fragile();
-    this.membersStay = plan.spares() == 0;
+    this.membersStay = !plan.changesMembers();
     this.versionsStay =
         plan.faults().stream().noneMatch(fault -> fault.kind() == FaultKind.UPGRADE);
   }
@@ -75,8 +75,11 @@ final class DirectoryFaults {
    * @param evenWithoutQuorum whether the loss may stop the group for good; safety must still hold
    */
   void lose(SimNode node, boolean evenWithoutQuorum) {
-    boolean isAllowed = history.newest().isKnown() ? evenWithoutQuorum || leavesQuorum(node) : founders >= 3 && node.neverBootstrapsAgain();
- if (isAllowed) {
+    boolean isAllowed =
+        history.newest().isKnown()
+            ? evenWithoutQuorum || leavesQuorum(node)
+            : founders >= 3 && node.neverBootstrapsAgain();
+    if (isAllowed) {
       wipe(node);
     }
   }

@@ -115,7 +115,7 @@ final class FaultInjector {
           options.strike(fault, target(fault.node()));
       case MISDIRECT ->
           foreign.misdirect(
-              fault.nodes(), fault.value(), plan.spares() == 0 && plan.members() >= 3);
+              fault.nodes(), fault.value(), !plan.changesMembers() && plan.members() >= 3);
       case CHANGE_WITH_DISTANT_MEMBER, CHANGE_WITH_FULL_DISK, CHANGE_WITH_WRONG_NODE -> {
         // The liveness phase plays them.
       }

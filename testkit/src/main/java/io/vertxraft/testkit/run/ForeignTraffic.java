@@ -1,9 +1,9 @@
 package io.vertxraft.testkit.run;
 
-import io.vertxraft.NodeState;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
 import io.vertxraft.MembershipChange;
+import io.vertxraft.NodeState;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.consensus.Probe;
 import io.vertxraft.protocol.EntryType;
@@ -137,7 +137,9 @@ final class ForeignTraffic {
 
   /** Answers return on the connection of the request, so they also reach the second group. */
   private void sentHere(String from, String to, Message message) {
-    if (message instanceof ForwardRequest request && request.type() != EntryType.CONFIGURATION && cluster.node(from).state() == NodeState.REMOVED) {
+    if (message instanceof ForwardRequest request
+        && request.type() != EntryType.CONFIGURATION
+        && cluster.node(from).state() == NodeState.REMOVED) {
       loop.fail("I17", from + " knows that it was removed, and forwards a command", null);
     }
     if (other != null && message instanceof IntroductionReply && misdirected.contains(from)) {

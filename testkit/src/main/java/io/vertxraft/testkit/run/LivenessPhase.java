@@ -1,7 +1,7 @@
 package io.vertxraft.testkit.run;
 
-import io.vertxraft.Bootstrap;
 import io.vertx.core.Future;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.SnapshotOptions;
 import io.vertxraft.testkit.oracle.Violation;
@@ -63,7 +63,7 @@ final class LivenessPhase {
    *     stays in flight for ever
    */
   void run() {
-    if ((plan.spares() > 0 || !coreSuffices()) && !reunite()) {
+    if ((plan.changesMembers() || !coreSuffices()) && !reunite()) {
       cluster.world().loop().reached(WorldMark.QUORUM_LOST_FOR_GOOD);
       workload.stop();
       return;
@@ -88,8 +88,13 @@ final class LivenessPhase {
     Set<String> fragile = plan.fragile();
     Predicate<SimNode> isSolid =
         node -> ids.contains(node.nodeId()) && !fragile.contains(node.nodeId());
-    if (cluster.ledger().lastIndex() == 0 && cluster.nodes().stream().anyMatch(n -> n.disks() > 1)) { return false; }
- boolean outsiderBootstraps = cluster.ledger().lastIndex() == 0 && cluster.nodes().stream().anyMatch(node -> node.log().lastIndex() > 0)
+    if (cluster.ledger().lastIndex() == 0
+        && cluster.nodes().stream().anyMatch(n -> n.disks() > 1)) {
+      return false;
+    }
+    boolean outsiderBootstraps =
+        cluster.ledger().lastIndex() == 0
+            && cluster.nodes().stream().anyMatch(node -> node.log().lastIndex() > 0)
             && cluster.nodes().stream()
                 .filter(isSolid)
                 .allMatch(node -> node.log().lastIndex() == 0);
@@ -139,10 +144,16 @@ final class LivenessPhase {
   }
 
   /** A voter whose disk has lost entries abstains until it has them again. */
-  private boolean hasCountingQuorum() { Set<String> fragile = plan.fragile();
- long mayBootstrap = cluster.nodes().stream().limit(plan.members()).filter(node -> node.options().getBootstrap() == Bootstrap.AUTO).count();
- return (cluster.ledger().lastIndex() > 0 || mayBootstrap > plan.members() / 2) && run.history()
-        .isCountingQuorum(node -> !fragile.contains(node.nodeId()) || !node.hasLostEntries());
+  private boolean hasCountingQuorum() {
+    Set<String> fragile = plan.fragile();
+    long mayBootstrap =
+        cluster.nodes().stream()
+            .limit(plan.members())
+            .filter(node -> node.options().getBootstrap() == Bootstrap.AUTO)
+            .count();
+    return (cluster.ledger().lastIndex() > 0 || mayBootstrap > plan.members() / 2)
+        && run.history()
+            .isCountingQuorum(node -> !fragile.contains(node.nodeId()) || !node.hasLostEntries());
   }
 
   private boolean areBack(MembershipTraffic members) {

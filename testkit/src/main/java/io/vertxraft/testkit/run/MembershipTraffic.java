@@ -151,7 +151,9 @@ final class MembershipTraffic {
       return false;
     }
     MembershipEntry now = leader.memberships().inForce();
-    return !now.isKnown() || (!now.isChanging() && !now.isJoint()
+    return !now.isKnown()
+        || (!now.isChanging()
+            && !now.isJoint()
             && leader.commitIndex() >= leader.memberships().index()
             && now.configuration().learners().isEmpty()
             && cluster.nodes().stream()

@@ -53,7 +53,8 @@ public enum Profile {
 
   /** Returns whether members take snapshots, in all runs or in some. */
   public boolean takesSnapshots() {
-    return this == DEFAULT || this == SNAPSHOTS || this == MEMBERS || this == RECOVERY; }
+    return this == DEFAULT || this == SNAPSHOTS || this == MEMBERS || this == RECOVERY;
+  }
 
   /** Whether clients of some runs use sessions. */
   public boolean usesSessions() {

@@ -18,7 +18,9 @@ final class RecoveryDraw {
   private static final long BOOTSTRAP_MS = 200;
 
   private static final long SEEDS = 1L << 40;
- private static final List<State> STATES = List.of(State.FIRST_CONTACT, State.REFILL, State.SNAPSHOT_INSTALL, State.PROMOTION, State.JOINT);
+  private static final List<State> STATES =
+      List.of(
+          State.FIRST_CONTACT, State.REFILL, State.SNAPSHOT_INSTALL, State.PROMOTION, State.JOINT);
 
   private final SimRandom draw;
   private final List<String> nodes;
@@ -49,14 +51,16 @@ final class RecoveryDraw {
 
   /** Adds episodes of disk loss and resizing, and changes for the liveness phase. */
   void addRecoveries(long ms) {
- if (founders >= 3 && draw.chance(0.4)) { disturbBootstrap(); }
+    if (founders >= 3 && draw.chance(0.4)) {
+      disturbBootstrap();
+    }
     long at = BOOTSTRAP_MS + timeouts(2, 4);
     if (founders < 3 && nodes.size() >= 3) {
       resize(at, (int) draw.between(3, nodes.size()));
       at += timeouts(3, 5);
     }
     for (; at < ms; at += timeouts(EPISODE_TIMEOUTS / 2, EPISODE_TIMEOUTS)) {
-      switch ((int) draw.below(nodes.size() > founders ? 5 : 3)) {
+      switch ((int) draw.below(5)) {
         case 3 -> scaleDownAndUp(at);
         case 4 -> change(at);
         default -> loseDisk(at);
@@ -174,14 +178,33 @@ final class RecoveryDraw {
     int before = size;
     resize(start, (int) draw.between(1, Math.max(1, before / 2)));
     long at = start + timeouts(2, 4);
+    boolean isContactLate = draw.chance(0.5);
     for (String node : nodes.subList(size, before)) {
       add(at, FaultKind.LOSE_DISK, 0, node);
+      if (isContactLate) {
+        add(at, FaultKind.PARTITION, 0, node);
+      }
       add(at + draw.below(timeoutMs), FaultKind.RESTART, 0, node);
     }
-    if (draw.chance(0.7)) {
-      strikeDuring(at, State.FIRST_CONTACT);
+    if (isContactLate) {
+      at += timeouts(2, 3);
+      add(at, FaultKind.HEAL, 0);
     }
-    at += timeouts(1, 8);
+    if (draw.chance(0.5)) {
+      strikeDuring(at, State.FIRST_CONTACT);
+    } else {
+      at += timeouts(2, 6);
+      add(at, FaultKind.CRASH, 0, Fault.LEADER);
+      if (draw.chance(0.5)) {
+        for (String node : nodes.subList(size, before)) {
+          add(at, FaultKind.KILL, 0, node);
+          add(at, FaultKind.RESTART, 0, node);
+        }
+      }
+      at += timeouts(3, 6);
+      add(at, FaultKind.RESTART, 0, Fault.LEADER);
+    }
+    at += timeouts(1, 6);
     resize(at, (int) draw.between(Math.min(3, nodes.size()), nodes.size()));
     strikeDuring(at, anyOf(STATES));
   }

@@ -1,6 +1,5 @@
 package io.vertxraft.testkit.run;
 
-import io.vertxraft.testkit.Probes;
 import io.vertxraft.Bootstrap;
 import io.vertxraft.LeaderLease;
 import io.vertxraft.Member;
@@ -20,6 +19,7 @@ import io.vertxraft.runtime.context.StateMachineContext;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.testkit.DiskImage;
 import io.vertxraft.testkit.LogChain;
+import io.vertxraft.testkit.Probes;
 import io.vertxraft.testkit.oracle.NodeProbe;
 import io.vertxraft.testkit.oracle.OracleSuite;
 import io.vertxraft.testkit.sim.DurableStateMachine;
@@ -51,7 +51,7 @@ public final class SimNode implements NodeProbe {
   private boolean keepsState;
   private boolean newer;
   private NodeRuntime runtime;
- private Throwable failure;
+  private Throwable failure;
 
   /** Number of the disk that is not this node's own; 0 if there was none. */
   private int strangeDisk;
@@ -175,7 +175,7 @@ public final class SimNode implements NodeProbe {
       options.setBootstrap(Bootstrap.NEVER);
     }
     failure = null;
-SimMachine.Life life = machine.boot();
+    SimMachine.Life life = machine.boot();
     StateMachine paced =
         new PacedStateMachine(application, life.scheduler(), pace, savePauseNanos, savingHangs);
     RecordingStateMachine recording = new RecordingStateMachine(paced, new Reporter(oracles));
@@ -293,7 +293,9 @@ SimMachine.Life life = machine.boot();
             core().roleKind(),
             term(),
             lastIndex(),
-            commitIndex(), appliedIndex(), failure == null ? "" : " (" + failure + ")");
+            commitIndex(),
+            appliedIndex(),
+            failure == null ? "" : " (" + failure + ")");
   }
 
   /** The machine the node runs on. */

@@ -52,7 +52,7 @@ public final class Simulation {
       recording.attach(cluster);
     }
     cluster.probes(this::probeOf);
- cluster.afterEachStep(this::checkNoError);
+    cluster.afterEachStep(this::checkNoError);
     cluster.clients().keys(plan.load().keys()).paddingMax(plan.load().paddingMax());
     if (plan.load().sessions()) {
       cluster.useSessions();

@@ -199,6 +199,15 @@ public record SimulationPlan(
         seed, ms, members, options, links, machines, load, choices, newFaults, ending);
   }
 
+  /** Returns whether the members may come to be others than the founders. */
+  boolean changesMembers() {
+    return spares() > 0
+        || faults.stream()
+            .anyMatch(
+                fault ->
+                    fault.kind() == FaultKind.RESIZE || fault.kind() == FaultKind.CHANGE_MEMBERS);
+  }
+
   /** Returns the longest election timeout that any node has at any time, in milliseconds. */
   long electionTimeoutMsMax() {
     return faults.stream()

@@ -11,8 +11,8 @@ public record Trigger(State state, long afterMs) {
   /** States of recovery. Each is about one node, the {@link Fault#SUBJECT}. */
   public enum State {
     /** A node has voted in the first election, and nothing is committed yet. */
- BOOTSTRAP,
- /** An empty node has received a message from its group. */
+    BOOTSTRAP,
+    /** An empty node has received a message from its group. */
     FIRST_CONTACT,
     /**
      * A node that lost its disk holds part of the committed log, and more of it than a lagging

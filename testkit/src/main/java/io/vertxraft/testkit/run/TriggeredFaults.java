@@ -113,7 +113,7 @@ final class TriggeredFaults {
   private static WorldMark markOf(Trigger.State state) {
     return switch (state) {
       case BOOTSTRAP -> WorldMark.FAULT_DURING_BOOTSTRAP;
- case FIRST_CONTACT -> WorldMark.FAULT_AT_FIRST_CONTACT;
+      case FIRST_CONTACT -> WorldMark.FAULT_AT_FIRST_CONTACT;
       case REFILL -> WorldMark.FAULT_DURING_REFILL;
       case SNAPSHOT_INSTALL -> WorldMark.FAULT_DURING_SNAPSHOT_INSTALL;
       case PROMOTION -> WorldMark.FAULT_BEFORE_PROMOTION;
@@ -125,7 +125,7 @@ final class TriggeredFaults {
   private String subjectOf(Trigger.State state) {
     return switch (state) {
       case BOOTSTRAP -> runningNode(this::hasVotedInBootstrap);
- case FIRST_CONTACT -> runningNode(this::isAtFirstContact);
+      case FIRST_CONTACT -> runningNode(this::isAtFirstContact);
       case REFILL -> runningNode(this::isHalfRefilled);
       case SNAPSHOT_INSTALL -> fetchingAt == loop.nowNanos() ? fetching : null;
       case PROMOTION -> memberOfLeader(TriggeredFaults::isBeforePromotion);
@@ -143,7 +143,9 @@ final class TriggeredFaults {
   }
 
   private boolean hasVotedInBootstrap(SimNode node) {
-    return cluster.ledger().lastIndex() == 0 && node.votedFor() != null && !node.votedFor().equals(node.nodeId());
+    return cluster.ledger().lastIndex() == 0
+        && node.votedFor() != null
+        && !node.votedFor().equals(node.nodeId());
   }
 
   private boolean isAtFirstContact(SimNode node) {

@@ -90,8 +90,8 @@ public enum WorldMark {
   /** A fault struck when an empty node had just heard from its group. */
   FAULT_AT_FIRST_CONTACT,
   /** A fault struck during the first election of a group. */
- FAULT_DURING_BOOTSTRAP,
- /** A fault struck while a node that had lost its disk held part of the log. */
+  FAULT_DURING_BOOTSTRAP,
+  /** A fault struck while a node that had lost its disk held part of the log. */
   FAULT_DURING_REFILL,
   /** A fault struck while a node was fetching a snapshot. */
   FAULT_DURING_SNAPSHOT_INSTALL,

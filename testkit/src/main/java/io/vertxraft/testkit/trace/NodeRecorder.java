@@ -43,7 +43,7 @@ final class NodeRecorder implements Probe {
           } else {
             trace.requireRunning(nodeId, this);
             forgetBefore(core.log().firstIndex());
- LogChange change = changeOf(core.log(), message);
+            LogChange change = changeOf(core.log(), message);
             NodeState state = NodeState.of(core);
             trace.emit(
                 new TraceEvent.Stepped(trace.now(), nodeId, step, from, message, state, change));
