@@ -190,6 +190,25 @@ class MembershipOutcomesTest {
   }
 
   @Test
+  void anOlderGroupWithADistantMemberGetsItsIdentityUnderLoad() {
+    cluster = new SimCluster(5, 4, 3, options());
+    cluster.nodes().forEach(node -> node.machine().disk().incarnations(false));
+    begin();
+    assertThat(entry().isKnown()).isFalse();
+    for (int number = 1; number <= 3; number++) {
+      n(number).machine().crash();
+      disk(number).incarnations(true);
+    }
+    cluster.boot(n(1));
+    cluster.boot(n(2));
+    load(100);
+    moveAway(3, T / 2);
+    cluster.boot(n(3));
+
+    underLoad(() -> cluster.leader() != null && entry().isKnown(), 30);
+  }
+
+  @Test
   void theLeaderIsReplacedByADistantMemberUnderLoad() {
     moveAway(4, 7 * T / 10);
 
