@@ -12,7 +12,7 @@
 
   <artifactId>vertx-raft-endurance</artifactId>
   <name>vertx-raft endurance run</name>
-  <description>A month of operation in ten minutes, with real members of the key-value server</description>
+  <description>Failures and maintenance under load, with real members of the key-value server</description>
 
   <properties>
     <!-- Examples offer no API. -->

@@ -8,6 +8,7 @@ import io.vertxraft.examples.endurance.group.Site;
 import io.vertxraft.examples.endurance.group.SmallDisk;
 import io.vertxraft.examples.endurance.group.Violation;
 import io.vertxraft.examples.endurance.load.Findings;
+import io.vertxraft.examples.endurance.load.Workload;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -15,13 +16,16 @@ import java.nio.file.Path;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 
-/** A run: one group after the other, until the time is over or a promise is broken. */
+/**
+ * Runs the fixed scenarios, then random groups until the time is over. A violation ends the run.
+ */
 final class Endurance {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
@@ -33,6 +37,8 @@ final class Endurance {
   private static final double GROUP_MINUTES_MAX = 20;
 
   private static final int FILL_AT_ONCE = 256;
+  private static final int SCENARIO_KEYS = 2_000;
+  private static final int REFILL_KEYS = 150;
 
   private final Settings settings;
   private final PrintStream out;
@@ -42,6 +48,10 @@ final class Endurance {
   private final Map<String, String> leftOut = new TreeMap<>();
 
   private final long began = System.nanoTime();
+
+  /** The directory of the latest group. */
+  private Path directory;
+
   private int events;
   private long written;
   private long checks;
@@ -63,14 +73,20 @@ final class Endurance {
     say("seed %d; data and logs in %s", settings.seed(), settings.data());
     Vertx vertx = Vertx.vertx();
     long seed = settings.seed();
+    String repeat = settings.command(seed, true);
     try {
-      while (findings.count() == 0 && minutes() < settings.minutes()) {
-        runGroup(vertx, seed++);
+      if (settings.scenarios()) {
+        runScenarios(vertx);
+      }
+      double end = minutes() + settings.minutes();
+      while (findings.count() == 0 && minutes() < end && hasRandomEvents()) {
+        repeat = settings.command(seed, false);
+        runRandomGroup(vertx, seed++, end);
       }
     } finally {
       vertx.close();
     }
-    summarize(seed - 1);
+    summarize(repeat);
     return findings.count() == 0;
   }
 
@@ -78,23 +94,80 @@ final class Endurance {
     return (System.nanoTime() - began) / (double) TimeUnit.MINUTES.toNanos(1);
   }
 
-  private void runGroup(Vertx vertx, long seed) throws IOException, InterruptedException {
+  private boolean hasRandomEvents() {
+    return Events.all().stream().anyMatch(event -> isWanted(event) && !event.needsGrownGroup());
+  }
+
+  /** Runs what every run must cover, however slow the machine is. */
+  private void runScenarios(Vertx vertx) throws IOException, InterruptedException {
+    Plan plan = new Plan(settings.seed(), Events.all());
+    List<Plan.Step> eachOnce = plan.eachOnce(this::isWanted);
+    if (isWanted("refill")) {
+      runGroup(vertx, refillPlot(), site -> play(site, plan.refill()));
+    }
+    List<Path> releases = isWanted("update") ? settings.earlier() : List.of();
+    for (int i = 0; i < releases.size(); i++) {
+      List<Plan.Step> steps = new ArrayList<>(List.of(plan.update()));
+      if (i == releases.size() - 1) {
+        steps.addAll(eachOnce);
+      }
+      runSteps(vertx, "update-" + (i + 1), releases.get(i), steps);
+    }
+    if (releases.isEmpty() && !eachOnce.isEmpty()) {
+      runSteps(vertx, "each-event", settings.server(), eachOnce);
+    }
+  }
+
+  private void runSteps(Vertx vertx, String name, Path first, List<Plan.Step> steps)
+      throws IOException, InterruptedException {
+    runGroup(
+        vertx,
+        plot(name, first, Workload.MIXED, SCENARIO_KEYS, settings.seed()),
+        site -> {
+          for (int i = 0; i < steps.size() && findings.count() == 0; i++) {
+            play(site, steps.get(i));
+          }
+        });
+  }
+
+  private void runRandomGroup(Vertx vertx, long seed, double runEnd)
+      throws IOException, InterruptedException {
     Plan plan = new Plan(seed, Events.all());
     boolean update = isWanted("update") && plan.beginsEarlier();
-    Site site = new Site(plot(plan, seed, update), vertx, findings);
+    Path first = update ? plan.release(settings.earlier()) : settings.server();
+    runGroup(
+        vertx,
+        plot("group-" + seed, first, plan.workload(), plan.workload().keys(), seed),
+        site -> {
+          double end = minutes() + Math.min(GROUP_MINUTES_MAX, settings.minutes() / GROUPS_MIN);
+          if (update) {
+            play(site, plan.update());
+          }
+          while (findings.count() == 0
+              && minutes() < Math.min(end, runEnd)
+              && plan.hasNext(this::isWanted)) {
+            play(site, plan.next(this::isWanted));
+          }
+        });
+  }
+
+  /** What happens to a group once it is filled. */
+  private interface Script {
+    void run(Site site) throws IOException, InterruptedException;
+  }
+
+  /** Runs one group, unless an earlier one has found a violation. */
+  private void runGroup(Vertx vertx, Site.Plot plot, Script script)
+      throws IOException, InterruptedException {
+    if (findings.count() > 0) {
+      return;
+    }
+    directory = plot.directory();
+    Site site = new Site(plot, vertx, findings);
     Group group = site.group();
     try {
-      fill(group, plan, update);
-      double end = minutes() + Math.min(GROUP_MINUTES_MAX, settings.minutes() / GROUPS_MIN);
-      if (update) {
-        play(site, plan.update());
-      }
-      Predicate<Event> wanted = event -> isWanted(event.name());
-      while (findings.count() == 0
-          && minutes() < Math.min(end, settings.minutes())
-          && plan.hasNext(wanted)) {
-        play(site, plan.next(wanted));
-      }
+      fill(site, plot);
+      script.run(site);
     } catch (Violation violation) {
       findings.add(violation.getMessage());
     }
@@ -103,43 +176,56 @@ final class Endurance {
     site.close(findings.count() > 0);
   }
 
-  private Site.Plot plot(Plan plan, long seed, boolean update) {
+  private Site.Plot plot(String name, Path first, Workload workload, int keys, long seed) {
     return new Site.Plot(
-        directory(seed),
+        settings.data().resolve(name),
         settings.members(),
         settings.server(),
         settings.raftctl(),
-        update ? settings.earlier() : settings.server(),
+        first,
         isWanted("full-disk") || isWanted("full-disks"),
-        plan.workload(),
-        Math.min(settings.keys(), plan.workload().keys()),
+        /* grown= */ false,
+        workload,
+        Math.min(settings.keys(), keys),
         settings.timeoutsMax(),
         seed);
   }
 
-  private void fill(Group group, Plan plan, boolean update)
-      throws IOException, InterruptedException {
+  /** The refill is paced by bytes, so its group ignores {@code --members} and {@code --keys}. */
+  private Site.Plot refillPlot() {
+    return new Site.Plot(
+        settings.data().resolve("refill"),
+        3,
+        settings.server(),
+        settings.raftctl(),
+        settings.server(),
+        /* smallDisks= */ false,
+        /* grown= */ true,
+        Workload.LARGE,
+        REFILL_KEYS,
+        settings.timeoutsMax(),
+        settings.seed());
+  }
+
+  private void fill(Site site, Site.Plot plot) throws IOException, InterruptedException {
     long start = System.nanoTime();
-    group.start(group.members());
-    group.load().start();
-    group.awaitService();
-    group.awaitReady();
-    Group.await(group.load().fill(FILL_AT_ONCE));
+    site.start();
+    Group.await(site.group().load().fill(FILL_AT_ONCE));
     say(
-        "group %d: %,d keys, %s%s; filled in %.1f s",
-        plan.seed(),
-        group.load().keys(),
-        plan.workload(),
-        update ? ", on the earlier release" : "",
+        "%s: %,d keys, %s%s; filled in %.1f s",
+        plot.directory().getFileName(),
+        plot.keys(),
+        plot.workload(),
+        plot.first().equals(plot.server()) ? "" : ", on " + plot.first(),
         (System.nanoTime() - start) / 1e9);
+  }
+
+  private boolean isWanted(Event event) {
+    return isWanted(event.name());
   }
 
   private boolean isWanted(String event) {
     return settings.events().contains(event) && !leftOut.containsKey(event);
-  }
-
-  private Path directory(long seed) {
-    return settings.data().resolve("group-" + seed);
   }
 
   /** Finds out which events are not possible here. */
@@ -148,7 +234,9 @@ final class Endurance {
     for (Event event : Events.all()) {
       if (!settings.events().contains(event.name())) {
         leftOut.put(event.name(), "not asked for");
-      } else if (event.needsEarlierRelease() && settings.earlier() == null) {
+      } else if (event.needsGrownGroup() && !settings.scenarios()) {
+        leftOut.put(event.name(), "--skip-scenarios is set");
+      } else if (event.needsEarlierRelease() && settings.earlier().isEmpty()) {
         leftOut.put(event.name(), "there is no --old-server to begin with");
       } else if (event.needsRaftctl() && settings.raftctl() == null) {
         leftOut.put(event.name(), "there is no --raftctl to export with");
@@ -182,13 +270,13 @@ final class Endurance {
     }
   }
 
-  private void summarize(long seed) {
+  private void summarize(String repeat) {
     for (String finding : findings.first()) {
       say("VIOLATION %s", finding);
     }
     if (findings.count() > 0) {
-      say("data and logs are in %s", directory(seed));
-      say("the same again: %s", settings.command(seed));
+      say("data and logs are in %s", directory);
+      say("the same again: %s", repeat);
     }
     leftOut.forEach((event, why) -> say("left out: %s: %s", event, why));
     say(

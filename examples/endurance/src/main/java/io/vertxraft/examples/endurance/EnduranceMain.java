@@ -50,8 +50,9 @@ public final class EnduranceMain implements Callable<Integer> {
       names = "--old-server",
       paramLabel = "JAR",
       description =
-          "The same of an earlier release, for rolling updates; without it there are none.")
-  private Path earlier;
+          "The server of an earlier release to upgrade from; may be repeated. Without it there are"
+              + " no upgrades.")
+  private List<Path> earlier = List.of();
 
   @Option(
       names = "--raftctl",
@@ -69,8 +70,14 @@ public final class EnduranceMain implements Callable<Integer> {
       names = "--minutes",
       defaultValue = "10",
       paramLabel = "N",
-      description = "How long it runs; the last event comes to its end. Default: ${DEFAULT-VALUE}.")
+      description =
+          "How long random groups run after the fixed scenarios; the last event is completed. Default: ${DEFAULT-VALUE}.")
   private double minutes;
+
+  @Option(
+      names = "--skip-scenarios",
+      description = "Start with the random groups and omit the fixed scenarios.")
+  private boolean skipScenarios;
 
   @Option(
       names = "--members",
@@ -134,7 +141,7 @@ public final class EnduranceMain implements Callable<Integer> {
   /** What the options say; a usage error if one is wrong. */
   Settings settings() throws IOException {
     check("--server", server);
-    check("--old-server", earlier);
+    earlier.forEach(jar -> check("--old-server", jar));
     check("--raftctl", raftctl);
     if (!(minutes > 0)) {
       throw wrong("--minutes: '%s' is not more than 0", minutes);
@@ -145,6 +152,7 @@ public final class EnduranceMain implements Callable<Integer> {
     Set<String> chosen = chosen();
     return new Settings(
         seed == null ? System.currentTimeMillis() / 1_000 : seed,
+        !skipScenarios,
         minutes,
         members,
         server,

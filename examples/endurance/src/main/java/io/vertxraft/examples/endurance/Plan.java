@@ -2,6 +2,7 @@ package io.vertxraft.examples.endurance;
 
 import io.vertxraft.examples.endurance.event.Event;
 import io.vertxraft.examples.endurance.load.Workload;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -25,6 +26,7 @@ final class Plan {
 
   private final long seed;
   private final Event update;
+  private final Event refill;
   private final List<Event> events;
   private final Random random;
   private final Deque<Step> drawn = new ArrayDeque<>();
@@ -37,7 +39,8 @@ final class Plan {
   Plan(long seed, List<Event> events) {
     this.seed = seed;
     this.update = events.stream().filter(Event::needsEarlierRelease).findFirst().orElseThrow();
-    this.events = events.stream().filter(event -> event != update).toList();
+    this.refill = events.stream().filter(Event::needsGrownGroup).findFirst().orElseThrow();
+    this.events = events.stream().filter(event -> event != update && event != refill).toList();
     // Close seeds begin with close numbers, unless they are spread.
     this.random = new Random(seed * 0x9E3779B97F4A7C15L);
   }
@@ -60,9 +63,24 @@ final class Plan {
     return Math.floorMod(seed + round, 2L) == 0;
   }
 
+  /** Returns the earlier release that the group begins on. */
+  Path release(List<Path> earlier) {
+    return earlier.get(Math.floorMod(seed / 2, earlier.size()));
+  }
+
   /** What happens first to a group that begins on an earlier release. */
   Step update() {
     return new Step(update, seed);
+  }
+
+  /** Returns the only event of a group that grew from one member. */
+  Step refill() {
+    return new Step(refill, random.nextLong());
+  }
+
+  /** Returns one event of each wanted kind, if none has been drawn before. */
+  List<Step> eachOnce(Predicate<Event> wanted) {
+    return events.stream().filter(wanted).map(kind -> next(wanted)).toList();
   }
 
   /** Whether there is a next event of a kind that is wanted. */

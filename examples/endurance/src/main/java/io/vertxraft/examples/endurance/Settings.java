@@ -9,10 +9,11 @@ import java.util.Set;
  * What a run is to be.
  *
  * @param seed of the first group; each further one has the next
- * @param minutes how long it runs
+ * @param scenarios whether the fixed scenarios run before the random groups
+ * @param minutes how long the random groups run
  * @param members how many each group has
  * @param server the key-value server
- * @param earlier the same of an earlier release; null for none
+ * @param earlier the servers of earlier releases
  * @param raftctl the command line for operators; null for none
  * @param events names of the kinds of events that may happen
  * @param data where groups are kept
@@ -21,29 +22,31 @@ import java.util.Set;
  */
 record Settings(
     long seed,
+    boolean scenarios,
     double minutes,
     int members,
     Path server,
-    Path earlier,
+    List<Path> earlier,
     Path raftctl,
     Set<String> events,
     Path data,
     int keys,
     int timeoutsMax) {
 
-  /** The command line that runs this again, from the group with that seed on. */
-  String command(long from) {
+  /** The command line that runs this again, from a seed on, with or without the scenarios. */
+  String command(long from, boolean withScenarios) {
     List<String> words = new ArrayList<>(List.of("java -jar raft-endurance.jar"));
     words.add("--seed " + from);
+    if (!withScenarios) {
+      words.add("--skip-scenarios");
+    }
     words.add("--minutes " + minutes);
     words.add("--members " + members);
     words.add("--keys " + keys);
     words.add("--late-after " + timeoutsMax);
     words.add("--events=" + String.join(",", events));
     words.add("--server " + server);
-    if (earlier != null) {
-      words.add("--old-server " + earlier);
-    }
+    earlier.forEach(jar -> words.add("--old-server " + jar));
     if (raftctl != null) {
       words.add("--raftctl " + raftctl);
     }

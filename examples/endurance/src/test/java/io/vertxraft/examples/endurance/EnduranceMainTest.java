@@ -39,20 +39,23 @@ class EnduranceMainTest {
     assertThat(settings("--events=-kill,-pause").events())
         .contains("restart")
         .doesNotContain("kill", "pause");
-    assertThat(settings().events()).contains("kill", "pause", "update");
+    assertThat(settings().events()).contains("kill", "pause", "update", "refill");
   }
 
   @Test
   void the_command_that_repeats_a_run_gives_the_same_settings() throws IOException {
-    Settings once = settings("--seed", "7", "--keys", "500", "--events=-full-disk");
-    List<String> words = new ArrayList<>(List.of(once.command(7).split(" ")));
+    String old = "--old-server=" + directory.resolve("kv.jar");
+    Settings once = settings("--seed", "7", "--keys", "500", "--events=-full-disk", old, old);
+    List<String> words = new ArrayList<>(List.of(once.command(7, false).split(" ")));
     words.subList(0, words.indexOf("--seed")).clear();
 
     EnduranceMain main = new EnduranceMain();
     new CommandLine(main).parseArgs(words.toArray(String[]::new));
 
     Settings again = main.settings();
-    assertThat(again.command(7)).isEqualTo(once.command(7));
+    assertThat(again.command(7, false)).isEqualTo(once.command(7, false));
+    assertThat(again.scenarios()).isFalse();
+    assertThat(again.earlier()).hasSize(2);
     assertThat(again.events()).isEqualTo(once.events());
     assertThat(again.keys()).isEqualTo(500);
   }

@@ -35,11 +35,19 @@ class PlanTest {
   @Test
   void every_kind_of_event_comes_before_any_comes_again() {
     for (long seed = 0; seed < 100; seed++) {
-      // All but the update, which comes once and first.
-      assertThat(names(steps(seed, ALL.size() - 1, event -> true)))
+      // The update and the refill are never drawn.
+      assertThat(names(steps(seed, ALL.size() - 2, event -> true)))
           .doesNotHaveDuplicates()
-          .doesNotContain("update");
+          .doesNotContain("update", "refill");
     }
+  }
+
+  @Test
+  void the_scenarios_have_each_wanted_kind_of_event_once() {
+    assertThat(names(new Plan(1, ALL).eachOnce(event -> !event.name().equals("kill"))))
+        .hasSize(ALL.size() - 3)
+        .doesNotHaveDuplicates()
+        .doesNotContain("kill", "update", "refill");
   }
 
   @Test

@@ -29,6 +29,11 @@ public interface Event {
     return false;
   }
 
+  /** Whether it is the only event of a group that grew from one member behind proxies. */
+  default boolean needsGrownGroup() {
+    return false;
+  }
+
   /**
    * Lets it happen.
    *

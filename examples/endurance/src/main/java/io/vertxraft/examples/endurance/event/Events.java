@@ -19,7 +19,8 @@ public final class Events {
           new LostDisk(),
           new Export(),
           new ChangedOptions(),
-          new RollingUpdate());
+          new RollingUpdate(),
+          new Refill());
 
   private Events() {}
 

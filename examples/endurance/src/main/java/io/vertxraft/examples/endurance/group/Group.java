@@ -104,6 +104,33 @@ public final class Group {
     }
   }
 
+  /**
+   * Bootstraps the first member alone, and adds the others under load.
+   *
+   * @param joiners the other members as {@code id=host:port,...}
+   */
+  void grow(String joiners) throws IOException, InterruptedException {
+    MemberProcess founder = members.get(0);
+    start(List.of(founder));
+    members.forEach(MemberProcess::neverBootstrap);
+    load.start();
+    awaitService();
+    start(members.subList(1, members.size()));
+    Answer added =
+        await(client.action(founder.httpPort(), "members", JsonObject.of("add", joiners)));
+    if (!added.isDone()) {
+      throw new Violation("%s did not add %s: %s".formatted(founder, joiners, added.body()));
+    }
+  }
+
+  /** Asks the leader to transfer its leadership, unless the target leads. May have no effect. */
+  public void transferLeadership(MemberProcess target) throws InterruptedException {
+    MemberProcess leader = leader();
+    if (leader != target) {
+      await(client.action(leader.httpPort(), "transfer", JsonObject.of("target", target.id())));
+    }
+  }
+
   /** Stops members as an operator does, all at once. */
   public void stop(List<MemberProcess> some) throws InterruptedException {
     some.forEach(MemberProcess::askToStop);
@@ -219,7 +246,7 @@ public final class Group {
 
   /** Why a member has failed; null if it has not. */
   private String failure(MemberProcess member) throws InterruptedException {
-    JsonObject status = state(member).getJsonObject("status", new JsonObject());
+    JsonObject status = status(member);
     return "FAILED".equals(status.getString("state")) ? status.getString("failure") : null;
   }
 
@@ -244,7 +271,7 @@ public final class Group {
   }
 
   /** What the members say of themselves. */
-  private String words() throws InterruptedException {
+  public String words() throws InterruptedException {
     List<String> words = new ArrayList<>();
     for (MemberProcess member : members) {
       if (!member.isAwake()) {
@@ -294,8 +321,10 @@ public final class Group {
     return leader == member;
   }
 
-  private JsonObject status(MemberProcess member) throws InterruptedException {
-    return state(member).getJsonObject("status", new JsonObject());
+  /** Returns the latest status sample of a member; empty if it has none or does not answer. */
+  public JsonObject status(MemberProcess member) throws InterruptedException {
+    JsonObject status = state(member).getJsonObject("status");
+    return status == null ? new JsonObject() : status;
   }
 
   private JsonObject state(MemberProcess member) throws InterruptedException {

@@ -19,6 +19,7 @@ public final class MemberProcess {
   private final Path log;
   private final int heapMegabytes;
   private final Map<String, String> options = new LinkedHashMap<>();
+  private final Map<String, String> environment = new LinkedHashMap<>();
   private Path jar;
   private Process process;
   private boolean paused;
@@ -63,6 +64,11 @@ public final class MemberProcess {
     options.put(option, value);
   }
 
+  /** Disables bootstrap from its next start on, with a variable that earlier releases ignore. */
+  void neverBootstrap() {
+    environment.put("RAFT_KV_BOOTSTRAP", "never");
+  }
+
   /** Sets the server for its next start. */
   public void run(Path serverJar) {
     jar = serverJar;
@@ -82,8 +88,10 @@ public final class MemberProcess {
         "# " + String.join(" ", command) + System.lineSeparator(),
         java.nio.file.StandardOpenOption.CREATE,
         java.nio.file.StandardOpenOption.APPEND);
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().putAll(environment);
     process =
-        new ProcessBuilder(command)
+        builder
             .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))

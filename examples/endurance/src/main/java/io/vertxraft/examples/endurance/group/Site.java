@@ -33,6 +33,7 @@ public final class Site {
    * @param raftctl the command line for operators; null for none
    * @param first the release that members begin with
    * @param smallDisks whether each has a file system of its own
+   * @param grown whether it grows from one member, with peer traffic through a {@link Network}
    * @param workload what is written
    * @param keys how many keys there are
    * @param timeoutsMax after how many election timeouts the group is late
@@ -45,6 +46,7 @@ public final class Site {
       Path raftctl,
       Path first,
       boolean smallDisks,
+      boolean grown,
       Workload workload,
       int keys,
       int timeoutsMax,
@@ -55,6 +57,11 @@ public final class Site {
   private final Map<String, SmallDisk> disks = new HashMap<>();
   private final List<MemberProcess> processes = new ArrayList<>();
   private final Thread abandoned = new Thread(this::abandon, "endurance-abandoned");
+  private final Network network = new Network();
+
+  /** The peer address of each member, as {@code id=host:port}. */
+  private final List<String> addresses = new ArrayList<>();
+
   private final Group group;
 
   /** Makes directories and disks; nothing runs yet. */
@@ -62,8 +69,7 @@ public final class Site {
     this.plot = plot;
     Runtime.getRuntime().addShutdownHook(abandoned);
     Files.createDirectories(plot.directory());
-    List<Integer> ports = Ports.free(2 * plot.members());
-    List<String> addresses = new ArrayList<>();
+    List<Integer> ports = Ports.free(3 * plot.members());
     for (int i = 0; i < plot.members(); i++) {
       addresses.add("n%d=127.0.0.1:%d".formatted(i + 1, ports.get(i)));
     }
@@ -73,7 +79,14 @@ public final class Site {
         disks.put(id, SmallDisk.mount(directory().resolve(id + ".img"), directory().resolve(id)));
       }
       MemberProcess member = process(id, ports.get(plot.members() + i), plot.first());
-      member.set("--members", String.join(",", addresses));
+      member.set("--members", plot.grown() ? addresses.get(0) : String.join(",", addresses));
+      if (plot.grown()) {
+        int hiddenPort = ports.get(2 * plot.members() + i);
+        network.proxy(id, ports.get(i), hiddenPort);
+        member.set("--address", "127.0.0.1:" + ports.get(i));
+        member.set("--bind", "127.0.0.1:" + hiddenPort);
+        member.set("--snapshot-retain-entries", "0");
+      }
     }
     Context context = vertx.getOrCreateContext();
     client = new KvClient(vertx);
@@ -117,6 +130,23 @@ public final class Site {
     return bytes;
   }
 
+  /** Creates the group, starts the load, and waits until every member is ready. */
+  public void start() throws IOException, InterruptedException {
+    if (plot.grown()) {
+      group.grow(String.join(",", addresses.subList(1, addresses.size())));
+    } else {
+      group.start(group.members());
+      group.load().start();
+      group.awaitService();
+    }
+    group.awaitReady();
+  }
+
+  /** Returns the proxies between the members of a grown group. */
+  public Network network() {
+    return network;
+  }
+
   /** The members and what is written to them. */
   public Group group() {
     return group;
@@ -158,6 +188,7 @@ public final class Site {
       throws IOException, InterruptedException {
     List<Integer> ports = Ports.free(2);
     MemberProcess copy = process(id, ports.get(0), plot.server());
+    copy.neverBootstrap();
     copy.set("--cluster-id", clusterId);
     copy.set("--members", "%s=127.0.0.1:%d".formatted(id, ports.get(1)));
     Group alone = new Group(List.of(copy), client, group.load(), dataBytes(), plot.timeoutsMax());
@@ -174,6 +205,7 @@ public final class Site {
     for (MemberProcess process : processes) {
       process.kill();
     }
+    network.close();
     Group.await(ended);
     Group.await(client.close());
     for (String id : List.copyOf(disks.keySet())) {

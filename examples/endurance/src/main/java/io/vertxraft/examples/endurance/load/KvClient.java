@@ -10,12 +10,14 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
+import io.vertx.core.json.JsonObject;
 
 /** Requests to members on this machine. Each future succeeds, whatever becomes of its request. */
 public final class KvClient {
   /** Longer than a member takes to answer that it can't. */
   private static final long ANSWER_MS = 6_000;
 
+  private static final long ACTION_MS = 90_000;
   private static final long CONNECT_MS = 1_000;
   private static final int CONNECTIONS_MAX = 128;
 
@@ -56,6 +58,16 @@ public final class KvClient {
   /** Asks for something that may take a while. */
   public Future<Answer> post(int port, String uri, long answerMs) {
     return send(request(port, HttpMethod.POST, uri).setIdleTimeout(answerMs), Buffer.buffer());
+  }
+
+  /** Runs an action of the console and waits for its outcome. */
+  public Future<Answer> action(int port, String name, JsonObject parameters) {
+    RequestOptions request =
+        request(port, HttpMethod.POST, "/raft/api/v1/actions/" + name)
+            .setIdleTimeout(ACTION_MS)
+            .putHeader(HttpHeaders.CONTENT_TYPE, "application/json")
+            .putHeader("X-Raft-Console", "1");
+    return send(request, parameters.toBuffer());
   }
 
   /** The resource of a key. */

@@ -1,0 +1,52 @@
+package io.vertxraft.examples.endurance.event;
+
+import io.vertxraft.examples.endurance.group.MemberProcess;
+import io.vertxraft.examples.endurance.group.Site;
+import io.vertxraft.examples.endurance.group.Violation;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+
+/** Each member of a group that grew from one loses its disk in turn; see {@link FaultyRefill}. */
+final class Refill implements Event {
+  private static final int ATTEMPTS_MAX = 3;
+
+  @Override
+  public String name() {
+    return "refill";
+  }
+
+  @Override
+  public boolean needsGrownGroup() {
+    return true;
+  }
+
+  @Override
+  public String play(Site site, Random random) throws IOException, InterruptedException {
+    List<MemberProcess> victims = new ArrayList<>(site.group().members());
+    Collections.shuffle(victims, random);
+    List<String> rounds = new ArrayList<>();
+    for (MemberProcess victim : victims) {
+      rounds.add(refill(site, victim));
+    }
+    return String.join("; ", rounds);
+  }
+
+  /** On a busy machine a spontaneous election can spoil an attempt. */
+  private static String refill(Site site, MemberProcess victim)
+      throws IOException, InterruptedException {
+    List<String> misses = new ArrayList<>();
+    while (misses.size() < ATTEMPTS_MAX) {
+      FaultyRefill attempt = new FaultyRefill(site, victim);
+      try {
+        return attempt.run() + (misses.isEmpty() ? "" : " after missed attempts " + misses);
+      } catch (FaultyRefill.Missed missed) {
+        misses.add(missed.getMessage());
+        attempt.recover();
+      }
+    }
+    throw new Violation("the faults missed each refill of %s: %s".formatted(victim, misses));
+  }
+}
