@@ -229,7 +229,7 @@ class RealConsoleTest {
     assertThat(err.toString()).contains("give one by --group");
     assertThat(raftctl("all", "status", "--group", "nope")).isEqualTo(RaftCtl.USAGE);
     assertThat(err.toString()).contains("no group 'nope'");
-    assertThat(raftctl("n1", "status", "--group", "orders")).isZero();
+    assertThat(raftctl("n1", "status", "--group", "orders")).as("%s%s", out, err).isZero();
   }
 
   @Test

@@ -57,6 +57,7 @@ final class MemberMonitor {
 
   private boolean led;
   private long lookedAt;
+  private boolean hadForgotten;
   private Supplier<Map<String, String>> strangers = Map::of;
   private Set<String> reportedStrangers = Set.of();
   private Supplier<String> certificates = () -> null;
@@ -381,7 +382,11 @@ final class MemberMonitor {
   // --- this member's disk ------------------------------------------------------------------------
 
   private void lookAtDirectory(long now) {
-    if (core.introductions().hasForgotten()) {
+    boolean hasForgotten = core.introductions().hasForgotten();
+    // At a first start, a member may hear of its group a moment before it receives the first entry.
+    boolean isSure = hasForgotten && (hadForgotten || !core.introductions().isNew());
+    hadForgotten = hasForgotten;
+    if (isSure) {
       alarms.raise(
           RaftAlarm.DISK_FORGOT,
           null,
@@ -391,7 +396,7 @@ final class MemberMonitor {
                   + " nothing to do as long as a majority of the others is there")
               .formatted(core.nodeId()),
           now);
-    } else {
+    } else if (!hasForgotten) {
       alarms.clear(RaftAlarm.DISK_FORGOT, null, () -> core.nodeId() + " has everything", now);
     }
   }

@@ -12,6 +12,7 @@ import io.vertxraft.NodeState;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftStatus;
+import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.Heartbeat;
 import io.vertxraft.protocol.IntroductionRequest;
 import io.vertxraft.protocol.MembershipEntry;
@@ -19,7 +20,9 @@ import io.vertxraft.protocol.MembershipEntry.Arrival;
 import io.vertxraft.protocol.MembershipEntry.Seat;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
+import io.vertxraft.protocol.PreVoteRequest;
 import io.vertxraft.spi.GroupIdentity;
+import io.vertxraft.testkit.sim.MessageRule;
 import io.vertxraft.testkit.sim.SimCommand;
 import io.vertxraft.testkit.sim.SimCommand.Operation;
 import io.vertxraft.testkit.sim.SimReply;
@@ -220,6 +223,24 @@ class BootstrapStoriesTest {
     first.machine().crash();
     until(() -> cluster.leader() != null, "n3 is part of a quorum");
     assertThat(put(cluster.leader(), 1).cause()).isNull();
+  }
+
+  @Test
+  void aMemberThatGetsTheFirstEntryLateIsNotReportedAsALostDisk() {
+    create(3, 3);
+    cluster.network().drop(PreVoteRequest.class).from("n3");
+    MessageRule late = cluster.network().drop(AppendEntries.class).to("n3");
+    cluster.bootAll();
+    until(
+        () -> n(3).isRunning() && n(3).runtime().core().bootstrap().knowsOfGroup(),
+        "n3 hears of the group");
+    // A follower checks its alarms at least once in this time.
+    cluster.run(3 * T / 2);
+    assertThat(alarm(n(3), RaftAlarm.DISK_FORGOT)).isNull();
+
+    until(() -> alarm(n(3), RaftAlarm.DISK_FORGOT) != null, "a lasting gap is reported");
+    late.stop();
+    until(() -> status(n(3)).getAlarms().isEmpty(), "the alarm ends");
   }
 
   @Test
