@@ -206,7 +206,7 @@ class SnapshotCommandTest {
     for (String nodeId : List.of("a", "b", "c")) {
       assertThat(importFor(nodeId)).as(err.toString()).isZero();
       assertThat(out.toString())
-          .contains("shop-restored/orders-2/%s begins".formatted(nodeId))
+          .contains("shop-restored/orders-2/%s begins".formatted(nodeId), "--bootstrap never")
           .contains("index 4711, term 7");
       Path home = directory.resolve("new-" + nodeId);
       assertThat(run("snapshot", "verify", home)).isZero();
