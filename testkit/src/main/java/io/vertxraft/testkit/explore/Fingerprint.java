@@ -37,8 +37,8 @@ final class Fingerprint {
 
   /**
    * What the core keeps for reports and never reads itself, as Class.field; what only reads,
-   * leases, stalled disks and mixed-up directories depend on, which small scopes do not have; and
-   * second ways to the same object.
+   * leases, stalled disks and lost or mixed-up directories depend on, which small scopes do not
+   * have; and second ways to the same object.
    */
   static final Set<String> REPORTED =
       Set.of(
@@ -48,6 +48,7 @@ final class Fingerprint {
           "MemberState.introductions",
           "MemberState.heldEntries",
           "MemberState.receiveWindow",
+          "MemberState.bootstrap",
           "Leader.membership",
           "Progress.contacted",
           "Progress.roundTripNanos",

@@ -24,7 +24,7 @@ enum GroupPreset {
   BOOTSTRAP_NEVER(Scope.empty("abc", "abc"), "diskLosses=1 timeouts=2 cuts=1 never=1"),
 
   /** Two of three initial members lose their disks, and may learn that the group exists. */
-  EMPTY_MAJORITY(established(), "diskLosses=2 handshakes=1 restarts=1 timeouts=1"),
+  EMPTY_MAJORITY(established(), "diskLosses=2 restarts=1 timeouts=1"),
 
   /** A node loses its disk, and a message of its handshake or any other message may be late. */
   LATE_HANDSHAKE(established(), "diskLosses=1 handshakes=1 timeouts=1 delays=1"),
@@ -38,14 +38,14 @@ enum GroupPreset {
       "changes=2 timeouts=2 cuts=1"),
 
   /** Three voters shrink to one through a joint configuration, and any node restarts. */
-  JOINT_RESTART(shrinking(), "values=1 changes=1 restarts=1 timeouts=1"),
+  JOINT_RESTART(shrinking(), "changes=1 restarts=1 timeouts=1"),
 
   /** Three voters shrink to one through a joint configuration, and any node loses its disk. */
   JOINT_DISK_LOSS(shrinking(), "changes=1 diskLosses=1 timeouts=1"),
 
-  /** A fourth node replaces the leader. */
+  /** A fourth node replaces the leader, which transfers its leadership, and any node restarts. */
   REPLACEMENT(
-      Scope.empty("abcd", "abc").establishedWith().requesting("+d-a"), "changes=1 timeouts=1");
+      Scope.empty("abcd", "abc").establishedWith().requesting("+d-a"), "changes=1 restarts=1");
 
   private final Scope scope;
 

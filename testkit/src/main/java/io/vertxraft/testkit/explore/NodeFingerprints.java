@@ -51,6 +51,7 @@ final class NodeFingerprints {
   static final Set<String> INCLUDED =
       Set.of(
           "MemberState.introductions",
+          "MemberState.bootstrap",
           "Leader.membership",
           "Progress.rounds",
           "HeartbeatRounds.lastSentAt");

@@ -79,8 +79,8 @@ class BrokenCoreTest {
         MutantCore.of(
             directory,
             "Leader.java",
-            "? state.log().durableIndex()\n",
-            "? state.log().lastIndex()\n");
+            "reachedValue(log.durableIndex(),",
+            "reachedValue(log.lastIndex(),");
 
     assertThat(mutant.explore("slow-disk")).contains("durability: committed [1-");
   }

@@ -59,7 +59,7 @@ class BrokenGroupTest {
     MutantCore mutant =
         MutantCore.of(directory, "BootstrapGuard.java", "state.effects().discovered(group);", "");
 
-    assertThat(mutant.explore("empty-majority", "handshakes=0"))
+    assertThat(mutant.explore("empty-majority"))
         .contains("second group")
         .containsPattern("\\d\\. [abc]: restart\\R");
   }
@@ -73,7 +73,8 @@ class BrokenGroupTest {
             "return isWilling() && !isListening(now);",
             "return isWilling() || state.introductions().isOver(now);");
 
-    assertThat(mutant.explore("empty-majority", "restarts=0")).contains("second group");
+    assertThat(mutant.explore("empty-majority", "handshakes=1", "restarts=0"))
+        .contains("second group");
   }
 
   @Test
@@ -85,7 +86,7 @@ class BrokenGroupTest {
             "Math.min(incoming, reachedValue(configuration.outgoing(), value))",
             "incoming");
 
-    assertThat(mutant.explore("joint-restart", "restarts=0", "values=0"))
+    assertThat(mutant.explore("joint-restart", "restarts=0"))
         .contains("leader completeness", "membership request -b-c");
   }
 }

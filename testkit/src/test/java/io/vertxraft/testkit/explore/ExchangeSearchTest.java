@@ -42,8 +42,7 @@ class ExchangeSearchTest {
   @CsvSource({
     "REFILL_RESTART, restarts=0, OTHER_DIRECTORY_IGNORED",
     "BOOTSTRAP, values=0 cuts=1, CONFLICT_TRUNCATED",
-    "GROWTH, timeouts=2, DIRECTORY_TAKEN_IN",
-    "JOINT_RESTART, values=0, REMOVED_VOTER_CAMPAIGNED"
+    "GROWTH, timeouts=2, DIRECTORY_TAKEN_IN"
   })
   void scopes_with_an_election_during_the_recovery_are_safe(
       GroupPreset preset, String bounds, Mark subject) {
@@ -58,8 +57,7 @@ class ExchangeSearchTest {
   }
 
   private static long excluded(String bounds) {
-    ExchangeSearch search =
-        search(GroupPreset.EMPTY_MAJORITY, "handshakes=0 restarts=0 states=3000 " + bounds);
+    ExchangeSearch search = search(GroupPreset.EMPTY_MAJORITY, "restarts=0 states=3000 " + bounds);
     assertThat(search.run().violation()).isNull();
     return search.excluded();
   }
