@@ -234,8 +234,12 @@ final class Leader extends Role {
           state.term(), null, from + " has lost entries that it confirmed in this term", now);
       return;
     }
+    boolean wasDamaged = follower.isDamaged();
     if (follower.damaged(reply.damagedTerm() > 0)) {
       state.effects().notice(new Effects.DamageFound(from));
+    } else if (wasDamaged && !follower.isDamaged()) {
+      // What it acknowledged during the repair counts from now on.
+      advanceCommit();
     }
     rounds.answered(follower, reply, now);
   }
