@@ -138,7 +138,7 @@ final class ForeignTraffic {
   /** Answers return on the connection of the request, so they also reach the second group. */
   private void sentHere(String from, String to, Message message) {
     if (message instanceof ForwardRequest request
-        && request.type() != EntryType.CONFIGURATION
+        && request.type() == EntryType.COMMAND
         && cluster.node(from).state() == NodeState.REMOVED) {
       loop.fail("I17", from + " knows that it was removed, and forwards a command", null);
     }
