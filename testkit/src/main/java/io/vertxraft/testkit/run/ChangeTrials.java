@@ -28,6 +28,9 @@ final class ChangeTrials {
   /** High enough that several entries are always in flight to a distant member. */
   private static final double LOAD_WITH_DISTANCE = 200;
 
+  /** So far below the minimum of free space that compaction does not end the shortage. */
+  private static final long FULL_DISK_FREE_BYTES = 256 * 1024;
+
   private static final long NANOS_PER_MS = 1_000_000;
   private static final String NEVER_STARTED = "n99";
   private static final String UNKNOWN_ID = "n98";
@@ -122,10 +125,11 @@ final class ChangeTrials {
         .orElseThrow();
   }
 
+  /** Without jitter, the links keep the order of messages, as connections do. */
   private void setDelay(SimNode node, long nanos) {
     for (SimNode other : cluster.nodes()) {
-      cluster.network().link(node.nodeId(), other.nodeId()).delay(nanos);
-      cluster.network().link(other.nodeId(), node.nodeId()).delay(nanos);
+      cluster.network().link(node.nodeId(), other.nodeId()).delay(nanos).jitter(0);
+      cluster.network().link(other.nodeId(), node.nodeId()).delay(nanos).jitter(0);
     }
   }
 
@@ -133,7 +137,7 @@ final class ChangeTrials {
     List<String> ids = threeVoters(random);
     SimNode full = cluster.node(ids.get(0));
     String handicap = "the disk of %s was full".formatted(full.nodeId());
-    full.machine().disk().runLow();
+    full.machine().disk().freeBytes(FULL_DISK_FREE_BYTES);
     cluster.run(2 * clock.unitMs());
     requireWrites(handicap);
     Member spare = MembershipTraffic.member(ids.get(3));

@@ -80,33 +80,42 @@ final class RecoveryDraw {
   /** Adds options that differ between the nodes, from the start and by a rolling restart. */
   void addOptions(long ms) {
     boolean hasOwnLimits = draw.chance(0.5);
+    boolean shortens = draw.chance(0.5);
+    long longMs = timeouts(3, 4);
+    String last = anyVoter();
     for (String node : nodes) {
-      add(0, FaultKind.SET_ELECTION_TIMEOUT, anyTimeoutMs(), node);
+      add(
+          0,
+          FaultKind.SET_ELECTION_TIMEOUT,
+          shortens || node.equals(last) ? longMs : anyTimeoutMs(),
+          node);
       if (hasOwnLimits) {
         add(0, FaultKind.SET_LIMITS, draw.below(SEEDS), node);
       }
     }
-    long at = draw.below(ms);
-    long rolledTo = anyTimeoutMs();
-    // The leader is left out, and isolated while it may still rely on what its followers promised.
-    long pauseMs = draw.chance(0.5) ? 0 : timeouts(0, 3);
+    // A rolling restart leaves the leader for last, and here it is cut off before its turn.
+    long at = draw.between(ms / 4, ms / 2);
+    add(at, FaultKind.TRANSFER, 0, Fault.LEADER, last);
+    at += timeouts(2, 5);
+    long rolledTo = shortens ? timeoutMs : anyTimeoutMs();
+    long pauseMs = draw.chance(0.6) ? 0 : timeouts(0, 2);
+    boolean rolls = shortens || draw.chance(0.3);
     for (String node : nodes) {
-      if (draw.chance(0.7)) {
+      if (rolls && !node.equals(last)) {
+        at += pauseMs;
         add(at, FaultKind.SET_ELECTION_TIMEOUT, rolledTo, node);
         add(at, FaultKind.KILL, 0, node);
         add(at, FaultKind.RESTART, 0, node);
-        at += pauseMs;
       }
     }
-    for (long isolatedAt : List.of(at + draw.below(timeoutMs / 10), draw.below(ms))) {
-      add(isolatedAt, FaultKind.PARTITION, 0, Fault.LEADER);
-      add(isolatedAt + timeouts(2, 8), FaultKind.HEAL, 0);
-    }
+    at += draw.chance(0.5) ? 0 : timeouts(1, 6);
+    add(at, FaultKind.PARTITION, 0, Fault.LEADER);
+    add(at + timeouts(3, 8), FaultKind.HEAL, 0);
   }
 
   /** Never shorter than the group's, which the heartbeat interval is drawn for. */
   private long anyTimeoutMs() {
-    return draw.chance(0.5) ? timeoutMs : timeouts(1, 4);
+    return draw.chance(0.7) ? timeoutMs : timeouts(1, 4);
   }
 
   /** Makes some or all nodes use bootstrap NEVER once their disk has been replaced. */
@@ -166,7 +175,7 @@ final class RecoveryDraw {
       add(at + timeouts(0, 3), FaultKind.HEAL, 0);
     }
     add(at + draw.below(timeoutMs / 4), FaultKind.RESTART, 0, victim);
-    State state = draw.chance(0.4) ? State.REFILL : anyOf(STATES);
+    State state = draw.chance(lags ? 0.7 : 0.2) ? State.REFILL : anyOf(STATES);
     if (lags) {
       when(at, state, 0, FaultKind.FREE_DISK, lagging);
     }
@@ -178,7 +187,7 @@ final class RecoveryDraw {
     int before = size;
     resize(start, (int) draw.between(1, Math.max(1, before / 2)));
     long at = start + timeouts(2, 4);
-    boolean isContactLate = draw.chance(0.5);
+    boolean isContactLate = draw.chance(0.7);
     for (String node : nodes.subList(size, before)) {
       add(at, FaultKind.LOSE_DISK, 0, node);
       if (isContactLate) {
@@ -190,18 +199,18 @@ final class RecoveryDraw {
       at += timeouts(2, 3);
       add(at, FaultKind.HEAL, 0);
     }
-    if (draw.chance(0.5)) {
+    if (draw.chance(0.3)) {
       strikeDuring(at, State.FIRST_CONTACT);
     } else {
       at += timeouts(2, 6);
       add(at, FaultKind.CRASH, 0, Fault.LEADER);
-      if (draw.chance(0.5)) {
+      if (draw.chance(0.4)) {
         for (String node : nodes.subList(size, before)) {
           add(at, FaultKind.KILL, 0, node);
           add(at, FaultKind.RESTART, 0, node);
         }
       }
-      at += timeouts(3, 6);
+      at += timeouts(4, 8);
       add(at, FaultKind.RESTART, 0, Fault.LEADER);
     }
     at += timeouts(1, 6);
@@ -227,7 +236,8 @@ final class RecoveryDraw {
 
   /** Adds faults for the leader, the recovering node, or both, and what ends them. */
   private void strikeDuring(long at, State state) {
-    long after = draw.chance(0.5) ? 0 : Swarm.magnitude(draw, 1, timeoutMs);
+    long after =
+        draw.chance(state == State.REFILL ? 0.8 : 0.5) ? 0 : Swarm.magnitude(draw, 1, timeoutMs);
     long over = after + timeouts(2, 10);
     switch ((int) draw.below(7)) {
       case 0, 1, 2 -> {
