@@ -81,7 +81,7 @@ final class RecoveryDraw {
   void addOptions(long ms) {
     boolean hasOwnLimits = draw.chance(0.5);
     boolean shortens = draw.chance(0.5);
-    long longMs = timeouts(3, 4);
+    long longMs = timeouts(5, 7);
     String last = anyVoter();
     for (String node : nodes) {
       add(
@@ -96,7 +96,7 @@ final class RecoveryDraw {
     // A rolling restart leaves the leader for last, and here it is cut off before its turn.
     long at = draw.between(ms / 4, ms / 2);
     add(at, FaultKind.TRANSFER, 0, Fault.LEADER, last);
-    at += timeouts(2, 5);
+    at += timeouts(4, 8);
     long rolledTo = shortens ? timeoutMs : anyTimeoutMs();
     long pauseMs = draw.chance(0.6) ? 0 : timeouts(0, 2);
     boolean rolls = shortens || draw.chance(0.3);
@@ -108,14 +108,14 @@ final class RecoveryDraw {
         add(at, FaultKind.RESTART, 0, node);
       }
     }
-    at += draw.chance(0.5) ? 0 : timeouts(1, 6);
+    at += draw.chance(0.5) ? 0 : timeouts(3, 8);
     add(at, FaultKind.PARTITION, 0, Fault.LEADER);
-    add(at + timeouts(3, 8), FaultKind.HEAL, 0);
+    add(at + timeouts(4, 10), FaultKind.HEAL, 0);
   }
 
   /** Never shorter than the group's, which the heartbeat interval is drawn for. */
   private long anyTimeoutMs() {
-    return draw.chance(0.7) ? timeoutMs : timeouts(1, 4);
+    return draw.chance(0.7) ? timeoutMs : timeouts(1, 2);
   }
 
   /** Makes some or all nodes use bootstrap NEVER once their disk has been replaced. */

@@ -49,6 +49,7 @@ final class Swarm {
   private static final double PARTED_PROBABILITY = 0.2;
   private static final double FORGETFUL_PROBABILITY = 0.2;
   private static final double RECOVERY_PROBABILITY = 0.3;
+  private static final double ROLLING_PROBABILITY = 0.1;
   private static final double UNEQUAL_OPTIONS_PROBABILITY = 0.15;
   private static final double FOREIGN_TRAFFIC_PROBABILITY = 0.1;
 
@@ -64,6 +65,10 @@ final class Swarm {
   private final Profile profile;
   private final SimRandom recovery;
   private final boolean recovers;
+
+  /** Whether the run is about a rolling change of options, and has few other faults. */
+  private final boolean rolls;
+
   private final boolean takesSnapshots;
   private final boolean usesSessions;
   private final boolean hasSpecialCommands;
@@ -81,6 +86,10 @@ final class Swarm {
     this.recovers =
         profile == Profile.RECOVERY
             || (profile.hasRecoveries() && recovery.chance(RECOVERY_PROBABILITY));
+    this.rolls =
+        profile.hasRecoveries()
+            && !recovers
+            && new SimRandom(seed, "rolling change").chance(ROLLING_PROBABILITY);
     this.takesSnapshots =
         profile == Profile.SNAPSHOTS
             || profile == Profile.MEMBERS
@@ -93,7 +102,7 @@ final class Swarm {
     this.keepsStates = profile.isBroad() && databases.chance(DATABASE_PROBABILITY);
     this.families = EnumSet.noneOf(FaultFamily.class);
     for (FaultFamily family : profile.families()) {
-      if (draw.chance(recovers ? FAMILY_WITH_RECOVERY_PROBABILITY : FAMILY_PROBABILITY)) {
+      if (draw.chance(recovers || rolls ? FAMILY_WITH_RECOVERY_PROBABILITY : FAMILY_PROBABILITY)) {
         families.add(family);
       }
     }
@@ -136,7 +145,7 @@ final class Swarm {
    */
   private long drawMs(long electionTimeoutMs) {
     SimRandom own = new SimRandom(seed, "length");
-    if (recovers) {
+    if (recovers || rolls) {
       return Math.min(Simulation.DEFAULT_MS, RecoveryDraw.lengthMs(own, electionTimeoutMs));
     }
     return own.chance(
@@ -208,7 +217,7 @@ final class Swarm {
     RaftOptions options =
         new RaftOptions()
             .setGroupId("sim")
-            .setElectionTimeoutMs(draw.between(150, recovers ? 400 : 1_000))
+            .setElectionTimeoutMs(draw.between(150, recovers || rolls ? 400 : 1_000))
             .setApplyTimeoutMs(5_000);
     options.setHeartbeatIntervalMs(
         draw.between(options.getElectionTimeoutMs() / 10, options.getElectionTimeoutMs() / 3));
@@ -318,7 +327,7 @@ final class Swarm {
   private List<Fault> withRecoveries(List<Fault> faults, RecoveryDraw more, long ms) {
     if (profile.hasRecoveries()) {
       more.addBootstrapModes();
-      if (recovery.chance(UNEQUAL_OPTIONS_PROBABILITY)) {
+      if (recovery.chance(UNEQUAL_OPTIONS_PROBABILITY) || rolls) {
         more.addOptions(ms);
       }
       if (recovery.chance(FOREIGN_TRAFFIC_PROBABILITY)) {
