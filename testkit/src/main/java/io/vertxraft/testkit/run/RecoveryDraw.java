@@ -77,12 +77,16 @@ final class RecoveryDraw {
     }
   }
 
-  /** Adds options that differ between the nodes, from the start and by a rolling restart. */
-  void addOptions(long ms) {
+  /**
+   * Adds options that differ between the nodes, from the start and by a rolling restart.
+   *
+   * @param last a founder that no priority keeps from leading
+   */
+  void addOptions(long ms, String last) {
     boolean hasOwnLimits = draw.chance(0.5);
     boolean shortens = draw.chance(0.5);
     long longMs = timeouts(5, 7);
-    String last = anyVoter();
+
     for (String node : nodes) {
       add(
           0,
@@ -98,7 +102,7 @@ final class RecoveryDraw {
     add(at, FaultKind.TRANSFER, 0, Fault.LEADER, last);
     at += timeouts(4, 8);
     long rolledTo = shortens ? timeoutMs : anyTimeoutMs();
-    long pauseMs = draw.chance(0.6) ? 0 : timeouts(0, 2);
+    long pauseMs = draw.chance(0.8) ? 0 : timeouts(0, 2);
     boolean rolls = shortens || draw.chance(0.3);
     for (String node : nodes) {
       if (rolls && !node.equals(last)) {

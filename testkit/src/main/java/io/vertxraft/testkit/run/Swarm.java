@@ -10,6 +10,7 @@ import io.vertxraft.testkit.run.SimulationPlan.Machine;
 import io.vertxraft.testkit.run.SimulationPlan.Saving;
 import io.vertxraft.testkit.sim.SimRandom;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
@@ -205,6 +206,8 @@ final class Swarm {
                 changes,
                 ms),
             new RecoveryDraw(recovery, nodes, members, options.getElectionTimeoutMs()),
+            Collections.max(
+                ids, Comparator.comparingInt(id -> machines.get(ids.indexOf(id)).priority())),
             ms),
         ending(ids, forgetful));
   }
@@ -324,11 +327,12 @@ final class Swarm {
     return taken;
   }
 
-  private List<Fault> withRecoveries(List<Fault> faults, RecoveryDraw more, long ms) {
+  private List<Fault> withRecoveries(
+      List<Fault> faults, RecoveryDraw more, String preferred, long ms) {
     if (profile.hasRecoveries()) {
       more.addBootstrapModes();
       if (recovery.chance(UNEQUAL_OPTIONS_PROBABILITY) || rolls) {
-        more.addOptions(ms);
+        more.addOptions(ms, preferred);
       }
       if (recovery.chance(FOREIGN_TRAFFIC_PROBABILITY)) {
         more.addForeignTraffic(ms);

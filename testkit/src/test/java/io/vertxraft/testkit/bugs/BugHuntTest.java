@@ -11,6 +11,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Random runs find planted bugs without being told where to look. */
@@ -64,6 +65,35 @@ class BugHuntTest {
     BugHunt.Result result = new BugHunt(MS, SEEDS_MAX, STARTS).hunt(BugBank.find(name));
 
     assertThat(result.medianSeeds()).as(name).isLessThanOrEqualTo(SEEDS_MAX);
+  }
+
+  /** The search starts at a seed that is known to find the bug, to save time. */
+  @ParameterizedTest
+  @CsvSource({
+    "wiped-voter-counts-itself, 318, I5",
+    "bootstrap-without-listening, 216, I16",
+    "existing-group-forgotten, 257, I16",
+    "existing-group-not-recorded, 684, I16",
+    "lease-by-own-timeout, 89, I10",
+    "promise-shortened-by-a-restart, 606, I10",
+    "foreign-leader-stops-a-member, 3, I17",
+    "non-member-obeyed, 3, I17",
+    "removed-node-forwards, 3, I17",
+    "distant-member-never-promoted, 688, L3",
+    "leaving-full-member-awaited-forever, 3, L3",
+    "change-accepted-although-writes-stop, 22, L3",
+    "learner-removed-before-its-replacement, 207, I18",
+    "unknown-id-accepted, 25, I18"
+  })
+  void oneOfTheFirst2000SeedsFindsIt(String name, long knownSeed, String rule) {
+    PlantedProduct product = new BugPlanter().plant(BugBank.find(name));
+
+    Optional<Finding> found = Optional.empty();
+    for (long seed = knownSeed; seed <= 2_000 && found.isEmpty(); seed++) {
+      found = product.simulate(seed, 0);
+    }
+
+    assertThat(found).map(Finding::rule).contains(rule);
   }
 
   @Test
