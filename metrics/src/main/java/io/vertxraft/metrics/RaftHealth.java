@@ -104,7 +104,10 @@ public final class RaftHealth {
     if (status.getState() == NodeState.REMOVED) {
       return "is no member any more: close it, or add it again";
     }
-    if (status.isRecovering()) {
+    // Without a leader, recovery cannot end: then that is the cause, once nothing is left to apply.
+    boolean waitsForLeader =
+        status.getLeaderId() == null && status.getAppliedIndex() >= status.getCommitIndex();
+    if (status.isRecovering() && !waitsForLeader) {
       return "still applies what its log held: up to index %d of %d"
           .formatted(status.getAppliedIndex(), status.getCommitIndex());
     }
@@ -120,7 +123,8 @@ public final class RaftHealth {
 
   private static String whyLeaderless(RaftStatus status) {
     for (RaftAlarm alarm : status.getAlarms()) {
-      if (RaftAlarm.NO_LEADER.equals(alarm.getCode())) {
+      if (RaftAlarm.NO_LEADER.equals(alarm.getCode())
+          || RaftAlarm.SECOND_GROUP.equals(alarm.getCode())) {
         return "does not serve: " + alarm.getText();
       }
     }

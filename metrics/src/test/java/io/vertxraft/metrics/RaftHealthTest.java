@@ -45,6 +45,27 @@ class RaftHealthTest {
             false,
             "n2 still applies what its log held: up to index 980 of 990"),
         Arguments.of(
+            "an empty one that waits for a leader",
+            Scripted.follower()
+                .setRecovering(true)
+                .setLeaderId(null)
+                .setAppliedIndex(0)
+                .setCommitIndex(0)
+                .setRoleCause(null),
+            true,
+            false,
+            "n2 knows no leader: it has just begun to listen"),
+        Arguments.of(
+            "one of a second group",
+            Scripted.follower()
+                .setLeaderId(null)
+                .setAlarms(
+                    List.of(
+                        new RaftAlarm().setCode(RaftAlarm.SECOND_GROUP).setText("it is fenced"))),
+            true,
+            false,
+            "n2 does not serve: it is fenced"),
+        Arguments.of(
             "one that starts",
             Scripted.follower().setState(NodeState.STARTING),
             true,
