@@ -423,13 +423,14 @@ final class PeerIntroductions {
     }
     if (core.eligibility().isFenced()
         || identity.ancestry().leftBehind(claimant)
-        || !SecondGroup.isClaimed(claim, CurrentMembers.self(parts.options()))
-        || !SecondGroup.coversQuorum(claim, core.log().memberships().inForce())) {
+        || !SecondGroup.isClaimed(claim, CurrentMembers.self(parts.options()))) {
       return;
     }
-    if (hasHadLeader || own == 0) {
+    boolean coversQuorum = SecondGroup.coversQuorum(claim, core.log().memberships().inForce());
+    if (coversQuorum && (hasHadLeader || own == 0)) {
       claimed.accept(claimant);
-    } else {
+    } else if (!hasHadLeader
+        && (coversQuorum || SecondGroup.coversOptions(claim, parts.options().getMembers()))) {
       endSoon(() -> foreignGroups.wrongDirectory(claimant), () -> !isLed && !hasHadLeader);
     }
   }

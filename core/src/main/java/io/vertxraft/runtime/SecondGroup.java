@@ -5,6 +5,7 @@ import io.vertxraft.consensus.Quorum;
 import io.vertxraft.protocol.Configuration;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Origin;
+import java.util.List;
 import java.util.function.LongPredicate;
 
 /**
@@ -43,6 +44,12 @@ final class SecondGroup {
     return Quorum.reached(
         voters,
         id -> isClaimed(claim, new Member(id, own.member(id).host(), own.member(id).port())));
+  }
+
+  /** Returns whether a claim covers a majority of the members that a node's options list. */
+  static boolean coversOptions(MembershipEntry claim, List<Member> listed) {
+    return listed.stream().filter(member -> isClaimed(claim, member)).count()
+        >= Quorum.majority(listed.size());
   }
 
   /**

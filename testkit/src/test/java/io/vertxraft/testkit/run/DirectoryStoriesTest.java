@@ -239,9 +239,10 @@ class DirectoryStoriesTest {
     cluster.finish();
   }
 
-  @Test
-  void theDiskOfAnotherGroupOfTheSameNameIsRefused() {
-    SimCluster staging = new SimCluster(1_000_000, 3, options());
+  @ParameterizedTest(name = "whose members are on the host {0}")
+  @CsvSource({"sim", "staging"})
+  void theDiskOfAnotherGroupOfTheSameNameIsRefused(String host) {
+    SimCluster staging = new SimCluster(1_000_000, List.of(1, 1, 1), 3, options(), id -> host);
     staging.bootAll();
     assertThat(staging.runUntil(staging::hasConverged, PATIENCE_MS)).isTrue();
     staging.run(10 * T);
