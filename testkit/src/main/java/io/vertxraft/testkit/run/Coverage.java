@@ -60,6 +60,9 @@ public final class Coverage {
                   && (profile == Profile.DEFAULT
                       || !profile.takesSnapshots()
                       || !mark.equals(WorldMark.DISK_OF_ANOTHER_HISTORY_MOUNTED.name()))
+                  // It takes the long runs with snapshots that only other profiles have enough of.
+                  && (profile != Profile.DEFAULT
+                      || !mark.equals(Mark.SNAPSHOT_TOO_OLD_WHEN_INSTALLED.name()))
                   && (profile.usesSessions() || !mark.equals(WorldMark.STREAM_ANSWERED.name()));
           if (count == 0 && reachable && !isTooRare(mark)) {
             missed.add(mark);

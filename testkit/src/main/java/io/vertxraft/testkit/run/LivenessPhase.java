@@ -290,6 +290,8 @@ final class LivenessPhase {
   }
 
   private void staysStable() {
+    // A member with a higher priority may still take over.
+    cluster.run(plan.options().getApplyTimeoutMs() + unitMs);
     SimNode leader = cluster.leaderAmong(core);
     clock.require(leader != null, "the leader of a core that had converged is gone");
     long term = leader.term();
@@ -343,11 +345,20 @@ final class LivenessPhase {
       Future<RaftStatus> status = node.runtime().status();
       cluster.run(unitMs);
       String said = status.succeeded() ? status.result().getFailure() : null;
+      if (said == null && status.succeeded() && node.isRunning() && node.lastIndex() == 0) {
+        // With an empty log it cannot tell which side is wrong. It stays up and raises an alarm.
+        said = status.result().getAlarms().toString();
+      }
       if (said == null || !said.contains(node.strangeness())) {
         throw cluster.violation(
             "R-49",
-            "%s has a directory that %s, and says only: %s"
-                .formatted(node.nodeId(), node.strangeness(), said));
+            "%s has a directory that %s, and says only: %s; %s, alarms %s"
+                .formatted(
+                    node.nodeId(),
+                    node.strangeness(),
+                    said,
+                    node.describe(),
+                    status.succeeded() ? status.result().getAlarms() : status.cause()));
       }
       requireLeads(leader, term, "%s had a directory that is not its own".formatted(node.nodeId()));
     }
