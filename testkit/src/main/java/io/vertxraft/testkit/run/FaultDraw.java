@@ -119,31 +119,7 @@ final class FaultDraw {
           healed(at, new Fault(at, kind, List.of(Fault.LEADER), draw.between(5, 40)));
       case SET_WALL_CLOCK -> fault(at, kind, draw.between(-86_400_000, 86_400_000), node);
       case CLOCK_RATE -> fault(at, kind, draw.between(950, 1_050), node);
-      case RESTART,
-          HEAL,
-          FREE_DISK,
-          SEND_UNREADABLE,
-          UPGRADE,
-          SEND_NEWER,
-          EMPTY_DISK,
-          COPY_DISK,
-          PUT_DISK_BACK,
-          SWAP_DISK,
-          MOUNT_FOREIGN_DISK,
-          MOUNT_TWIN_DISK,
-          CHANGE_MEMBERS,
-          PART_MEMBERS,
-          LOSE_DISK,
-          SET_BOOTSTRAP,
-          SET_ELECTION_TIMEOUT,
-          SET_LIMITS,
-          RESIZE,
-          MISDIRECT,
-          FORWARD_AS_NON_MEMBER,
-          CHANGE_WITH_DISTANT_MEMBER,
-          CHANGE_WITH_FULL_DISK,
-          CHANGE_WITH_WRONG_NODE ->
-          throw new IllegalStateException(kind + " is not drawn by itself");
+      default -> throw new IllegalStateException(kind + " is not drawn by itself");
     }
   }
 
