@@ -4,7 +4,7 @@ import static io.vertxraft.consensus.DrivenCore.GROUP;
 import static io.vertxraft.consensus.DrivenCore.TIMEOUT;
 import static io.vertxraft.consensus.DrivenCore.command;
 import static io.vertxraft.consensus.DrivenCore.entry;
-import static io.vertxraft.consensus.DrivenCore.of;
+import static io.vertxraft.consensus.DrivenCore.originOf;
 import static io.vertxraft.consensus.DrivenCore.voters;
 import static io.vertxraft.protocol.MembershipEntry.Member.ABSENT;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -87,7 +87,7 @@ class BootstrapGuardTest {
     n1.startEmpty();
 
     assertNeverBootstraps();
-    assertThat(n1.votesFor("n2", of("n2"), 5)).isTrue();
+    assertThat(n1.votesFor("n2", originOf("n2"), 5)).isTrue();
   }
 
   @Test
@@ -144,7 +144,7 @@ class BootstrapGuardTest {
 
   @Test
   void anyMessageWithAnIdentityProvesThatTheGroupExists() {
-    n1.startEmpty().receive("n9", of("n9"), new PreVoteRequest(2, 5, 1));
+    n1.startEmpty().receive("n9", originOf("n9"), new PreVoteRequest(2, 5, 1));
 
     assertThat(n1.discovered).containsExactly(GROUP);
     assertThat(n1.core.isFounded()).as("it tells other empty nodes").isTrue();
@@ -168,7 +168,7 @@ class BootstrapGuardTest {
     n1.startEmpty();
     introduction("n2", EMPTY_N2, true);
     introduction("n2", EMPTY_N2, true);
-    introduction("n3", of("n3"), true);
+    introduction("n3", originOf("n3"), true);
     introduction("n2", new Origin(OTHER_GROUP, 2), true);
 
     assertThat(n1.discovered).containsExactly(BootstrapGuard.UNIDENTIFIED, GROUP);
@@ -220,7 +220,7 @@ class BootstrapGuardTest {
 
     assertThat(n1.core.log().lastIndex()).isEqualTo(1);
     assertThat(n1.core.leaderId()).isNull();
-    assertThat(n1.core.isForeign("n3", of("n3"))).isFalse();
+    assertThat(n1.core.isForeign("n3", originOf("n3"))).isFalse();
   }
 
   @Test
@@ -282,7 +282,7 @@ class BootstrapGuardTest {
     n1.core.fence("claimed", n1.now);
 
     assertThat(n1.campaigns()).isFalse();
-    assertThat(n1.votesFor("n2", of("n2"), 5)).isFalse();
+    assertThat(n1.votesFor("n2", originOf("n2"), 5)).isFalse();
     n1.receive("n2", n1.append(0, command(3, 2)));
     assertThat(n1.lastSent("n2", AppendEntriesReply.class)).isNull();
   }
@@ -292,5 +292,31 @@ class BootstrapGuardTest {
     n1.facts = new DurableFacts(0, 0, true);
 
     assertThat(n1.startWith(voters(1)).campaigns()).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {0, 41})
+  void theIdentityOfANewGroupIsRandomAndNeverZero(long random) {
+    n1.random = random;
+    n1.startEmpty();
+    bootstrapWithSecond();
+    assertThat(n1.core.groupId()).as("its first entry is not committed").isZero();
+
+    n1.acknowledgeFrom("n2", EMPTY_N2);
+    assertThat(n1.core.groupId()).isEqualTo(random + 1);
+  }
+
+  @ParameterizedTest(name = "storage says {0}: {1}")
+  @CsvSource({"0, 88", "77, 88", "99, 99"})
+  void aForcedGroupHasItsNewIdentityAtOnceUnlessStorageKnowsALaterOne(long stored, long identity) {
+    MembershipEntry before = voters(1, 2, 3);
+    n1.groupId = stored;
+
+    n1.start(
+        2,
+        1,
+        Map.of(1L, before, 2L, before.beginningAnew(GROUP, OTHER_GROUP, before.member("n1"))));
+
+    assertThat(n1.core.groupId()).isEqualTo(identity);
   }
 }

@@ -3,6 +3,8 @@ package io.vertxraft.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** How a leader finds out how fast a follower's clock runs. */
 class ClockDriftTest {
@@ -60,5 +62,24 @@ class ClockDriftTest {
 
     watch.sample(2_200, 2_201, 1_107);
     assertThat(watch.isTrusted()).isTrue();
+  }
+
+  @ParameterizedTest(name = "the follower's clock advances by {0}")
+  @CsvSource({
+    "0, true, false",
+    "1500, true, false",
+    "1501, false, false",
+    "3000, false, false",
+    "3001, false, true"
+  })
+  void theBoundOnDriftIsInclusive(long advance, boolean trusted, boolean suspect) {
+    ClockDrift lenient = new ClockDrift(WINDOW, 50);
+    lenient.sample(0, 0, 0);
+
+    // Between 1,000 and 2,000 have passed on the leader's clock.
+    lenient.sample(1_000, 2_000, advance);
+
+    assertThat(lenient.isTrusted()).isEqualTo(trusted);
+    assertThat(lenient.isSuspect()).isEqualTo(suspect);
   }
 }

@@ -19,6 +19,7 @@ import io.vertxraft.protocol.PreVoteRequest;
 import io.vertxraft.protocol.RaftMessage;
 import io.vertxraft.protocol.VoteReply;
 import io.vertxraft.protocol.VoteRequest;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The core of node n1 with an incarnation and a disk that is always fast. The test plays all other
+ * The core of node n1 with an incarnation and, by default, a fast disk. The test plays all other
  * nodes. The original directory of node nK has the incarnation K.
  */
 final class DrivenCore {
@@ -42,6 +43,16 @@ final class DrivenCore {
   boolean mayBootstrap = true;
   DurableFacts facts = DurableFacts.NONE;
   long idleNanos;
+  boolean damaged;
+
+  /** What the source of randomness returns, modulo the bound. */
+  long random;
+
+  /** Whether writes wait for {@link #sync()}. */
+  boolean slowDisk;
+
+  /** Whether committed entries stay unapplied. */
+  boolean slowStateMachine;
 
   RaftCore core;
   long now = 10_000;
@@ -49,7 +60,15 @@ final class DrivenCore {
   /** What the core has asked to record as the existing group, in order. */
   final List<Long> discovered = new ArrayList<>();
 
-  private final List<Effects.Outbound> sent = new ArrayList<>();
+  /** The answers to reads, in order. */
+  final List<Effects.Read> reads = new ArrayList<>();
+
+  /** The commit indexes that were released to the state machine, in order. */
+  final List<Long> released = new ArrayList<>();
+
+  final List<Effects.Outbound> sent = new ArrayList<>();
+
+  private final ArrayDeque<Effects.Persist> writes = new ArrayDeque<>();
 
   /** Returns a configuration of the voters n1, n2, ... with these incarnations. */
   static MembershipEntry voters(long... incarnations) {
@@ -61,7 +80,7 @@ final class DrivenCore {
   }
 
   /** Returns the origin of a member of the group with its original directory. */
-  static Origin of(String id) {
+  static Origin originOf(String id) {
     return new Origin(GROUP, Long.parseLong(id.substring(1)));
   }
 
@@ -88,27 +107,6 @@ final class DrivenCore {
 
   /** Starts with a log of term 1. */
   DrivenCore start(long lastIndex, long commitIndex, Map<Long, MembershipEntry> configurations) {
-    List<Member> members =
-        new TreeSet<>(initialMembers)
-            .stream().map(id -> Member.voter(id, 0, "host", 1, 1)).toList();
-    CoreSettings settings =
-        new CoreSettings(
-            "g",
-            "n1",
-            Configuration.of(initialMembers),
-            members,
-            mayBootstrap,
-            Map.of(),
-            TIMEOUT,
-            HEARTBEAT,
-            10,
-            10 * TIMEOUT,
-            100 * TIMEOUT,
-            16,
-            1 << 20,
-            8,
-            1 << 20,
-            Probe.NONE);
     long[] runs = lastIndex == 0 ? new long[0] : new long[] {1};
     LogView log =
         new LogView(
@@ -116,12 +114,35 @@ final class DrivenCore {
     HardState hardState = new HardState(Math.min(lastIndex, 1), null);
     core =
         new RaftCore(
-            settings,
+            settings(),
             new Recovery(
-                hardState, log, 0, commitIndex, false, incarnation, groupId, idleNanos, facts),
-            bound -> 0,
+                hardState, log, 0, commitIndex, damaged, incarnation, groupId, idleNanos, facts),
+            bound -> random % bound,
             now);
     return this;
+  }
+
+  CoreSettings settings() {
+    List<Member> members =
+        new TreeSet<>(initialMembers)
+            .stream().map(id -> Member.voter(id, 0, "host", 1, 1)).toList();
+    return new CoreSettings(
+        "g",
+        "n1",
+        Configuration.of(initialMembers),
+        members,
+        mayBootstrap,
+        Map.of(),
+        TIMEOUT,
+        HEARTBEAT,
+        10,
+        10 * TIMEOUT,
+        100 * TIMEOUT,
+        16,
+        1 << 20,
+        8,
+        1 << 20,
+        Probe.NONE);
   }
 
   /** Lets time pass; timers fire when they are due. */
@@ -136,7 +157,7 @@ final class DrivenCore {
   }
 
   void receive(String from, RaftMessage message) {
-    receive(from, of(from), message);
+    receive(from, originOf(from), message);
   }
 
   void receive(String from, Origin origin, RaftMessage message) {
@@ -151,15 +172,35 @@ final class DrivenCore {
       discovered.add(effects.discoveredGroup());
     }
     if (effects.commitIndex() > 0) {
-      core.applied(effects.commitIndex());
-    }
-    if (effects.persist() != null) {
-      sent.addAll(effects.persist().messages());
-      if (!effects.persist().nothingToWrite()) {
-        core.persisted(effects.persist().seq(), now);
-        endTurn();
+      released.add(effects.commitIndex());
+      if (!slowStateMachine) {
+        core.applied(effects.commitIndex());
       }
     }
+    reads.addAll(effects.reads());
+    if (effects.persist() != null) {
+      writes.add(effects.persist());
+      if (!slowDisk) {
+        sync();
+      }
+    }
+  }
+
+  /** Completes the oldest write, and sends the messages that waited for it. */
+  void sync() {
+    Effects.Persist write = writes.remove();
+    sent.addAll(write.messages());
+    if (!write.nothingToWrite()) {
+      core.persisted(write.seq(), now);
+      endTurn();
+    }
+  }
+
+  /** Proposes a command and returns its index. */
+  long propose() {
+    long index = core.propose(List.of(EntryCodec.allocate(1, EntryType.COMMAND)));
+    endTurn();
+    return index;
   }
 
   /** Returns the newest message of a type that was sent to a node, or null. */
@@ -189,9 +230,25 @@ final class DrivenCore {
   /** Has the node elected by these members. */
   DrivenCore electedBy(String... voters) {
     campaigns();
-    List.of(voters).forEach(voter -> preVoteFrom(voter, of(voter)));
-    List.of(voters).forEach(voter -> voteFrom(voter, of(voter)));
+    List.of(voters).forEach(voter -> preVoteFrom(voter, originOf(voter)));
+    List.of(voters).forEach(voter -> voteFrom(voter, originOf(voter)));
     return this;
+  }
+
+  /** Has the node elected by these members, which then acknowledge the first entry of its term. */
+  DrivenCore leading(String... voters) {
+    electedBy(voters);
+    List.of(voters).forEach(voter -> acknowledgeFrom(voter, originOf(voter)));
+    return this;
+  }
+
+  /** Lets the leader send rounds of heartbeats, which these followers answer at once. */
+  void heartbeats(int rounds, String... followers) {
+    for (int i = 0; i < rounds; i++) {
+      pass(core.deadline() - now);
+      List.of(followers)
+          .forEach(follower -> heartbeatReplyFrom(follower, originOf(follower), TIMEOUT));
+    }
   }
 
   /** Returns whether a candidate gets the pre-vote and then the vote; it must get both or none. */

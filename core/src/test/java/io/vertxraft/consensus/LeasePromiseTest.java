@@ -2,7 +2,7 @@ package io.vertxraft.consensus;
 
 import static io.vertxraft.consensus.DrivenCore.HEARTBEAT;
 import static io.vertxraft.consensus.DrivenCore.TIMEOUT;
-import static io.vertxraft.consensus.DrivenCore.of;
+import static io.vertxraft.consensus.DrivenCore.originOf;
 import static io.vertxraft.consensus.DrivenCore.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,13 +21,13 @@ class LeasePromiseTest {
   /** Has n1 lead with a lease, and ends when the followers have just answered a heartbeat. */
   private void leadWithPromises(MembershipEntry voters, Map<String, Long> promises) {
     n1.startWith(voters).electedBy("n2", "n3");
-    n1.acknowledgeFrom("n2", of("n2"));
-    n1.acknowledgeFrom("n3", of("n3"));
+    n1.acknowledgeFrom("n2", originOf("n2"));
+    n1.acknowledgeFrom("n3", originOf("n3"));
     n1.core.leadership().useLease(n1.now);
     for (int i = 0; i < 15; i++) {
       n1.pass(n1.core.deadline() - n1.now);
       promises.forEach(
-          (follower, promise) -> n1.heartbeatReplyFrom(follower, of(follower), promise));
+          (follower, promise) -> n1.heartbeatReplyFrom(follower, originOf(follower), promise));
     }
   }
 
@@ -58,10 +58,10 @@ class LeasePromiseTest {
 
     n1.core.leadership().clockStoodStill();
     assertThat(leaseAfter(0)).isEqualTo(LeaseState.Kind.EXPIRED);
-    n1.heartbeatReplyFrom("n2", of("n2"), TIMEOUT);
+    n1.heartbeatReplyFrom("n2", originOf("n2"), TIMEOUT);
     assertThat(leaseAfter(0)).isEqualTo(LeaseState.Kind.EXPIRED);
     n1.pass(HEARTBEAT);
-    n1.heartbeatReplyFrom("n2", of("n2"), TIMEOUT);
+    n1.heartbeatReplyFrom("n2", originOf("n2"), TIMEOUT);
     assertThat(leaseAfter(0)).isEqualTo(LeaseState.Kind.VALID);
   }
 
@@ -83,9 +83,9 @@ class LeasePromiseTest {
 
     assertThat(n1.core.eligibility().silenceRemaining(n1.now)).isEqualTo(5 * TIMEOUT);
     n1.pass(5 * TIMEOUT - 1);
-    assertThat(n1.votesFor("n3", of("n3"), 5)).isFalse();
+    assertThat(n1.votesFor("n3", originOf("n3"), 5)).isFalse();
     n1.pass(1);
-    assertThat(n1.votesFor("n3", of("n3"), 5)).isTrue();
+    assertThat(n1.votesFor("n3", originOf("n3"), 5)).isTrue();
   }
 
   @Test

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** How one entry about the members follows from another. */
@@ -393,5 +394,109 @@ class MembershipStepsTest {
     assertThat(moves.in(moved).member("n3").port()).isEqualTo(7_300);
     moves.found("n3", "elsewhere", 7_300);
     assertThat(moves.alone(moved, 60 * TIMEOUT).member("n3").port()).isEqualTo(7_300);
+  }
+
+  private static MembershipRequest adding(int count, int priority, boolean votes) {
+    List<MembershipRequest.Member> members =
+        IntStream.range(0, count)
+            .mapToObj(i -> new MembershipRequest.Member("r" + i, "host", i, priority, votes))
+            .toList();
+    return new MembershipRequest(REQUEST, -1, 60_000, false, members, Set.of("n3"));
+  }
+
+  @Test
+  void theLimitsAreInclusiveAndDoNotCountMembersThatLeave() {
+    MembershipEntry now = group("n1", "n2", "n3");
+
+    assertThat(refusal(now, adding(7, 1, true))).isNull();
+    assertThat(refusal(now, adding(30, 1, false))).isNull();
+    assertThat(refusal(now, adding(31, 1, false))).isEqualTo("33 members are more than 32");
+  }
+
+  @Test
+  void aRequestThatRemovesAnUnknownIdIsRefusedAsAWhole() {
+    assertThat(refusal(group("n1", "n2", "n3"), request(Set.of("n9"), "n4")))
+        .contains("cannot remove n9");
+  }
+
+  @Test
+  void aNewMemberCountsAsWorkingButLeadsOnlyWithAPriority() {
+    MembershipEntry now = group("n1", "n3");
+    sight.silence.put("r0", TIMEOUT);
+    sight.withoutPriority.add("n1");
+
+    assertThat(refusal(now, adding(1, 1, true))).isNull();
+    assertThat(refusal(now, adding(1, 0, true))).contains("have priority 0");
+  }
+
+  @Test
+  void theJointPhaseDoesNotStartIfAllReplicateButNoneMayLead() {
+    MembershipEntry begun = ask(group("n1", "n2", "n3"), Set.of("n1"));
+
+    sight.withoutPriority.addAll(List.of("n2", "n3"));
+
+    assertThat(steps.after(begun).next()).isNull();
+  }
+
+  @Test
+  void aChangeOfLearnersEndsWithoutAJointPhase() throws MembershipPlan.Refused {
+    MembershipRequest request =
+        new MembershipRequest(REQUEST, -1, 0, false, adding(1, 1, false).members(), Set.of());
+    MembershipEntry begun =
+        steps.begun(new MembershipPlan(group("n1", "n2"), request, sight).wished(10));
+
+    MembershipEntry next = steps.after(begun).next();
+
+    assertThat(next.configuration()).hasToString("[n1, n2] learners [r0]");
+    assertThat(next.ended()).isEqualTo(new Ended(10, REQUEST, Outcome.DONE, ""));
+    assertThat(steps.after(next).next().member("r0").incarnation()).isEqualTo("r0".hashCode());
+  }
+
+  @Test
+  void aChangeIsGivenUpWhenANewMemberTurnsOutToBeUnfit() {
+    MembershipEntry begun = ask(group("n1", "n2", "n3"), Set.of(), "n4");
+
+    sight.obstacles.put("n4", "n4 belongs to another group");
+
+    assertThat(steps.after(begun).next().ended())
+        .isEqualTo(new Ended(10, REQUEST, Outcome.GIVEN_UP, "n4 belongs to another group"));
+  }
+
+  @Test
+  void aNewMemberIsGivenUpOnlyAfterTheRequestedLimit() {
+    MembershipEntry begun = ask(group("n1", "n2", "n3"), Set.of(), "n4");
+    sight.silence.put("n4", 60 * TIMEOUT);
+    sight.waitedNanos = 60 * TIMEOUT;
+    assertThat(steps.after(begun).next()).isNull();
+
+    sight.waitedNanos++;
+    assertThat(steps.after(begun).next().ended().cause()).contains("no progress for 60 s");
+  }
+
+  @Test
+  void aDiskThatIsLostDuringAChangeDemotesAVoterAndLeavesANewMemberNew() {
+    MembershipEntry begun = ask(group("n1", "n2", "n3"), Set.of(), "n4");
+
+    sight.replaced.put("n4", 123L);
+    assertThat(steps.after(begun).next().member("n4")).isEqualTo(begun.member("n4").with(123));
+    sight.replaced.put("n2", 456L);
+    assertThat(steps.after(begun).next().counts("n2", 456)).isFalse();
+  }
+
+  @Test
+  void aRefilledLearnerStaysALearner() {
+    Member learner = group("n2").member("n2").wished(Seat.LEARNER).replacedBy(123);
+
+    MembershipEntry next = steps.after(group("n1", "n2").with(learner)).next();
+
+    assertThat(next.member("n2")).isEqualTo(learner.seated(Seat.LEARNER, false));
+  }
+
+  @Test
+  void aRefilledVoterIsNotPromotedWhileTheOtherVotersHaveNoWorkingQuorum() {
+    MembershipEntry three = group("n1", "n2", "n3");
+    sight.behind.add("n2");
+
+    assertThat(steps.after(three.with(three.member("n3").replacedBy(99))).next()).isNull();
   }
 }

@@ -29,4 +29,22 @@ class ProgressTest {
   private static long seconds(long count) {
     return TimeUnit.SECONDS.toNanos(count);
   }
+
+  @Test
+  void aFollowerKeepsUpWithAllThatIsCommittedOrWithRoundsOfAtMostATimeout() {
+    long timeout = 1_000;
+    Progress follower = new Progress("n2", 1, new Inflights(8, 8), new ClockDrift(timeout, 10), 0);
+    follower.startRound(5, 0);
+    assertThat(follower.keepsUp(0, timeout, 1)).isTrue();
+    assertThat(follower.keepsUp(5, timeout, 1)).as("no round is complete").isFalse();
+
+    follower.accepted(5, timeout);
+    assertThat(follower.keepsUp(6, timeout, 9 * timeout)).isTrue();
+    assertThat(follower.lags(6, timeout, 9 * timeout)).isFalse();
+
+    follower.startRound(6, 9 * timeout);
+    assertThat(follower.keepsUp(6, timeout, 10 * timeout + 1)).isFalse();
+    assertThat(follower.lags(6, timeout, 10 * timeout + 1)).isTrue();
+    assertThat(follower.lags(5, timeout, 10 * timeout + 1)).isFalse();
+  }
 }

@@ -1,7 +1,7 @@
 package io.vertxraft.consensus;
 
 import static io.vertxraft.consensus.DrivenCore.TIMEOUT;
-import static io.vertxraft.consensus.DrivenCore.of;
+import static io.vertxraft.consensus.DrivenCore.originOf;
 import static io.vertxraft.consensus.DrivenCore.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,10 +16,10 @@ class RepairedFollowerTest {
     DrivenCore n1 = new DrivenCore().startWith(voters(1, 2, 3)).electedBy("n2");
     long sentAt = n1.lastSent("n3", Heartbeat.class).sentAtNanos();
     n1.receive("n3", new HeartbeatReply(2, sentAt, n1.now, 1));
-    n1.acknowledgeFrom("n3", of("n3"));
+    n1.acknowledgeFrom("n3", originOf("n3"));
     assertThat(n1.core.commitIndex()).isEqualTo(1);
 
-    n1.heartbeatReplyFrom("n3", of("n3"), TIMEOUT);
+    n1.heartbeatReplyFrom("n3", originOf("n3"), TIMEOUT);
 
     assertThat(n1.core.commitIndex()).isEqualTo(2);
   }

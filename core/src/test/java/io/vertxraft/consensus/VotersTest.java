@@ -3,7 +3,7 @@ package io.vertxraft.consensus;
 import static io.vertxraft.consensus.DrivenCore.GROUP;
 import static io.vertxraft.consensus.DrivenCore.HEARTBEAT;
 import static io.vertxraft.consensus.DrivenCore.TIMEOUT;
-import static io.vertxraft.consensus.DrivenCore.of;
+import static io.vertxraft.consensus.DrivenCore.originOf;
 import static io.vertxraft.consensus.DrivenCore.voters;
 import static io.vertxraft.protocol.MembershipEntry.Member.ABSENT;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -68,12 +68,12 @@ class VotersTest {
     askedByShorterLog();
     n1.campaigns();
 
-    n1.preVoteFrom("n2", of("n2"));
+    n1.preVoteFrom("n2", originOf("n2"));
     assertThat(n1.core.roleKind()).isEqualTo(RoleKind.PRE_CANDIDATE);
-    n1.preVoteFrom("n3", of("n3"));
-    n1.voteFrom("n2", of("n2"));
+    n1.preVoteFrom("n3", originOf("n3"));
+    n1.voteFrom("n2", originOf("n2"));
     assertThat(n1.core.roleKind()).isEqualTo(RoleKind.CANDIDATE);
-    n1.voteFrom("n3", of("n3"));
+    n1.voteFrom("n3", originOf("n3"));
     assertThat(n1.core.isLeader()).isTrue();
   }
 
@@ -84,9 +84,9 @@ class VotersTest {
     assertThat(n1.core.roleKind()).isEqualTo(RoleKind.PRE_CANDIDATE);
 
     n1.electedBy("n2", "n3");
-    n1.acknowledgeFrom("n2", of("n2"));
+    n1.acknowledgeFrom("n2", originOf("n2"));
     assertThat(n1.core.commitIndex()).as("its own log does not count").isEqualTo(1);
-    n1.acknowledgeFrom("n3", of("n3"));
+    n1.acknowledgeFrom("n3", originOf("n3"));
     assertThat(n1.core.commitIndex()).isEqualTo(3);
   }
 
@@ -104,22 +104,22 @@ class VotersTest {
 
     n1.preVoteFrom("n3", WIPED);
     assertThat(n1.core.roleKind()).isEqualTo(RoleKind.PRE_CANDIDATE);
-    n1.preVoteFrom("n2", of("n2"));
+    n1.preVoteFrom("n2", originOf("n2"));
     n1.voteFrom("n3", WIPED);
     assertThat(n1.core.roleKind()).isEqualTo(RoleKind.CANDIDATE);
-    n1.voteFrom("n2", of("n2"));
+    n1.voteFrom("n2", originOf("n2"));
     assertThat(n1.core.isLeader()).isTrue();
   }
 
   @Test
   void aVoteStopsCountingWhenASnapshotBindsItsSeatToAnotherDirectory() {
     n1.startWith(voters(1, 2, 3, 4, 5)).campaigns();
-    n1.preVoteFrom("n2", of("n2"));
-    n1.preVoteFrom("n3", of("n3"));
-    n1.voteFrom("n2", of("n2"));
+    n1.preVoteFrom("n2", originOf("n2"));
+    n1.preVoteFrom("n3", originOf("n3"));
+    n1.voteFrom("n2", originOf("n2"));
 
     n1.core.snapshots().installed(9, 1, 1, voters(1, NEW_DISK, 3, 4, 5), n1.now);
-    n1.voteFrom("n3", of("n3"));
+    n1.voteFrom("n3", originOf("n3"));
 
     assertThat(n1.core.roleKind()).isEqualTo(RoleKind.CANDIDATE);
   }
@@ -131,7 +131,7 @@ class VotersTest {
 
     n1.acknowledgeFrom("n3", WIPED);
     assertThat(n1.core.commitIndex()).isEqualTo(1);
-    n1.acknowledgeFrom("n2", of("n2"));
+    n1.acknowledgeFrom("n2", originOf("n2"));
     assertThat(n1.core.commitIndex()).isEqualTo(2);
   }
 
@@ -151,7 +151,7 @@ class VotersTest {
   @Test
   void anAbsentInitialMemberIsBoundWhenItAnswersAndCountsFromThenOn() {
     n1.startWith(voters(1, 2, ABSENT)).electedBy("n2");
-    n1.acknowledgeFrom("n2", of("n2"));
+    n1.acknowledgeFrom("n2", originOf("n2"));
     n1.pass(HEARTBEAT);
     assertThat(n1.core.log().lastIndex()).isEqualTo(2);
 
@@ -181,7 +181,7 @@ class VotersTest {
     n1.start(5, 0, log);
 
     assertThat(n1.campaigns()).isFalse();
-    assertThat(n1.votesFor("n2", of("n2"), 5)).isFalse();
+    assertThat(n1.votesFor("n2", originOf("n2"), 5)).isFalse();
   }
 
   @ParameterizedTest
@@ -190,7 +190,7 @@ class VotersTest {
     n1.start(5, 0, log);
 
     assertThat(n1.campaigns()).isTrue();
-    assertThat(n1.votesFor("n2", of("n2"), 5)).isTrue();
+    assertThat(n1.votesFor("n2", originOf("n2"), 5)).isTrue();
   }
 
   @Test
@@ -207,7 +207,7 @@ class VotersTest {
     n1.startWith(voters(0, 2, 0), voters(1, 2, 0));
 
     assertThat(n1.campaigns()).isTrue();
-    assertThat(n1.votesFor("n2", of("n2"), 5)).isTrue();
+    assertThat(n1.votesFor("n2", originOf("n2"), 5)).isTrue();
   }
 
   @Test
@@ -215,15 +215,15 @@ class VotersTest {
     n1.facts = new DurableFacts(GROUP, 0, false);
     n1.startWith(withLearner("n1", voters(0, 2, 3))).pass(TIMEOUT);
 
-    assertThat(n1.votesFor("n2", of("n2"), 5)).isTrue();
+    assertThat(n1.votesFor("n2", originOf("n2"), 5)).isTrue();
   }
 
   @Test
   void onlyMembersOfThisGroupMayForwardCommands() {
     n1.startWith(voters(1, 2, 3)).electedBy("n2");
 
-    assertThat(n1.core.takesCommandsOf("n2", of("n2"))).isTrue();
-    assertThat(n1.core.takesCommandsOf("n4", of("n4"))).isFalse();
+    assertThat(n1.core.takesCommandsOf("n2", originOf("n2"))).isTrue();
+    assertThat(n1.core.takesCommandsOf("n4", originOf("n4"))).isFalse();
     assertThat(n1.core.takesCommandsOf("n3", WIPED)).isFalse();
     n1.heartbeatReplyFrom("n3", WIPED, TIMEOUT);
     assertThat(n1.core.takesCommandsOf("n3", WIPED)).as("it is being refilled").isTrue();
