@@ -171,5 +171,45 @@
         </plugins>
       </build>
     </profile>
+
+    <!-- Mutation testing of the consensus package; not part of CI. See docs/guide/mutation-testing.md. -->
+    <profile>
+      <id>mutation</id>
+      <properties>
+        <core.skipTests>true</core.skipTests>
+        <mutation.classes>io.vertxraft.consensus.*</mutation.classes>
+        <mutation.tests>io.vertxraft.consensus.*Test</mutation.tests>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <executions>
+              <execution>
+                <id>mutation</id>
+                <phase>test</phase>
+                <goals>
+                  <goal>mutationCoverage</goal>
+                </goals>
+              </execution>
+            </executions>
+            <configuration>
+              <targetClasses>${mutation.classes}</targetClasses>
+              <targetTests>${mutation.tests}</targetTests>
+              <!-- Surefire's settings would skip the run along with the tests. -->
+              <parseSurefireConfig>false</parseSurefireConfig>
+              <parseSurefireArgLine>false</parseSurefireArgLine>
+              <excludedGroups>${tests.excluded}</excludedGroups>
+              <!-- Every survivor runs every seed, and the other tests kill first. -->
+              <argLine>${tests.jvm} -Xmx512m -Dfuzz.seeds=5</argLine>
+              <threads>1</threads>
+              <timeoutConstant>700</timeoutConstant>
+              <outputFormats>HTML,XML,CSV</outputFormats>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 </project>
