@@ -114,9 +114,12 @@ final class RecoveryBugs {
               runtime(
                   "PeerIntroductions",
                   "foreignGroups.heardForeign(from, sender, message);",
-                  "foreignGroups.heardForeign(from, sender, message);\n"
-                      + "    if (MemberIdentity.isOfLeader(message)) {\n"
-                      + "      endSoon(() -> foreignGroups.wrongDirectory(sender.groupId()), () -> true);\n    }")),
+"""
+foreignGroups.heardForeign(from, sender, message);
+    if (MemberIdentity.isOfLeader(message)) {
+      endSoon(() -> foreignGroups.wrongDirectory(sender.groupId()), () -> true);
+    }
+""")),
           () -> play(3, at(2_000, FaultKind.MISDIRECT, 1, "n1", "n2", "n3")),
           "I17");
 
