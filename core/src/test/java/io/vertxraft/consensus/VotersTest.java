@@ -8,6 +8,7 @@ import static io.vertxraft.consensus.DrivenCore.voters;
 import static io.vertxraft.protocol.MembershipEntry.Member.ABSENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertxraft.protocol.InstallSnapshot;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.MembershipEntry.Seat;
 import io.vertxraft.protocol.Origin;
@@ -161,6 +162,24 @@ class VotersTest {
 
     assertThat(n1.core.log().memberships().inForce()).isEqualTo(voters(1, 2, NEW_DISK));
     assertThat(n1.core.commitIndex()).isEqualTo(3);
+  }
+
+  @Test
+  void aDirectoryWhoseRepliesAreIgnoredIsOfferedNoSnapshot() {
+    n1.startWith(voters(1, 2, 3)).electedBy("n2");
+    n1.acknowledgeFrom("n2", originOf("n2"));
+    n1.core.snapshots().available(2, 2);
+    n1.pass(HEARTBEAT / 2);
+    n1.heartbeatReplyFrom("n3", WIPED, TIMEOUT);
+
+    n1.core.snapshots().compact(3);
+    n1.pass(2 * HEARTBEAT);
+    assertThat(n1.lastSent("n3", InstallSnapshot.class)).isNull();
+
+    n1.heartbeatReplyFrom("n3", originOf("n3"), TIMEOUT);
+    assertThat(n1.lastSent("n3", InstallSnapshot.class))
+        .as("the old directory is back")
+        .isNotNull();
   }
 
   @Test

@@ -345,10 +345,6 @@ final class LivenessPhase {
       Future<RaftStatus> status = node.runtime().status();
       cluster.run(unitMs);
       String said = status.succeeded() ? status.result().getFailure() : null;
-      if (said == null && status.succeeded() && node.isRunning() && node.lastIndex() == 0) {
-        // With an empty log it cannot tell which side is wrong. It stays up and raises an alarm.
-        said = status.result().getAlarms().toString();
-      }
       if (said == null || !said.contains(node.strangeness())) {
         throw cluster.violation(
             "R-49",

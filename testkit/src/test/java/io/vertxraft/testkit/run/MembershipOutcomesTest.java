@@ -441,6 +441,9 @@ class MembershipOutcomesTest {
     assertThat(succeeds(ask(2, replace)).isChanged()).isTrue();
     succeeds(ask(2, replace));
     assertThat(succeeds(ask(2, change().replace("n3", member(4)))).isChanged()).isFalse();
+    assertThat(succeeds(ask(1, change().replace("n3", member(4)))).isChanged())
+        .as("the leader answers itself")
+        .isFalse();
     assertThat(entry().configuration()).hasToString("[n1, n2, n4]");
   }
 
