@@ -79,6 +79,10 @@ class RealConsoleTest {
     for (int i = 0; i < 10; i++) {
       get(nodes.get(leader()).apply(Buffer.buffer("command " + i)));
     }
+    // A quorum commits without the third member, which is reported until it has caught up.
+    for (RaftNode node : nodes.values()) {
+      get(node.whenReady());
+    }
   }
 
   /** Keeps its commands, and can save them. */

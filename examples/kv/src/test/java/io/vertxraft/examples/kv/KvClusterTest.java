@@ -7,6 +7,7 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertxraft.Member;
 import io.vertxraft.RaftOptions;
+import io.vertxraft.RaftStatus;
 import io.vertxraft.examples.kv.Http.Answer;
 import io.vertxraft.testkit.FreePorts;
 import java.io.IOException;
@@ -69,9 +70,7 @@ class KvClusterTest {
   void reads_of_every_kind_leave_the_log_as_it_is() throws IOException {
     String leader = awaitLeader();
     assertThat(anyHttp().put("/kv/a", "x").status()).isEqualTo(200);
-    // The group has written down its members: when it was founded, and each of the others once.
-    long last = 1 + (running.size() - 1) + 1;
-    awaitLastIndex(leader, last);
+    long last = await(running.get(leader).node().status()).getLastIndex();
 
     for (KvServer server : running.values()) {
       for (String consistency : List.of("linearizable", "lease", "bounded:60000")) {
@@ -82,7 +81,9 @@ class KvClusterTest {
       assertThat(http(server).get("/kv/a?consistency=local").text()).isEqualTo("x");
     }
 
-    assertThat(await(running.get(leader).node().status()).getLastIndex()).isEqualTo(last);
+    // A member that started after the bootstrap is bound by a configuration entry of its own.
+    RaftStatus after = await(running.get(leader).node().status());
+    assertThat(after.getLastIndex()).isEqualTo(Math.max(last, after.getMembersIndex()));
   }
 
   @Test
@@ -205,13 +206,6 @@ class KvClusterTest {
   }
 
   /** Waits until every running member knows the same leader that serves. */
-  private void awaitLastIndex(String nodeId, long index) {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(LEADER_WITHIN_SECONDS);
-    while (await(running.get(nodeId).node().status()).getLastIndex() < index) {
-      assertThat(System.nanoTime()).as("time to reach entry " + index).isLessThan(deadline);
-    }
-  }
-
   private String awaitLeader() throws IOException {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(LEADER_WITHIN_SECONDS);
     while (System.nanoTime() < deadline) {
