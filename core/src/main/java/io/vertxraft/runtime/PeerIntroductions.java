@@ -544,7 +544,8 @@ final class PeerIntroductions {
 
   /** Returns the text of an alarm for each node whose messages are not accepted, by its id. */
   Map<String, String> alarms() {
-    if (isEnding) {
+    if (isEnding || core.eligibility().isFenced()) {
+      // This node is the one that does not belong, and says so.
       return Map.of();
     }
     Map<String, String> alarms = foreignGroups.alarms();

@@ -300,7 +300,8 @@ class BootstrapStoriesTest {
 
     assertThat(put(n(1), 101).cause()).hasMessageContaining("second group");
     assertThat(read(n(1), Consistency.LOCAL)).as("its data is kept").isEqualTo(100);
-    cluster.run(2 * T);
+    cluster.run(4 * T);
+    assertThat(status(n(1)).getAlarms()).as("no other advice contradicts it").hasSize(1);
     assertThat(alarm(cluster.leader(), RaftAlarm.OTHER_GROUP)).contains("n1 is not heard");
     cluster.network().isolate("n1");
     n(1).machine().crash();
