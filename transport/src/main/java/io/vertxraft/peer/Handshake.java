@@ -3,6 +3,7 @@ package io.vertxraft.peer;
 import io.vertx.core.MultiMap;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.PeerAddress;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.Collectors;
 
 /**
@@ -116,12 +117,17 @@ public final class Handshake {
 
   /** Records the group identities that the other end states, ignoring malformed ones. */
   static void readIdentities(MultiMap headers, PeerProcess process) {
+    forEachIdentity(headers, process::stated);
+  }
+
+  /** Passes on each group id and identity that the other end states, ignoring malformed ones. */
+  static void forEachIdentity(MultiMap headers, ObjLongConsumer<String> action) {
     String identities = headers.get(IDENTITIES);
     for (String one : identities == null ? new String[0] : identities.split(",", -1)) {
       int colon = one.indexOf(':');
       long identity = colon < 0 ? 0 : hex(one.substring(colon + 1));
       if (identity != 0) {
-        process.stated(one.substring(0, colon), identity);
+        action.accept(one.substring(0, colon), identity);
       }
     }
   }

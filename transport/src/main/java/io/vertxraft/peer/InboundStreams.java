@@ -101,12 +101,11 @@ public final class InboundStreams {
           "%d nodes that are members of no group of '%s' have streams to it already"
               .formatted(STRANGERS_MAX, self.nodeId()));
     }
-    return refusal == null && parts.options().isTls()
-        ? checkCertificate(hello.get(Handshake.FROM), caller)
-        : refusal;
+    return refusal == null && parts.options().isTls() ? checkCertificate(hello, caller) : refusal;
   }
 
-  private Handshake.Refusal checkCertificate(String from, CertificateSource caller) {
+  private Handshake.Refusal checkCertificate(MultiMap hello, CertificateSource caller) {
+    String from = hello.get(Handshake.FROM);
     String mismatch = PeerCertificate.mismatch(caller, self.clusterId(), from);
     if (mismatch != null) {
       return new Handshake.Refusal(Handshake.Status.UNAUTHENTICATED, mismatch);
@@ -116,8 +115,21 @@ public final class InboundStreams {
     }
     // This node's configuration may be outdated. The answers decide the caller's next attempt.
     peers.inquireMembers();
+    Handshake.forEachIdentity(hello, (groupId, identity) -> reportGroup(from, groupId, identity));
     return new Handshake.Refusal(
         Handshake.Status.PERMISSION_DENIED, PeerCertificate.unknownMember(from, self.nodeId()));
+  }
+
+  /**
+   * Tells a node without an identity that its group exists. The refused caller may be the leader of
+   * that group, and the node would otherwise bootstrap a second one that no leader can ever reach.
+   */
+  private void reportGroup(String from, String groupId, long identity) {
+    JoinedGroup group = parts.groups().get(groupId);
+    if (group != null && group.origin().groupId() == 0) {
+      IntroductionRequest proof = new IntroductionRequest(0, true, 0, false);
+      group.deliver(from, new Origin(identity, 0), proof, MessageCodec.bytesMax(proof));
+    }
   }
 
   /** Adds the handshake response for a caller that has passed {@link #check}. */

@@ -4,6 +4,8 @@ import static io.vertxraft.peer.TestNode.address;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertxraft.protocol.Heartbeat;
+import io.vertxraft.protocol.IntroductionRequest;
+import io.vertxraft.protocol.Origin;
 import io.vertxraft.protocol.StatusReply;
 import io.vertxraft.protocol.StatusRequest;
 import io.vertxraft.spi.PeerAddress;
@@ -76,6 +78,16 @@ public abstract class CertificateRolesContract extends ContractTest {
     member.endpoint.members(List.of(n1, n2));
     added.reach(member, "n1", HEARTBEAT);
     member.reach(added, "n2", HEARTBEAT);
+  }
+
+  @Test
+  void an_empty_node_learns_of_its_group_from_a_caller_that_it_has_to_refuse() {
+    TestNode leader = join("n2", "roleless-n2", n1, n2);
+    leader.endpoint.announce(new Origin(7, 2));
+    TestNode emptied = join("n1", "roleless-n1", n1);
+
+    assertThat(emptied.next(IntroductionRequest.class).founded()).isTrue();
+    leader.awaitTrouble(vertx, "n1", "does not state the member role");
   }
 
   @Test
