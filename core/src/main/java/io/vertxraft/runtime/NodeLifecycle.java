@@ -196,9 +196,6 @@ final class NodeLifecycle {
    * Replaces a member that has left a second group by an empty one, with the same state machine.
    */
   private void rejoin() {
-    if (stage != Stage.RUNNING || closing) {
-      return;
-    }
     String why =
         "%s had bootstrapped a second group, which holds no command, and now rejoins the existing one"
             .formatted(options.getNodeId());
@@ -254,9 +251,12 @@ final class NodeLifecycle {
 
   /** What the member cannot go on with: the group stops here, the process does not. */
   private final class Failures implements GroupMember.FailureSink {
+    /** Whether the member has made way for another; a late failure of it means nothing then. */
+    private boolean isReplaced;
+
     @Override
     public void accept(Throwable cause) {
-      if (stage != Stage.STOPPED && stage != Stage.FAILED) {
+      if (!isReplaced && stage != Stage.STOPPED && stage != Stage.FAILED) {
         if (cause instanceof StorageException e && e.kind() == StorageException.Kind.WRONG_OWNER) {
           started.tryFail(cause);
         }
@@ -272,7 +272,10 @@ final class NodeLifecycle {
 
     @Override
     public void rejoin() {
-      NodeLifecycle.this.rejoin();
+      if (stage == Stage.RUNNING && !closing) {
+        isReplaced = true;
+        NodeLifecycle.this.rejoin();
+      }
     }
 
     @Override

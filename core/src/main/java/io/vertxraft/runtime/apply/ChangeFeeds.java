@@ -194,6 +194,10 @@ public final class ChangeFeeds implements FeedSource {
     }
 
     private void fetchLater() {
+      if (parts == null) {
+        ChangeFeeds.this.fetch(this);
+        return;
+      }
       long pauseMs = parts.options().getHeartbeatIntervalMs();
       scheduler.schedule(
           TimeUnit.MILLISECONDS.toNanos(pauseMs), () -> ChangeFeeds.this.fetch(this));
