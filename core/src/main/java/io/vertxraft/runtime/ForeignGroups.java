@@ -1,6 +1,7 @@
 package io.vertxraft.runtime;
 
 import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.protocol.IntroductionReply;
 import io.vertxraft.protocol.IntroductionRequest;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Message;
@@ -8,6 +9,7 @@ import io.vertxraft.protocol.Origin;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.spi.Transport;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -32,6 +34,9 @@ final class ForeignGroups {
     private long identity;
     private long heardAt;
     private long toldAt;
+
+    /** Whether it has answered a request, which shows that it is at the member's address. */
+    private boolean hasAnswered;
 
     /** Whether this group's own member of that id has been heard since the foreigner was first. */
     private boolean isBesideMember;
@@ -76,6 +81,11 @@ final class ForeignGroups {
       foreigner.toldAt = now - pause;
       foreigners.put(from, foreigner);
     }
+    foreigner.hasAnswered =
+        message instanceof IntroductionReply
+            || (foreigner.hasAnswered
+                && foreigner.identity == sender.groupId()
+                && isActive(foreigner));
     foreigner.identity = sender.groupId();
     foreigner.heardAt = now;
     if (now - foreigner.toldAt < pause) {
@@ -86,12 +96,22 @@ final class ForeignGroups {
         && identity.origin().groupId() != 0) {
       foreigner.toldAt = now;
       MembershipEntry claim = core.log().memberships().at(core.commitIndex());
-      endpoint.send(from, new IntroductionRequest(UNASKED, true, 0, false, claim));
+      endpoint.send(
+          from, new IntroductionRequest(UNASKED, true, 0, false, claim, strays(sender.groupId())));
     } else if (MemberIdentity.isOfLeader(message)) {
       // The origin of any reply shows that leader that this node is not its member.
       foreigner.toldAt = now;
       endpoint.send(from, core.introduce(UNASKED, from, 0));
     }
+  }
+
+  /** Returns the ids for which nodes of one other group have answered lately. */
+  private List<String> strays(long group) {
+    return foreigners.entrySet().stream()
+        .filter(entry -> entry.getValue().identity == group)
+        .filter(entry -> entry.getValue().hasAnswered && isActive(entry.getValue()))
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   private boolean isActive(Foreigner foreigner) {

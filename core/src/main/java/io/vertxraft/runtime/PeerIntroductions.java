@@ -401,10 +401,11 @@ final class PeerIntroductions {
 
   private void foreign(String from, Origin sender, Message message) {
     foreignGroups.heardForeign(from, sender, message);
-    if (message instanceof IntroductionRequest request && request.claim().isKnown()) {
-      considerClaim(sender.groupId(), request.claim());
-    } else if (message instanceof IntroductionRequest request) {
+    if (message instanceof IntroductionRequest request) {
       endpoint.send(from, core.introduce(request.requestId(), from, 0));
+      if (request.claim().isKnown()) {
+        considerClaim(sender.groupId(), request);
+      }
     } else if (message instanceof IntroductionReply answer
         && answer.ancestry().leftBehind(identity.origin().groupId())) {
       leftBehind(from, answer.ancestry());
@@ -415,7 +416,8 @@ final class PeerIntroductions {
    * The leader of another group counts this node among its members. That never stops a member of a
    * working group, unless the claim shows that group to be a second one.
    */
-  private void considerClaim(long claimant, MembershipEntry claim) {
+  private void considerClaim(long claimant, IntroductionRequest request) {
+    MembershipEntry claim = request.claim();
     long own = identity.origin().groupId();
     if (claim.ancestry().leftBehind(own)) {
       leftBehind(claim.ancestry());
@@ -426,13 +428,19 @@ final class PeerIntroductions {
         || !SecondGroup.isClaimed(claim, CurrentMembers.self(parts.options()))) {
       return;
     }
-    boolean coversQuorum = SecondGroup.coversQuorum(claim, core.log().memberships().inForce());
-    if (coversQuorum && (hasHadLeader || own == 0)) {
+    boolean isSecond = SecondGroup.isProvenBy(request, core.log().memberships().inForce());
+    if (isSecond && (hasHadLeader || own == 0)) {
       claimed.accept(claimant);
-    } else if (!hasHadLeader
-        && (coversQuorum || SecondGroup.coversOptions(claim, parts.options().getMembers()))) {
-      endSoon(() -> foreignGroups.wrongDirectory(claimant), () -> !isLed && !hasHadLeader);
+    } else if (isAlone() && SecondGroup.coversOptions(claim, parts.options().getMembers())) {
+      endSoon(() -> foreignGroups.wrongDirectory(claimant), this::isAlone);
     }
+  }
+
+  /**
+   * Returns whether this node has met neither a leader nor a member of its group since it started.
+   */
+  private boolean isAlone() {
+    return !hasHadLeader && known.isEmpty();
   }
 
   /**

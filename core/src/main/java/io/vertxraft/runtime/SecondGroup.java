@@ -2,7 +2,7 @@ package io.vertxraft.runtime;
 
 import io.vertxraft.Member;
 import io.vertxraft.consensus.Quorum;
-import io.vertxraft.protocol.Configuration;
+import io.vertxraft.protocol.IntroductionRequest;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Origin;
 import java.util.List;
@@ -32,18 +32,21 @@ final class SecondGroup {
   }
 
   /**
-   * Returns whether a claim covers a quorum of this node's group. An address that has passed from
-   * one healthy group to another covers less. A group that was forced to continue without its
-   * quorum is the operator's decision, and is never taken for a mistake.
+   * Returns whether a claim shows this node's group to be a second one: the claimant has found a
+   * quorum of it in place of its own members. An address that has passed from one healthy group to
+   * another shows less, even if both use the same host names. A group that was forced to continue
+   * is the operator's decision, and is never taken for a mistake.
    */
-  static boolean coversQuorum(MembershipEntry claim, MembershipEntry own) {
-    if (!own.isKnown() || own.ancestry().epoch() > 0) {
-      return false;
-    }
-    Configuration voters = own.configuration();
-    return Quorum.reached(
-        voters,
-        id -> isClaimed(claim, new Member(id, own.member(id).host(), own.member(id).port())));
+  static boolean isProvenBy(IntroductionRequest request, MembershipEntry own) {
+    return own.isKnown()
+        && own.ancestry().epoch() == 0
+        && Quorum.reached(
+            own.configuration(),
+            id ->
+                request.strays().contains(id)
+                    && isClaimed(
+                        request.claim(),
+                        new Member(id, own.member(id).host(), own.member(id).port())));
   }
 
   /** Returns whether a claim covers a majority of the members that a node's options list. */

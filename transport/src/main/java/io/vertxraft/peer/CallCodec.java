@@ -72,7 +72,8 @@ final class CallCodec {
           .setFounded(m.founded())
           .setLastIndex(m.lastIndex())
           .setContradicts(m.contradicts())
-          .setClaim(ConsensusCodec.encodeMembers(m.claim()));
+          .setClaim(ConsensusCodec.encodeMembers(m.claim()))
+          .addAllStrays(m.strays());
     } else if (call instanceof IntroductionReply m) {
       envelope
           .getIntroductionReplyBuilder()
@@ -191,7 +192,8 @@ final class CallCodec {
             m.getFounded(),
             number("last_index", m.getLastIndex()),
             m.getContradicts(),
-            ConsensusCodec.members(m.getClaim()));
+            ConsensusCodec.members(m.getClaim()),
+            m.getStraysList());
       }
       case INTRODUCTION_REPLY -> {
         var m = envelope.getIntroductionReply();

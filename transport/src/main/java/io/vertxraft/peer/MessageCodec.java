@@ -191,7 +191,11 @@ public final class MessageCodec {
       return ENVELOPE_OVERHEAD_BYTES + MembershipCodec.bytesMax(m.members());
     }
     if (message instanceof IntroductionRequest m) {
-      return ENVELOPE_OVERHEAD_BYTES + MembershipCodec.bytesMax(m.claim());
+      return ENVELOPE_OVERHEAD_BYTES
+          + MembershipCodec.bytesMax(m.claim())
+          + m.strays().stream()
+              .mapToLong(id -> NUMBER_BYTES_MAX + (long) BYTES_PER_CHAR_MAX * id.length())
+              .sum();
     }
     if (message instanceof IntroductionReply m) {
       // It has more numbers than the overhead of an envelope allows for.

@@ -81,7 +81,8 @@ public final class GoldenMessages {
                   List.of(
                       MembershipEntry.Member.voter("n1", 5, "h1", 7100, 1),
                       MembershipEntry.Member.voter(
-                          "n2", MembershipEntry.Member.ABSENT, "h2", 7100, 1)))));
+                          "n2", MembershipEntry.Member.ABSENT, "h2", 7100, 1))),
+              List.of("n1")));
 
   private GoldenMessages() {}
 

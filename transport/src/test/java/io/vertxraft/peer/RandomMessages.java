@@ -96,7 +96,8 @@ public final class RandomMessages {
               random.nextBoolean(),
               number(),
               random.nextBoolean(),
-              random.nextBoolean() ? MembershipEntry.UNKNOWN : members());
+              random.nextBoolean() ? MembershipEntry.UNKNOWN : members(),
+              List.of("n1", "node-2").subList(0, random.nextInt(3)));
       case 20 ->
           new IntroductionReply(
               random.nextLong(),

@@ -273,6 +273,19 @@ class BootstrapStoriesTest {
   }
 
   @Test
+  void aSecondGroupIsNotClaimedThroughOneOfItsMembersAlone() {
+    begin(5, 3);
+    secondGroupOf(n(1), n(2));
+    cluster.network().healAll();
+    List.of("n3", "n4", "n5").forEach(other -> cluster.network().cut("n2", other));
+
+    cluster.run(20 * T);
+
+    assertThat(status(n(1)).getGroupIdentity()).isEqualTo(status(n(2)).getGroupIdentity());
+    assertThat(alarm(n(1), RaftAlarm.OTHER_GROUP)).isNotNull();
+  }
+
+  @Test
   void aRejoinThatACrashInterruptsIsFinishedByTheNextStart() {
     begin(3, 1);
     secondGroupOf(n(1));
@@ -343,7 +356,9 @@ class BootstrapStoriesTest {
     /**
      * An earlier version has bootstrapped it with this group's addresses, where no node answered.
      */
-    NEVER_HEARD
+    NEVER_HEARD,
+    /** Both use the same relative host names, and one of them has led it to this group. */
+    SAME_HOST_NAMES
   }
 
   private static MembershipEntry foreignMembers(Mistake mistake, int victim) {
@@ -358,6 +373,7 @@ class BootstrapStoriesTest {
             case REUSED_ADDRESS ->
                 MembershipEntry.Member.voter(
                     id, number, number == victim ? "sim" : "other", number, 1);
+            case SAME_HOST_NAMES -> MembershipEntry.Member.voter(id, number, "sim", number, 1);
             case NEVER_HEARD -> MembershipEntry.Member.voter(id, 0, "sim", number, 1);
           });
     }
@@ -375,7 +391,15 @@ class BootstrapStoriesTest {
     List<Message> traffic =
         List.of(
             new Heartbeat(term + 5, 0, 0, 0, 0, false),
-            new IntroductionRequest(0, true, 0, true, foreignMembers(mistake, victim)));
+            new IntroductionRequest(
+                0,
+                true,
+                0,
+                true,
+                foreignMembers(mistake, victim),
+                mistake == Mistake.SAME_HOST_NAMES
+                    ? List.of("n" + victim)
+                    : List.of("n1", "n2", "n3")));
 
     for (int round = 0; round < 50; round++) {
       traffic.forEach(
