@@ -89,7 +89,7 @@ final class LivenessPhase {
     Predicate<SimNode> isSolid =
         node -> ids.contains(node.nodeId()) && !fragile.contains(node.nodeId());
     if (cluster.ledger().lastIndex() == 0
-        && cluster.nodes().stream().anyMatch(n -> n.disks() > 1)) {
+        && cluster.nodes().stream().anyMatch(n -> n.disks() > 1 || n.hasLostEntries())) {
       return false;
     }
     boolean outsiderBootstraps =
@@ -150,10 +150,20 @@ final class LivenessPhase {
         cluster.nodes().stream()
             .limit(plan.members())
             .filter(node -> node.options().getBootstrap() == Bootstrap.AUTO)
+            .filter(node -> !waitsForLostBootstrap(node))
             .count();
     return (cluster.ledger().lastIndex() > 0 || mayBootstrap > plan.members() / 2)
         && run.history()
             .isCountingQuorum(node -> !fragile.contains(node.nodeId()) || !node.hasLostEntries());
+  }
+
+  /**
+   * A node that has heard of a bootstrap waits for it, even if its only log has been lost since.
+   */
+  private boolean waitsForLostBootstrap(SimNode node) {
+    return node.isRunning()
+        && node.runtime().core().bootstrap().knowsOfGroup()
+        && cluster.nodes().stream().allMatch(n -> n.log().lastIndex() == 0 || n.hasLostEntries());
   }
 
   private boolean areBack(MembershipTraffic members) {
