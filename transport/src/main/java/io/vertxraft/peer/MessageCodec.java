@@ -194,7 +194,7 @@ public final class MessageCodec {
       return ENVELOPE_OVERHEAD_BYTES
           + MembershipCodec.bytesMax(m.claim())
           + m.strays().stream()
-              .mapToLong(id -> NUMBER_BYTES_MAX + (long) BYTES_PER_CHAR_MAX * id.length())
+              .mapToLong(id -> NUMBER_BYTES_MAX + BYTES_PER_CHAR_MAX * id.length())
               .sum();
     }
     if (message instanceof IntroductionReply m) {
