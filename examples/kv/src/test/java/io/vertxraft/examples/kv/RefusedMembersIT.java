@@ -76,15 +76,18 @@ class RefusedMembersIT extends ProcessStory {
 
   @Test
   void a_member_that_runs_twice_is_named_before_anything_is_changed() throws IOException {
+    // The leader checks the change, and an empty node never calls a member of its own id.
+    String doubled = leader().equals("n3") ? "n2" : "n3";
     describeNewcomer("n4");
-    String[] second = with(arguments.get("n4"), "--id", "n3");
-    running.put("second n3", ChildProcess.start(directory, httpPorts.get("n4"), second));
-    JsonObject plan = new JsonObject().put("remove", "n2");
+    String[] second = with(arguments.get("n4"), "--id", doubled);
+    running.put("second " + doubled, ChildProcess.start(directory, httpPorts.get("n4"), second));
+    JsonObject plan = new JsonObject().put("remove", doubled.equals("n3") ? "n2" : "n3");
     String text = "";
     for (int asked = 0; asked < ASKED_MAX && !text.contains("two directories"); asked++) {
       text = askForMembers("n1", "?dryRun=true", plan).text();
       ChildProcess.pause();
     }
-    assertThat(text).contains("n3 runs with two directories: stop the one that is not wanted");
+    assertThat(text)
+        .contains(doubled + " runs with two directories: stop the one that is not wanted");
   }
 }
