@@ -6,6 +6,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftNode;
 import io.vertxraft.console.impl.actions.RaftActions;
+import io.vertxraft.console.impl.http.AppTable;
 import io.vertxraft.console.impl.http.ConsoleImpl;
 import io.vertxraft.console.impl.http.ConsoleSetup;
 import io.vertxraft.console.impl.http.GroupsConsole;
@@ -27,6 +28,8 @@ public final class RaftConsoleBuilder {
   private final Supplier<? extends Collection<RaftNode>> groups;
   private final Map<String, ConsoleAction> added = new LinkedHashMap<>();
   private final Map<String, Supplier<JsonObject>> settings = new LinkedHashMap<>();
+  private final Map<String, AppTable> tables = new LinkedHashMap<>();
+  private final Map<String, ConsoleAction> tableActions = new LinkedHashMap<>();
   private RaftConsoleOptions options = new RaftConsoleOptions();
   private ActionAuthorizer authorizer;
   private EntryDecoder decoder;
@@ -60,19 +63,61 @@ public final class RaftConsoleBuilder {
    * @throws IllegalArgumentException if its name is invalid or already in use
    */
   public RaftConsoleBuilder action(ConsoleAction action) {
-    String name = action.name();
+    requireUnused(action.name());
+    added.put(action.name(), action);
+    return this;
+  }
+
+  /**
+   * Adds a table of application data to the page and to {@code api/v1/tables/NAME}. Tables with the
+   * same tab title share a tab, in the order in which they were added.
+   *
+   * @param tab the title of the tab, at most 40 characters
+   * @throws IllegalArgumentException if the title is invalid, the table has no columns, or the name
+   *     of the table or of one of its actions is invalid or already in use
+   */
+  public RaftConsoleBuilder table(String tab, ConsoleTable table) {
+    if (tab == null || tab.isBlank() || tab.length() > 40) {
+      throw new IllegalArgumentException(
+          format("tab title '%s' is not valid: use 1 to 40 characters", tab));
+    }
+    AppTable described = AppTable.of(tab, table);
+    String name = described.name();
+    requireValid("table", name);
+    if (tables.containsKey(name)) {
+      throw new IllegalArgumentException(format("a table named '%s' already exists", name));
+    }
+    if (described.columns().isEmpty()) {
+      throw new IllegalArgumentException(format("table '%s' has no columns: add one", name));
+    }
+    List<ConsoleAction> actions = new ArrayList<>(described.rowActions());
+    actions.addAll(described.tableActions());
+    for (ConsoleAction action : actions) {
+      if (!action.equals(tableActions.get(action.name()))) {
+        requireUnused(action.name());
+        tableActions.put(action.name(), action);
+      }
+    }
+    tables.put(name, described);
+    return this;
+  }
+
+  private static void requireValid(String kind, String name) {
     if (name == null || !NAME.matcher(name).matches()) {
       throw new IllegalArgumentException(
           format(
-              "action name '%s' is not valid: use at most 40 lowercase letters, digits"
+              "%s name '%s' is not valid: use at most 40 lowercase letters, digits"
                   + " and hyphens",
-              name));
+              kind, name));
     }
+  }
+
+  private void requireUnused(String name) {
+    requireValid("action", name);
     boolean taken = RaftActions.all().stream().anyMatch(own -> own.name().equals(name));
-    if (taken || added.putIfAbsent(name, action) != null) {
+    if (taken || added.containsKey(name) || tableActions.containsKey(name)) {
       throw new IllegalArgumentException(format("an action named '%s' already exists", name));
     }
-    return this;
   }
 
   /**
@@ -111,10 +156,17 @@ public final class RaftConsoleBuilder {
     if (authorizer != null) {
       actions.addAll(RaftActions.all());
       actions.addAll(added.values());
+      actions.addAll(tableActions.values());
     }
     ConsoleSetup setup =
         new ConsoleSetup(
-            options, authorizer, List.copyOf(actions), decoder, Map.copyOf(settings), null);
+            options,
+            authorizer,
+            List.copyOf(actions),
+            decoder,
+            Map.copyOf(settings),
+            List.copyOf(tables.values()),
+            null);
     return groups == null
         ? new ConsoleImpl(vertx, node, setup)
         : new GroupsConsole(vertx, groups, setup);

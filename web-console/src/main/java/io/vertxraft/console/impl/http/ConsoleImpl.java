@@ -326,6 +326,7 @@ public final class ConsoleImpl implements RaftConsole {
         .put("groupId", own == null ? null : own.getGroupId())
         .put("readOnly", !setup.hasActions())
         .put("actions", executor.list())
+        .put("tables", TableRoutes.describe(setup))
         .put("payloads", setup.decoder() == null ? "hidden" : "shown")
         .put(
             "history",

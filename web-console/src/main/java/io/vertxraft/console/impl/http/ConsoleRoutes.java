@@ -49,6 +49,9 @@ final class ConsoleRoutes {
     get(API + "what-if", this::whatIf);
     get(API + "members", this::members);
     get(API + "log", new LogRoutes(console)::handle);
+    TableRoutes tables = new TableRoutes(console);
+    get(API + "tables", tables::list);
+    get(API + "tables/:name", tables::rows);
     if (console.setup().hasActions()) {
       get(API + "audit", this::audit);
       ActionRoutes actions =
@@ -87,7 +90,8 @@ final class ConsoleRoutes {
             "diagnostics.zip",
             "what-if",
             "members",
-            "log");
+            "log",
+            "tables");
     return actions ? endpoints.add("actions").add("runs").add("audit") : endpoints;
   }
 

@@ -17,6 +17,7 @@ import java.util.function.Supplier;
  * @param actions all actions, including the built-in ones
  * @param decoder decodes payloads, or null if they are hidden
  * @param settings the application's settings for bundles, by name
+ * @param tables the application's tables
  * @param groupsHref the URL of the group list relative to the mount path, or null
  */
 public record ConsoleSetup(
@@ -25,15 +26,16 @@ public record ConsoleSetup(
     List<ConsoleAction> actions,
     EntryDecoder decoder,
     Map<String, Supplier<JsonObject>> settings,
+    List<AppTable> tables,
     String groupsHref) {
 
   static ConsoleSetup of(RaftConsoleOptions options) {
-    return new ConsoleSetup(options, null, List.of(), null, Map.of(), null);
+    return new ConsoleSetup(options, null, List.of(), null, Map.of(), List.of(), null);
   }
 
   /** Returns a copy for one group of a multi-group console. */
   ConsoleSetup within(String groupsHref) {
-    return new ConsoleSetup(options, authorizer, actions, decoder, settings, groupsHref);
+    return new ConsoleSetup(options, authorizer, actions, decoder, settings, tables, groupsHref);
   }
 
   boolean hasActions() {
