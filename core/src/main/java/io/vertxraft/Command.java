@@ -10,20 +10,27 @@ import java.util.Objects;
 
 /** A committed command, as passed to the state machine. */
 public final class Command {
+  /** The kinds of command that no client has sent. */
+  private enum Notice {
+    NONE,
+    SESSION_END,
+    WAKE_UP
+  }
+
   /** The location of a command that is not simply the whole payload of its entry. */
   private static final class Part {
     final byte[] bytes;
     final int from;
     final int length;
     final long sessionId;
-    final boolean sessionEnded;
+    final Notice notice;
 
-    Part(byte[] bytes, int from, int length, long sessionId, boolean sessionEnded) {
+    Part(byte[] bytes, int from, int length, long sessionId, Notice notice) {
       this.bytes = bytes;
       this.from = from;
       this.length = length;
       this.sessionId = sessionId;
-      this.sessionEnded = sessionEnded;
+      this.notice = notice;
     }
   }
 
@@ -34,10 +41,11 @@ public final class Command {
 
   private final char applicationVersion;
   private final boolean knownValid;
+  private final long timeMs;
 
   /** Wraps a committed entry of type {@code COMMAND}. */
   public Command(LogEntry entry) {
-    this(Objects.requireNonNull(entry, "entry"), null, 0, false);
+    this(Objects.requireNonNull(entry, "entry"), null, 0, false, 0);
   }
 
   /**
@@ -50,17 +58,18 @@ public final class Command {
    * @param sessionId the command's session, or 0 for none
    */
   public Command(LogEntry entry, byte[] bytes, int from, int length, long sessionId) {
-    this(entry, new Part(bytes, from, length, sessionId, false), 0, false);
+    this(entry, new Part(bytes, from, length, sessionId, Notice.NONE), 0, false, 0);
   }
 
-  private Command(LogEntry entry, Part part, int applicationVersion, boolean knownValid) {
+  private Command(
+      LogEntry entry, Part part, int applicationVersion, boolean knownValid, long timeMs) {
     if (applicationVersion < 0 || applicationVersion > StateMachine.APPLICATION_VERSION_MAX) {
       throw new IllegalArgumentException(
           format(
               "application version is %d; expected 0 to %d",
               applicationVersion, StateMachine.APPLICATION_VERSION_MAX));
     }
-    // Stored in two bytes so that a plain command object stays at 24 bytes.
+    this.timeMs = timeMs;
     this.applicationVersion = (char) applicationVersion;
     this.knownValid = knownValid;
     this.entry = entry;
@@ -80,17 +89,42 @@ public final class Command {
 
   /** Creates the notification that a session has ended just before {@code entry} is applied. */
   public static Command sessionEnded(LogEntry entry, long sessionId) {
-    return new Command(entry, new Part(new byte[0], 0, 0, sessionId, true), 0, false);
+    return new Command(
+        entry, new Part(new byte[0], 0, 0, sessionId, Notice.SESSION_END), 0, false, 0);
+  }
+
+  /** Creates the {@linkplain #isWakeUp() wake-up} that {@code entry} delivers. */
+  public static Command wakeUp(LogEntry entry) {
+    return new Command(entry, new Part(new byte[0], 0, 0, 0, Notice.WAKE_UP), 0, false, 0);
+  }
+
+  /**
+   * Creates a standalone {@linkplain #isWakeUp() wake-up} for unit tests of state machines.
+   *
+   * @param index the log index, at least 1
+   * @param timeMs the {@linkplain #timeMs() log time}
+   */
+  public static Command wakeUp(long index, long timeMs) {
+    return wakeUp(of(index, Buffer.buffer(0)).entry).withTimeMs(timeMs);
+  }
+
+  /** Returns this command at another {@linkplain #timeMs() log time}. */
+  public Command withTimeMs(long newTimeMs) {
+    return newTimeMs == timeMs
+        ? this
+        : new Command(entry, part, applicationVersion, knownValid, newTimeMs);
   }
 
   /** Returns this command under another {@linkplain #applicationVersion() application version}. */
   public Command withApplicationVersion(int version) {
-    return version == applicationVersion ? this : new Command(entry, part, version, knownValid);
+    return version == applicationVersion
+        ? this
+        : new Command(entry, part, version, knownValid, timeMs);
   }
 
   /** Returns this command marked as {@linkplain #isValidated() validated}. */
   public Command validated() {
-    return new Command(entry, part, applicationVersion, true);
+    return new Command(entry, part, applicationVersion, true, timeMs);
   }
 
   /**
@@ -133,7 +167,34 @@ public final class Command {
    * {@link StateMachine#wantsSessionEnds()}.
    */
   public boolean isSessionEnd() {
-    return part != null && part.sessionEnded;
+    return part != null && part.notice == Notice.SESSION_END;
+  }
+
+  /**
+   * Returns whether this command only reports that {@linkplain #timeMs() log time} has advanced, as
+   * requested by {@link StateMachine#wakeAtMs()}. Its payload is empty and its reply is ignored.
+   */
+  public boolean isWakeUp() {
+    return part != null && part.notice == Notice.WAKE_UP;
+  }
+
+  /** Returns whether this is a session end or a wake-up, rather than a client's command. */
+  public boolean isNotification() {
+    return part != null && part.notice != Notice.NONE;
+  }
+
+  /**
+   * Returns the log time in milliseconds, which is the same on every member and in every replay.
+   *
+   * <p>Log time is not the time of day. It starts at 0, never decreases, and never runs faster than
+   * the leader's monotonic clock. It does not advance while the group has no working leader.
+   *
+   * <p>The leader writes it into session commands, commands of {@code applyAll} and wake-ups. A
+   * single command without a session has the time of the last such entry before it. Commands that
+   * are read from a change feed have time 0.
+   */
+  public long timeMs() {
+    return timeMs;
   }
 
   /** Returns the length of the {@link #payload()} in bytes. */
@@ -151,6 +212,9 @@ public final class Command {
 
   @Override
   public String toString() {
+    if (isWakeUp()) {
+      return "Command[wake-up at " + timeMs + " ms]";
+    }
     return isSessionEnd() ? "Command[session " + sessionId() + " ended]" : "Command[" + entry + "]";
   }
 }

@@ -71,6 +71,11 @@ public abstract class DelegatingStateMachine implements StateMachine {
   }
 
   @Override
+  public long wakeAtMs() {
+    return delegate.wakeAtMs();
+  }
+
+  @Override
   public int applicationVersion() {
     return delegate.applicationVersion();
   }

@@ -31,7 +31,11 @@ public record LogRecord(
     /** A type that only a newer release knows. */
     UNKNOWN,
     /** Raises the group's effective application version. */
-    APPLICATION_VERSION
+    APPLICATION_VERSION,
+    /** Advances log time, to expire sessions or to wake the state machine. */
+    TICK,
+    /** Turns read-only mode on or off. */
+    READ_ONLY
   }
 
   /** Copies the list. */

@@ -131,7 +131,11 @@ public abstract sealed class RaftException extends VertxException {
       /** This member's state differs from the majority's, or is being repaired. Use another. */
       DIVERGED,
       /** {@link RaftNode#repairReplica()} has not replaced the state; the message says why. */
-      REPAIR_FAILED
+      REPAIR_FAILED,
+      /** The session table is full, and its {@link OverflowPolicy} refuses further sessions. */
+      SESSIONS_FULL,
+      /** An operator has put the group into {@linkplain RaftNode#setReadOnly read-only mode}. */
+      READ_ONLY
     }
 
     private final Reason reason;

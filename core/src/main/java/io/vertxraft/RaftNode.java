@@ -127,6 +127,23 @@ public interface RaftNode extends RaftCommands {
   Future<Void> transferLeadership();
 
   /**
+   * Turns the group's read-only mode on or off, through any member. The mode is replicated, so it
+   * survives leader changes and restarts.
+   *
+   * <p>In read-only mode, commands are rejected with {@code READ_ONLY}. Reads, sessions, snapshots
+   * and membership changes keep working, and the state machine still receives wake-ups and session
+   * ends.
+   *
+   * @return completes when the leader has applied the change, and with it every earlier command;
+   *     fails like {@link #apply}, or with {@code VERSION_UNSUPPORTED} if a member's release has no
+   *     read-only mode
+   */
+  default Future<Void> setReadOnly(boolean readOnly) {
+    return Future.failedFuture(
+        new UnsupportedOperationException("this node does not support read-only mode"));
+  }
+
+  /**
    * Takes a snapshot of this member's state now, regardless of the time and size thresholds in
    * {@link SnapshotOptions}. The log is then compacted as far as retained snapshots and followers
    * allow.

@@ -64,6 +64,7 @@ public class RaftStatus {
   private List<ReplicaChecksum> checksums = new ArrayList<>();
   private ReplicaVerdict replicaVerdict;
   private boolean isolated;
+  private boolean readOnly;
 
   /** Creates an empty status. */
   public RaftStatus() {}
@@ -690,6 +691,20 @@ public class RaftStatus {
   /** Sets {@link #isIsolated()}. */
   public RaftStatus setIsolated(boolean isolated) {
     this.isolated = isolated;
+    return this;
+  }
+
+  /**
+   * Returns whether the group is in {@linkplain RaftNode#setReadOnly read-only mode}, as far as
+   * this member has applied the log.
+   */
+  public boolean isReadOnly() {
+    return readOnly;
+  }
+
+  /** Sets {@link #isReadOnly()}. */
+  public RaftStatus setReadOnly(boolean readOnly) {
+    this.readOnly = readOnly;
     return this;
   }
 

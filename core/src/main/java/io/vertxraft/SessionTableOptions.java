@@ -6,6 +6,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.options.NumericOption;
 import io.vertxraft.options.OptionReader;
 import io.vertxraft.options.OptionTable;
+import java.util.Objects;
 
 /**
  * The limits of a group's session table.
@@ -35,6 +36,8 @@ public class SessionTableOptions {
   @NumericOption(max = 24L * 1024 * 1024)
   private long replyBytesMax = DEFAULT_REPLY_BYTES_MAX;
 
+  private OverflowPolicy overflowPolicy = OverflowPolicy.EVICT;
+
   /** Creates default options. */
   public SessionTableOptions() {}
 
@@ -42,6 +45,7 @@ public class SessionTableOptions {
   public SessionTableOptions(SessionTableOptions other) {
     this.countMax = other.countMax;
     this.replyBytesMax = other.replyBytesMax;
+    this.overflowPolicy = other.overflowPolicy;
   }
 
   /** Reads options from JSON; absent properties keep their defaults. */
@@ -60,7 +64,7 @@ public class SessionTableOptions {
     TABLE.validate(this);
   }
 
-  /** Returns the maximum number of sessions. Opening another evicts the one closest to expiry. */
+  /** Returns the maximum number of sessions; {@link #getOverflowPolicy()} applies beyond it. */
   public int getCountMax() {
     return countMax;
   }
@@ -83,6 +87,20 @@ public class SessionTableOptions {
   /** Sets the {@linkplain #getReplyBytesMax() size of the reply cache}. */
   public SessionTableOptions setReplyBytesMax(long replyBytesMax) {
     this.replyBytesMax = replyBytesMax;
+    return this;
+  }
+
+  /**
+   * Returns the response to a new session when the table is full; {@code EVICT} by default. The
+   * leader's setting applies, so use the same on all voters.
+   */
+  public OverflowPolicy getOverflowPolicy() {
+    return overflowPolicy;
+  }
+
+  /** Sets the {@linkplain #getOverflowPolicy() overflow policy}. */
+  public SessionTableOptions setOverflowPolicy(OverflowPolicy overflowPolicy) {
+    this.overflowPolicy = Objects.requireNonNull(overflowPolicy, "overflowPolicy");
     return this;
   }
 

@@ -151,6 +151,26 @@ public interface StateMachine {
   }
 
   /**
+   * Returns the {@linkplain Command#timeMs() log time} at which the state machine next has work to
+   * do, such as expiring an entry. Once that time is reached, every member receives a command for
+   * which {@link Command#isWakeUp()} is true, at the same log index. Wake-ups are at least 20 ms
+   * apart.
+   *
+   * <p>A wake-up can be late or redundant, and an ordinary command with a later time can arrive
+   * before it. Therefore do everything that is due by {@link Command#timeMs()} before handling
+   * <em>any</em> command. The state then does not depend on the number of wake-ups.
+   *
+   * <p>Called at startup, and after each batch and each loaded snapshot, never during another call.
+   * After an asynchronous batch it runs on the thread that completes the batch's future. It must be
+   * fast, and an exception is fatal for the member.
+   *
+   * @return the log time in milliseconds; by default {@link Long#MAX_VALUE}, which means never
+   */
+  default long wakeAtMs() {
+    return Long.MAX_VALUE;
+  }
+
+  /**
    * Returns the newest version of the application's commands and behaviour that this state machine
    * supports. It must be a constant; any thread may ask for it.
    *

@@ -41,6 +41,18 @@ final class TypedAdapter<C, R> implements StateMachine {
   }
 
   private Buffer apply(Command command) {
+    try {
+      stateMachine.advanceTo(command.timeMs());
+      if (command.isSessionEnd()) {
+        stateMachine.sessionEnded(command.sessionId(), command.index());
+      }
+    } catch (Throwable t) {
+      throw new CommandFailedException(command, t);
+    }
+    return command.isNotification() ? null : decodeAndApply(command);
+  }
+
+  private Buffer decodeAndApply(Command command) {
     C decoded;
     try {
       decoded = commandCodec.decode(command.payload());
@@ -49,7 +61,7 @@ final class TypedAdapter<C, R> implements StateMachine {
     }
     R reply;
     try {
-      reply = stateMachine.apply(decoded, command.index(), command.applicationVersion());
+      reply = stateMachine.apply(decoded, command);
     } catch (CommandRefusedException e) {
       return e.toReply();
     } catch (Throwable t) {
@@ -84,6 +96,16 @@ final class TypedAdapter<C, R> implements StateMachine {
         "the command at log index {0} was not validated and cannot be decoded, so it is skipped: {1}",
         index,
         cause);
+  }
+
+  @Override
+  public long wakeAtMs() {
+    return stateMachine.wakeAtMs();
+  }
+
+  @Override
+  public boolean wantsSessionEnds() {
+    return stateMachine.wantsSessionEnds();
   }
 
   @Override

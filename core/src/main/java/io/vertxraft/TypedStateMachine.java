@@ -7,7 +7,7 @@ import io.vertx.core.Future;
  * StateMachine} applies. Adapt it with {@link StateMachine#typed}.
  *
  * <p>Implement {@link StateMachine} directly if {@code apply} is asynchronous, for example to call
- * a database, or to be notified when sessions end.
+ * a database.
  *
  * @param <C> the type of commands and queries
  * @param <R> the type of replies and query results
@@ -34,6 +34,38 @@ public interface TypedStateMachine<C, R> {
   default R apply(C command, long index, int applicationVersion) {
     return apply(command, index);
   }
+
+  /**
+   * Applies a command with all that the log records about it: its session, log time and application
+   * version. The default calls {@link #apply(Object, long, int)}.
+   *
+   * @param entry the undecoded command
+   */
+  default R apply(C command, Command entry) {
+    return apply(command, entry.index(), entry.applicationVersion());
+  }
+
+  /**
+   * Does the work that is due by a {@linkplain Command#timeMs() log time}. Called before every
+   * command and session end, and for every wake-up; an exception is fatal for the member.
+   */
+  default void advanceTo(long timeMs) {}
+
+  /** See {@link StateMachine#wakeAtMs}; the wake-up arrives as a call of {@link #advanceTo}. */
+  default long wakeAtMs() {
+    return Long.MAX_VALUE;
+  }
+
+  /** Returns whether {@link #sessionEnded} is called; see {@link StateMachine#wantsSessionEnds}. */
+  default boolean wantsSessionEnds() {
+    return false;
+  }
+
+  /**
+   * Handles the expiry or closing of a session, if {@link #wantsSessionEnds} is true. An exception
+   * is fatal for the member.
+   */
+  default void sessionEnded(long sessionId, long index) {}
 
   /** See {@link StateMachine#applicationVersion}. */
   default int applicationVersion() {

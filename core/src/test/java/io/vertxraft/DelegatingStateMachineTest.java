@@ -36,6 +36,8 @@ class DelegatingStateMachineTest {
                           true,
                           int.class,
                           7,
+                          long.class,
+                          8L,
                           CommandValidator.class,
                           CommandValidator.NONE)
                       .getOrDefault(method.getReturnType(), Future.succeededFuture());

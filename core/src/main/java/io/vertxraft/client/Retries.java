@@ -102,7 +102,13 @@ final class Retries {
   private void rejected(RetriedCall call, Rejected rejected) {
     call.lastRefusal = rejected;
     switch (rejected.reason()) {
-      case TOO_LARGE, SKIPPED, TERM_ENDED, INVALID_COMMAND, VERSION_UNSUPPORTED ->
+      case TOO_LARGE,
+          SKIPPED,
+          TERM_ENDED,
+          INVALID_COMMAND,
+          VERSION_UNSUPPORTED,
+          SESSIONS_FULL,
+          READ_ONLY ->
           end(call, null, undecided(call, rejected));
       case SESSION_EXPIRED -> {
         if (call.maybe == null) {

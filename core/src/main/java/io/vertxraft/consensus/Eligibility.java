@@ -79,6 +79,7 @@ public final class Eligibility {
   /** Returns the {@link HeartbeatReply#features()} that describe this member. */
   int features() {
     return HeartbeatReply.CONFIGURATIONS
+        | HeartbeatReply.READ_ONLY_MODE
         | (shortOfRoom ? HeartbeatReply.DISK_FULL : 0)
         | (withoutState || isolated ? HeartbeatReply.NOT_SERVING : 0)
         | (applicationVersion << HeartbeatReply.APPLICATION_VERSION_SHIFT);

@@ -177,6 +177,11 @@ public final class Leadership {
     return state.role() instanceof Leader leader && leader.transfer().holdsProposals();
   }
 
+  /** Returns whether this member is a ready leader that can append entries of its own now. */
+  public boolean mayAppend() {
+    return state.isReady() && !holdsProposals() && !state.eligibility().isShortOfRoom();
+  }
+
   /** Returns the target of the leadership transfer in progress, or null. */
   public String transferTarget() {
     return state.role() instanceof Leader leader ? leader.transfer().target() : null;

@@ -182,6 +182,11 @@ public final class Progress {
     return (features & HeartbeatReply.CONFIGURATIONS) != 0;
   }
 
+  /** Returns whether the follower has reported a release without read-only mode. */
+  public boolean lacksReadOnlyMode() {
+    return applicationVersion >= 0 && (features & HeartbeatReply.READ_ONLY_MODE) == 0;
+  }
+
   /** Returns whether the follower reports that its disk is too full to accept entries. */
   public boolean isDiskFull() {
     return (features & HeartbeatReply.DISK_FULL) != 0;

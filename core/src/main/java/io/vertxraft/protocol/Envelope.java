@@ -3,6 +3,7 @@ package io.vertxraft.protocol;
 import static io.vertxraft.impl.text.Text.format;
 
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /**
  * The payload of an {@link EntryType#ENVELOPE} entry: commands with client session data (thesis
@@ -59,6 +60,7 @@ public record Envelope(
   private static final int SEVERAL = 1;
   private static final int DEFLATED = 2;
   private static final int LOG_TIME_AT = 4;
+  private static final List<Kind> KINDS = List.of(Kind.values());
 
   /** The operation in an envelope. The ordinal is part of the disk and wire format. */
   public enum Kind {
@@ -66,7 +68,7 @@ public record Envelope(
     COMMAND,
     /** A client opens a session; the entry's index becomes the session's id. */
     OPEN_SESSION,
-    /** Renews the session. */
+    /** Renews the session. Without a session it is a {@linkplain Envelope#tick tick}. */
     KEEP_ALIVE,
     /** Closes the session. */
     CLOSE_SESSION,
@@ -80,7 +82,12 @@ public record Envelope(
      * The group's effective application version rises to {@code sequence}. Releases that do not
      * know this kind support only version 0, so the leader never appends it while one is a member.
      */
-    APPLICATION_VERSION
+    APPLICATION_VERSION,
+    /**
+     * Leaders reject commands from here on if {@code sequence} is 1, and accept them again if it is
+     * 0. The leader does not append it while a member reports a release that lacks this kind.
+     */
+    READ_ONLY
   }
 
   /**
@@ -119,6 +126,42 @@ public record Envelope(
   /** Returns an unsealed entry that raises the group's effective application version. */
   public static byte[] applicationVersion(int version) {
     return allocate(Kind.APPLICATION_VERSION, false, false, 0, version, 0, 0);
+  }
+
+  /**
+   * Returns an unsealed entry that only advances log time. It is a keep-alive without a session, so
+   * every release expires the same sessions at it.
+   *
+   * @param wakesUp whether the state machine receives a wake-up; {@code sequence} is then 1
+   */
+  public static byte[] tick(boolean wakesUp) {
+    return allocate(Kind.KEEP_ALIVE, false, false, 0, wakesUp ? 1 : 0, 0, 0);
+  }
+
+  /** Returns whether this is a {@linkplain #tick tick}. */
+  public boolean isTick() {
+    return kind == Kind.KEEP_ALIVE && sessionId == 0;
+  }
+
+  /** Returns whether this is a {@linkplain #tick tick} that wakes the state machine. */
+  public boolean wakesUp() {
+    return isTick() && sequence == 1;
+  }
+
+  /** Returns an unsealed entry that turns read-only mode on or off. */
+  public static byte[] readOnly(boolean isReadOnly) {
+    return allocate(Kind.READ_ONLY, false, false, 0, isReadOnly ? 1 : 0, 0, 0);
+  }
+
+  /** Returns whether an entry is of kind {@link Kind#READ_ONLY}, without parsing the rest. */
+  public static boolean switchesReadOnly(LogEntry entry) {
+    return entry.type() == EntryType.ENVELOPE
+        && isOf(Kind.READ_ONLY, entry.encoded(), entry.payloadOffset());
+  }
+
+  /** Returns the kind of a validated, unsealed envelope, without parsing the rest. */
+  public static Kind kindOfUnsealed(byte[] entry) {
+    return KINDS.get(entry[EntryCodec.HEADER_BYTES + 1]);
   }
 
   /**
@@ -173,9 +216,13 @@ public record Envelope(
    * @param from offset of the payload
    */
   public static boolean isSkip(byte[] bytes, int from) {
+    return isOf(Kind.SKIP, bytes, from);
+  }
+
+  private static boolean isOf(Kind kind, byte[] bytes, int from) {
     return bytes.length - from >= HEADER_BYTES
         && bytes[from] == VERSION
-        && bytes[from + 1] == Kind.SKIP.ordinal();
+        && bytes[from + 1] == kind.ordinal();
   }
 
   /**
@@ -216,7 +263,7 @@ public record Envelope(
       throw new CorruptEntryException("envelope format version " + version + " is not known");
     }
     int kind = header.get();
-    if (kind < 0 || kind >= Kind.values().length) {
+    if (kind < 0 || kind >= KINDS.size()) {
       throw new CorruptEntryException("unknown envelope kind code " + kind);
     }
     int flags = header.getShort() >> Byte.SIZE;
@@ -224,7 +271,7 @@ public record Envelope(
       throw new CorruptEntryException("unknown envelope flags " + flags);
     }
     return new Envelope(
-        Kind.values()[kind],
+        KINDS.get(kind),
         (flags & SEVERAL) != 0,
         (flags & DEFLATED) != 0,
         header.getLong(),

@@ -19,12 +19,14 @@ import io.vertxraft.consensus.Probe;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.protocol.StatusReply;
+import io.vertxraft.runtime.apply.AppliedView;
 import io.vertxraft.runtime.apply.Applier;
 import io.vertxraft.runtime.apply.ReadRouter;
 import io.vertxraft.runtime.apply.SessionOrder;
 import io.vertxraft.runtime.apply.StuckEntry;
 import io.vertxraft.runtime.apply.UnvalidatedCommands;
-import io.vertxraft.runtime.command.LogClock;
+import io.vertxraft.runtime.command.AppendPolicy;
+import io.vertxraft.runtime.command.LogTime;
 import io.vertxraft.runtime.command.PendingProposals;
 import io.vertxraft.runtime.command.ProposalRouter;
 import io.vertxraft.runtime.command.VersionGate;
@@ -94,7 +96,7 @@ final class GroupMember {
   private final Applier applier;
   private final SnapshotExecutor snapshots;
   private final TransferCalls transfers;
-  private final LogClock logClock = new LogClock();
+  private final LogTime logTime;
   private final UnvalidatedCommands unvalidated;
   private final VersionGate versions;
   private final ReplicaChecks replicas;
@@ -157,13 +159,12 @@ final class GroupMember {
     calls.feeds().attach(parts, applier::sessions, this::storageFailed);
     this.snapshots = new SnapshotExecutor(parts, applier, loader, opened.unreadable());
     this.transfers = new TransferCalls(scheduler, options, host, core);
-    this.versions = new VersionGate(parts, this::effectiveVersion, this::logTimeMs);
+    this.logTime = new LogTime(parts, new AppliedView(applier));
+    this.versions = new VersionGate(parts, this::effectiveVersion, logTime::nowMs);
     this.replicas =
         new ReplicaChecks(
             parts, applier, snapshots, proposals, health::diverged, this::storageFailed);
-    this.router =
-        new ProposalRouter(
-            parts, proposals, new SessionAdmission(), versions, logWriter::writesInFlight);
+    this.router = newRouter();
     this.notices = newNotices();
     this.effects = newEffects();
     this.identity = new MemberIdentity(parts);
@@ -184,7 +185,7 @@ final class GroupMember {
     logWriter.connect(effects::send, router::written);
     applier.connect(
         new ApplyResults(
-            parts, path, replicas, this::logTimeMs, this::stateMachineFailed, failureSink));
+            parts, path, replicas, logTime::nowMs, this::stateMachineFailed, failureSink));
   }
 
   private MemberContext newContext(Probe probe) {
@@ -216,31 +217,20 @@ final class GroupMember {
 
   private MemberNotices newNotices() {
     return new MemberNotices(
-        parts,
-        applier,
-        logClock,
-        router,
-        transfers,
-        calls.readiness(),
-        health,
-        this::storageFailed);
+        parts, applier, logTime, router, transfers, calls.readiness(), health, this::storageFailed);
   }
 
-  /** Admits session commands to the log in sequence order, and supplies the log time. */
-  private final class SessionAdmission implements ProposalRouter.Admission {
-    private final SessionOrder order = new SessionOrder();
-
-    @Override
-    public boolean admits(byte[] entry) {
-      // Sessions are unknown until their snapshot is loaded, regardless of the applied index.
-      long knownUpTo = applier.isLoading() ? 0 : applier.appliedIndex();
-      return order.admits(entry, core.term(), applier.sessions(), knownUpTo);
-    }
-
-    @Override
-    public long logTimeMs() {
-      return GroupMember.this.logTimeMs();
-    }
+  private ProposalRouter newRouter() {
+    SessionOrder order = new SessionOrder();
+    AppliedView applied = new AppliedView(applier);
+    return new ProposalRouter(
+        parts,
+        proposals,
+        entry -> order.admits(entry, core.term(), applier.sessions(), applied.index()),
+        versions,
+        new AppendPolicy(parts, applied),
+        logTime,
+        logWriter::writesInFlight);
   }
 
   RaftCore core() {
@@ -290,6 +280,7 @@ final class GroupMember {
     if (opened.toLoad() != null) {
       applier.restore(opened.toLoad().manifest().lastIndex());
     } else {
+      applier.askWakeTime();
       applier.commit(opened.commitIndex());
     }
   }
@@ -364,6 +355,7 @@ final class GroupMember {
       promiseTimer.cancel();
     }
     host.stop();
+    logTime.stop();
     health.stop();
     logWriter.stop();
     logReader.stop();
@@ -409,6 +401,7 @@ final class GroupMember {
     boolean damaged = core.eligibility().isDamaged();
     target
         .setAppliedIndex(applier.appliedIndex())
+        .setReadOnly(applier.sessions().isReadOnly())
         .setRecovering(!core.isRecovered() || applier.isLoading())
         .setMembers(CurrentMembers.of(options, core))
         .setLearners(List.copyOf(core.configuration().learners()))
@@ -564,14 +557,6 @@ final class GroupMember {
     return stuck == null;
   }
 
-  /**
-   * Returns the leader's log time, which continues from the last applied log time and advances with
-   * this member's clock while it leads.
-   */
-  private long logTimeMs() {
-    return logClock.nowMs(applier.sessions().logTimeMs(), scheduler.nanoTime());
-  }
-
   private void stateMachineFailed(StuckEntry where, Throwable cause) {
     stuck =
         new StuckMember(
@@ -580,7 +565,7 @@ final class GroupMember {
             transfers,
             opened.state().skips(),
             where,
-            this::logTimeMs,
+            logTime::nowMs,
             failureSink::news);
     router.stop();
     RaftException failure = failureSink.stuck(where, cause);

@@ -8,7 +8,7 @@ import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.consensus.RoleKind;
 import io.vertxraft.impl.event.EventCodes;
 import io.vertxraft.runtime.apply.Applier;
-import io.vertxraft.runtime.command.LogClock;
+import io.vertxraft.runtime.command.LogTime;
 import io.vertxraft.runtime.command.ProposalRouter;
 import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.MemberContext;
@@ -31,7 +31,7 @@ final class MemberNotices {
   private final RaftScheduler scheduler;
   private final MemberEvents events;
   private final Applier applier;
-  private final LogClock logClock;
+  private final LogTime logTime;
   private final ProposalRouter router;
   private final TransferCalls transfers;
   private final Readiness readiness;
@@ -49,7 +49,7 @@ final class MemberNotices {
   MemberNotices(
       MemberContext parts,
       Applier applier,
-      LogClock logClock,
+      LogTime logTime,
       ProposalRouter router,
       TransferCalls transfers,
       Readiness readiness,
@@ -60,7 +60,7 @@ final class MemberNotices {
     this.scheduler = parts.scheduler();
     this.events = parts.events();
     this.applier = applier;
-    this.logClock = logClock;
+    this.logTime = logTime;
     this.router = router;
     this.transfers = transfers;
     this.readiness = readiness;
@@ -95,7 +95,7 @@ final class MemberNotices {
   void note(Effects.Notice notice) {
     if (notice instanceof Effects.RoleChanged changed) {
       roleSince = scheduler.nanoTime();
-      logClock.restart(applier.sessions().logTimeMs(), roleSince);
+      logTime.roleChanged();
       roleCause = changed.cause();
       RaftEvent event = events.event(RaftEventType.ROLE_CHANGED, null, changed.cause());
       if (changed.role() == RoleKind.CANDIDATE) {

@@ -39,6 +39,7 @@ import io.vertxraft.consensus.Probe;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.context.Contexts;
+import io.vertxraft.protocol.Envelope;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.runtime.apply.ChangeFeed;
 import io.vertxraft.runtime.apply.LogRecords;
@@ -316,6 +317,11 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
   @Override
   public Future<Void> transferLeadership() {
     return whileRunning(Rejected.Reason.NOT_LEADER, () -> member().transferLeadership(null));
+  }
+
+  @Override
+  public Future<Void> setReadOnly(boolean readOnly) {
+    return calls.proposals().offer(Envelope.readOnly(readOnly), 0, 0).mapEmpty();
   }
 
   @Override

@@ -38,6 +38,8 @@ public record ClientReply(
           "TERM_ENDED",
           "INVALID_COMMAND",
           "VERSION_UNSUPPORTED",
+          "SESSIONS_FULL",
+          "READ_ONLY",
           "REPLY_FORGOTTEN");
 
   /** Creates a reply without a group identity. */

@@ -134,6 +134,9 @@ public final class Applier {
 
   private ReplyChecksum replyChecksum;
 
+  /** The last result of {@link StateMachine#wakeAtMs}; written by the thread that asks. */
+  private volatile long wakeAtMs = Long.MAX_VALUE;
+
   /** Whether applying entries is suspended; snapshots are still loaded. */
   private boolean paused;
 
@@ -165,6 +168,28 @@ public final class Applier {
   /** Sets the receiver of the results; call before the first commit or restore. */
   public void connect(Listener newListener) {
     listener = newListener;
+  }
+
+  /** Returns the log time at which the state machine wants its next wake-up. */
+  public long wakeAtMs() {
+    return wakeAtMs;
+  }
+
+  /** Returns whether the state machine is notified when a session ends. */
+  public boolean reportsSessionEnds() {
+    return tellsSessionEnds;
+  }
+
+  /** Asks for the next wake-up of a state that no batch has produced. Call between batches. */
+  public void askWakeTime() {
+    stateMachineContext.call(
+        () -> {
+          try {
+            wakeAtMs = stateMachine.wakeAtMs();
+          } catch (Throwable t) {
+            scheduler.execute(() -> fail(t));
+          }
+        });
   }
 
   private void requireSupportedVersion() {
@@ -395,6 +420,7 @@ public final class Applier {
           replyChecksum = new ReplyChecksum(stateIndex);
           table.ineffective().seenFrom(index + 1);
           sizes.restart(index);
+          askWakeTime();
           busy = false;
           listener.restored(index);
           runQueries();
@@ -529,7 +555,12 @@ public final class Applier {
   private Future<List<Buffer>> callStateMachine(List<Command> commands) {
     try {
       return Objects.requireNonNull(
-          stateMachine.apply(commands), "StateMachine.apply returned null instead of a future");
+              stateMachine.apply(commands), "StateMachine.apply returned null instead of a future")
+          .map(
+              replies -> {
+                wakeAtMs = stateMachine.wakeAtMs();
+                return replies;
+              });
     } catch (Throwable t) {
       return Future.failedFuture(t);
     }

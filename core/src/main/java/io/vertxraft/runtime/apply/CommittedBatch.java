@@ -35,7 +35,7 @@ final class CommittedBatch {
    *
    * @param index the entry's index
    * @param term the entry's term
-   * @param ends the number of session-end notifications that precede its commands
+   * @param ends the number of notifications that precede its commands
    * @param commands the number of its own commands that the state machine receives
    * @param several whether its replies are joined
    * @param admission the session table's decision, or null for a plain command
@@ -102,7 +102,10 @@ final class CommittedBatch {
   }
 
   private void add(Command command) {
-    commands.add(command.withApplicationVersion(sessions.versions().effective()));
+    commands.add(
+        command
+            .withApplicationVersion(sessions.versions().effective())
+            .withTimeMs(sessions.logTimeMs()));
   }
 
   /**
@@ -144,8 +147,7 @@ final class CommittedBatch {
     Envelope envelope = envelope(entry);
     SessionTable.Admission admission = sessions.admit(entry.index(), envelope);
     boolean skipped = skips.skips(entry.index());
-    // If the entry has no new command, a session-end notification is what stopped the state
-    // machine.
+    // If the entry has no new command, a notification is what stopped the state machine.
     boolean skipsEnds = skipped && !admission.fresh();
     if (skipped) {
       if (admission.fresh()) {
@@ -163,6 +165,10 @@ final class CommittedBatch {
       if (tellsSessionEnds && !skipsEnds) {
         ends = admission.ended().size();
         admission.ended().forEach(id -> add(Command.sessionEnded(entry, id)));
+      }
+      if (envelope.wakesUp() && !skipsEnds) {
+        ends++;
+        add(Command.wakeUp(entry));
       }
       if (admission.fresh()) {
         List<CommandBodies.Part> parts = CommandBodies.commandsOf(envelope);

@@ -50,7 +50,9 @@ public final class LogRecords {
           case COMMAND -> Kind.COMMAND;
           case SKIP -> Kind.SKIP;
           case APPLICATION_VERSION -> Kind.APPLICATION_VERSION;
-          case OPEN_SESSION, KEEP_ALIVE, CLOSE_SESSION -> Kind.SESSION;
+          case READ_ONLY -> Kind.READ_ONLY;
+          case OPEN_SESSION, KEEP_ALIVE, CLOSE_SESSION ->
+              envelope.isTick() ? Kind.TICK : Kind.SESSION;
         };
     return new LogRecord(
         entry.index(), entry.term(), kind, entry.encodedBytes(), envelope.sessionId(), commands);

@@ -39,8 +39,8 @@ public final class ReplyChecksum {
     long sum = value;
     int position = 0;
     for (Buffer reply : replies) {
-      // The reply to a session-end notification is discarded.
-      if (!commands.get(position++).isSessionEnd()) {
+      // The reply to a notification is discarded.
+      if (!commands.get(position++).isNotification()) {
         sum = add(sum, reply);
       }
     }

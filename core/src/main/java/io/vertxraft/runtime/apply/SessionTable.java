@@ -44,6 +44,9 @@ public final class SessionTable {
   /** Used once the application version is above 0, so that earlier releases refuse the snapshot. */
   private static final byte FORMAT_WITH_VERSIONS = 2;
 
+  /** The layout of format 2, while read-only mode is on; earlier releases refuse it too. */
+  private static final byte FORMAT_READ_ONLY = 3;
+
   private static final int KEPT_ANYWAY = 1_024;
   private static final Buffer NO_BYTES = Buffer.buffer(0);
 
@@ -150,6 +153,7 @@ public final class SessionTable {
   private final ApplicationVersions versions = new ApplicationVersions();
   private IneffectiveCommands ineffective = IneffectiveCommands.none();
   private long logTimeMs;
+  private boolean readOnly;
   private int sessionsMax = Integer.MAX_VALUE;
   private long replyBytesMax;
   private long replyBytes;
@@ -159,12 +163,26 @@ public final class SessionTable {
     return sessions.size();
   }
 
+  long newestId() {
+    return sessions.isEmpty() ? 0 : sessions.lastKey();
+  }
+
   long replyBytes() {
     return replyBytes;
   }
 
   public long logTimeMs() {
     return logTimeMs;
+  }
+
+  /** Returns the log time at which the next session expires, or {@link Long#MAX_VALUE}. */
+  public long nextExpiryMs() {
+    return byExpiry.isEmpty() ? Long.MAX_VALUE : byExpiry.first().expiresAtMs();
+  }
+
+  /** Returns whether the group is in read-only mode. */
+  public boolean isReadOnly() {
+    return readOnly;
   }
 
   /** Returns the group's effective application versions. */
@@ -193,7 +211,7 @@ public final class SessionTable {
     switch (envelope.kind()) {
       case OPEN_SESSION -> open(index, envelope.terms(), admission);
       case KEEP_ALIVE -> {
-        if (touch(envelope, admission) != null) {
+        if (!envelope.wakesUp() && touch(envelope, admission) != null) {
           admission.answer = NO_BYTES;
         }
       }
@@ -206,6 +224,10 @@ public final class SessionTable {
       }
       case SKIP -> admission.answer = NO_BYTES;
       case APPLICATION_VERSION -> versions.raise(index, (int) envelope.sequence());
+      case READ_ONLY -> {
+        readOnly = envelope.sequence() != 0;
+        admission.answer = NO_BYTES;
+      }
       case COMMAND -> command(index, envelope, admission);
       default -> throw new IllegalStateException("envelope of kind " + envelope.kind());
     }
@@ -389,11 +411,12 @@ public final class SessionTable {
 
   /** Encodes the table, identically on every member at the same index. Call between batches. */
   public Buffer encode() {
-    boolean versioned = versions.effective() > 0;
+    boolean versioned = versions.effective() > 0 || readOnly;
     if (sessions.isEmpty() && logTimeMs == 0 && ineffective.isTrivial() && !versioned) {
       return NO_BYTES;
     }
-    Buffer out = Buffer.buffer().appendByte(versioned ? FORMAT_WITH_VERSIONS : FORMAT_VERSION);
+    byte writable = versioned ? FORMAT_WITH_VERSIONS : FORMAT_VERSION;
+    Buffer out = Buffer.buffer().appendByte(readOnly ? FORMAT_READ_ONLY : writable);
     if (versioned) {
       versions.encode(out);
     }
@@ -440,14 +463,15 @@ public final class SessionTable {
 
   private void read(ByteBuffer in) {
     byte version = in.get();
-    if (version == FORMAT_WITH_VERSIONS) {
+    readOnly = version == FORMAT_READ_ONLY;
+    if (version == FORMAT_WITH_VERSIONS || readOnly) {
       versions.read(in);
     } else if (version != FORMAT_VERSION) {
       throw new IllegalArgumentException(
           format(
               "the session table of a snapshot has format version %d, but only 1 to %d are"
                   + " supported: upgrade this member",
-              version, FORMAT_WITH_VERSIONS));
+              version, FORMAT_READ_ONLY));
     }
     logTimeMs = in.getLong();
     sessionsMax = in.getInt();

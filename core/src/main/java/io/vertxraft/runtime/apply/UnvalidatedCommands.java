@@ -108,8 +108,8 @@ public final class UnvalidatedCommands extends DelegatingStateMachine {
       long index = command.index();
       Command before = i == 0 ? null : batch.get(i - 1);
       position =
-          before == null || before.index() != index || before.isSessionEnd() ? 0 : position + 1;
-      if (command.isValidated() || command.isSessionEnd()) {
+          before == null || before.index() != index || before.isNotification() ? 0 : position + 1;
+      if (command.isValidated() || command.isNotification()) {
         given.add(command);
       } else if (isSkipped(command, position, knownUpTo)) {
         skippedReplies.put(i, decoding.skippedReply(index));
@@ -144,7 +144,7 @@ public final class UnvalidatedCommands extends DelegatingStateMachine {
 
   private static boolean allValidated(List<Command> batch) {
     for (Command command : batch) {
-      if (!command.isValidated() && !command.isSessionEnd()) {
+      if (!command.isValidated() && !command.isNotification()) {
         return false;
       }
     }

@@ -75,7 +75,7 @@ public final class CommandBodies {
         }
       }
       case OPEN_SESSION -> envelope.terms();
-      case KEEP_ALIVE, CLOSE_SESSION -> {}
+      case KEEP_ALIVE, CLOSE_SESSION, READ_ONLY -> {}
       default ->
           throw new CorruptEntryException(
               "an envelope of kind " + envelope.kind() + " cannot be forwarded");

@@ -3,6 +3,7 @@ package io.vertxraft.runtime.command;
 import io.vertxraft.RaftException.Unknown;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.EntryType;
+import io.vertxraft.protocol.Envelope;
 import io.vertxraft.runtime.context.PendingCall;
 import java.util.Arrays;
 import java.util.concurrent.Executor;
@@ -65,6 +66,11 @@ public final class Proposal extends PendingCall {
   /** Returns the entry's type; call before the entry is taken. */
   public EntryType type() {
     return EntryCodec.typeOf(encoded);
+  }
+
+  /** Returns the kind of envelope, or {@code COMMAND} for a plain command; not for a check. */
+  Envelope.Kind kind() {
+    return type() == EntryType.ENVELOPE ? Envelope.kindOfUnsealed(encoded) : Envelope.Kind.COMMAND;
   }
 
   /** Takes the entry, and returns its payload for forwarding. */

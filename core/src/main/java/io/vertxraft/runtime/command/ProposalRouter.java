@@ -32,9 +32,6 @@ public final class ProposalRouter {
   public interface Admission {
     /** Returns whether an envelope may be appended now. If so, the caller must append it. */
     boolean admits(byte[] entry);
-
-    /** Returns the log time with which the leader stamps envelopes. */
-    long logTimeMs();
   }
 
   private final RaftOptions options;
@@ -45,17 +42,22 @@ public final class ProposalRouter {
   private final PendingProposals proposals;
   private final Admission admission;
   private final VersionGate versions;
+  private final AppendPolicy policy;
+  private final LogTime time;
   private final IntSupplier writesInFlight;
   private final GroupCommit groupCommit = new GroupCommit();
   private Transport.Endpoint endpoint;
   private PeerCalls peerCalls;
   private boolean stopped;
 
-  /** Commands that wait for a leadership change or an application version to be decided. */
+  /** Commands that wait for a leadership change, an application version or the policy. */
   private List<Proposal> held = new ArrayList<>();
 
   /** The application version that the held commands wait for, or 0. */
   private int awaitedVersion;
+
+  /** The kind of the first held entry if the policy cannot decide on it yet, or null. */
+  private Envelope.Kind undecided;
 
   /**
    * Creates a router, which must be {@linkplain #start started} before use.
@@ -67,7 +69,11 @@ public final class ProposalRouter {
       PendingProposals proposals,
       Admission admission,
       VersionGate versions,
+      AppendPolicy policy,
+      LogTime time,
       IntSupplier writesInFlight) {
+    this.policy = policy;
+    this.time = time;
     this.versions = versions;
     this.options = parts.options();
     this.core = parts.core();
@@ -89,6 +95,7 @@ public final class ProposalRouter {
   /** Rejects all further commands, which the failed state machine would never apply. */
   public void stop() {
     stopped = true;
+    time.stop();
   }
 
   /** Appends the batch if this member is the leader; otherwise forwards or rejects it. */
@@ -149,6 +156,9 @@ public final class ProposalRouter {
       held.add(proposal);
     } else if (core.eligibility().isIsolated() && !proposal.isCheck) {
       proposals.fail(proposal, Rejections.isolated(core));
+    } else if (!proposal.isCheck && (undecided != null || policy.isUndecided(proposal.kind()))) {
+      undecided = undecided == null ? proposal.kind() : undecided;
+      hold(proposal, mine);
     } else if (awaitedVersion > 0 || !versions.admits(proposal.requiredVersion)) {
       holdOrReject(proposal, mine);
     } else {
@@ -169,6 +179,10 @@ public final class ProposalRouter {
       return;
     }
     awaitedVersion = awaitedVersion == 0 ? proposal.requiredVersion : awaitedVersion;
+    hold(proposal, mine);
+  }
+
+  private void hold(Proposal proposal, List<Proposal> mine) {
     proposals.watch(proposal);
     held.addAll(groupCommit.take());
     held.addAll(mine);
@@ -176,20 +190,25 @@ public final class ProposalRouter {
     held.add(proposal);
   }
 
-  /** Raises the application version if it can, and releases the commands that waited for that. */
+  /** Appends the leader's own entries, and releases the commands that need not wait any longer. */
   public void turnEnded() {
     if (stopped) {
       return;
     }
     versions.raiseIfSupported();
+    time.turnEnded();
     if (!held.isEmpty() && held.get(0).isDone()) {
       held.removeIf(Proposal::isDone);
     }
-    if (awaitedVersion > 0
-        && core.isLeader()
-        && (versions.admits(awaitedVersion) || !versions.isUndecided(awaitedVersion))) {
+    if (core.isLeader()
+        && (isVersionDecided() || (undecided != null && !policy.isUndecided(undecided)))) {
       leaderKnown();
     }
+  }
+
+  private boolean isVersionDecided() {
+    return awaitedVersion > 0
+        && (versions.admits(awaitedVersion) || !versions.isUndecided(awaitedVersion));
   }
 
   /** Routes the commands that were waiting for a log write to complete. */
@@ -209,6 +228,7 @@ public final class ProposalRouter {
   /** Routes the held commands, now that the leader is known. */
   public void leaderKnown() {
     awaitedVersion = 0;
+    undecided = null;
     if (!held.isEmpty()) {
       List<Proposal> batch = held;
       held = new ArrayList<>();
@@ -230,14 +250,20 @@ public final class ProposalRouter {
   private void append(List<Proposal> batch) {
     List<byte[]> commands = new ArrayList<>(batch.size());
     List<Proposal> taken = new ArrayList<>(batch.size());
+    long timeMs = time.nowMs();
     for (Proposal proposal : batch) {
       byte[] entry = proposal.takeEncoded();
+      Rejected refusal = policy.refusal(entry, core.log().lastIndex() + taken.size() + 1);
+      if (refusal != null) {
+        proposals.fail(proposal, refusal);
+        continue;
+      }
       if (EntryCodec.typeOf(entry) == EntryType.ENVELOPE) {
         if (!admission.admits(entry)) {
           proposals.fail(proposal, Rejections.outOfOrder());
           continue;
         }
-        Envelope.stamp(entry, admission.logTimeMs());
+        Envelope.stamp(entry, timeMs);
       }
       commands.add(isValidated(proposal) ? EntryCodec.markValidated(entry) : entry);
       taken.add(proposal);

@@ -73,11 +73,7 @@ public final class VersionGate {
     for (Progress follower : core.followers()) {
       common = Math.min(common, answers(follower, now) ? follower.applicationVersion() : 0);
     }
-    boolean mayAppend =
-        core.isReady()
-            && !core.leadership().holdsProposals()
-            && !core.eligibility().isShortOfRoom();
-    if (common > effective() && mayAppend) {
+    if (common > effective() && core.leadership().mayAppend()) {
       appended = common;
       byte[] entry = Envelope.applicationVersion(common);
       Envelope.stamp(entry, logTimeMs.getAsLong());

@@ -212,9 +212,9 @@ class SessionTableTest {
     command(1, session, 1, 1);
     Buffer encoded = table.encode();
 
-    assertThatThrownBy(() -> SessionTable.decode(encoded.copy().setByte(0, (byte) 3)))
+    assertThatThrownBy(() -> SessionTable.decode(encoded.copy().setByte(0, (byte) 4)))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("version 3");
+        .hasMessageContaining("version 4");
     assertThatThrownBy(() -> SessionTable.decode(encoded.slice(0, encoded.length() - 1)))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("truncated");

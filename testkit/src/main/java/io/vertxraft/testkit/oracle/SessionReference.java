@@ -52,7 +52,7 @@ final class SessionReference {
           session.acknowledged = Math.max(session.acknowledged, envelope.acknowledged());
         }
       }
-      case SKIP, APPLICATION_VERSION -> {
+      case SKIP, APPLICATION_VERSION, READ_ONLY -> {
         // These concern no session.
       }
     }

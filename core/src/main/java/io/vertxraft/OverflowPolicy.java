@@ -1,0 +1,15 @@
+package io.vertxraft;
+
+import io.vertx.codegen.annotations.VertxGen;
+
+/** The response to a new session when the session table is full. */
+@VertxGen
+public enum OverflowPolicy {
+  /** Ends the session that is closest to its expiry. */
+  EVICT,
+  /**
+   * Rejects the new session with {@link RaftException.Rejected.Reason#SESSIONS_FULL}. Use it when
+   * sessions own resources, such as locks.
+   */
+  REJECT
+}

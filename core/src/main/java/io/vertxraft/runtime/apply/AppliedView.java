@@ -1,0 +1,52 @@
+package io.vertxraft.runtime.apply;
+
+import io.vertxraft.runtime.command.AppliedState;
+
+/** Presents an applier and its session table to the write path. Confined to the node's context. */
+public record AppliedView(Applier applier) implements AppliedState {
+  @Override
+  public long index() {
+    return applier.isLoading() ? 0 : applier.appliedIndex();
+  }
+
+  @Override
+  public long logTimeMs() {
+    return applier.sessions().logTimeMs();
+  }
+
+  @Override
+  public long wakeAtMs() {
+    return applier.wakeAtMs();
+  }
+
+  @Override
+  public long nextExpiryMs() {
+    return applier.sessions().nextExpiryMs();
+  }
+
+  @Override
+  public boolean reportsSessionEnds() {
+    return applier.reportsSessionEnds();
+  }
+
+  @Override
+  public int sessions() {
+    return applier.sessions().size();
+  }
+
+  @Override
+  public long newestSessionId() {
+    return applier.sessions().newestId();
+  }
+
+  @Override
+  public boolean isSettled(long sessionId, long sequence) {
+    // A session's id is the index of the entry that opened it, so it is unknown until then.
+    return sessionId > 0 && sessionId <= index() && applier.sessions().knows(sessionId, sequence);
+  }
+
+  @Override
+  public boolean isReadOnly() {
+    return applier.sessions().isReadOnly();
+  }
+}

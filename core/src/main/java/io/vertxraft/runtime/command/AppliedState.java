@@ -1,0 +1,31 @@
+package io.vertxraft.runtime.command;
+
+/** The applied state, as far as the leader's decisions depend on it. */
+public interface AppliedState {
+  /** Returns the applied index, or 0 while a snapshot is being loaded. */
+  long index();
+
+  /** Returns the newest log time in the applied entries. */
+  long logTimeMs();
+
+  /** Returns the log time of the state machine's next wake-up, or {@link Long#MAX_VALUE}. */
+  long wakeAtMs();
+
+  /** Returns the log time at which the next session expires, or {@link Long#MAX_VALUE}. */
+  long nextExpiryMs();
+
+  /** Returns whether the state machine is notified when a session ends. */
+  boolean reportsSessionEnds();
+
+  /** Returns the number of sessions. */
+  int sessions();
+
+  /** Returns the highest id of a session, or 0. */
+  long newestSessionId();
+
+  /** Returns whether appending a session's command cannot apply it, because its fate is settled. */
+  boolean isSettled(long sessionId, long sequence);
+
+  /** Returns whether the group is in read-only mode. */
+  boolean isReadOnly();
+}

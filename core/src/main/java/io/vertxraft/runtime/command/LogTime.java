@@ -1,0 +1,124 @@
+package io.vertxraft.runtime.command;
+
+import io.vertxraft.OverflowPolicy;
+import io.vertxraft.RaftOptions;
+import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.protocol.Envelope;
+import io.vertxraft.runtime.context.MemberContext;
+import io.vertxraft.spi.RaftScheduler;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Keeps log time on the leader, and appends a tick when something is due that no client's entry has
+ * reached: a wake-up of the state machine, or the expiry of a session. Confined to the node's
+ * context.
+ *
+ * <p>The next leader continues from the last time in the log. Ticks therefore also record progress
+ * during a long wait, so that a leader change does not restart it.
+ */
+public final class LogTime {
+  private static final long TICK_GAP_MS = 20;
+
+  /** A leader change adds at most this fraction of the remaining wait to a wake-up. */
+  private static final int WAKE_UP_STEPS = 20;
+
+  /** Coarser than the keep-alive interval, so that live sessions cause no ticks. */
+  private static final int EXPIRY_STEPS = 2;
+
+  private final MemberContext parts;
+  private final RaftOptions options;
+  private final RaftCore core;
+  private final RaftScheduler scheduler;
+  private final AppliedState applied;
+  private final LogClock clock = new LogClock();
+
+  /** The index and log time of the last tick that this member has appended in its current role. */
+  private long tickIndex;
+
+  private long tickMs = -TICK_GAP_MS;
+  private RaftScheduler.Timer timer;
+  private long timerMs;
+
+  /** Creates the log time of one member. */
+  public LogTime(MemberContext parts, AppliedState applied) {
+    this.parts = parts;
+    this.options = parts.options();
+    this.core = parts.core();
+    this.scheduler = parts.scheduler();
+    this.applied = applied;
+  }
+
+  /** Continues from the last applied log time. */
+  public void roleChanged() {
+    clock.restart(applied.logTimeMs(), scheduler.nanoTime());
+    tickIndex = 0;
+    tickMs = -TICK_GAP_MS;
+    stop();
+  }
+
+  /** Returns the log time. It advances only while this member can append keep-alives as leader. */
+  public long nowMs() {
+    boolean serves = core.isReady() && !core.eligibility().isShortOfRoom();
+    long gapMsMax = Math.max(options.getElectionTimeoutMs() / 2, options.getHeartbeatIntervalMs());
+    return clock.nowMs(
+        applied.logTimeMs(),
+        scheduler.nanoTime(),
+        serves ? TimeUnit.MILLISECONDS.toNanos(gapMsMax) : 0);
+  }
+
+  /** Appends a tick if one is due. A leader ends a turn at least once per heartbeat interval. */
+  void turnEnded() {
+    if (!core.isLeader()) {
+      return;
+    }
+    long now = nowMs();
+    long dueMs = Math.max(nextTickMs(), tickMs + TICK_GAP_MS);
+    if (dueMs == Long.MAX_VALUE || applied.index() < tickIndex || !core.leadership().mayAppend()) {
+      return;
+    }
+    if (dueMs <= now) {
+      byte[] tick = Envelope.tick(applied.wakeAtMs() <= now);
+      Envelope.stamp(tick, now);
+      tickMs = now;
+      parts.host().step(raft -> tickIndex = raft.propose(List.of(tick)));
+    } else if (dueMs - now <= options.getHeartbeatIntervalMs()
+        && (timer == null || dueMs < timerMs)) {
+      stop();
+      timerMs = dueMs;
+      timer = scheduler.schedule(TimeUnit.MILLISECONDS.toNanos(dueMs - now), this::timerFired);
+    }
+  }
+
+  private void timerFired() {
+    timer = null;
+    turnEnded();
+  }
+
+  private long nextTickMs() {
+    // A full table that refuses sessions needs its expired ones removed.
+    boolean expiryMatters =
+        applied.reportsSessionEnds()
+            || options.getSessions().getOverflowPolicy() == OverflowPolicy.REJECT;
+    return Math.min(
+        stepTowards(applied.wakeAtMs(), WAKE_UP_STEPS),
+        expiryMatters ? stepTowards(applied.nextExpiryMs(), EXPIRY_STEPS) : Long.MAX_VALUE);
+  }
+
+  private long stepTowards(long dueMs, int steps) {
+    long loggedMs = applied.logTimeMs();
+    if (dueMs == Long.MAX_VALUE || dueMs <= loggedMs) {
+      return dueMs;
+    }
+    long stepMs = Math.max(options.getElectionTimeoutMs() / 2, (dueMs - loggedMs) / steps);
+    return Math.min(dueMs, loggedMs + stepMs);
+  }
+
+  /** Cancels the timer. */
+  public void stop() {
+    if (timer != null) {
+      timer.cancel();
+      timer = null;
+    }
+  }
+}
