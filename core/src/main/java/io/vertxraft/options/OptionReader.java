@@ -30,9 +30,19 @@ import java.util.function.Consumer;
 public final class OptionReader {
   private static final BigDecimal LONG_MAX = BigDecimal.valueOf(Long.MAX_VALUE);
 
+  /** The treatment of values that cannot be parsed, and of unknown keys. */
+  private enum Mode {
+    /** Warns about both. */
+    TOLERANT,
+    /** Rejects the values, and warns about the keys. */
+    NORMAL,
+    /** Rejects both, also in nested options. */
+    STRICT
+  }
+
   private final Class<?> type;
   private final Consumer<JsonObject> check;
-  private final boolean tolerant;
+  private final Mode mode;
   private final Set<String> required;
   private final Set<String> fixed;
   private final Set<String> shared;
@@ -40,13 +50,13 @@ public final class OptionReader {
   private OptionReader(
       Class<?> type,
       Consumer<JsonObject> check,
-      boolean tolerant,
+      Mode mode,
       Set<String> required,
       Set<String> fixed,
       Set<String> shared) {
     this.type = type;
     this.check = check;
-    this.tolerant = tolerant;
+    this.mode = mode;
     this.required = required;
     this.fixed = fixed;
     this.shared = shared;
@@ -59,7 +69,15 @@ public final class OptionReader {
    * @param check throws if the given values are invalid, and ignores missing ones
    */
   public static OptionReader of(Class<?> type, Consumer<JsonObject> check) {
-    return new OptionReader(type, check, false, Set.of(), Set.of(), Set.of());
+    return new OptionReader(type, check, Mode.NORMAL, Set.of(), Set.of(), Set.of());
+  }
+
+  /**
+   * Creates a reader for configuration that no earlier release has accepted. It rejects unknown
+   * keys and every value that it cannot take as written, also in nested options.
+   */
+  public static OptionReader strict(Class<?> type) {
+    return new OptionReader(type, values -> {}, Mode.STRICT, Set.of(), Set.of(), Set.of());
   }
 
   /**
@@ -67,12 +85,12 @@ public final class OptionReader {
    * value keeps the default, with a warning, if it cannot be parsed.
    */
   public OptionReader tolerant() {
-    return new OptionReader(type, check, true, required, fixed, shared);
+    return new OptionReader(type, check, Mode.TOLERANT, required, fixed, shared);
   }
 
   /** Returns a reader for which these options have no default, so invalid values are rejected. */
   public OptionReader requiring(String... names) {
-    return new OptionReader(type, check, tolerant, Set.of(names), fixed, shared);
+    return new OptionReader(type, check, mode, Set.of(names), fixed, shared);
   }
 
   /**
@@ -80,7 +98,7 @@ public final class OptionReader {
    * data may have been written under the default.
    */
   public OptionReader fixing(String... names) {
-    return new OptionReader(type, check, tolerant, required, Set.of(names), shared);
+    return new OptionReader(type, check, mode, required, Set.of(names), shared);
   }
 
   /**
@@ -88,7 +106,7 @@ public final class OptionReader {
    * because members that still run an earlier release would use another value.
    */
   public OptionReader sharing(String... names) {
-    return new OptionReader(type, check, tolerant, required, fixed, Set.of(names));
+    return new OptionReader(type, check, mode, required, fixed, Set.of(names));
   }
 
   /**
@@ -98,7 +116,7 @@ public final class OptionReader {
    * @throws IllegalArgumentException with the key as written, its value and the allowed values
    */
   public JsonObject read(JsonObject typed) {
-    return isPlain(typed) ? typed : new Reading(typed).result();
+    return mode != Mode.STRICT && isPlain(typed) ? typed : new Reading(typed).result();
   }
 
   /** Computed lazily, so that a startup without JSON options avoids the reflection. */
@@ -185,7 +203,7 @@ public final class OptionReader {
         }
       }
       for (String key : dotted) {
-        String[] path = key.split("\\.");
+        String[] path = key.split("\\.", -1);
         String outer = shape().similar(path[0]).name();
         JsonObject inner = objects;
         for (int i = 0; i < path.length - 1; i++) {
@@ -203,7 +221,7 @@ public final class OptionReader {
     JsonObject result() {
       for (String key : typed.fieldNames()) {
         Option exact = shape().exact(key);
-        Option option = exact != null ? exact : shape().similar(key);
+        Option option = exact != null ? exact : similar(key);
         if (option == null) {
           unknown(key);
         } else if (exact == null && typed.getValue(option.name()) != null) {
@@ -213,6 +231,9 @@ public final class OptionReader {
         }
       }
       takeLate();
+      if (mode == Mode.STRICT && !warnings.isEmpty()) {
+        throw new IllegalArgumentException(String.join("; ", warnings));
+      }
       if (!warnings.isEmpty()) {
         Logs.of(type)
             .log(
@@ -224,10 +245,23 @@ public final class OptionReader {
       return result;
     }
 
+    /** A strict reader also accepts a duration without its suffix, if the value has a unit. */
+    private Option similar(String key) {
+      Option option = shape().similar(key);
+      boolean hasUnit =
+          typed.getValue(key) instanceof String text && text.strip().matches(".*[a-zA-Z]");
+      return option == null && mode == Mode.STRICT && hasUnit
+          ? shape().similar(key + "Ms")
+          : option;
+    }
+
     private void unknown(String key) {
       String meant = OptionNames.nearest(key, shape().names());
       if (meant != null) {
         warnings.add(format("unknown option %s; did you mean %s?", key, meant));
+      } else if (mode == Mode.STRICT) {
+        warnings.add(
+            format("unknown option %s; choose from %s", key, String.join(", ", shape().names())));
       }
     }
 
@@ -236,11 +270,15 @@ public final class OptionReader {
         return;
       }
       boolean isExact = key.equals(option.name());
+      if (mode == Mode.STRICT) {
+        result.put(option.name(), convert(key, option, value));
+        return;
+      }
       if (isExact && isPlain(option, value) && !option.isNested()) {
         result.put(key, value);
         return;
       }
-      boolean wasIgnored = !isExact || (tolerant && !isOfKind(option, value));
+      boolean wasIgnored = !isExact || (mode == Mode.TOLERANT && !isOfKind(option, value));
       if (wasIgnored && fixed.contains(option.name())) {
         warnings.add(
             format(
@@ -328,9 +366,21 @@ public final class OptionReader {
         return elements(key, option, value);
       }
       if (option.isNested()) {
-        return OptionShape.read(option.type(), object(key, value));
+        return inner(key, option.type(), object(key, value));
       }
       return value;
+    }
+
+    /** Reads nested options. Those of other libraries are left to their own constructors. */
+    private JsonObject inner(String key, Class<?> innerType, JsonObject object) {
+      if (mode != Mode.STRICT || !innerType.getName().startsWith("io.vertxraft.")) {
+        return OptionShape.read(innerType, object);
+      }
+      try {
+        return strict(innerType).read(object);
+      } catch (IllegalArgumentException e) {
+        throw new IllegalArgumentException(key + ": " + e.getMessage(), e);
+      }
     }
 
     private String text(String key, Option option, Object value) {
@@ -363,7 +413,12 @@ public final class OptionReader {
               : OptionText.decimal(key, option.name(), value.toString());
       BigInteger whole = number.setScale(0, RoundingMode.DOWN).toBigInteger();
       if (number.compareTo(new BigDecimal(whole)) != 0) {
-        warnings.add(format("%s is truncated to a whole number", key));
+        warnings.add(
+            format(
+                mode == Mode.STRICT
+                    ? "%s must be a whole number"
+                    : "%s is truncated to a whole number",
+                key));
       }
       if (number.abs().compareTo(LONG_MAX) > 0) {
         throw tooLarge(key, value);
@@ -382,7 +437,8 @@ public final class OptionReader {
      * configuration that worked that way must still start.
      */
     private Object mostAllowed(String key, Option option, Object value, long number) {
-      boolean ran = value instanceof Number && fitsAlone(option, (int) number);
+      boolean ran =
+          mode != Mode.STRICT && value instanceof Number && fitsAlone(option, (int) number);
       if (!ran || number < 0 || !fitsAlone(option, Integer.MAX_VALUE)) {
         throw tooLarge(key, value);
       }
@@ -430,7 +486,7 @@ public final class OptionReader {
     private JsonArray element(String key, Option option, Object value) {
       JsonArray all = new JsonArray();
       if (value instanceof JsonObject object && option.element() != String.class) {
-        return all.add(OptionShape.read(option.element(), object));
+        return all.add(inner(key, option.element(), object));
       }
       if (value == null || value instanceof JsonObject || value instanceof JsonArray) {
         throw new IllegalArgumentException(format("%s has an element that is not a string", key));
