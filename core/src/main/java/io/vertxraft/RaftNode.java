@@ -5,6 +5,7 @@ import io.vertx.codegen.annotations.VertxGen;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
 import io.vertx.core.streams.ReadStream;
 import io.vertxraft.runtime.RaftNodes;
 import io.vertxraft.spi.ClientReply;
@@ -125,6 +126,40 @@ public interface RaftNode extends RaftCommands {
    * like {@link #transferLeadership(String)}, but completes when any other member is the leader.
    */
   Future<Void> transferLeadership();
+
+  /**
+   * Starts an election now. On the leader it transfers the leadership to the best successor. On a
+   * member that knows no leader it starts a pre-vote without waiting for the election timeout or
+   * for members of higher priority. It never breaks a lease.
+   *
+   * @return completes when a leader is elected; fails with {@link RaftException.Rejected}
+   */
+  default Future<Void> triggerElection() {
+    return Future.failedFuture(
+        new UnsupportedOperationException("this node cannot trigger elections"));
+  }
+
+  /** Returns a copy of the options in force, including {@linkplain #reconfigure changes}. */
+  default RaftOptions options() {
+    throw new UnsupportedOperationException("this node does not report its options");
+  }
+
+  /**
+   * Changes options of this member until it restarts: {@code electionTimeoutMs}, and of {@code
+   * snapshots} the triggers, the retention limits and {@code saveTimeoutMs}.
+   *
+   * <p>Members may have different election timeouts, so they can be changed in any order. Leases
+   * keep at most the length of the timeout at startup. While lease reads are in use, a shorter
+   * timeout therefore speeds up failover only after a restart.
+   *
+   * @param changes the options to change, in the JSON form of {@link RaftOptions}
+   * @return fails with {@link IllegalArgumentException}, and changes nothing, if an option is
+   *     unknown, invalid or cannot change at runtime
+   */
+  default Future<Void> reconfigure(JsonObject changes) {
+    return Future.failedFuture(
+        new UnsupportedOperationException("this node cannot be reconfigured"));
+  }
 
   /**
    * Turns the group's read-only mode on or off, through any member. The mode is replicated, so it

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The fixed parameters of a {@link RaftCore}.
+ * The parameters of a {@link RaftCore}.
  *
  * @param groupId the group, part of each entry's checksum
  * @param nodeId the local member
@@ -15,12 +15,12 @@ import java.util.Map;
  * @param mayBootstrap whether this node may take part in a bootstrap while its log is empty
  * @param priorities election priorities by node id, see {@link Priorities}; an unlisted member has
  *     the priority in the log, or else 1
- * @param electionTimeoutNanos minimum wait before a campaign; the maximum is 1.5 times that
+ * @param electionTimeout minimum wait before a campaign; the maximum is 1.5 times that
  * @param heartbeatNanos heartbeat interval
  * @param clockDriftMaxPercent how much faster one member's clock may run than another's
  * @param transferTimeoutNanos time for the target of a leadership transfer to catch up
  * @param storageStallNanos a leader steps down if its storage completes no pending write for this
- *     long
+ *     long; 0 for two election timeouts
  * @param appendEntriesMax entries per AppendEntries
  * @param appendBytesMax bytes of entries per AppendEntries; one entry is always allowed
  * @param inflightMessagesMax AppendEntries in flight per follower
@@ -34,7 +34,7 @@ public record CoreSettings(
     List<MembershipEntry.Member> members,
     boolean mayBootstrap,
     Map<String, Integer> priorities,
-    long electionTimeoutNanos,
+    ElectionTimeout electionTimeout,
     long heartbeatNanos,
     int clockDriftMaxPercent,
     long transferTimeoutNanos,
@@ -74,7 +74,7 @@ public record CoreSettings(
         List.of(),
         true,
         priorities,
-        electionTimeoutNanos,
+        new ElectionTimeout(electionTimeoutNanos),
         heartbeatNanos,
         clockDriftMaxPercent,
         transferTimeoutNanos,
@@ -84,6 +84,16 @@ public record CoreSettings(
         inflightMessagesMax,
         inflightBytesMax,
         probe);
+  }
+
+  /** Returns the current election timeout. */
+  public long electionTimeoutNanos() {
+    return electionTimeout.nanos();
+  }
+
+  @Override
+  public long storageStallNanos() {
+    return storageStallNanos == 0 ? 2 * electionTimeoutNanos() : storageStallNanos;
   }
 
   /**

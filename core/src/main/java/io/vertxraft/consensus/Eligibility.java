@@ -132,9 +132,9 @@ public final class Eligibility {
     promise.owe(instant);
   }
 
-  /** Returns the length of the promises that this member makes. */
+  /** Returns the length of the promises that this member makes; constant while it runs. */
   long promiseNanos() {
-    return settings.electionTimeoutNanos();
+    return settings.electionTimeout().initialNanos();
   }
 
   /** Stops refusing votes because the leader has crashed. Promises remain in force. */

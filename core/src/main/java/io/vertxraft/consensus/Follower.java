@@ -119,6 +119,13 @@ final class Follower extends Role {
     }
   }
 
+  /** Schedules a pre-vote for the moment at which this member's promises allow it. */
+  void campaignNow(long now) {
+    isLeaderless = true;
+    state.eligibility().endSilence();
+    electionDeadline = now + state.eligibility().silenceRemaining(now);
+  }
+
   void campaignAtOnce(long now) {
     campaignsAtOnce = true;
     electionDeadline = now;

@@ -177,6 +177,26 @@ public final class Leadership {
     return state.role() instanceof Leader leader && leader.transfer().holdsProposals();
   }
 
+  /** Changes the election timeout. Waits that have already begun keep their length. */
+  public void changeElectionTimeout(long nanos, long now) {
+    LeaseState lease = lease(now);
+    if (lease.kind() == LeaseState.Kind.VALID) {
+      // With a shorter timeout, this leader may step down before a lease that it has reported ends.
+      state.eligibility().promiseSilenceUntil(lease.untilNanos());
+    }
+    state.settings().electionTimeout().change(nanos);
+  }
+
+  /**
+   * Starts a pre-vote without waiting for the election timeout or for members of higher priority.
+   * Does nothing unless this member is a follower without a leader. Lease promises still apply.
+   */
+  public void campaign(long now) {
+    if (state.role() instanceof Follower follower && follower.leaderId() == null) {
+      follower.campaignNow(now);
+    }
+  }
+
   /** Returns whether this member is a ready leader that can append entries of its own now. */
   public boolean mayAppend() {
     return state.isReady() && !holdsProposals() && !state.eligibility().isShortOfRoom();

@@ -4,6 +4,7 @@ import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.consensus.CoreSettings;
+import io.vertxraft.consensus.ElectionTimeout;
 import io.vertxraft.consensus.LogView;
 import io.vertxraft.consensus.MembershipLog;
 import io.vertxraft.consensus.Probe;
@@ -63,7 +64,7 @@ final class CoreFactory {
               id, 0, member.getHost(), member.getPort(), member.getPriority()));
     }
     members.sort(Comparator.comparing(MembershipEntry.Member::id));
-    long stallMs = options.getStorageStallMs();
+
     return new CoreSettings(
         options.getGroupId(),
         options.getNodeId(),
@@ -71,11 +72,11 @@ final class CoreFactory {
         members,
         options.getBootstrap() == Bootstrap.AUTO,
         priorities,
-        nanos(options.getElectionTimeoutMs()),
+        new ElectionTimeout(nanos(options.getElectionTimeoutMs())),
         nanos(options.getHeartbeatIntervalMs()),
         options.getClockDriftMaxPercent(),
         nanos(options.getTransferTimeoutMs()),
-        nanos(stallMs == 0 ? 2 * options.getElectionTimeoutMs() : stallMs),
+        nanos(options.getStorageStallMs()),
         options.getAppendEntriesMax(),
         options.getAppendBytesMax(),
         options.getReplicationMessagesInFlightMax(),

@@ -449,6 +449,17 @@ final class GroupMember {
     return transfers.begin(target);
   }
 
+  Future<Void> triggerElection() {
+    return new ElectionCalls(parts, transfers).trigger();
+  }
+
+  /** Applies options that have changed at runtime. */
+  void optionsChanged() {
+    long nanos = TimeUnit.MILLISECONDS.toNanos(options.getElectionTimeoutMs());
+    host.step(raft -> raft.leadership().changeElectionTimeout(nanos, scheduler.nanoTime()));
+    snapshots.optionsChanged();
+  }
+
   Future<Void> skipEntry(long index, long term) {
     return peers.skips().ask(index, term);
   }

@@ -5,6 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
 import io.vertx.core.streams.ReadStream;
 import io.vertxraft.ApplyOptions;
 import io.vertxraft.Command;
@@ -317,6 +318,32 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
   @Override
   public Future<Void> transferLeadership() {
     return whileRunning(Rejected.Reason.NOT_LEADER, () -> member().transferLeadership(null));
+  }
+
+  @Override
+  public Future<Void> triggerElection() {
+    return whileRunning(Rejected.Reason.SHUTTING_DOWN, () -> member().triggerElection());
+  }
+
+  @Override
+  public RaftOptions options() {
+    synchronized (options) {
+      return new RaftOptions(options);
+    }
+  }
+
+  @Override
+  public Future<Void> reconfigure(JsonObject changes) {
+    JsonObject copy = changes.copy();
+    return whileRunning(
+        Rejected.Reason.SHUTTING_DOWN,
+        () -> {
+          synchronized (options) {
+            RuntimeOptions.change(options, copy);
+          }
+          member().optionsChanged();
+          return Future.succeededFuture();
+        });
   }
 
   @Override

@@ -29,7 +29,6 @@ public final class VersionGate {
   private final int supported;
   private final IntSupplier applied;
   private final LongSupplier logTimeMs;
-  private final long electionTimeoutNanos;
 
   /** This member's last term as leader, its start time, and the version appended in it. */
   private long term;
@@ -49,8 +48,6 @@ public final class VersionGate {
     this.supported = parts.stateMachine().applicationVersion();
     this.applied = applied;
     this.logTimeMs = logTimeMs;
-    this.electionTimeoutNanos =
-        TimeUnit.MILLISECONDS.toNanos(parts.options().getElectionTimeoutMs());
   }
 
   /** Returns the version that holds, at least, at the end of this leader's log. */
@@ -83,7 +80,7 @@ public final class VersionGate {
 
   private boolean answers(Progress follower, long now) {
     return follower.applicationVersion() >= 0
-        && now - follower.lastContact() < electionTimeoutNanos;
+        && now - follower.lastContact() < electionTimeoutNanos();
   }
 
   /** Returns whether this leader may append a command now. */
@@ -103,7 +100,7 @@ public final class VersionGate {
     if (required > supported) {
       return false;
     }
-    boolean isNew = parts.scheduler().nanoTime() - leadingSince < electionTimeoutNanos;
+    boolean isNew = parts.scheduler().nanoTime() - leadingSince < electionTimeoutNanos();
     return !core.isReady()
         || (isNew && core.followers().stream().anyMatch(f -> f.applicationVersion() < 0));
   }
@@ -168,5 +165,9 @@ public final class VersionGate {
       }
     }
     return null;
+  }
+
+  private long electionTimeoutNanos() {
+    return TimeUnit.MILLISECONDS.toNanos(parts.options().getElectionTimeoutMs());
   }
 }

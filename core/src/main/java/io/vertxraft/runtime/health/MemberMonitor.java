@@ -53,7 +53,6 @@ final class MemberMonitor {
   private final Alarms alarms;
   private final PeerContacts contacts;
   private final StateMachineCalls stateMachine;
-  private final long electionTimeoutNanos;
 
   /** When a leader was last known; initially the member's start time. */
   private long ledAt;
@@ -78,7 +77,6 @@ final class MemberMonitor {
     this.alarms = new Alarms(options, events);
     this.contacts = new PeerContacts(options.getNodeId());
     this.stateMachine = new StateMachineCalls(stateMachine, scheduler::nanoTime);
-    this.electionTimeoutNanos = TimeUnit.MILLISECONDS.toNanos(options.getElectionTimeoutMs());
     this.ledAt = scheduler.nanoTime();
     this.lookedAt = ledAt;
   }
@@ -194,7 +192,7 @@ final class MemberMonitor {
   /** Runs the checks; called at least once every two election timeouts. */
   void look() {
     long now = scheduler.nanoTime();
-    if (now - lookedAt < electionTimeoutNanos / 2) {
+    if (now - lookedAt < electionTimeoutNanos() / 2) {
       // On a leader this is called with every heartbeat.
       return;
     }
@@ -219,7 +217,7 @@ final class MemberMonitor {
       ledAt = now;
       led = true;
       alarms.clear(RaftAlarm.NO_LEADER, null, () -> leader + " leads", now);
-    } else if (now - ledAt >= leaderlessTimeouts() * electionTimeoutNanos) {
+    } else if (now - ledAt >= leaderlessTimeouts() * electionTimeoutNanos()) {
       alarms.raise(
           RaftAlarm.NO_LEADER,
           null,
@@ -239,7 +237,7 @@ final class MemberMonitor {
     for (Member member : members()) {
       String id = member.getNodeId();
       if (id.equals(core.nodeId())
-          || contacts.hasHeard(id, HEARD_TIMEOUTS * electionTimeoutNanos, now)) {
+          || contacts.hasHeard(id, HEARD_TIMEOUTS * electionTimeoutNanos(), now)) {
         heard.add(member);
       } else {
         String trouble = contacts.trouble(id);
@@ -327,7 +325,7 @@ final class MemberMonitor {
     }
     for (Progress follower : core.followers()) {
       long silence = now - follower.lastContact();
-      boolean answers = follower.contacted() && silence < electionTimeoutNanos;
+      boolean answers = follower.contacted() && silence < electionTimeoutNanos();
       for (Member member : members) {
         if (member.getNodeId().equals(follower.nodeId())) {
           peer(member, silence, answers, "contact is restored with", now);
@@ -347,7 +345,7 @@ final class MemberMonitor {
     String id = member.getNodeId();
     if (isWell) {
       alarms.clear(RaftAlarm.PEER_UNREACHABLE, id, () -> well + " " + id, now);
-    } else if (unreachableFor >= UNREACHABLE_TIMEOUTS * electionTimeoutNanos) {
+    } else if (unreachableFor >= UNREACHABLE_TIMEOUTS * electionTimeoutNanos()) {
       String trouble = contacts.trouble(id);
       alarms.raise(
           RaftAlarm.PEER_UNREACHABLE,
@@ -446,5 +444,9 @@ final class MemberMonitor {
     } else {
       alarms.raise(RaftAlarm.STATE_MACHINE_SLOW, null, call.since(), call.words(), now);
     }
+  }
+
+  private long electionTimeoutNanos() {
+    return TimeUnit.MILLISECONDS.toNanos(options.getElectionTimeoutMs());
   }
 }

@@ -28,7 +28,7 @@ final class MemberReports {
   private final MemberContext parts;
   private final PeerCalls peerCalls;
   private final Supplier<RaftStatus> own;
-  private final long electionTimeoutMs;
+
   private boolean stopped;
 
   /**
@@ -40,7 +40,6 @@ final class MemberReports {
     this.parts = parts;
     this.peerCalls = peerCalls;
     this.own = own;
-    this.electionTimeoutMs = parts.options().getElectionTimeoutMs();
   }
 
   /** Ends each collection after its current pause. */
@@ -51,7 +50,7 @@ final class MemberReports {
   /** Asks another member for its status once. */
   Future<RaftStatus> of(String peer) {
     return peerCalls
-        .status(peer, electionTimeoutMs)
+        .status(peer, parts.options().getElectionTimeoutMs())
         .map(reply -> new RaftStatus(new JsonObject(Buffer.buffer(reply.json()))));
   }
 
@@ -99,12 +98,13 @@ final class MemberReports {
       this.enough = enough;
       this.deadline =
           parts.scheduler().nanoTime()
-              + TimeUnit.MILLISECONDS.toNanos(PATIENCE_TIMEOUTS * electionTimeoutMs);
+              + TimeUnit.MILLISECONDS.toNanos(
+                  PATIENCE_TIMEOUTS * parts.options().getElectionTimeoutMs());
     }
 
     void askLater() {
       parts.scheduler().schedule(TimeUnit.MILLISECONDS.toNanos(pauseMs), this::ask);
-      pauseMs = Math.min(2 * pauseMs, electionTimeoutMs);
+      pauseMs = Math.min(2 * pauseMs, parts.options().getElectionTimeoutMs());
     }
 
     private void ask() {

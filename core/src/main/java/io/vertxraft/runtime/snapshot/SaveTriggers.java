@@ -52,8 +52,14 @@ final class SaveTriggers {
     this.due = due;
   }
 
-  /** Starts the interval timer with a random first delay, so that groups do not save together. */
+  /**
+   * Starts the interval timer, or restarts it. The first delay is random, so that groups do not
+   * save together.
+   */
   void start() {
+    if (interval != null) {
+      interval.cancel();
+    }
     long nanos = TimeUnit.MILLISECONDS.toNanos(options.getIntervalMs());
     if (nanos > 0 && !stopped) {
       armInterval(1 + scheduler.random(nanos), nanos);

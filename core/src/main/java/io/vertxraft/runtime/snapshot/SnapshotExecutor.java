@@ -107,6 +107,14 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     }
   }
 
+  /** Applies snapshot options that have changed at runtime. */
+  public void optionsChanged() {
+    if (unsupported == null) {
+      triggers.start();
+      saveIfDue();
+    }
+  }
+
   /**
    * Aborts all operations without waiting for them.
    *

@@ -4,6 +4,7 @@ import io.vertxraft.consensus.Choice;
 import io.vertxraft.consensus.CoreSettings;
 import io.vertxraft.consensus.DurableFacts;
 import io.vertxraft.consensus.Effects;
+import io.vertxraft.consensus.ElectionTimeout;
 import io.vertxraft.consensus.Mark;
 import io.vertxraft.consensus.MembershipRequest;
 import io.vertxraft.consensus.Probe;
@@ -113,7 +114,7 @@ final class Node implements Probe {
         scope.initial().stream().map(m -> MembershipEntry.Member.voter(m, 0, m, 1, 1)).toList(),
         !scope.never() || disk.incarnation() % INCARNATIONS == 0,
         Map.of(),
-        ELECTION_TIMEOUT,
+        new ElectionTimeout(ELECTION_TIMEOUT),
         0,
         0,
         ELECTION_TIMEOUT,

@@ -28,6 +28,7 @@ class GuideCodeTest {
     "testing.md, TestGroup",
     "testing.md, CounterGroupTest",
     "testing.md, OrderServiceTest",
+    "time.md, Presence",
     "typed.md, TypedCounter",
     "upgrades.md, Accounts",
   })

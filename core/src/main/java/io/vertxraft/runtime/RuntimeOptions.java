@@ -1,0 +1,67 @@
+package io.vertxraft.runtime;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.RaftOptions;
+import io.vertxraft.SnapshotOptions;
+import io.vertxraft.options.OptionReader;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.ObjLongConsumer;
+
+/** The options that can change while a member runs. */
+final class RuntimeOptions {
+  private static final String TIMEOUT = "electionTimeoutMs";
+  private static final String SNAPSHOTS = "snapshots";
+  private static final SortedMap<String, ObjLongConsumer<SnapshotOptions>> SNAPSHOT_SETTERS =
+      new TreeMap<>(
+          Map.of(
+              "intervalMs", SnapshotOptions::setIntervalMs,
+              "entries", SnapshotOptions::setEntries,
+              "logBytes", SnapshotOptions::setLogBytes,
+              "entriesMin", SnapshotOptions::setEntriesMin,
+              "retainEntries", SnapshotOptions::setRetainEntries,
+              "retainBytes", SnapshotOptions::setRetainBytes,
+              "retainForFollowersBytesMax", SnapshotOptions::setRetainForFollowersBytesMax,
+              "saveTimeoutMs", SnapshotOptions::setSaveTimeoutMs));
+
+  private RuntimeOptions() {}
+
+  /**
+   * Applies all changes to a member's options, or none.
+   *
+   * @throws IllegalArgumentException if an option is unknown, fixed or invalid
+   */
+  static void change(RaftOptions options, JsonObject typed) {
+    JsonObject changes = OptionReader.strict(RaftOptions.class).read(typed);
+    set(new RaftOptions(options), changes).validate();
+    set(options, changes);
+  }
+
+  private static RaftOptions set(RaftOptions options, JsonObject changes) {
+    for (String name : changes.fieldNames()) {
+      if (!List.of(TIMEOUT, SNAPSHOTS).contains(name)) {
+        throw fixed(name);
+      }
+    }
+    JsonObject snapshots = changes.getJsonObject(SNAPSHOTS, new JsonObject());
+    for (String name : snapshots.fieldNames()) {
+      if (!SNAPSHOT_SETTERS.containsKey(name)) {
+        throw fixed(SNAPSHOTS + '.' + name);
+      }
+      SNAPSHOT_SETTERS.get(name).accept(options.getSnapshots(), snapshots.getLong(name));
+    }
+    return options.setElectionTimeoutMs(changes.getLong(TIMEOUT, options.getElectionTimeoutMs()));
+  }
+
+  private static IllegalArgumentException fixed(String name) {
+    return new IllegalArgumentException(
+        format(
+            "%s cannot change at runtime: restart the member with the new value; only %s and"
+                + " snapshots.{%s} can",
+            name, TIMEOUT, String.join(",", SNAPSHOT_SETTERS.keySet())));
+  }
+}
