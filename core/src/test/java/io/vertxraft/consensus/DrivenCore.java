@@ -133,7 +133,7 @@ final class DrivenCore {
         members,
         mayBootstrap,
         Map.of(),
-        TIMEOUT,
+        new ElectionTimeout(TIMEOUT),
         HEARTBEAT,
         10,
         10 * TIMEOUT,
