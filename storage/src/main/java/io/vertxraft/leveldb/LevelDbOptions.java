@@ -62,6 +62,7 @@ public class LevelDbOptions {
   private long freeSpaceBytesMin = DEFAULT_FREE_SPACE_BYTES_MIN;
 
   private String nativeLibraryDirectory;
+  private boolean directIo = true;
   private int journalSegmentBytes = Journal.SEGMENT_BYTES;
   private int settleBytes = JournaledDatabase.SETTLE_BYTES;
   private int longRunBytes = LONG_RUN_BYTES;
@@ -80,6 +81,7 @@ public class LevelDbOptions {
     batchWritesMax = other.batchWritesMax;
     freeSpaceBytesMin = other.freeSpaceBytesMin;
     nativeLibraryDirectory = other.nativeLibraryDirectory;
+    directIo = other.directIo;
     journalSegmentBytes = other.journalSegmentBytes;
     settleBytes = other.settleBytes;
     longRunBytes = other.longRunBytes;
@@ -97,6 +99,7 @@ public class LevelDbOptions {
     batchWritesMax = json.getInteger("batchWritesMax", batchWritesMax);
     freeSpaceBytesMin = json.getLong("freeSpaceBytesMin", freeSpaceBytesMin);
     nativeLibraryDirectory = json.getString("nativeLibraryDirectory");
+    directIo = json.getBoolean("directIo", directIo);
   }
 
   /** Returns the JSON form that {@link #LevelDbOptions(JsonObject)} reads. */
@@ -115,7 +118,8 @@ public class LevelDbOptions {
         .put("cacheBytes", cacheBytes)
         .put("batchBytesMax", batchBytesMax)
         .put("batchWritesMax", batchWritesMax)
-        .put("freeSpaceBytesMin", freeSpaceBytesMin);
+        .put("freeSpaceBytesMin", freeSpaceBytesMin)
+        .put("directIo", directIo);
   }
 
   /**
@@ -264,6 +268,21 @@ public class LevelDbOptions {
     return this;
   }
 
+  /**
+   * Returns whether log writes of 4 KiB or more bypass the page cache where that is supported,
+   * which is the default. Turn it off on a file system that does not keep direct and buffered
+   * writes to one file coherent, such as a network file system. The fsyncs are the same either way.
+   */
+  public boolean isDirectIo() {
+    return directIo;
+  }
+
+  /** Sets {@link #isDirectIo()}. */
+  public LevelDbOptions setDirectIo(boolean directIo) {
+    this.directIo = directIo;
+    return this;
+  }
+
   /** Returns the settings for the internal components. */
   StorageSettings settings() {
     return new StorageSettings(
@@ -275,7 +294,8 @@ public class LevelDbOptions {
         journalSegmentBytes,
         (long) JournalSegment.RECENT * journalSegmentBytes,
         settleBytes,
-        longRunBytes);
+        longRunBytes,
+        directIo);
   }
 
   /** Returns how long closing waits for snapshot I/O. Only an unresponsive disk takes that long. */

@@ -20,7 +20,7 @@ class LevelDbOptionsTest {
             .setFreeSpaceBytesMin(5)
             .setNativeLibraryDirectory("/lib");
     JsonObject json = options.toJson();
-    assertThat(json.size()).isEqualTo(8);
+    assertThat(json.size()).isEqualTo(9);
     assertThat(new LevelDbOptions(new JsonObject().put("engine", "java")).getEngine())
         .isEqualTo(StorageEngine.JAVA);
     assertThat(new LevelDbOptions(json).toJson()).isEqualTo(json);

@@ -109,7 +109,8 @@ class RootFullDiskTest {
     ChangeBatch small = new ChangeBatch();
     small.put(Keys.of(Keys.RUN, 1, 2), new byte[100]);
     long written = 0;
-    try (Journal journal = Journal.begin(database, new LevelDbLogs(database), 8 * MIB, 0, 0)) {
+    try (Journal journal =
+        Journal.begin(database, new LevelDbLogs(database), 8 * MIB, true, 0, 0)) {
       journal.append(small, true);
       Path ballast = fill();
       for (ChangeBatch changes : List.of(large, large, small)) {

@@ -13,6 +13,7 @@ package io.vertxraft.leveldb.impl.directory;
  * @param settleBytes how many bytes of journaled changes are collected for one LevelDB write
  * @param longRunBytes the size from which a run stays in the journal and LevelDB stores only a
  *     pointer
+ * @param directIo whether the journal may bypass the page cache
  */
 public record StorageSettings(
     boolean nativeEngine,
@@ -23,4 +24,5 @@ public record StorageSettings(
     int journalSegmentBytes,
     long journalBytes,
     int settleBytes,
-    int longRunBytes) {}
+    int longRunBytes,
+    boolean directIo) {}

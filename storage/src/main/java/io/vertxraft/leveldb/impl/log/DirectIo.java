@@ -16,7 +16,7 @@ final class DirectIo {
   static OpenOption option() throws IOException {
     try {
       return ExtendedOpenOption.DIRECT;
-    } catch (NoClassDefFoundError e) {
+    } catch (LinkageError e) {
       throw new IOException("direct I/O needs the JDK module jdk.unsupported", e);
     }
   }

@@ -75,14 +75,19 @@ public final class Journal implements AutoCloseable {
    * @param end the sequence number of the last change in the database
    */
   public static Journal begin(
-      Path database, LevelDbLogs logs, int segmentBytes, long generation, long end)
+      Path database,
+      LevelDbLogs logs,
+      int segmentBytes,
+      boolean directIo,
+      long generation,
+      long end)
       throws IOException {
     Path directory = in(database);
     if (!Presence.exists(directory)) {
       Files.createDirectory(directory);
       DataDirectory.sync(database);
     }
-    SegmentFiles files = new SegmentFiles(directory, segmentBytes);
+    SegmentFiles files = new SegmentFiles(directory, segmentBytes, directIo);
     Journal journal = new Journal(files, logs, segmentBytes);
     try {
       journal.restart(generation + 1, end);

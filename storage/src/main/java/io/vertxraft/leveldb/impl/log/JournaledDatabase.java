@@ -101,6 +101,7 @@ public final class JournaledDatabase implements AutoCloseable {
             database.files(),
             new LevelDbLogs(database.files()),
             settings.journalSegmentBytes(),
+            settings.directIo(),
             generation,
             database.sequence());
     JournaledDatabase store = new JournaledDatabase(database, journal, uses, settings, room);

@@ -89,10 +89,12 @@ final class SegmentFile implements AutoCloseable {
    * @param channel the file, which may be preallocated
    * @param pages a buffer from {@link #pages()}, used exclusively until this file is closed
    * @param segmentBytes the expected size of the file
+   * @param directIo whether large writes may bypass the page cache
    */
-  SegmentFile(Path path, FileChannel channel, ByteBuffer pages, int segmentBytes)
+  SegmentFile(Path path, FileChannel channel, ByteBuffer pages, int segmentBytes, boolean directIo)
       throws IOException {
     this(path, channel, pages, segmentBytes, SegmentFile::openDirect);
+    triedDirect = !directIo;
   }
 
   /** Creates a writer with a custom way to open the file for direct I/O. */

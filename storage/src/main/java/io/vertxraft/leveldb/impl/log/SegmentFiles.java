@@ -38,6 +38,7 @@ public final class SegmentFiles implements AutoCloseable {
 
   private final Path directory;
   private final int bytes;
+  private final boolean directIo;
   private final ExecutorService filling;
   private final ConcurrentLinkedQueue<Path> spares = new ConcurrentLinkedQueue<>();
   private final SortedSet<Long> segments = new TreeSet<>();
@@ -53,8 +54,10 @@ public final class SegmentFiles implements AutoCloseable {
    * Lists the existing files.
    *
    * @param bytes the size of a segment
+   * @param directIo whether writes may bypass the page cache
    */
-  SegmentFiles(Path directory, int bytes) throws IOException {
+  SegmentFiles(Path directory, int bytes, boolean directIo) throws IOException {
+    this.directIo = directIo;
     this.directory = directory;
     this.bytes = bytes;
     this.filling = Threads.single("raft-log-spares " + directory);
@@ -144,7 +147,7 @@ public final class SegmentFiles implements AutoCloseable {
     FileChannel channel = ShortageException.repeatable(() -> openNew(file));
     try {
       syncNames();
-      SegmentFile created = new SegmentFile(file, channel, pages, bytes);
+      SegmentFile created = new SegmentFile(file, channel, pages, bytes, directIo);
       segments.add(number);
       triedToFill = false;
       return created;
@@ -197,7 +200,7 @@ public final class SegmentFiles implements AutoCloseable {
   private void fill(Path spare) {
     Path unfinished = directory.resolve(UNFINISHED);
     try {
-      new ZeroFile(unfinished, bytes, () -> closed).write();
+      new ZeroFile(unfinished, bytes, () -> closed).write(directIo);
       if (closed) {
         Files.delete(unfinished);
       } else {

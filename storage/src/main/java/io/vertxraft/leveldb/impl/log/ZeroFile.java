@@ -36,8 +36,8 @@ final class ZeroFile {
   }
 
   /** Writes the file, and syncs it. */
-  void write() throws IOException {
-    if (!writeDirect()) {
+  void write(boolean directIo) throws IOException {
+    if (!directIo || !writeDirect()) {
       write(ByteBuffer.allocate(Math.min(bytes, PIECE_BYTES)), Set.of());
     }
   }

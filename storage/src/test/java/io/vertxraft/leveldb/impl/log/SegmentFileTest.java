@@ -62,7 +62,7 @@ class SegmentFileTest {
   @ParameterizedTest
   @ValueSource(ints = {1, SMALL, 4096, 4097, PAST_CACHE - 1, PAST_CACHE, LARGE, 1024 * 1024})
   void writesOfEachSizeStandBehindSmallOnes(int size) throws IOException {
-    try (SegmentFiles files = new SegmentFiles(directory, SEGMENT_BYTES);
+    try (SegmentFiles files = new SegmentFiles(directory, SEGMENT_BYTES, true);
         SegmentFile file = create(files)) {
       write(file, 512);
       write(file, 20, size);
@@ -76,7 +76,7 @@ class SegmentFileTest {
 
   @Test
   void aWriteLargerThanTheMemoryForItGoesThroughThatInPieces() throws IOException {
-    try (SegmentFiles files = new SegmentFiles(directory, SEGMENT_BYTES);
+    try (SegmentFiles files = new SegmentFiles(directory, SEGMENT_BYTES, true);
         SegmentFile file = create(files)) {
       write(file, SMALL, 3 * 1024 * 1024 + 17, 5);
       write(file, SMALL);
@@ -89,7 +89,7 @@ class SegmentFileTest {
     byte[] earlier = new byte[SEGMENT_BYTES];
     Arrays.fill(earlier, (byte) 'x');
     Files.write(directory.resolve("spare-1"), earlier);
-    try (SegmentFiles files = new SegmentFiles(directory, SEGMENT_BYTES);
+    try (SegmentFiles files = new SegmentFiles(directory, SEGMENT_BYTES, true);
         SegmentFile file = create(files)) {
       for (int size : new int[] {SMALL, PAST_CACHE, SMALL}) {
         write(file, size);
@@ -104,7 +104,7 @@ class SegmentFileTest {
   @Test
   void beforeSmallWritesAFileGrowsAheadAndBeforeLargeOnesItDoesNot() throws IOException {
     Path path = SegmentFiles.segment(directory, 1);
-    try (SegmentFiles files = new SegmentFiles(directory, SEGMENT_BYTES);
+    try (SegmentFiles files = new SegmentFiles(directory, SEGMENT_BYTES, true);
         SegmentFile file = create(files)) {
       write(file, JournalSegment.HEADER_BYTES);
       assertThat(Files.size(path)).as("a header tells nothing of what follows").isEqualTo(4096);
@@ -128,7 +128,7 @@ class SegmentFileTest {
   @Test
   void aFileThatWasUsedBeforeKeepsItsSize() throws IOException {
     Files.write(directory.resolve("spare-1"), new byte[SEGMENT_BYTES]);
-    try (SegmentFiles files = new SegmentFiles(directory, SEGMENT_BYTES);
+    try (SegmentFiles files = new SegmentFiles(directory, SEGMENT_BYTES, true);
         SegmentFile file = create(files)) {
       write(file, SMALL);
       write(file, LARGE);
@@ -184,7 +184,7 @@ class SegmentFileTest {
   @ParameterizedTest
   @ValueSource(ints = {SMALL, PAST_CACHE, 3 * 1024 * 1024})
   void inThePlaceOfAWriteThatWasGivenUpStandsTheNextOne(int given) throws IOException {
-    try (SegmentFiles files = new SegmentFiles(directory, SEGMENT_BYTES);
+    try (SegmentFiles files = new SegmentFiles(directory, SEGMENT_BYTES, true);
         SegmentFile file = create(files)) {
       write(file, 512);
       write(file, SMALL);
