@@ -45,6 +45,12 @@ public class RaftAlarm {
   /** A peer certificate expires within weeks, has expired, or is unusable. */
   public static final String CERTIFICATE_EXPIRES = "CERTIFICATE_EXPIRES";
 
+  /** This member's own certificate is untrusted or denied, or its deny list is unusable. */
+  public static final String CERTIFICATE_TRUST = "CERTIFICATE_TRUST";
+
+  /** This member accepts plain text beside TLS, which is meant only for a migration. */
+  public static final String TLS_OPTIONAL = "TLS_OPTIONAL";
+
   /**
    * Critical: this member's replies or state differ from those of other members at the same log
    * index. See {@link RaftNode#checkReplicas()}.

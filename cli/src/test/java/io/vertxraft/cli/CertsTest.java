@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertxraft.cli.impl.ExitCodes;
 import io.vertxraft.cli.impl.certs.PemFile;
+import io.vertxraft.impl.tls.DenyEntries;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -97,6 +98,27 @@ class CertsTest {
     assertThat(contents().get("n1.key")).isNotEqualTo(before.get("n1.key"));
     assertThat(contents().get("n2.key")).isEqualTo(before.get("n2.key"));
     requireKeyFits("n1");
+  }
+
+  @Test
+  void a_name_is_denied_with_its_key_and_a_file_only_by_its_key() throws Exception {
+    assertThat(run("--members", "n1")).isZero();
+    String clientFile = folder().resolve("client.crt").toString();
+    assertThat(run("--deny", "n1," + clientFile)).as(err.toString()).isZero();
+    String list = contents().get("denied.txt");
+    assertThat(DenyEntries.parse(list).names()).containsExactly("n1");
+    assertThat(DenyEntries.parse(list).keys())
+        .containsExactlyInAnyOrder(
+            DenyEntries.keyOf(certificate("n1")), DenyEntries.keyOf(certificate("client")));
+
+    assertThat(run("--deny", "n1")).isZero();
+    for (String wrong : List.of("n11", "ca")) {
+      assertThat(run("--deny", wrong)).isNotZero();
+      assertThat(err.toString()).contains(wrong + ".crt");
+    }
+    assertThat(run("--members", "n1", "--renew")).isNotZero();
+    assertThat(err.toString()).contains("'n1' is denied in");
+    assertThat(contents()).containsEntry("denied.txt", list);
   }
 
   private void requireKeyFits(String name) throws Exception {

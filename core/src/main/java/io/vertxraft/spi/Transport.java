@@ -170,6 +170,25 @@ public interface Transport {
     }
 
     /**
+     * Describes why this member's own certificate is not trusted, or why its list of denied
+     * certificates is unusable, with the remedy. Thread-safe.
+     *
+     * @return null if there is no known problem
+     */
+    default String trustTrouble() {
+      return null;
+    }
+
+    /**
+     * Describes that plain text is accepted although TLS is configured. Thread-safe.
+     *
+     * @return null if TLS is required, or is not configured
+     */
+    default String plainTextWarning() {
+      return null;
+    }
+
+    /**
      * Returns the longest pause between two attempts to connect to a member that is down. An empty
      * node listens for longer than this before it takes part in a bootstrap, so that the leader of
      * an existing group can reach it first.

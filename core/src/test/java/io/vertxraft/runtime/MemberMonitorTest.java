@@ -148,6 +148,21 @@ class MemberMonitorTest {
   }
 
   @Test
+  void optional_tls_and_an_untrusted_certificate_raise_their_own_alarms() {
+    NodeRuntime node = start();
+    fixture.trustTrouble = "not issued by a trusted authority";
+    fixture.plainTextWarning = "TLS is optional";
+    peers.pass(3_000);
+    assertThat(alarms(node))
+        .extracting(RaftAlarm::getCode)
+        .containsExactlyInAnyOrder(RaftAlarm.CERTIFICATE_TRUST, RaftAlarm.TLS_OPTIONAL);
+
+    fixture.trustTrouble = null;
+    peers.pass(2_000);
+    assertThat(alarms(node)).extracting(RaftAlarm::getText).containsExactly("TLS is optional");
+  }
+
+  @Test
   void a_certificate_that_expires_is_told_once_while_everything_still_works() {
     NodeRuntime node = start();
     peers.pass(3_000);

@@ -61,6 +61,8 @@ final class NodeFixture {
   String trouble;
 
   String certificateTrouble;
+  String trustTrouble;
+  String plainTextWarning;
 
   /** If set, reads wait for it. */
   Promise<List<LogEntry>> heldRead;
@@ -363,6 +365,16 @@ final class NodeFixture {
     @Override
     public String certificateTrouble() {
       return certificateTrouble;
+    }
+
+    @Override
+    public String trustTrouble() {
+      return trustTrouble;
+    }
+
+    @Override
+    public String plainTextWarning() {
+      return plainTextWarning;
     }
 
     @Override

@@ -190,6 +190,8 @@ final class Catalogue {
           RaftAlarm.PEER_UNREACHABLE,
           RaftAlarm.STATE_MACHINE_SLOW,
           RaftAlarm.CERTIFICATE_EXPIRES,
+          RaftAlarm.CERTIFICATE_TRUST,
+          RaftAlarm.TLS_OPTIONAL,
           RaftAlarm.DISK_FORGOT,
           RaftAlarm.OTHER_GROUP,
           RaftAlarm.SECOND_GROUP,

@@ -2,7 +2,7 @@ package io.vertxraft.grpc;
 
 import io.vertx.core.Future;
 import io.vertx.grpc.client.GrpcClient;
-import java.util.concurrent.TimeUnit;
+import io.vertxraft.peer.impl.EventLoops;
 import java.util.function.Supplier;
 
 /**
@@ -11,12 +11,6 @@ import java.util.function.Supplier;
  * to one context.
  */
 final class CallClient {
-  /**
-   * How long to wait for a client to close. Vert.x 5.2 sometimes takes 30 s or more if a connection
-   * attempt is in progress, although the attempt is aborted.
-   */
-  private static final long CLOSING_SECONDS = 2;
-
   private final Supplier<GrpcClient> factory;
   private GrpcClient client;
   private Future<Void> closed = Future.succeededFuture();
@@ -40,7 +34,7 @@ final class CallClient {
   /** Closes the client and aborts its calls. The next call creates a new client. */
   Future<Void> close() {
     if (client != null) {
-      closed = client.close().timeout(CLOSING_SECONDS, TimeUnit.SECONDS).otherwiseEmpty();
+      closed = EventLoops.closedSoon(client.close());
       client = null;
     }
     return closed;

@@ -11,6 +11,7 @@ import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftException.Unknown;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.peer.CertificateWatch;
+import io.vertxraft.peer.DenyList;
 import io.vertxraft.peer.RateLimitedLog;
 import io.vertxraft.peer.impl.EventLoops;
 import io.vertxraft.spi.ClientChannel;
@@ -44,6 +45,7 @@ public final class GrpcClientChannel implements ClientChannel {
   private final MemberLinks links;
   private final Promise<Void> closed;
   private final CertificateWatch certificates;
+  private final DenyList denyList;
 
   // Confined to the context.
   private final Set<OutgoingCall> calls = new LinkedHashSet<>();
@@ -81,7 +83,13 @@ public final class GrpcClientChannel implements ClientChannel {
               return EventLoops.succeededFuture(context);
             },
             trouble -> log.warn("certificates", () -> trouble));
-    context.runOnContext(v -> certificates.start());
+    this.denyList = new DenyList(this.options.getDenyListPath());
+    context.runOnContext(
+        v -> {
+          // Links check the list with each ping. It logs why it is unusable.
+          denyList.start(context, () -> {});
+          certificates.start();
+        });
   }
 
   /**
@@ -259,6 +267,7 @@ public final class GrpcClientChannel implements ClientChannel {
           if (!closing) {
             closing = true;
             certificates.stop();
+            denyList.stop();
             waiting.clear();
             String why = "the client's channel was closed before a reply arrived";
             for (OutgoingCall call : List.copyOf(calls)) {
@@ -284,6 +293,11 @@ public final class GrpcClientChannel implements ClientChannel {
     @Override
     public void closed(List<OutgoingCall> unsent) {
       redispatch(unsent);
+    }
+
+    @Override
+    public DenyList denyList() {
+      return denyList;
     }
 
     @Override

@@ -359,6 +359,22 @@ public class GrpcClientChannelOptions {
     return this;
   }
 
+  /**
+   * Returns the file that lists certificates to refuse although they are trusted, or null. Each
+   * line is {@code key SHA256} or {@code name NAME}; {@code raftctl certs --deny} writes them. The
+   * file must exist. It is reloaded every two seconds, and connections that are then denied are
+   * closed.
+   */
+  public String getDenyListPath() {
+    return connections.denyListPath;
+  }
+
+  /** Sets {@link #getDenyListPath()}. */
+  public GrpcClientChannelOptions setDenyListPath(String denyListPath) {
+    connections.denyListPath = denyListPath;
+    return this;
+  }
+
   /** Returns whether connections use mutual TLS. */
   public boolean isTls() {
     return connections.isTls();

@@ -7,9 +7,9 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.streams.WriteStream;
 import io.vertxraft.peer.Dialer;
 import io.vertxraft.peer.FrameReader;
-import io.vertxraft.peer.GroupRegistry;
 import io.vertxraft.peer.Handshake;
 import io.vertxraft.peer.StreamKind;
+import io.vertxraft.peer.TransportParts;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.PeerAddress;
 
@@ -20,7 +20,7 @@ final class GrpcDialer implements Dialer {
   private final GroupIdentity self;
   private final PeerAddress peer;
   private final StreamKind kind;
-  private final GroupRegistry groups;
+  private final TransportParts parts;
   private final CallClient client;
   private OutboundCall call;
   private boolean isStale;
@@ -32,8 +32,8 @@ final class GrpcDialer implements Dialer {
       GroupIdentity self,
       PeerAddress peer,
       StreamKind kind,
-      GroupRegistry groups) {
-    this.groups = groups;
+      TransportParts parts) {
+    this.parts = parts;
     this.context = context;
     this.options = options;
     this.self = self;
@@ -53,8 +53,9 @@ final class GrpcDialer implements Dialer {
             context.owner(),
             client,
             options,
+            parts.denyList(),
             peer,
-            new PeerDialogue(self, groups, peer.nodeId(), options.isTls(), kind, reader),
+            new PeerDialogue(self, parts.groups(), peer.nodeId(), options.isTls(), kind, reader),
             new OutboundCall.Listener() {
               @Override
               public void opened(WriteStream<Buffer> stream, MultiMap said) {

@@ -18,8 +18,7 @@ record GrpcProtocol(Vertx vertx, GrpcTransportOptions options, TransportParts pa
   public Dialer dialer(
       ContextInternal context, GroupIdentity self, PeerAddress peer, StreamKind kind) {
     Dialer grpc =
-        new GrpcDialer(
-            context, new HttpLayer(vertx, options), options, self, peer, kind, parts.groups());
+        new GrpcDialer(context, new HttpLayer(vertx, options), options, self, peer, kind, parts);
     return options.isPlainSockets()
         ? new UpgradingDialer(UpgradedSockets.dialer(context, self, peer, kind, parts), grpc)
         : grpc;
@@ -28,5 +27,16 @@ record GrpcProtocol(Vertx vertx, GrpcTransportOptions options, TransportParts pa
   @Override
   public Listening listening(ContextInternal context, InboundStreams streams) {
     return new PeerServer(context, new HttpLayer(vertx, options), options, parts, streams);
+  }
+
+  @Override
+  public WireProtocol withoutTls() {
+    GrpcTransportOptions plain =
+        new GrpcTransportOptions(options)
+            .setKeyCertOptions(null)
+            .setTrustOptions(null)
+            .setDenyListPath(null)
+            .setTlsOptional(false);
+    return new GrpcProtocol(vertx, plain, parts.with(plain));
   }
 }

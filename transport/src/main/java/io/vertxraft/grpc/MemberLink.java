@@ -16,6 +16,7 @@ import io.vertxraft.RaftException.Unknown;
 import io.vertxraft.grpc.proto.ClientAnswer;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.peer.Backoff;
+import io.vertxraft.peer.DenyList;
 import io.vertxraft.peer.Dialer.Ending;
 import io.vertxraft.peer.Handshake;
 import io.vertxraft.peer.PeerCertificate;
@@ -98,6 +99,9 @@ final class MemberLink {
     /** A call has failed without a reply. */
     void failed(OutgoingCall call, RaftException why);
 
+    /** Returns the member certificates to refuse. */
+    DenyList denyList();
+
     /** See {@link MemberLinks#isMember}. */
     boolean isMember(String nodeId);
 
@@ -176,6 +180,7 @@ final class MemberLink {
             vertx,
             client,
             options.connections(),
+            owner.denyList(),
             member,
             new MemberDialogue(),
             new OutboundCall.Listener() {

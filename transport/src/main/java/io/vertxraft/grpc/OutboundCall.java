@@ -15,6 +15,7 @@ import io.vertx.grpc.common.InvalidMessageException;
 import io.vertx.grpc.common.ServiceMethod;
 import io.vertx.grpc.common.WireFormat;
 import io.vertxraft.peer.CallLife;
+import io.vertxraft.peer.DenyList;
 import io.vertxraft.peer.Dialer.Ending;
 import io.vertxraft.peer.NameLookup;
 import io.vertxraft.peer.Reasons;
@@ -49,6 +50,7 @@ final class OutboundCall implements CallLife.Call {
 
   private final Vertx vertx;
   private final CallClient client;
+  private final DenyList denyList;
   private final PeerAddress peer;
   private final Dialogue dialogue;
   private final Listener listener;
@@ -98,11 +100,13 @@ final class OutboundCall implements CallLife.Call {
       Vertx vertx,
       CallClient client,
       GrpcTransportOptions options,
+      DenyList denyList,
       PeerAddress peer,
       Dialogue dialogue,
       Listener listener) {
     this.vertx = vertx;
     this.client = client;
+    this.denyList = denyList;
     this.peer = peer;
     this.dialogue = dialogue;
     this.listener = listener;
@@ -202,7 +206,9 @@ final class OutboundCall implements CallLife.Call {
           format("it refused: %s, %s", response.status().name(), response.statusMessage()), ending);
       return;
     }
-    String mismatch = dialogue.mismatch(response.headers(), request.connection());
+    String denial = denial();
+    String mismatch =
+        denial != null ? denial : dialogue.mismatch(response.headers(), request.connection());
     if (mismatch != null) {
       life.end(mismatch, Ending.REFUSED);
       return;
@@ -221,7 +227,16 @@ final class OutboundCall implements CallLife.Call {
 
   @Override
   public void ping() {
-    request.connection().ping(PING).onSuccess(pong -> life.heard());
+    String denial = denial();
+    if (denial == null) {
+      request.connection().ping(PING).onSuccess(pong -> life.heard());
+    } else {
+      life.end(denial, Ending.REFUSED);
+    }
+  }
+
+  private String denial() {
+    return denyList.denial(request.connection()::peerCertificates);
   }
 
   /** Ends the call without notifying the listener. */

@@ -3,6 +3,8 @@ package io.vertxraft.grpc;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.grpc.common.GrpcStatus;
@@ -21,6 +23,12 @@ import io.vertxraft.peer.impl.EventLoops;
 import io.vertxraft.socket.UpgradedSockets;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.function.Consumer;
 
 /** The port that accepts the gRPC streams of peers and, if enabled, of clients. */
@@ -33,6 +41,10 @@ final class PeerServer implements WireProtocol.Listening {
   private final TransportParts parts;
   private final InboundStreams streams;
   private final UpgradedSockets sockets;
+
+  /** Weak, because the close handler of a connection belongs to its stream. */
+  private final Set<HttpConnection> connections = Collections.newSetFromMap(new WeakHashMap<>());
+
   private HttpServer server;
 
   /** The request that is currently being dispatched to the gRPC layer. */
@@ -69,6 +81,12 @@ final class PeerServer implements WireProtocol.Listening {
           if (options.isPlainSockets() && sockets.accept(request)) {
             return;
           }
+          String denial = parts.denyList().denial(request.connection()::peerCertificates);
+          if (denial != null) {
+            deny(request, denial);
+            return;
+          }
+          connections.add(request.connection());
           StreamError.prepare(request);
           arriving = request;
           (PeerMethod.isPeers(request.path()) ? peers : clients).handle(request);
@@ -87,9 +105,41 @@ final class PeerServer implements WireProtocol.Listening {
   }
 
   @Override
+  public int port() {
+    return server.actualPort();
+  }
+
+  @Override
+  public void closeDenied() {
+    sockets.closeDenied();
+    for (HttpConnection connection : List.copyOf(connections)) {
+      if (parts.denyList().denial(connection::peerCertificates) != null) {
+        connections.remove(connection);
+        connection.close();
+      }
+    }
+  }
+
+  @Override
   public Future<Void> close() {
     sockets.abort();
     return server == null ? EventLoops.succeededFuture(context) : server.close();
+  }
+
+  /** Refuses a call of any service with a trailers-only gRPC response. */
+  private void deny(HttpServerRequest request, String denial) {
+    streams.refused(
+        new Handshake.Refusal(Handshake.Status.UNAUTHENTICATED, denial),
+        request.remoteAddress(),
+        request.headers());
+    request.exceptionHandler(streams::badConnection);
+    request
+        .response()
+        .putHeader(HttpHeaders.CONTENT_TYPE, "application/grpc")
+        .putHeader("grpc-status", Integer.toString(GrpcStatus.UNAUTHENTICATED.code))
+        .putHeader(
+            "grpc-message", URLEncoder.encode(denial, StandardCharsets.UTF_8).replace("+", "%20"))
+        .end();
   }
 
   private void open(StreamKind kind, GrpcServerRequest<Buffer, Buffer> request) {

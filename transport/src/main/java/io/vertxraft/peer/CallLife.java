@@ -16,7 +16,10 @@ public final class CallLife {
 
   /** The protocol-specific operations of a call. */
   public interface Call {
-    /** Sends a ping. The response must be reported to {@link CallLife#heard()}. */
+    /**
+     * Sends a ping, or ends a call that is no longer allowed. The response must be reported to
+     * {@link CallLife#heard()}.
+     */
     void ping();
 
     /** Releases the resources of the call. */
@@ -85,7 +88,9 @@ public final class CallLife {
     }
     unansweredPings++;
     call.ping();
-    schedulePing();
+    if (!ended) {
+      schedulePing();
+    }
   }
 
   /** Returns whether the call has ended. */

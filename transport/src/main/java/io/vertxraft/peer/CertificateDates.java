@@ -8,6 +8,10 @@ import io.vertx.core.net.TrustOptions;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.Signature;
+import java.security.cert.CertPathValidatorException;
+import java.security.cert.CertPathValidatorException.BasicReason;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,14 +24,22 @@ import javax.net.ssl.X509KeyManager;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * The validity periods of the configured certificates.
+ * The validity of the configured certificates.
  *
  * @param ownBegin the start of the node's own certificate; null if unknown
  * @param ownEnd the earliest expiry in its chain
  * @param trustedEnd the latest expiry of a trusted authority
+ * @param ownChain the node's own certificate and its issuers
+ * @param isTrusted false if that chain leads to no trusted authority
  */
-record CertificateDates(Instant ownBegin, Instant ownEnd, Instant trustedEnd) {
-  static final CertificateDates UNKNOWN = new CertificateDates(null, Instant.MAX, Instant.MAX);
+record CertificateDates(
+    Instant ownBegin,
+    Instant ownEnd,
+    Instant trustedEnd,
+    List<Certificate> ownChain,
+    boolean isTrusted) {
+  static final CertificateDates UNKNOWN =
+      new CertificateDates(null, Instant.MAX, Instant.MAX, List.of(), true);
 
   private static final Duration WARNING_PERIOD = Duration.ofDays(30);
 
@@ -47,6 +59,7 @@ record CertificateDates(Instant ownBegin, Instant ownEnd, Instant trustedEnd) {
       throws Exception {
     Instant begin = null;
     Instant end = Instant.MAX;
+    X509Certificate[] own = {};
     // Use copies, because Vert.x caches the file contents per object.
     for (KeyManager manager : key.copy().getKeyManagerFactory(vertx).getKeyManagers()) {
       if (manager instanceof X509KeyManager keys) {
@@ -55,6 +68,7 @@ record CertificateDates(Instant ownBegin, Instant ownEnd, Instant trustedEnd) {
           for (String alias : aliases == null ? new String[0] : aliases) {
             X509Certificate[] chain = keys.getCertificateChain(alias);
             requirePair(keys.getPrivateKey(alias), chain[0]);
+            own = chain;
             begin = chain[0].getNotBefore().toInstant();
             for (X509Certificate certificate : chain) {
               end = earlier(end, certificate.getNotAfter().toInstant());
@@ -64,8 +78,10 @@ record CertificateDates(Instant ownBegin, Instant ownEnd, Instant trustedEnd) {
       }
     }
     Instant trusted = null;
+    boolean isTrusted = false;
     for (TrustManager manager : trust.copy().getTrustManagerFactory(vertx).getTrustManagers()) {
       if (manager instanceof X509TrustManager authorities) {
+        isTrusted |= own.length > 0 && trusts(authorities, own);
         for (X509Certificate certificate : authorities.getAcceptedIssuers()) {
           Instant one = certificate.getNotAfter().toInstant();
           trusted = trusted == null || one.isAfter(trusted) ? one : trusted;
@@ -76,7 +92,19 @@ record CertificateDates(Instant ownBegin, Instant ownEnd, Instant trustedEnd) {
       throw new GeneralSecurityException(
           "no key with a certificate, or no trusted certificate, was found");
     }
-    return new CertificateDates(begin, end, trusted);
+    return new CertificateDates(begin, end, trusted, List.of(own), isTrusted);
+  }
+
+  private static boolean trusts(X509TrustManager authorities, X509Certificate[] chain) {
+    try {
+      authorities.checkClientTrusted(chain, chain[0].getPublicKey().getAlgorithm());
+      return true;
+    } catch (CertificateException e) {
+      // Dates are checked after the issuer has been found, and are reported separately.
+      return e.getCause() instanceof CertPathValidatorException invalid
+          && (invalid.getReason() == BasicReason.EXPIRED
+              || invalid.getReason() == BasicReason.NOT_YET_VALID);
+    }
   }
 
   private static Instant earlier(Instant one, Instant other) {
@@ -130,7 +158,7 @@ record CertificateDates(Instant ownBegin, Instant ownEnd, Instant trustedEnd) {
     return null;
   }
 
-  private static String in(List<String> files) {
+  static String in(List<String> files) {
     return files.isEmpty() ? "" : " in " + String.join(", ", files);
   }
 

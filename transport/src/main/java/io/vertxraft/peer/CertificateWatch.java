@@ -11,6 +11,7 @@ import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
 import io.vertx.core.net.TrustOptions;
 import io.vertxraft.logging.Logs;
+import io.vertxraft.peer.impl.EventLoops;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.security.MessageDigest;
@@ -115,8 +116,7 @@ public final class CertificateWatch {
   /** Polls the files now. */
   Future<Void> look() {
     String known = inUse;
-    return context
-        .executeBlocking(() -> read(known))
+    return EventLoops.blocking(context, () -> read(known))
         .compose(this::take)
         .onSuccess(taken -> warnIfChanged())
         .recover(
@@ -195,5 +195,23 @@ public final class CertificateWatch {
   public String trouble() {
     String problem = unusable;
     return problem == null ? dates.trouble(Instant.now(), key, trust) : problem;
+  }
+
+  /**
+   * Describes why peers with the same files would refuse this member's certificate. Thread-safe.
+   *
+   * @return null if they would accept it
+   */
+  String trustTrouble(DenyList denyList) {
+    CertificateDates current = dates;
+    if (!current.isTrusted()) {
+      return format(
+          "the certificate%s is not issued by an authority%s, so new connections to members with"
+              + " the same trusted authorities fail: add its authority on all members and clients,"
+              + " or restore the previous certificate",
+          CertificateDates.in(TlsFiles.certificates(key)),
+          CertificateDates.in(TlsFiles.files(null, trust)));
+    }
+    return denyList.denial(current::ownChain);
   }
 }

@@ -39,6 +39,9 @@ public final class ConnectionSettings {
   /** The trusted certificates, or null for plain text. */
   public TrustOptions trustOptions;
 
+  /** The file that lists the denied certificates, or null. */
+  public String denyListPath;
+
   /**
    * Creates settings without TLS. The caller supplies the defaults, which differ for members and
    * clients.
@@ -72,12 +75,16 @@ public final class ConnectionSettings {
     reconnectDelayMaxMs = json.getLong("reconnectDelayMaxMs", reconnectDelayMaxMs);
     peerIdleTimeoutMs = json.getLong("peerIdleTimeoutMs", peerIdleTimeoutMs);
     messageBytesMax = json.getInteger("messageBytesMax", messageBytesMax);
+    denyListPath = json.getString("denyListPath");
     keyCertOptions = TlsJson.keyCert(json.getJsonObject("keyCertOptions"));
     trustOptions = TlsJson.trust(json.getJsonObject("trustOptions"));
   }
 
   /** Adds all settings except keys, certificates and their passwords to the JSON. */
   public JsonObject writeTo(JsonObject json) {
+    if (denyListPath != null) {
+      json.put("denyListPath", denyListPath);
+    }
     return json.put("connectTimeoutMs", connectTimeoutMs)
         .put("reconnectDelayMinMs", reconnectDelayMinMs)
         .put("reconnectDelayMaxMs", reconnectDelayMaxMs)
@@ -114,6 +121,12 @@ public final class ConnectionSettings {
       throw new IllegalArgumentException(
           (keyCertOptions == null ? "keyCertOptions" : "trustOptions")
               + " is missing: TLS needs keyCertOptions and trustOptions on both sides");
+    }
+    if (denyListPath != null && (denyListPath.isBlank() || !isTls())) {
+      throw new IllegalArgumentException(
+          denyListPath.isBlank()
+              ? "denyListPath is blank: name a file, or leave it out"
+              : "denyListPath is set without TLS: also set keyCertOptions and trustOptions");
     }
   }
 }

@@ -5,6 +5,7 @@ import io.vertxraft.peer.Dialer.Ending;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 import java.util.ArrayList;
@@ -45,6 +46,14 @@ public record Failure(String reason, Ending ending) {
       }
       if (cause instanceof CertPathBuilderException) {
         return refused("its certificate is not signed by an authority in trustOptions");
+      }
+    }
+    for (Throwable cause : causes) {
+      // For example if a trusted authority has the issuer's name, but another key.
+      if (cause instanceof CertPathValidatorException) {
+        return refused(
+            "its certificate is invalid, or not signed by an authority in trustOptions: "
+                + Reasons.of(cause));
       }
     }
     for (Throwable cause : causes) {

@@ -30,6 +30,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * The streams that peers have opened to this node, whose response sides carry the replies back. A
@@ -57,6 +58,7 @@ public final class InboundStreams {
   private final Peers peers;
   private final Bandwidth snapshotBandwidth;
   private final Map<StreamId, Slot> streams = new ConcurrentHashMap<>();
+  private UnaryOperator<SocketAddress> realCaller = UnaryOperator.identity();
 
   private record StreamId(String peerId, StreamKind kind) {}
 
@@ -83,6 +85,11 @@ public final class InboundStreams {
             parts.counters().snapshotRepliesDelayed);
   }
 
+  /** Sets how to find a caller's address if its connection arrives through a relay. */
+  void relayedBy(UnaryOperator<SocketAddress> lookup) {
+    realCaller = lookup;
+  }
+
   /** Returns the identity of the local node. */
   public GroupIdentity self() {
     return self;
@@ -104,12 +111,19 @@ public final class InboundStreams {
               "%d nodes that are not members of any group of '%s' already have streams to it",
               STRANGERS_MAX, self.nodeId()));
     }
-    return refusal == null && parts.options().isTls() ? checkCertificate(hello, caller) : refusal;
+    // A TLS connection always has a certificate, because the port requires one.
+    boolean isPlain =
+        parts.options().isTlsOptional()
+            ? PeerCertificate.chain(caller).isEmpty()
+            : !parts.options().isTls();
+    return refusal != null || isPlain ? refusal : checkCertificate(hello, caller);
   }
 
   private Handshake.Refusal checkCertificate(MultiMap hello, CertificateSource caller) {
     String from = hello.get(Handshake.FROM);
-    String mismatch = PeerCertificate.mismatch(caller, self.clusterId(), from);
+    String denial = parts.denyList().denial(caller);
+    String mismatch =
+        denial != null ? denial : PeerCertificate.mismatch(caller, self.clusterId(), from);
     if (mismatch != null) {
       return new Handshake.Refusal(Handshake.Status.UNAUTHENTICATED, mismatch);
     }
@@ -164,7 +178,8 @@ public final class InboundStreams {
    *
    * @param hello the caller's handshake headers, which may be empty
    */
-  public void refused(Handshake.Refusal refusal, SocketAddress caller, MultiMap hello) {
+  public void refused(Handshake.Refusal refusal, SocketAddress remote, MultiMap hello) {
+    SocketAddress caller = realCaller.apply(remote);
     parts.counters().refusedStreams.increment();
     Supplier<String> text =
         () -> format("'%s' refuses a stream from %s: %s", self, caller, refusal.message());
@@ -228,7 +243,8 @@ public final class InboundStreams {
    */
   public Inbound accept(MultiMap hello, StreamKind kind, SocketAddress caller) {
     String peerId = hello.get(Handshake.FROM);
-    return new Inbound(new StreamId(peerId, kind), peers.heard(peerId, hello, caller));
+    return new Inbound(
+        new StreamId(peerId, kind), peers.heard(peerId, hello, realCaller.apply(caller)));
   }
 
   /** Accepts the stream of a peer of which only the id is known. */
@@ -332,7 +348,7 @@ public final class InboundStreams {
      * @param endIt ends this stream with a reason when a newer one replaces it
      */
     public void open(Outlet outlet, SocketAddress caller, Consumer<String> endIt) {
-      this.caller = caller;
+      this.caller = realCaller.apply(caller);
       end = endIt;
       replies.attach(outlet);
       slot = streams.computeIfAbsent(id, ignored -> new Slot());

@@ -85,13 +85,17 @@ public final class PeerCertificate {
   }
 
   private static X509Certificate leaf(CertificateSource connection) {
+    List<Certificate> chain = chain(connection);
+    return !chain.isEmpty() && chain.get(0) instanceof X509Certificate leaf ? leaf : null;
+  }
+
+  /** Returns the certificates presented on a connection; none if it is in plain text. */
+  static List<Certificate> chain(CertificateSource connection) {
     try {
       List<Certificate> chain = connection.peerCertificates();
-      return chain != null && !chain.isEmpty() && chain.get(0) instanceof X509Certificate leaf
-          ? leaf
-          : null;
+      return chain == null ? List.of() : chain;
     } catch (SSLPeerUnverifiedException e) {
-      return null;
+      return List.of();
     }
   }
 

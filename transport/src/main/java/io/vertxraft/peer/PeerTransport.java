@@ -11,6 +11,7 @@ import io.vertx.core.internal.VertxInternal;
 import io.vertxraft.impl.context.SharedResource;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.options.OwnHost;
+import io.vertxraft.peer.impl.EventLoops;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.spi.EntryLimit;
@@ -61,6 +62,7 @@ public abstract class PeerTransport implements Transport {
 
   // Set before any group has joined.
   private volatile CertificateWatch certificates;
+  private volatile OptionalTlsPort optionalTlsPort;
 
   // Set once the port listens, for replies sent from the groups' contexts.
   private volatile InboundStreams inbound;
@@ -77,12 +79,36 @@ public abstract class PeerTransport implements Transport {
   protected PeerTransport(Vertx vertx, TransportParts parts, WireProtocol protocol) {
     this.vertx = (VertxInternal) vertx;
     this.parts = parts;
-    this.protocol = protocol;
+    this.protocol = parts.options().isTlsOptional() ? optionalTls(protocol) : protocol;
     this.groups = parts.groups();
-    this.peers = new Peers(this.vertx, protocol, parts);
+    this.peers = new Peers(this.vertx, this.protocol, parts);
     this.vertx.addCloseHook(closeHook);
     this.ownership =
         SharedResource.ofCaller(() -> !groups.all().isEmpty(), this::close, closed.future());
+  }
+
+  private WireProtocol optionalTls(WireProtocol tls) {
+    WireProtocol plain = tls.withoutTls();
+    return new WireProtocol() {
+      @Override
+      public Dialer dialer(
+          ContextInternal context, GroupIdentity self, PeerAddress peer, StreamKind kind) {
+        return new OptionalTlsDialer(
+            tls.dialer(context, self, peer, kind), plain.dialer(context, self, peer, kind));
+      }
+
+      @Override
+      public Listening listening(ContextInternal context, InboundStreams streams) {
+        optionalTlsPort =
+            new OptionalTlsPort(
+                context,
+                parts.options(),
+                tls.listening(context, streams),
+                plain.listening(context, streams),
+                streams);
+        return optionalTlsPort;
+      }
+    };
   }
 
   @Override
@@ -194,6 +220,11 @@ public abstract class PeerTransport implements Transport {
       listening =
           watchCertificates()
               .compose(read -> TlsFiles.checkRuntime(options))
+              .compose(
+                  usable ->
+                      closing
+                          ? Future.failedFuture(closedAlready())
+                          : parts.denyList().start(home(), fresh::closeDenied))
               .compose(usable -> bindHost(self))
               .compose(
                   host ->
@@ -231,7 +262,12 @@ public abstract class PeerTransport implements Transport {
   /** Checks for new certificates without waiting for the next poll. */
   final Future<Void> lookAtCertificates() {
     Promise<Void> looked = vertx.promise();
-    home().runOnContext(v -> certificates.look().onComplete(looked));
+    home()
+        .runOnContext(
+            v ->
+                Future.all(certificates.look(), parts.denyList().reload())
+                    .<Void>mapEmpty()
+                    .onComplete(looked));
     return looked.future();
   }
 
@@ -241,8 +277,7 @@ public abstract class PeerTransport implements Transport {
     if (host != null || !OwnHost.isName(self.host())) {
       return home().succeededFuture(host == null ? self.host() : host);
     }
-    return home()
-        .executeBlocking(() -> OwnHost.listenable(self.host()))
+    return EventLoops.blocking(home(), () -> OwnHost.listenable(self.host()))
         .onSuccess(
             address -> {
               if (!address.equals(self.host())) {
@@ -295,6 +330,7 @@ public abstract class PeerTransport implements Transport {
                 if (certificates != null) {
                   certificates.stop();
                 }
+                parts.denyList().stop();
                 closeAll().onComplete(closed);
               }
               closed.future().onComplete(done);
@@ -311,7 +347,10 @@ public abstract class PeerTransport implements Transport {
       // A port that could not be opened need not be closed.
       parts.add(
           listening.transform(
-              up -> up.succeeded() ? up.result().listening.close() : Future.succeededFuture()));
+              up ->
+                  up.succeeded()
+                      ? EventLoops.closedSoon(up.result().listening.close())
+                      : Future.succeededFuture()));
     }
     return Future.join(parts).mapEmpty();
   }
@@ -401,6 +440,17 @@ public abstract class PeerTransport implements Transport {
     @Override
     public String certificateTrouble() {
       return certificates.trouble();
+    }
+
+    @Override
+    public String trustTrouble() {
+      String unusable = parts.denyList().trouble();
+      return unusable != null ? unusable : certificates.trustTrouble(parts.denyList());
+    }
+
+    @Override
+    public String plainTextWarning() {
+      return optionalTlsPort == null ? null : optionalTlsPort.warning();
     }
 
     @Override

@@ -104,6 +104,7 @@ public abstract class PeerTransportOptions<T extends PeerTransportOptions<T>> {
   private long inboundBytesMax = DEFAULT_INBOUND_BYTES_MAX;
 
   private boolean ownEventLoops = DEFAULT_OWN_EVENT_LOOPS;
+  private boolean tlsOptional;
 
   /** Creates options with the defaults. */
   protected PeerTransportOptions() {}
@@ -122,6 +123,7 @@ public abstract class PeerTransportOptions<T extends PeerTransportOptions<T>> {
     queueMessagesMax = json.getInteger("queueMessagesMax", queueMessagesMax);
     inboundBytesMax = json.getLong("inboundBytesMax", inboundBytesMax);
     ownEventLoops = json.getBoolean("ownEventLoops", ownEventLoops);
+    tlsOptional = json.getBoolean("tlsOptional", tlsOptional);
   }
 
   /** Copies keys and certificates, which JSON cannot always express. */
@@ -156,7 +158,8 @@ public abstract class PeerTransportOptions<T extends PeerTransportOptions<T>> {
         .put("snapshotIdleTimeoutMs", snapshotIdleTimeoutMs)
         .put("queueMessagesMax", queueMessagesMax)
         .put("inboundBytesMax", inboundBytesMax)
-        .put("ownEventLoops", ownEventLoops);
+        .put("ownEventLoops", ownEventLoops)
+        .put("tlsOptional", tlsOptional);
   }
 
   /**
@@ -177,6 +180,10 @@ public abstract class PeerTransportOptions<T extends PeerTransportOptions<T>> {
               bindHost));
     }
     connections.validate();
+    if (tlsOptional && !isTls()) {
+      throw new IllegalArgumentException(
+          "tlsOptional is set without TLS: also set keyCertOptions and trustOptions");
+    }
     TABLE.validate(this, connections);
     return self();
   }
@@ -410,6 +417,38 @@ public abstract class PeerTransportOptions<T extends PeerTransportOptions<T>> {
   /** Sets {@link #getTrustOptions()}. */
   public T setTrustOptions(TrustOptions trustOptions) {
     connections.trustOptions = trustOptions;
+    return self();
+  }
+
+  /**
+   * Returns the file that lists certificates to refuse although they are trusted, or null. Each
+   * line is {@code key SHA256} or {@code name NAME}; {@code raftctl certs --deny} writes them. The
+   * file must exist. It is reloaded every two seconds, and connections that are then denied are
+   * closed.
+   */
+  public String getDenyListPath() {
+    return connections.denyListPath;
+  }
+
+  /** Sets {@link #getDenyListPath()}. */
+  public T setDenyListPath(String denyListPath) {
+    connections.denyListPath = denyListPath;
+    return self();
+  }
+
+  /**
+   * Returns whether plain text is allowed beside TLS, for enabling or disabling TLS by rolling
+   * restarts. The port then accepts both, and this node falls back to plain text if TLS to a peer
+   * fails. That protects nothing, so the members raise an alarm while it is on. Off by default: a
+   * node with keys neither accepts nor opens plain-text connections.
+   */
+  public boolean isTlsOptional() {
+    return tlsOptional;
+  }
+
+  /** Sets {@link #isTlsOptional()}. */
+  public T setTlsOptional(boolean tlsOptional) {
+    this.tlsOptional = tlsOptional;
     return self();
   }
 

@@ -9,12 +9,28 @@ import java.lang.System.Logger;
  * @param groups the groups that the node has joined
  * @param counters the counters of the transport
  * @param log the log for warnings that a remote caller can trigger
+ * @param denyList the certificates that are refused
  */
 public record TransportParts(
     PeerTransportOptions<?> options,
     GroupRegistry groups,
     TransportCounters counters,
-    RateLimitedLog log) {
+    RateLimitedLog log,
+    DenyList denyList) {
+  /** Creates parts with the deny list that the options name. */
+  public TransportParts(
+      PeerTransportOptions<?> options,
+      GroupRegistry groups,
+      TransportCounters counters,
+      RateLimitedLog log) {
+    this(options, groups, counters, log, new DenyList(options.getDenyListPath()));
+  }
+
+  /** Returns the same state with other options. */
+  public TransportParts with(PeerTransportOptions<?> other) {
+    return new TransportParts(other, groups, counters, log, denyList);
+  }
+
   /** Creates the parts of a new transport, which has not joined any group. */
   public static TransportParts of(PeerTransportOptions<?> options, Logger logger) {
     return new TransportParts(

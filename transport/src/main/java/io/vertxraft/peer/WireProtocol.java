@@ -18,6 +18,11 @@ public interface WireProtocol {
   /** Creates the server for incoming streams, which does not listen yet. */
   Listening listening(ContextInternal context, InboundStreams streams);
 
+  /** Returns the same protocol in plain text, for a node on which TLS is optional. */
+  default WireProtocol withoutTls() {
+    throw new UnsupportedOperationException("this transport does not support tlsOptional");
+  }
+
   /** A port that peers connect to. Confined to its context. */
   interface Listening {
     /** Starts to listen; fails with the cause if it cannot. */
@@ -31,6 +36,14 @@ public interface WireProtocol {
     default Future<?> renewTls() {
       return Future.succeededFuture();
     }
+
+    /** Returns the port that it listens on. */
+    default int port() {
+      throw new UnsupportedOperationException("this transport does not support tlsOptional");
+    }
+
+    /** Closes the connections whose certificates are on the deny list. */
+    default void closeDenied() {}
 
     /** Stops listening and closes the peers' connections. */
     Future<Void> close();

@@ -9,6 +9,7 @@ import io.vertxraft.peer.Handshake;
 import io.vertxraft.peer.InboundStreams;
 import io.vertxraft.peer.StreamKind;
 import io.vertxraft.peer.TransportParts;
+import io.vertxraft.peer.impl.EventLoops;
 import java.util.Arrays;
 
 /** The listener's side of a connection. Confined to the listening port's context. */
@@ -126,6 +127,12 @@ final class InboundConnection implements InboundDecoder.Sink {
 
   /** Closes the connection immediately. */
   void abort() {
-    RawSockets.abort(socket);
+    EventLoops.abort(socket);
+  }
+
+  void abortIfDenied() {
+    if (parts.denyList().denial(socket::peerCertificates) != null) {
+      abort();
+    }
   }
 }

@@ -29,4 +29,9 @@ final class InboundConnections {
   void abort() {
     List.copyOf(visits).forEach(InboundConnection::abort);
   }
+
+  /** Closes the connections whose certificates are on the deny list. */
+  void closeDenied() {
+    List.copyOf(visits).forEach(InboundConnection::abortIfDenied);
+  }
 }

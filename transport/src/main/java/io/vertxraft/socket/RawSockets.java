@@ -2,7 +2,6 @@ package io.vertxraft.socket;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
-import io.netty.channel.ChannelFuture;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.internal.net.NetSocketInternal;
@@ -43,13 +42,5 @@ final class RawSockets {
 
   static ByteBufAllocator allocator(NetSocket socket) {
     return ((NetSocketInternal) socket).channelHandlerContext().alloc();
-  }
-
-  /**
-   * Closes a socket and discards unwritten data. {@link NetSocket#close} flushes first, which never
-   * completes if the peer does not read.
-   */
-  static void abort(NetSocket socket) {
-    ChannelFuture unused = ((NetSocketInternal) socket).channelHandlerContext().close();
   }
 }

@@ -17,6 +17,7 @@ import io.vertxraft.peer.PeerTransportOptions;
 import io.vertxraft.peer.ProtocolException;
 import io.vertxraft.peer.StreamKind;
 import io.vertxraft.peer.TransportParts;
+import io.vertxraft.peer.impl.EventLoops;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.PeerAddress;
 
@@ -157,6 +158,9 @@ final class SocketCall implements InboundDecoder.Sink, CallLife.Call {
       mismatch =
           PeerCertificate.mismatch(socket::peerCertificates, self.clusterId(), peer.nodeId());
     }
+    if (mismatch == null) {
+      mismatch = parts.denyList().denial(socket::peerCertificates);
+    }
     if (mismatch != null) {
       life.end(mismatch, Dialer.Ending.REFUSED);
       return;
@@ -185,7 +189,12 @@ final class SocketCall implements InboundDecoder.Sink, CallLife.Call {
 
   @Override
   public void ping() {
-    SocketOutlet.writeEmpty(socket, FrameType.PING);
+    String denial = parts.denyList().denial(socket::peerCertificates);
+    if (denial == null) {
+      SocketOutlet.writeEmpty(socket, FrameType.PING);
+    } else {
+      life.end(denial, Dialer.Ending.REFUSED);
+    }
   }
 
   /** Ends the call without notifying the listener. */
@@ -204,7 +213,7 @@ final class SocketCall implements InboundDecoder.Sink, CallLife.Call {
   public void release() {
     if (socket != null) {
       inflow.close();
-      RawSockets.abort(socket);
+      EventLoops.abort(socket);
     }
   }
 }

@@ -9,6 +9,7 @@ import io.vertxraft.peer.FrameReader;
 import io.vertxraft.peer.Outlet;
 import io.vertxraft.peer.StreamKind;
 import io.vertxraft.peer.TransportParts;
+import io.vertxraft.peer.impl.EventLoops;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.PeerAddress;
 import java.util.function.Supplier;
@@ -88,7 +89,8 @@ final class SocketDialer implements Dialer {
       call.close();
       call = null;
     }
-    Future<Void> hungUp = client == null ? Future.succeededFuture() : client.close();
+    Future<Void> hungUp =
+        client == null ? Future.succeededFuture() : EventLoops.closedSoon(client.close());
     client = null;
     return hungUp;
   }

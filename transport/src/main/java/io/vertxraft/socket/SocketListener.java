@@ -48,6 +48,16 @@ final class SocketListener implements WireProtocol.Listening {
   }
 
   @Override
+  public int port() {
+    return server.actualPort();
+  }
+
+  @Override
+  public void closeDenied() {
+    visits.closeDenied();
+  }
+
+  @Override
   public Future<Void> close() {
     visits.abort();
     return server == null ? EventLoops.succeededFuture(context) : server.close();

@@ -36,6 +36,17 @@ record SocketProtocol(TransportParts parts, boolean upgrades) implements WirePro
     return new SocketListener(context, () -> serverOptions(parts.options()), parts, streams);
   }
 
+  @Override
+  public WireProtocol withoutTls() {
+    SocketTransportOptions plain =
+        new SocketTransportOptions((SocketTransportOptions) parts.options())
+            .setKeyCertOptions(null)
+            .setTrustOptions(null)
+            .setDenyListPath(null)
+            .setTlsOptional(false);
+    return new SocketProtocol(parts.with(plain), upgrades);
+  }
+
   // Key options are copied, because Vert.x caches the file contents per object.
 
   private static NetClientOptions clientOptions(PeerTransportOptions<?> options) {

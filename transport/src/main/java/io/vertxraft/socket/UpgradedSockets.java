@@ -53,4 +53,9 @@ public final class UpgradedSockets {
   public void abort() {
     visits.abort();
   }
+
+  /** Closes the sockets whose certificates are on the deny list. */
+  public void closeDenied() {
+    visits.closeDenied();
+  }
 }

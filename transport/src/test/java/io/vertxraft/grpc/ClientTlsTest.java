@@ -15,10 +15,13 @@ import io.vertxraft.peer.Certificates;
 import io.vertxraft.peer.TestNode;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.PeerAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Clients and members that prove by certificates who they are. */
 class ClientTlsTest {
@@ -78,6 +81,43 @@ class ClientTlsTest {
   }
 
   @Test
+  void aMemberWithOptionalTlsServesClientsWithAndWithoutIt() {
+    ServingMember member = new ServingMember(vertx, tls().setTlsOptional(true), n1);
+    member.awaitRoundTrip(vertx, GrpcClientChannel.create(vertx, options(member, "app")));
+    assertThat(member.endpoint.plainTextWarning()).contains("no caller uses plain text");
+    member.awaitRoundTrip(vertx, GrpcClientChannel.create(vertx, client(member.seed())));
+    assertThat(member.endpoint.plainTextWarning()).contains("plain text is in use from");
+  }
+
+  @Test
+  void aDeniedClientLosesItsOpenStreamAndIsRefused(@TempDir Path directory) throws Exception {
+    Path list = Files.createFile(directory.resolve("denied.txt"));
+    ServingMember member = new ServingMember(vertx, tls().setDenyListPath(list.toString()), n1);
+    GrpcClientChannel channel = GrpcClientChannel.create(vertx, options(member, "app"));
+    Future<ClientReply> pending = channel.send(null, command("put"), 10 * LONG_MS);
+    member.next();
+
+    Files.writeString(list, "key " + Certificates.keyHash("app"));
+    TestNode.until(vertx, pending::failed);
+    GrpcClientChannel again = GrpcClientChannel.create(vertx, options(member, "app"));
+    assertThat(rejected(again.send(null, command("put"), LONG_MS)))
+        .hasMessageContaining("UNAUTHENTICATED")
+        .hasMessageContaining("is on the deny list");
+    assertThat(member.asked).isEmpty();
+  }
+
+  @Test
+  void aClientDoesNotUseADeniedMember(@TempDir Path directory) throws Exception {
+    Path list = Files.writeString(directory.resolve("denied.txt"), "name n1");
+    ServingMember member = member();
+    GrpcClientChannel channel =
+        GrpcClientChannel.create(vertx, options(member, "app").setDenyListPath(list.toString()));
+    assertThat(rejected(channel.send(null, command("put"), LONG_MS)))
+        .hasMessageContaining("the deny list");
+    assertThat(member.asked).isEmpty();
+  }
+
+  @Test
   void aClientsCertificateDoesNotMakeItAPeer() {
     ServingMember member = member();
     GrpcTransportOptions asPeer =
@@ -98,14 +138,14 @@ class ClientTlsTest {
   }
 
   private ServingMember member() {
-    return new ServingMember(
-        vertx,
-        serving()
-            .setConnectTimeoutMs(CONNECT_TIMEOUT_MS)
-            .setKeyCertOptions(Certificates.key("n1"))
-            .setTrustOptions(Certificates.trust("n1", "app")),
-        n1,
-        n2);
+    return new ServingMember(vertx, tls(), n1, n2);
+  }
+
+  private static GrpcTransportOptions tls() {
+    return serving()
+        .setConnectTimeoutMs(CONNECT_TIMEOUT_MS)
+        .setKeyCertOptions(Certificates.key("n1"))
+        .setTrustOptions(Certificates.trust("n1", "app"));
   }
 
   private static GrpcClientChannelOptions options(ServingMember member, String key) {

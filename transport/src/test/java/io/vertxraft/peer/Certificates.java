@@ -2,7 +2,11 @@ package io.vertxraft.peer;
 
 import io.vertx.core.net.PemTrustOptions;
 import io.vertx.core.net.PfxOptions;
+import io.vertxraft.impl.tls.DenyEntries;
+import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateFactory;
 
 /** Keys and certificates for tests; {@code make.sh} beside them says whose they are. */
 public final class Certificates {
@@ -35,5 +39,12 @@ public final class Certificates {
       trust.addCertPath(DIRECTORY.resolve(name + ".pem").toString());
     }
     return trust;
+  }
+
+  /** Returns the hash by which a deny list names the key. */
+  public static String keyHash(String name) throws Exception {
+    try (InputStream in = Files.newInputStream(DIRECTORY.resolve(name + ".pem"))) {
+      return DenyEntries.keyOf(CertificateFactory.getInstance("X.509").generateCertificate(in));
+    }
   }
 }

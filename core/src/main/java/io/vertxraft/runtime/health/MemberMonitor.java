@@ -63,6 +63,8 @@ final class MemberMonitor {
   private Supplier<Map<String, String>> strangers = Map::of;
   private Set<String> reportedStrangers = Set.of();
   private Supplier<String> certificates = () -> null;
+  private Supplier<String> trust = () -> null;
+  private Supplier<String> plainText = () -> null;
   private Predicate<String> doubles = member -> false;
 
   MemberMonitor(
@@ -95,6 +97,8 @@ final class MemberMonitor {
   void start(Transport.Endpoint endpoint, StartupHandshake handshake) {
     strangers = handshake::alarms;
     certificates = endpoint::certificateTrouble;
+    trust = endpoint::trustTrouble;
+    plainText = endpoint::plainTextWarning;
     doubles = endpoint::runsTwice;
     contacts.troubles(
         member -> {
@@ -399,12 +403,20 @@ final class MemberMonitor {
   }
 
   private void lookAtCertificates(long now) {
-    String trouble = certificates.get();
+    report(
+        RaftAlarm.CERTIFICATE_EXPIRES,
+        certificates.get(),
+        "no certificate is about to expire",
+        now);
+    report(RaftAlarm.CERTIFICATE_TRUST, trust.get(), "the trust settings are usable again", now);
+    report(RaftAlarm.TLS_OPTIONAL, plainText.get(), "TLS is no longer optional", now);
+  }
+
+  private void report(String code, String trouble, String recovery, long now) {
     if (trouble == null) {
-      alarms.clear(
-          RaftAlarm.CERTIFICATE_EXPIRES, null, () -> "no certificate is about to expire", now);
+      alarms.clear(code, null, () -> recovery, now);
     } else {
-      alarms.raise(RaftAlarm.CERTIFICATE_EXPIRES, null, now, trouble, now);
+      alarms.raise(code, null, now, trouble, now);
     }
   }
 

@@ -1,14 +1,22 @@
 package io.vertxraft.peer.impl;
 
+import io.netty.channel.ChannelFuture;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.internal.net.NetSocketInternal;
+import io.vertx.core.net.NetSocket;
+import java.util.concurrent.Callable;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 
 /** Context operations that Vert.x offers only on its internal types. */
 public final class EventLoops {
+  private static final long CLOSING_SECONDS = 2;
+
   private EventLoops() {}
 
   /** Creates a context on the next event loop. It belongs to no verticle. */
@@ -34,5 +42,49 @@ public final class EventLoops {
   /** Returns {@code context} as the type that the methods of {@code WireProtocol} declare. */
   public static ContextInternal internal(Context context) {
     return (ContextInternal) context;
+  }
+
+  /**
+   * Runs a task on a worker thread, in order. If Vert.x is closed meanwhile, the result is dropped,
+   * where {@link Context#executeBlocking} would log "Caught unexpected Throwable".
+   */
+  public static <T> Future<T> blocking(Context context, Callable<T> task) {
+    Promise<T> result = promise(context);
+    Future<Boolean> unused =
+        context.executeBlocking(
+            () -> {
+              Future<T> outcome = call(task);
+              try {
+                context.runOnContext(v -> result.handle(outcome));
+                return true;
+              } catch (RejectedExecutionException e) {
+                return false;
+              }
+            });
+    return result.future();
+  }
+
+  private static <T> Future<T> call(Callable<T> task) {
+    try {
+      return Future.succeededFuture(task.call());
+    } catch (Exception | LinkageError e) {
+      return Future.failedFuture(e);
+    }
+  }
+
+  /**
+   * Limits the wait for a client or server to close. Vert.x waits for connection attempts and for
+   * unwritten data, which takes as long as the other end likes.
+   */
+  public static Future<Void> closedSoon(Future<Void> closing) {
+    return closing.timeout(CLOSING_SECONDS, TimeUnit.SECONDS).otherwiseEmpty();
+  }
+
+  /**
+   * Closes a socket and discards unwritten data. {@link NetSocket#close} flushes first, which never
+   * completes if the peer does not read.
+   */
+  public static void abort(NetSocket socket) {
+    ChannelFuture unused = ((NetSocketInternal) socket).channelHandlerContext().close();
   }
 }

@@ -36,7 +36,8 @@ import picocli.CommandLine.Spec;
     description = {
       "Creates a CA and TLS certificates for members and clients.",
       "Writes PEM files and prints the options that use them. Existing files are kept.",
-      "Run it again to add members, and with --renew before the certificates expire."
+      "Run it again to add members, and with --renew before the certificates expire.",
+      "After removing a member, run it with --deny."
     },
     mixinStandardHelpOptions = true)
 public final class CertsCommand implements Callable<Integer> {
@@ -52,7 +53,6 @@ public final class CertsCommand implements Callable<Integer> {
 
   @Option(
       names = "--members",
-      required = true,
       paramLabel = "ID[=HOST:PORT],...",
       description = "The members, in the format of raft-kv --members, or only their ids.")
   private String members;
@@ -82,6 +82,14 @@ public final class CertsCommand implements Callable<Integer> {
       description = "Replace existing keys and certificates, except those of the CA.")
   private boolean renew;
 
+  @Option(
+      names = "--deny",
+      paramLabel = "NAME|FILE,...",
+      description =
+          "Instead of issuing, add to DIR/denied.txt: all certificates with a name, or only the key"
+              + " of a .crt or .pem file.")
+  private String deny;
+
   @Spec private CommandSpec spec;
 
   /** The role of a certificate, and its alternative names. */
@@ -91,6 +99,50 @@ public final class CertsCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
+    if ((members == null) == (deny == null)) {
+      throw wrong("specify either --members, to issue certificates, or --deny");
+    }
+    return deny == null ? issue() : deny();
+  }
+
+  private int deny() throws IOException {
+    if (!Files.isDirectory(folder)) {
+      throw wrong(format("'%s' is not a directory: specify the one with the certificates", folder));
+    }
+    if (OptionText.list(deny).isEmpty()) {
+      throw wrong("--deny is empty: name a member, a client or a certificate file");
+    }
+    DenyFile list = new DenyFile(folder);
+    for (String one : OptionText.list(deny)) {
+      boolean isFile = one.endsWith(".crt") || one.endsWith(".pem");
+      Path file = isFile ? Path.of(one) : certificate(requireId("--deny", one));
+      if (!Files.exists(file)) {
+        throw wrong(
+            format(
+                "'%s' does not exist: check the name, or add the line 'name NAME' to '%s' yourself",
+                file, list.path()));
+      }
+      X509Certificate certificate = PemFile.certificate(file);
+      if (certificate.getBasicConstraints() >= 0) {
+        throw wrong(format("'%s' is a CA: remove it from the trusted files instead", file));
+      }
+      list.addKey(certificate);
+      if (!isFile) {
+        list.addName(one);
+      }
+    }
+    list.save();
+    PrintWriter out = spec.commandLine().getOut();
+    out.printf(
+        Locale.ROOT,
+        "%s denies %s. Copy it to the --tls-deny path of every member and client.%n",
+        list.path(),
+        deny);
+    out.flush();
+    return ExitCodes.OK;
+  }
+
+  private int issue() throws IOException {
     Map<String, Holder> wanted = wanted();
     if (days < 1 || days > CertificateAuthority.DAYS) {
       throw wrong(format("--days is %d: use 1 to %d", days, CertificateAuthority.DAYS));
@@ -101,6 +153,16 @@ public final class CertsCommand implements Callable<Integer> {
     if (!Files.isDirectory(folder)) {
       Files.createDirectories(folder.toAbsolutePath().getParent());
       Files.createDirectory(folder, PemFile.mode(folder, "rwx------"));
+    }
+    DenyFile denied = new DenyFile(folder);
+    for (String name : wanted.keySet()) {
+      if (denied.denies(name)) {
+        throw wrong(
+            format(
+                "'%s' is denied in '%s': choose another name, or remove its 'name' line and use"
+                    + " --renew",
+                name, denied.path()));
+      }
     }
     PrintWriter out = spec.commandLine().getOut();
     try (CertificateAuthority authority = authority(out)) {

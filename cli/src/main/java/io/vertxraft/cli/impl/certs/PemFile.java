@@ -41,13 +41,17 @@ public final class PemFile {
     write(file, CERTIFICATE, certificate.getEncoded(), "rw-r--r--");
   }
 
-  /** Replaces the file atomically. */
   private static void write(Path file, String type, byte[] content, String permissions)
       throws IOException {
     String text =
         format(
             "-----BEGIN %s-----\n%s\n-----END %s-----\n",
             type, Base64.getMimeEncoder(LINE, new byte[] {'\n'}).encodeToString(content), type);
+    replace(file, text, permissions);
+  }
+
+  /** Replaces a text file atomically. */
+  static void replace(Path file, String text, String permissions) throws IOException {
     Path fresh = file.resolveSibling(file.getFileName() + ".new");
     Files.deleteIfExists(fresh);
     try (FileChannel channel =
@@ -55,7 +59,7 @@ public final class PemFile {
             fresh,
             Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
             mode(file, permissions))) {
-      ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII));
+      ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
       while (bytes.hasRemaining()) {
         channel.write(bytes);
       }

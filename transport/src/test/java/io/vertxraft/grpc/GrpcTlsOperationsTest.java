@@ -1,0 +1,20 @@
+package io.vertxraft.grpc;
+
+import io.vertxraft.peer.PeerTransport;
+import io.vertxraft.peer.PeerTransportOptions;
+import io.vertxraft.peer.TlsOperationsContract;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
+
+@Tag("long")
+class GrpcTlsOperationsTest extends TlsOperationsContract {
+  @Override
+  protected PeerTransport transport(Consumer<PeerTransportOptions<?>> settings) {
+    return Grpc.transport(vertx, settings);
+  }
+
+  @Override
+  protected Class<?> logger() {
+    return GrpcTransport.class;
+  }
+}

@@ -1,0 +1,20 @@
+package io.vertxraft.socket;
+
+import io.vertxraft.peer.PeerTransport;
+import io.vertxraft.peer.PeerTransportOptions;
+import io.vertxraft.peer.TlsOperationsContract;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
+
+@Tag("long")
+class SocketTlsOperationsTest extends TlsOperationsContract {
+  @Override
+  protected PeerTransport transport(Consumer<PeerTransportOptions<?>> settings) {
+    return Sockets.transport(vertx, settings);
+  }
+
+  @Override
+  protected Class<?> logger() {
+    return SocketTransport.class;
+  }
+}
