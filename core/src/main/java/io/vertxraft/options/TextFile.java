@@ -17,7 +17,8 @@ public final class TextFile {
     return decode(Files.readAllBytes(file));
   }
 
-  static String decode(byte[] bytes) {
+  /** Decodes the content of a file as {@link #read} does. */
+  public static String decode(byte[] bytes) {
     boolean isPair = bytes.length >= 2;
     int first = isPair ? Byte.toUnsignedInt(bytes[0]) << 8 | Byte.toUnsignedInt(bytes[1]) : 0;
     Charset charset = StandardCharsets.UTF_8;

@@ -19,8 +19,9 @@ import java.util.function.Supplier;
  *
  * <p>The console reads the local node's status and events, and polls the other members over the
  * Raft transport. Without viewers it polls at a quarter of the rate, or not at all if {@link
- * RaftConsoleOptions#isRecordAlways()} is false. It has no access control of its own: mount the
- * application's authentication handlers in front of it.
+ * RaftConsoleOptions#isRecordAlways()} is false. Protect it with {@link
+ * RaftConsoleBuilder#accessControl}, or mount the application's authentication handlers in front of
+ * it.
  *
  * <p>All methods may be called from any thread.
  */

@@ -8,8 +8,10 @@ import io.vertxraft.RaftNode;
 import io.vertxraft.console.impl.actions.RaftActions;
 import io.vertxraft.console.impl.http.AppTable;
 import io.vertxraft.console.impl.http.ConsoleImpl;
+import io.vertxraft.console.impl.http.ConsoleSecurity;
 import io.vertxraft.console.impl.http.ConsoleSetup;
 import io.vertxraft.console.impl.http.GroupsConsole;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -33,6 +35,9 @@ public final class RaftConsoleBuilder {
   private RaftConsoleOptions options = new RaftConsoleOptions();
   private ActionAuthorizer authorizer;
   private EntryDecoder decoder;
+  private AccessControl access;
+  private Path auditFile;
+  private Supplier<List<String>> warnings = List::of;
 
   RaftConsoleBuilder(Vertx vertx, RaftNode node, Supplier<? extends Collection<RaftNode>> groups) {
     this.vertx = vertx;
@@ -43,6 +48,36 @@ public final class RaftConsoleBuilder {
   /** Sets the limits and intervals. The options are copied. */
   public RaftConsoleBuilder options(RaftConsoleOptions options) {
     this.options = new RaftConsoleOptions(options);
+    return this;
+  }
+
+  /**
+   * Requires a role for every request: admin for actions, payloads, the audit log, bundles and
+   * backups, read for tables, and monitor for the rest. Without this call the console admits every
+   * request that reaches it. Closing the console does not close {@code access}.
+   */
+  public RaftConsoleBuilder accessControl(AccessControl access) {
+    this.access = Objects.requireNonNull(access, "access");
+    return this;
+  }
+
+  /**
+   * Keeps the audit log in a file of JSON lines, so that it survives restarts. The file is created
+   * at the first entry, and at 2 MiB it replaces its predecessor, which has the suffix {@code .1}.
+   * A multi-group console puts the group id and a hyphen before the file name.
+   */
+  public RaftConsoleBuilder auditFile(Path file) {
+    this.auditFile = Objects.requireNonNull(file, "file");
+    return this;
+  }
+
+  /**
+   * Shows warnings about the deployment's security on the page and in {@code raftctl status}.
+   *
+   * @param warnings called for requests, on their threads; must not block
+   */
+  public RaftConsoleBuilder securityWarnings(Supplier<List<String>> warnings) {
+    this.warnings = Objects.requireNonNull(warnings, "warnings");
     return this;
   }
 
@@ -121,8 +156,8 @@ public final class RaftConsoleBuilder {
   }
 
   /**
-   * Shows command payloads to everyone who can reach the console. Without this call only the
-   * position, type and size of log entries are shown.
+   * Shows command payloads to admins or, without {@link #accessControl}, to everyone who can reach
+   * the console. Without this call only the position, type and size of log entries are shown.
    *
    * @param decoder decodes the payloads
    */
@@ -166,6 +201,7 @@ public final class RaftConsoleBuilder {
             decoder,
             Map.copyOf(settings),
             List.copyOf(tables.values()),
+            new ConsoleSecurity(access, auditFile, warnings),
             null);
     return groups == null
         ? new ConsoleImpl(vertx, node, setup)

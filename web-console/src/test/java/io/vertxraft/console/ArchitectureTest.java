@@ -17,7 +17,11 @@ import com.tngtech.archunit.lang.ArchRule;
 class ArchitectureTest {
   /** Offered, and makes something hidden. */
   private static final Class<?>[] DOORS = {
-    RaftConsole.class, RaftConsoleBuilder.class, DiagnosticBundle.class, Explain.class
+    AccessControl.class,
+    RaftConsole.class,
+    RaftConsoleBuilder.class,
+    DiagnosticBundle.class,
+    Explain.class
   };
 
   @ArchTest

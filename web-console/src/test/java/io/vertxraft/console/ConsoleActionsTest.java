@@ -401,9 +401,8 @@ class ConsoleActionsTest {
     assertThat(refusal(server.action("snapshot").putHeader("Sec-Fetch-Site", "same-site")))
         .startsWith("403 ");
     assertThat(refusal(server.action("snapshot").putHeader("Origin", "http://evil.example")))
-        .isEqualTo(
-            "403 cross-origin request rejected (Origin is 'http://evil.example'); a"
-                + " reverse proxy must preserve the Host header");
+        .startsWith("403 cross-origin request rejected (Origin is 'http://evil.example', but Host")
+        .endsWith("in nginx with 'proxy_set_header Host $http_host;'");
     assertThat(refusal(server.action("snapshot").putHeader("Origin", "null"))).startsWith("403 ");
     assertThat(refusal(server.action("snapshot").putHeader("Origin", "http://127.0.0.1:1")))
         .startsWith("403 ");
@@ -505,7 +504,7 @@ class ConsoleActionsTest {
 
   @Test
   void theNewestEntriesOfTheAuditAreKept() {
-    AuditLog log = new AuditLog();
+    AuditLog log = new AuditLog(null, null);
     for (int i = 0; i < AuditLog.ENTRIES_MAX + 5; i++) {
       log.add(
           "orders",

@@ -2,19 +2,26 @@ package io.vertxraft.console.impl.actions;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.console.impl.text.Secrets;
 import io.vertxraft.console.impl.text.Words;
 import io.vertxraft.logging.Logs;
+import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 
 /**
- * Records actions: the newest in memory, and all of them in the process log. Confined to the
- * console's context.
+ * Records actions: the newest in memory, more in a file if there is one, and all of them in the
+ * process log. Confined to the console's context, unless stated otherwise.
  */
 public final class AuditLog {
   public static final int ENTRIES_MAX = 200;
@@ -22,7 +29,91 @@ public final class AuditLog {
   private static final Logger LOG = Logs.of("io.vertxraft.console.RaftConsole.audit");
 
   private final Deque<JsonObject> entries = new ArrayDeque<>();
+  private final Context context;
+  private final AuditFile file;
+  private final Future<Void> loaded;
+  private List<String> unwritten = new ArrayList<>();
+  private Future<Void> written;
+  private volatile String warning;
   private long newest;
+
+  /**
+   * Creates a log, which starts loading its file. May be called on any thread.
+   *
+   * @param path null to keep entries only in memory
+   */
+  public AuditLog(Context context, Path path) {
+    this.context = context;
+    this.file = path == null ? null : new AuditFile(path);
+    this.loaded =
+        file == null
+            ? Future.succeededFuture()
+            : context
+                .executeBlocking(() -> file.readNewest(ENTRIES_MAX), false)
+                .onSuccess(this::restore)
+                .transform(read -> noted("read", read.cause()));
+    this.written = loaded;
+  }
+
+  private void restore(List<JsonObject> stored) {
+    entries.addAll(stored);
+    newest = stored.stream().mapToLong(entry -> entry.getLong("sequence")).max().orElse(0);
+  }
+
+  /**
+   * Runs a task on the context once the file is loaded, so that new entries continue its sequence
+   * numbers. Thread-safe.
+   */
+  public void whenLoaded(Handler<Void> task) {
+    if (loaded.isComplete()) {
+      context.runOnContext(task);
+    } else {
+      loaded.onComplete(done -> context.runOnContext(task));
+    }
+  }
+
+  private void persist(JsonObject entry) {
+    if (unwritten.size() == ENTRIES_MAX) {
+      noted("written", new IOException("too many writes are pending"));
+      return;
+    }
+    unwritten.add(entry.encode());
+    if (unwritten.size() == 1) {
+      written = written.compose(previous -> write());
+    }
+  }
+
+  private Future<Void> write() {
+    List<String> lines = unwritten;
+    unwritten = new ArrayList<>();
+    return context
+        .executeBlocking(
+            () -> {
+              file.append(lines);
+              return null;
+            },
+            false)
+        .transform(done -> noted("written", done.cause()));
+  }
+
+  private Future<Void> noted(String verb, Throwable failure) {
+    String text = failure == null ? null : file.describe(verb, failure);
+    if (text != null && !text.equals(warning)) {
+      LOG.log(Level.WARNING, "{0}", text);
+    }
+    warning = text;
+    return Future.succeededFuture();
+  }
+
+  /** Returns why the file is incomplete, or null. Thread-safe. */
+  public String warning() {
+    return warning;
+  }
+
+  /** Completes when the entries so far have been written. */
+  public Future<Void> close() {
+    return written;
+  }
 
   /**
    * An audit record.
@@ -61,6 +152,9 @@ public final class AuditLog {
     entries.addLast(json);
     if (entries.size() > ENTRIES_MAX) {
       entries.removeFirst();
+    }
+    if (file != null) {
+      persist(json);
     }
     LOG.log(
         Level.INFO,

@@ -8,17 +8,14 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
-import io.vertx.core.net.HostAndPort;
-import io.vertx.core.net.SocketAddress;
 import io.vertx.ext.web.RoutingContext;
 import io.vertxraft.console.ActionAuthorizer;
 import io.vertxraft.console.ConsoleAction;
+import io.vertxraft.console.impl.access.CrossSite;
 import io.vertxraft.console.impl.actions.ActionExecutor;
 import io.vertxraft.console.impl.cluster.ClusterFrame;
 import io.vertxraft.console.impl.text.Words;
 import io.vertxraft.console.impl.text.WrongParameter;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -106,28 +103,7 @@ final class ActionRoutes {
       return format(
           "the header '%s: 1' is missing; it is required to prevent cross-site requests", HEADER);
     }
-    String site = request.getHeader("Sec-Fetch-Site");
-    if (site != null && !site.equals("same-origin") && !site.equals("none")) {
-      return format("cross-origin request rejected (Sec-Fetch-Site is '%s')", Words.plain(site));
-    }
-    String origin = request.getHeader("Origin");
-    return origin == null || isOwn(origin, request)
-        ? null
-        : format(
-            "cross-origin request rejected (Origin is '%s'); a reverse proxy must preserve"
-                + " the Host header",
-            Words.plain(origin));
-  }
-
-  /** Compares only the authority, because a proxy may terminate TLS. */
-  private static boolean isOwn(String origin, HttpServerRequest request) {
-    HostAndPort authority = request.authority();
-    try {
-      String theirs = new URI(origin).getAuthority();
-      return authority != null && theirs != null && theirs.equalsIgnoreCase(authority.toString());
-    } catch (URISyntaxException e) {
-      return false;
-    }
+    return CrossSite.whyForeign(request);
   }
 
   private void parsed(RoutingContext request, ConsoleAction action, Buffer body) {
@@ -164,8 +140,7 @@ final class ActionRoutes {
 
   private void deny(RoutingContext request, ConsoleAction action, Throwable cause) {
     String why = cause.getMessage() == null ? "access denied" : Words.plain(cause.getMessage());
-    SocketAddress remote = request.request().remoteAddress();
-    String who = remote == null ? "unknown" : String.valueOf(remote.hostAddress());
+    String who = console.setup().security().caller(request).toString();
     console.onFrame(request, frame -> executor.denied(action.name(), who, why, frame));
     Responses.error(request, 403, format("%s is not allowed: %s", action.name(), why));
   }

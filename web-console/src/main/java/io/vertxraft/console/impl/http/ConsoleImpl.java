@@ -50,7 +50,7 @@ public final class ConsoleImpl implements RaftConsole {
   private final RaftNode node;
   private final Context context;
   private final EventRing events;
-  private final AuditLog audit = new AuditLog();
+  private final AuditLog audit;
   private final StreamHub hub;
   private final HistoryRing history;
   private final OutageLog outages;
@@ -69,6 +69,7 @@ public final class ConsoleImpl implements RaftConsole {
     this.setup = setup;
     this.node = node;
     this.context = Contexts.longLived(vertx);
+    this.audit = new AuditLog(context, setup.security().auditFile());
     this.events = new EventRing(options.getEventsMax());
     this.history = new HistoryRing(options.getHistoryMs(), options.getHistoryBytesMax());
     this.hub = new StreamHub(vertx, options, events, audit::newest);
@@ -118,7 +119,7 @@ public final class ConsoleImpl implements RaftConsole {
           hub.close();
           sampler.close();
           history.close();
-          ended.tryComplete();
+          audit.close().onComplete(written -> ended.tryComplete());
         });
     return CallerFutures.bind(ended.future());
   }
@@ -163,6 +164,11 @@ public final class ConsoleImpl implements RaftConsole {
     return audit;
   }
 
+  /** Returns the caller's name and role, and the security warnings. Thread-safe. */
+  JsonObject access(RoutingContext request) {
+    return setup.security().toJson(request, audit.warning());
+  }
+
   String epoch() {
     return hub.epoch();
   }
@@ -184,7 +190,7 @@ public final class ConsoleImpl implements RaftConsole {
   /** Evaluates a query on the console's context and delivers the result on the request's. */
   <T> void ask(RoutingContext request, Supplier<T> question, Consumer<T> answer) {
     Context own = request.vertx().getOrCreateContext();
-    context.runOnContext(
+    audit.whenLoaded(
         v -> {
           if (closed) {
             own.runOnContext(w -> refuseClosed(request));
@@ -215,7 +221,7 @@ public final class ConsoleImpl implements RaftConsole {
       Consumer<Handler<ClusterFrame>> source,
       Consumer<ClusterFrame> taker) {
     Context own = request.vertx().getOrCreateContext();
-    context.runOnContext(
+    audit.whenLoaded(
         v -> {
           if (closed) {
             own.runOnContext(w -> refuseClosed(request));

@@ -9,12 +9,14 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import io.vertxraft.RaftStatus;
 import io.vertxraft.console.Explanation;
 import io.vertxraft.console.WhatIf;
 import io.vertxraft.console.impl.text.WrongParameter;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
 
 /** The routes of a single-group console, relative to its mount path. */
 final class ConsoleRoutes {
@@ -28,6 +30,7 @@ final class ConsoleRoutes {
     this.router = Router.router(vertx);
     RequestGuard guard = new RequestGuard(console.setup().options().getAllowedHosts());
     router.route().handler(guard::handle);
+    RoleGuard.protect(router, console);
     router.route().handler(this::unlessClosed);
     get("/", Pages::page);
     get("/assets/:hash/:file", Pages::asset);
@@ -106,7 +109,13 @@ final class ConsoleRoutes {
         request,
         (frame, extra) ->
             Responses.json(
-                request, 200, frame.toJson().put("status", frame.ownStatus()).mergeIn(extra)));
+                request,
+                200,
+                frame
+                    .toJson()
+                    .put("status", frame.ownStatus())
+                    .mergeIn(extra)
+                    .put("access", console.access(request))));
   }
 
   private void explain(RoutingContext request) {
@@ -138,7 +147,15 @@ final class ConsoleRoutes {
   }
 
   private void text(RoutingContext request) {
-    console.withFrame(request, (frame, extra) -> Responses.text(request, 200, frame.toText()));
+    console.withFrame(
+        request,
+        (frame, extra) -> Responses.text(request, 200, frame.toText() + warnings(request)));
+  }
+
+  private String warnings(RoutingContext request) {
+    return console.access(request).getJsonArray("warnings").stream()
+        .map(warning -> "WARNING: " + warning + "\n")
+        .collect(Collectors.joining());
   }
 
   private void events(RoutingContext request) {
@@ -181,7 +198,12 @@ final class ConsoleRoutes {
         .onComplete(
             done ->
                 own.runOnContext(
-                    v -> Responses.json(request, 200, console.capabilities(done.result()))));
+                    v -> Responses.json(request, 200, capabilities(request, done.result()))));
+  }
+
+  private JsonObject capabilities(RoutingContext request, RaftStatus own) {
+    return RoleGuard.restrict(console.capabilities(own), console.setup().security().caller(request))
+        .put("access", console.access(request));
   }
 
   private void members(RoutingContext request) {

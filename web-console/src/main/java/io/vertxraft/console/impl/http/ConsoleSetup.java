@@ -18,6 +18,7 @@ import java.util.function.Supplier;
  * @param decoder decodes payloads, or null if they are hidden
  * @param settings the application's settings for bundles, by name
  * @param tables the application's tables
+ * @param security access control, audit file and warnings
  * @param groupsHref the URL of the group list relative to the mount path, or null
  */
 public record ConsoleSetup(
@@ -27,15 +28,25 @@ public record ConsoleSetup(
     EntryDecoder decoder,
     Map<String, Supplier<JsonObject>> settings,
     List<AppTable> tables,
+    ConsoleSecurity security,
     String groupsHref) {
 
   static ConsoleSetup of(RaftConsoleOptions options) {
-    return new ConsoleSetup(options, null, List.of(), null, Map.of(), List.of(), null);
+    return new ConsoleSetup(
+        options, null, List.of(), null, Map.of(), List.of(), ConsoleSecurity.NONE, null);
   }
 
   /** Returns a copy for one group of a multi-group console. */
-  ConsoleSetup within(String groupsHref) {
-    return new ConsoleSetup(options, authorizer, actions, decoder, settings, tables, groupsHref);
+  ConsoleSetup within(String groupsHref, String groupId) {
+    return new ConsoleSetup(
+        options,
+        authorizer,
+        actions,
+        decoder,
+        settings,
+        tables,
+        security.ofGroup(groupId),
+        groupsHref);
   }
 
   boolean hasActions() {

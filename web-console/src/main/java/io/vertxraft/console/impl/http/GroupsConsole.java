@@ -12,6 +12,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertxraft.RaftNode;
+import io.vertxraft.console.AccessRole;
 import io.vertxraft.console.ClusterHealth;
 import io.vertxraft.console.RaftConsole;
 import io.vertxraft.console.impl.cluster.GroupDirectory;
@@ -118,11 +119,14 @@ public final class GroupsConsole implements RaftConsole {
     return onContext(() -> Future.succeededFuture(open.size()));
   }
 
-  JsonObject capabilities() {
+  JsonObject capabilities(RoutingContext request) {
     return new JsonObject()
         .put("apiVersion", 1)
         .put("kind", "groups")
-        .put("readOnly", !setup.hasActions())
+        .put("access", setup.security().toJson(request, null))
+        .put(
+            "readOnly",
+            !setup.hasActions() || !setup.security().caller(request).has(AccessRole.ADMIN))
         .put("actions", new JsonArray())
         .put("endpoints", JsonArray.of("capabilities", "groups"))
         .put("versions", Versions.toJson())
@@ -180,7 +184,7 @@ public final class GroupsConsole implements RaftConsole {
    * Ids of groups need no escaping: {@code GroupIdentity} allows letters, digits and . _ - only.
    */
   private Open open(RaftNode node, String groupId) {
-    ConsoleImpl console = new ConsoleImpl(vertx, node, setup.within("../../"));
+    ConsoleImpl console = new ConsoleImpl(vertx, node, setup.within("../../", groupId));
     Router mount = Router.router(vertx);
     mount.route("/" + groupId + "/*").subRouter(console.router());
     return new Open(node, console, mount);

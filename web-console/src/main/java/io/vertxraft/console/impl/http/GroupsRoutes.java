@@ -19,10 +19,11 @@ final class GroupsRoutes {
     this.router = Router.router(vertx);
     RequestGuard guard = new RequestGuard(console.setup().options().getAllowedHosts());
     router.route().handler(guard::handle);
+    RoleGuard.protectList(router, console.setup().security().access());
     router.route().handler(this::unlessClosed);
     get("/", Pages::page);
     get("/assets/:hash/:file", Pages::asset);
-    get("/api/v1/capabilities", r -> Responses.json(r, 200, console.capabilities()));
+    get("/api/v1/capabilities", r -> Responses.json(r, 200, console.capabilities(r)));
     get("/api/v1/groups", this::list);
     router.route(GROUPS + "*").handler(this::group);
     router.route().handler(Pages::mountOrNotFound);

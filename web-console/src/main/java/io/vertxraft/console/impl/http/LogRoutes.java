@@ -10,6 +10,7 @@ import io.vertxraft.LogCompactedException;
 import io.vertxraft.LogRecord;
 import io.vertxraft.RaftException;
 import io.vertxraft.RaftStatus;
+import io.vertxraft.console.AccessRole;
 import io.vertxraft.console.EntryDecoder;
 import io.vertxraft.console.impl.text.WrongParameter;
 import java.util.List;
@@ -36,10 +37,12 @@ final class LogRoutes {
       Responses.badRequest(request, wrong);
       return;
     }
+    boolean isAdmin = console.setup().security().caller(request).has(AccessRole.ADMIN);
+    EntryDecoder decoder = isAdmin ? console.setup().decoder() : null;
     Context own = request.vertx().getOrCreateContext();
     console.ask(
         request,
-        () -> read(from, limit),
+        () -> read(from, limit, decoder),
         page ->
             page.onComplete(
                 done ->
@@ -54,7 +57,7 @@ final class LogRoutes {
   }
 
   /** Reads the page that begins at {@code from}, or the last page if it is 0. */
-  private Future<JsonObject> read(long from, int limit) {
+  private Future<JsonObject> read(long from, int limit, EntryDecoder decoder) {
     return Future.succeededFuture()
         .compose(v -> console.node().status())
         .compose(
@@ -66,18 +69,19 @@ final class LogRoutes {
               return console
                   .node()
                   .readLog(first, limit, BYTES_MAX)
-                  .map(records -> page(status, first, records));
+                  .map(records -> page(status, first, records, decoder));
             });
   }
 
-  private JsonObject page(RaftStatus status, long from, List<LogRecord> records) {
+  private JsonObject page(
+      RaftStatus status, long from, List<LogRecord> records, EntryDecoder decoder) {
     JsonArray entries = new JsonArray();
-    records.forEach(record -> entries.add(entry(status, record)));
+    records.forEach(record -> entries.add(entry(status, record, decoder)));
     long last = records.isEmpty() ? Long.MAX_VALUE - 1 : records.get(records.size() - 1).index();
     return new JsonObject()
         .put("source", status.getNodeId())
         .put("timeMs", status.getTimeMs())
-        .put("payloads", console.setup().decoder() == null ? "hidden" : "shown")
+        .put("payloads", decoder == null ? "hidden" : "shown")
         .put("firstIndex", status.getFirstIndex())
         .put("lastIndex", status.getLastIndex())
         .put("durableIndex", status.getDurableIndex())
@@ -88,9 +92,9 @@ final class LogRoutes {
         .put("entries", entries);
   }
 
-  private JsonObject entry(RaftStatus status, LogRecord record) {
+  private JsonObject entry(RaftStatus status, LogRecord record, EntryDecoder decoder) {
     JsonArray commands = new JsonArray();
-    record.commands().forEach(command -> commands.add(command(command)));
+    record.commands().forEach(command -> commands.add(command(command, decoder)));
     return new JsonObject()
         .put("index", record.index())
         .put("term", record.term())
@@ -111,9 +115,8 @@ final class LogRoutes {
     return index <= status.getDurableIndex() ? "DURABLE" : "WRITTEN";
   }
 
-  private JsonObject command(Buffer command) {
+  private JsonObject command(Buffer command, EntryDecoder decoder) {
     JsonObject json = new JsonObject().put("bytes", command.length());
-    EntryDecoder decoder = console.setup().decoder();
     if (decoder == null) {
       return json;
     }

@@ -1,0 +1,114 @@
+package io.vertxraft.console.impl.http;
+
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import io.vertxraft.console.AccessControl;
+import io.vertxraft.console.AccessRole;
+import io.vertxraft.console.Caller;
+import io.vertxraft.console.impl.access.Denial;
+import java.util.Map;
+
+/**
+ * Decides which role each console route needs. GET and HEAD need monitor unless they are listed
+ * here, and every other method needs admin.
+ */
+final class RoleGuard {
+  private static final String API = "/api/v1/";
+  private static final long RECHECK_INTERVAL_MS = 1_000;
+
+  /** By the beginning of the endpoint's name. */
+  private static final Map<String, AccessRole> ENDPOINTS =
+      Map.of(
+          "tables", AccessRole.READ,
+          "actions", AccessRole.ADMIN,
+          "runs", AccessRole.ADMIN,
+          "audit", AccessRole.ADMIN,
+          "diagnostics", AccessRole.ADMIN,
+          "backup", AccessRole.ADMIN);
+
+  private RoleGuard() {}
+
+  /** Protects the routes of a multi-group console. Each group's console adds its own guard. */
+  static void protectList(Router router, AccessControl access) {
+    if (access != null) {
+      router.route().handler(access.require(AccessRole.MONITOR));
+    }
+  }
+
+  /** Protects the routes that are added to a group's router afterwards. */
+  static void protect(Router router, ConsoleImpl console) {
+    AccessControl access = console.setup().security().access();
+    if (access == null) {
+      return;
+    }
+    router.post(API + "actions/:name").handler(request -> auditDenial(request, console));
+    router.route().handler(request -> access.require(roleOfMethod(request)).handle(request));
+    ENDPOINTS.forEach((name, role) -> router.route(API + name + "*").handler(access.require(role)));
+    if (access.isEnabled()) {
+      router.get(API + "stream").handler(request -> endWhenRevoked(request, access));
+    }
+  }
+
+  private static AccessRole roleOfMethod(RoutingContext request) {
+    HttpMethod method = request.request().method();
+    boolean reads = method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD);
+    return reads ? AccessRole.MONITOR : AccessRole.ADMIN;
+  }
+
+  /** Audits only known users, so that strangers cannot push entries out of the log. */
+  private static void auditDenial(RoutingContext request, ConsoleImpl console) {
+    Caller caller = console.setup().security().caller(request);
+    String action = request.pathParam("name");
+    if (caller.role() != null
+        && !caller.has(AccessRole.ADMIN)
+        && console.actions().find(action) != null) {
+      String why = Denial.of(request.request(), caller, AccessRole.ADMIN).message();
+      console.onFrame(
+          request, frame -> console.actions().denied(action, caller.toString(), why, frame));
+    }
+    request.next();
+  }
+
+  private static void endWhenRevoked(RoutingContext request, AccessControl access) {
+    Vertx vertx = request.vertx();
+    HttpServerResponse response = request.response();
+    vertx.setPeriodic(
+        RECHECK_INTERVAL_MS,
+        timer -> {
+          if (response.ended() || response.closed()) {
+            vertx.cancelTimer(timer);
+          } else if (!access.identify(request.request()).has(AccessRole.MONITOR)) {
+            response.end();
+          }
+        });
+    request.next();
+  }
+
+  /** Removes from the {@code capabilities} response what a caller may not use. */
+  static JsonObject restrict(JsonObject capabilities, Caller caller) {
+    if (!caller.has(AccessRole.ADMIN)) {
+      capabilities.put("readOnly", true).put("actions", new JsonArray()).put("payloads", "hidden");
+    }
+    if (!caller.has(AccessRole.READ)) {
+      capabilities.put("tables", new JsonArray());
+    }
+    JsonArray endpoints = new JsonArray();
+    capabilities.getJsonArray("endpoints").stream()
+        .filter(endpoint -> caller.has(roleOf(endpoint.toString())))
+        .forEach(endpoints::add);
+    return capabilities.put("endpoints", endpoints);
+  }
+
+  private static AccessRole roleOf(String endpoint) {
+    return ENDPOINTS.entrySet().stream()
+        .filter(entry -> endpoint.startsWith(entry.getKey()))
+        .map(Map.Entry::getValue)
+        .findFirst()
+        .orElse(AccessRole.MONITOR);
+  }
+}
