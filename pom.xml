@@ -27,6 +27,7 @@
     <module>storage</module>
     <module>web-console</module>
     <module>metrics</module>
+    <module>server</module>
     <module>cli</module>
     <module>module-path</module>
   </modules>
@@ -145,6 +146,11 @@
       <dependency>
         <groupId>io.vertxraft</groupId>
         <artifactId>vertx-raft-metrics</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertxraft</groupId>
+        <artifactId>vertx-raft-server</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -36,11 +36,7 @@
     </dependency>
     <dependency>
       <groupId>io.vertxraft</groupId>
-      <artifactId>vertx-raft-console</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.vertxraft</groupId>
-      <artifactId>vertx-raft-metrics</artifactId>
+      <artifactId>vertx-raft-server</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
@@ -53,18 +49,6 @@
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-web</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-health-check</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-micrometer-metrics</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.micrometer</groupId>
-      <artifactId>micrometer-registry-prometheus</artifactId>
     </dependency>
   </dependencies>
 

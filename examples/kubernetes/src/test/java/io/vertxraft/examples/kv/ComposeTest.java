@@ -6,6 +6,8 @@ import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
+import io.vertxraft.server.impl.ServerMain;
+import io.vertxraft.server.impl.config.ServerOptions;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -31,7 +33,7 @@ class ComposeTest {
 
     for (String name : services.fieldNames()) {
       JsonObject service = services.getJsonObject(name);
-      KvServerOptions options = options(service);
+      ServerOptions options = options(service);
 
       assertThat(options.raft().getNodeId()).isEqualTo(name);
       assertThat(options.raft().getBootstrap()).isEqualTo(Bootstrap.NEVER);
@@ -42,31 +44,32 @@ class ComposeTest {
       assertThat(service.getJsonArray("volumes")).containsExactly(name + ":/data");
       assertThat(service.getJsonArray("ports").getString(0))
           .startsWith("127.0.0.1:")
-          .endsWith(":" + options.httpPort());
+          .endsWith(":" + options.http().port());
     }
   }
 
-  private static KvServerOptions options(JsonObject service) {
+  private static ServerOptions options(JsonObject service) {
     String[] arguments =
         service.getJsonArray("command").stream()
             .map(word -> word.toString().replaceAll("\\$\\{\\w+:-(\\w+)}", "$1"))
             .filter(word -> word.startsWith("--"))
             .toArray(String[]::new);
     String id = service.getJsonObject("environment").getString("RAFT_KV_ID");
-    AtomicReference<KvServerOptions> started = new AtomicReference<>();
+    AtomicReference<ServerOptions> started = new AtomicReference<>();
     PrintStream out =
         new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
     int code =
-        KvMain.run(
+        ServerMain.run(
+            new KvProgram(),
             arguments,
             Map.of("RAFT_KV_ID", id),
             out,
             System.err,
             options -> {
-              started.set(options);
+              started.set(options.options());
               return null;
             });
-    assertThat(code).isEqualTo(KvMain.STOPPED);
+    assertThat(code).isEqualTo(ServerMain.STOPPED);
     return started.get();
   }
 }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
+import io.vertxraft.server.impl.ServerMain;
+import io.vertxraft.server.impl.config.ServerOptions;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -23,24 +25,25 @@ class ManifestTest {
     manifest = Manifest.read();
   }
 
-  private KvServerOptions options(String pod) {
+  private ServerOptions options(String pod) {
     return options(manifest, pod);
   }
 
-  private static KvServerOptions options(Manifest manifest, String pod) {
-    AtomicReference<KvServerOptions> started = new AtomicReference<>();
+  private static ServerOptions options(Manifest manifest, String pod) {
+    AtomicReference<ServerOptions> started = new AtomicReference<>();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     int code =
-        KvMain.run(
+        ServerMain.run(
+            new KvProgram(),
             manifest.arguments(pod).toArray(String[]::new),
             Map.of(),
             new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8),
             new PrintStream(err, true, StandardCharsets.UTF_8),
             options -> {
-              started.set(options);
+              started.set(options.options());
               return null;
             });
-    assertThat(code).as(err.toString(StandardCharsets.UTF_8)).isEqualTo(KvMain.STOPPED);
+    assertThat(code).as(err.toString(StandardCharsets.UTF_8)).isEqualTo(ServerMain.STOPPED);
     return started.get();
   }
 
@@ -51,8 +54,8 @@ class ManifestTest {
     int port = spec.getJsonArray("ports").getJsonObject(0).getInteger("port");
     int replicas = manifest.statefulSet().getInteger("replicas");
 
-    KvServerOptions founder = options("kv-0");
-    KvServerOptions later = options("kv-" + replicas);
+    ServerOptions founder = options("kv-0");
+    ServerOptions later = options("kv-" + replicas);
 
     assertThat(spec.getString("clusterIP")).isEqualTo("None");
     assertThat(spec.getBoolean("publishNotReadyAddresses")).isTrue();
@@ -77,12 +80,12 @@ class ManifestTest {
 
   @Test
   void probes_services_and_volumes_are_those_of_the_server() {
-    KvServerOptions options = options("kv-0");
+    ServerOptions options = options("kv-0");
     JsonObject container = manifest.container();
     JsonObject volume = container.getJsonArray("volumeMounts").getJsonObject(0);
     JsonObject claim = manifest.statefulSet().getJsonArray("volumeClaimTemplates").getJsonObject(0);
 
-    assertThat(port(container, "http")).isEqualTo(options.httpPort());
+    assertThat(port(container, "http")).isEqualTo(options.http().port());
     assertThat(path(container, "livenessProbe")).isEqualTo("/health/live");
     assertThat(path(container, "startupProbe")).isEqualTo("/health/live");
     assertThat(path(container, "readinessProbe")).isEqualTo("/health");

@@ -6,6 +6,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertxraft.server.impl.http.Problem;
 import java.util.Locale;
 import java.util.function.IntFunction;
 

@@ -5,6 +5,8 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.examples.kv.KvReply.KeyInfo;
+import io.vertxraft.server.impl.http.Problem;
+import io.vertxraft.server.impl.http.Responses;
 import java.util.Locale;
 
 /** Converts state machine replies to HTTP responses, and returns the outcome label for metrics. */
@@ -47,6 +49,7 @@ final class KvAnswers {
         .response()
         .putHeader(HttpHeaders.CONTENT_TYPE, "application/octet-stream")
         .putHeader("X-Content-Type-Options", "nosniff")
+        .putHeader("Cross-Origin-Resource-Policy", "same-origin")
         .putHeader(HttpHeaders.CACHE_CONTROL, "no-cache");
     responses.bytes(request, 200, reply.value());
     return "ok";

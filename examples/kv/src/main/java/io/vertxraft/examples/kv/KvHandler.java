@@ -2,7 +2,6 @@ package io.vertxraft.examples.kv;
 
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
-import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
@@ -10,6 +9,10 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import io.vertxraft.Consistency;
 import io.vertxraft.RaftNode;
+import io.vertxraft.server.impl.http.HttpServices;
+import io.vertxraft.server.impl.http.Problem;
+import io.vertxraft.server.impl.http.Responses;
+import io.vertxraft.server.impl.http.StatusCache;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -39,25 +42,15 @@ final class KvHandler implements Handler<RoutingContext> {
   private final BodyReader bodies;
   private final long storeBytesMax;
 
-  KvHandler(
-      Vertx vertx,
-      RaftNode node,
-      StatusCache status,
-      KvMetrics metrics,
-      Responses responses,
-      KvServerOptions options) {
-    this.node = node;
-    this.status = status;
-    this.metrics = metrics;
-    this.responses = responses;
+  KvHandler(HttpServices services, KvApplication options) {
+    this.node = services.node();
+    this.status = services.status();
+    this.metrics = new KvMetrics(services.registry());
+    this.responses = services.responses();
     this.answers = new KvAnswers(responses, options.storeBytesMax());
-    this.bodies = new BodyReader(vertx, options.valueBytesMax(), options.httpBytesInFlightMax());
+    this.bodies =
+        new BodyReader(services.vertx(), options.valueBytesMax(), options.httpBytesInFlightMax());
     this.storeBytesMax = options.storeBytesMax();
-  }
-
-  /** Returns whether a path addresses the map or one of its keys. */
-  static boolean isToMap(String path) {
-    return path.equals(COLLECTION) || path.startsWith(ENTRY_PREFIX);
   }
 
   @Override

@@ -1,109 +1,25 @@
 package io.vertxraft.examples.kv;
 
-import io.micrometer.prometheusmetrics.PrometheusConfig;
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
-import io.vertx.core.Vertx;
-import io.vertx.core.VertxOptions;
-import io.vertx.core.file.FileSystemOptions;
-import io.vertx.micrometer.Label;
-import io.vertx.micrometer.MetricsDomain;
-import io.vertx.micrometer.MicrometerMetricsFactory;
-import io.vertx.micrometer.MicrometerMetricsOptions;
 import io.vertxraft.RaftNode;
-import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftVerticle;
-import io.vertxraft.grpc.GrpcTransport;
-import io.vertxraft.grpc.GrpcTransportOptions;
-import io.vertxraft.leveldb.LevelDbOptions;
-import io.vertxraft.leveldb.LevelDbStorage;
-import io.vertxraft.spi.RaftStorage;
-import io.vertxraft.spi.Transport;
-import java.time.Duration;
-import java.util.EnumSet;
-import java.util.UUID;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
+import io.vertxraft.server.impl.RaftServer;
 
 /**
  * One member of a replicated key-value store: storage, transport, Raft node and HTTP server on a
- * dedicated Vert.x instance. It can be started and stopped once.
+ * dedicated Vert.x instance. It can be started and stopped once. Its HTTP port has no TLS or
+ * credentials; for those, run {@link KvMain}.
  */
 public final class KvServer {
-  private static final int MESSAGE_OVERHEAD_BYTES = 1024 * 1024;
+  private final RaftServer server;
 
-  /** Requests in flight and the state machine's last call can take 10 s. */
-  private static final Duration PATIENCE = Duration.ofSeconds(15);
-
-  private final KvServerOptions options;
-  private final Vertx vertx;
-  private final RaftStorage storage;
-  private final Transport transport;
-  private final RaftVerticle raft;
-  private final PrometheusMeterRegistry registry =
-      new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-  private final AtomicBoolean stopCalled = new AtomicBoolean();
-  private final Promise<Void> stopped = Promise.promise();
-  private volatile HttpVerticle http;
-  private volatile String raftDeployment;
-  private volatile String httpDeployment;
+  private KvServer(RaftServer server) {
+    this.server = server;
+  }
 
   /** Creates a server with LevelDB storage and the gRPC transport. */
   public static KvServer create(KvServerOptions options) {
-    LevelDbOptions directory =
-        new LevelDbOptions()
-            .setDirectory(options.dataDirectory().toString())
-            .setEngine(options.storageEngine());
-    // Fits the largest value plus a full batch of other entries.
-    int messageBytesMax =
-        Math.max(
-            GrpcTransportOptions.DEFAULT_MESSAGE_BYTES_MAX,
-            options.raft().getCommandBytesMax()
-                + options.raft().getAppendBytesMax()
-                + MESSAGE_OVERHEAD_BYTES);
-    GrpcTransportOptions network =
-        new GrpcTransportOptions()
-            .setMessageBytesMax(messageBytesMax)
-            .setSnapshotBytesPerSecondMax(options.snapshotBytesPerSecondMax())
-            .setServeClients(options.serveClients());
-    options.peers().applyTo(network);
-    return new KvServer(
-        options,
-        vertx -> LevelDbStorage.create(directory),
-        vertx -> GrpcTransport.create(vertx, network));
-  }
-
-  KvServer(
-      KvServerOptions options,
-      Function<Vertx, RaftStorage> storage,
-      Function<Vertx, Transport> transport) {
-    this.options = options;
-    // Registry names are global to the process.
-    MicrometerMetricsOptions metrics =
-        new MicrometerMetricsOptions()
-            .setEnabled(true)
-            // A custom runtime image may lack the module.
-            .setJvmMetricsEnabled(ModuleLayer.boot().findModule("java.management").isPresent())
-            .setLabels(
-                EnumSet.of(Label.LOCAL, Label.HTTP_ROUTE, Label.HTTP_METHOD, Label.HTTP_CODE))
-            // Vert.x registers these again for each peer, which only causes a warning.
-            .addDisabledMetricsCategory(MetricsDomain.HTTP_CLIENT)
-            .addDisabledMetricsCategory(MetricsDomain.NAMED_POOLS)
-            .setRegistryName("raft-kv-" + UUID.randomUUID());
-    // Class path resolving needs a writable temporary directory, and nothing here uses it.
-    FileSystemOptions files = new FileSystemOptions().setClassPathResolvingEnabled(false);
-    this.vertx =
-        Vertx.builder()
-            .with(new VertxOptions().setMetricsOptions(metrics).setFileSystemOptions(files))
-            .withMetrics(new MicrometerMetricsFactory(registry))
-            .build();
-    this.storage = storage.apply(vertx);
-    this.transport = transport.apply(vertx);
-    this.raft =
-        new RaftVerticle(
-            new RaftOptions(options.raft()), new KvStateMachine(), this.storage, this.transport);
+    return new KvServer(RaftServer.create(options.shared(), options.application()));
   }
 
   /**
@@ -113,23 +29,7 @@ public final class KvServer {
    *     everything has been closed, and the message states the cause and the remedy
    */
   public Future<KvServer> start() {
-    // Without a context: it must complete even when every context is gone.
-    Promise<KvServer> started = Promise.promise();
-    vertx
-        .deployVerticle(raft)
-        .compose(
-            id -> {
-              raftDeployment = id;
-              http = new HttpVerticle(options, raft.node(), registry);
-              return vertx.deployVerticle(http);
-            })
-        .onComplete(
-            id -> {
-              httpDeployment = id;
-              started.complete(this);
-            },
-            cause -> stop().onComplete(closed -> started.fail(cause)));
-    return started.future();
+    return server.start().map(this);
   }
 
   /**
@@ -140,46 +40,7 @@ public final class KvServer {
    * @return completes when everything is closed; fails with the first failure
    */
   public Future<Void> stop() {
-    if (stopCalled.compareAndSet(false, true)) {
-      Future<Void> retired = httpDeployment == null ? Future.succeededFuture() : retire();
-      retired.onComplete(
-          gone ->
-              new ClosingSequence(options.raft().getNodeId(), PATIENCE)
-                  .then("the HTTP server", () -> undeploy(httpDeployment))
-                  .then("the node", () -> undeploy(raftDeployment))
-                  .then("the transport", transport::close)
-                  .then("the storage", storage::close)
-                  .then("Vert.x", vertx::close)
-                  .closed()
-                  .eventually(this::closeRegistry)
-                  .onComplete(stopped));
-    }
-    return stopped.future();
-  }
-
-  private Future<Void> closeRegistry() {
-    registry.close();
-    return Future.succeededFuture();
-  }
-
-  /** Keeps serving until load balancers have seen that this member is stopping. */
-  private Future<Void> retire() {
-    http.retire();
-    long refusalMs = options.stopDelayMs() / 4;
-    return after(options.stopDelayMs() - refusalMs)
-        .compose(
-            noticed -> {
-              http.refuse();
-              return after(refusalMs);
-            });
-  }
-
-  private Future<Void> after(long ms) {
-    return ms == 0 ? Future.succeededFuture() : vertx.timer(ms, TimeUnit.MILLISECONDS);
-  }
-
-  private Future<Void> undeploy(String deployment) {
-    return deployment == null ? Future.succeededFuture() : vertx.undeploy(deployment);
+    return server.stop();
   }
 
   /**
@@ -188,14 +49,11 @@ public final class KvServer {
    * @throws IllegalStateException before the server has started
    */
   public int httpPort() {
-    if (httpDeployment == null) {
-      throw new IllegalStateException("the server has not started");
-    }
-    return http.port();
+    return server.httpPort();
   }
 
   /** Returns the member; see {@link RaftVerticle#node()}. */
   public RaftNode node() {
-    return raft.node();
+    return server.node();
   }
 }

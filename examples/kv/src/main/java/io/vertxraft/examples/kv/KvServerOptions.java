@@ -3,6 +3,8 @@ package io.vertxraft.examples.kv;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.grpc.GrpcTransportOptions;
 import io.vertxraft.leveldb.StorageEngine;
+import io.vertxraft.server.impl.config.HttpOptions;
+import io.vertxraft.server.impl.config.ServerOptions;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -54,10 +56,10 @@ public record KvServerOptions(
   public static final long DEFAULT_HTTP_BYTES_IN_FLIGHT_MAX = 8L * 1024 * 1024;
 
   /** Default {@link #httpConnectionsMax()}: {@value}. */
-  public static final int DEFAULT_HTTP_CONNECTIONS_MAX = 1_024;
+  public static final int DEFAULT_HTTP_CONNECTIONS_MAX = HttpOptions.DEFAULT_CONNECTIONS_MAX;
 
   /** Default of the command line for {@link #stopDelayMs()}: {@value}. */
-  public static final long DEFAULT_STOP_DELAY_MS = 1_000;
+  public static final long DEFAULT_STOP_DELAY_MS = ServerOptions.DEFAULT_STOP_DELAY_MS;
 
   /** Creates options without a stop delay. */
   public KvServerOptions(
@@ -179,8 +181,24 @@ public record KvServerOptions(
     allowedHosts = List.copyOf(allowedHosts);
   }
 
-  /** Returns the HTTP host and port in URL form. */
-  String httpAddress() {
-    return (httpHost.indexOf(':') < 0 ? httpHost : "[" + httpHost + "]") + ":" + httpPort;
+  /** Returns the options that every kind of server has. */
+  ServerOptions shared() {
+    GrpcTransportOptions transport =
+        new GrpcTransportOptions()
+            .setSnapshotBytesPerSecondMax(snapshotBytesPerSecondMax)
+            .setServeClients(serveClients);
+    peers.applyTo(transport);
+    return new ServerOptions(
+        raft,
+        dataDirectory,
+        storageEngine,
+        transport,
+        HttpOptions.open(httpHost, httpPort, httpConnectionsMax, allowedHosts),
+        stopDelayMs,
+        ServerOptions.DEFAULT_START_TIMEOUT_SECONDS);
+  }
+
+  KvApplication application() {
+    return new KvApplication(valueBytesMax, storeBytesMax, httpBytesInFlightMax);
   }
 }

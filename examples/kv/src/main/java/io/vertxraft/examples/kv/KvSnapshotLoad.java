@@ -116,7 +116,7 @@ final class KvSnapshotLoad {
       return -1;
     }
     int valueBytes = rest.getInt(valueLengthAt);
-    if (valueBytes < 0 || valueBytes > Setting.VALUE_BYTES_LIMIT) {
+    if (valueBytes < 0 || valueBytes > KvProgram.VALUE_BYTES_LIMIT) {
       throw new IllegalArgumentException(
           String.format(Locale.ROOT, "an entry declares a value of %d bytes", valueBytes));
     }

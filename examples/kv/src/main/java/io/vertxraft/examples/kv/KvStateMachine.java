@@ -10,6 +10,7 @@ import io.vertxraft.StateMachine;
 import io.vertxraft.examples.kv.KvReply.KeyInfo;
 import io.vertxraft.examples.kv.KvReply.Status;
 import io.vertxraft.examples.kv.KvState.Entry;
+import io.vertxraft.server.impl.http.Problem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;

@@ -3,6 +3,7 @@ package io.vertxraft.examples.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.server.impl.cli.ServerArguments;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,7 +48,7 @@ class EarlierReleaseTest {
   @ParameterizedTest
   @EnumSource
   void every_flag_of_an_earlier_release_is_there(EarlierRelease release) throws Exception {
-    CommandLine today = new CommandLine(KvArguments.spec());
+    CommandLine today = new CommandLine(ServerArguments.spec(new KvProgram()));
     assertThat(release.flags("raft-kv"))
         .isNotEmpty()
         .allMatch(flag -> today.getCommandSpec().findOption(flag) != null);

@@ -9,6 +9,8 @@ import io.vertx.core.Vertx;
 import io.vertxraft.Member;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.examples.kv.Http.Answer;
+import io.vertxraft.server.impl.http.HttpSecurity;
+import io.vertxraft.server.impl.http.HttpVerticle;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URLEncoder;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The HTTP side before a member that answers as a test wishes. */
 abstract class HttpStory {
@@ -27,6 +30,7 @@ abstract class HttpStory {
   static final int CONNECTIONS_MAX = 8;
 
   final FakeNode node = new FakeNode();
+  @TempDir Path directory;
   private Vertx vertx;
   HttpVerticle verticle;
   Http http;
@@ -39,7 +43,7 @@ abstract class HttpStory {
     KvServerOptions options =
         new KvServerOptions(
             raft,
-            Path.of("unused"),
+            directory,
             "127.0.0.1",
             0,
             VALUE_BYTES_MAX,
@@ -50,7 +54,12 @@ abstract class HttpStory {
             false,
             List.of("shop.example"));
     verticle =
-        new HttpVerticle(options, node, new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
+        new HttpVerticle(
+            options.shared(),
+            options.application(),
+            await(HttpSecurity.open(vertx, options.shared().http())),
+            node,
+            new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
     await(vertx.deployVerticle(verticle));
     http = new Http(verticle.port());
   }

@@ -113,6 +113,6 @@ class KvAdminTest extends HttpStory {
   }
 
   private Answer post(String... headers) throws IOException {
-    return http.call("POST", KvAdmin.SNAPSHOT_PATH, new byte[0], headers);
+    return http.call("POST", "/admin/snapshot", new byte[0], headers);
   }
 }

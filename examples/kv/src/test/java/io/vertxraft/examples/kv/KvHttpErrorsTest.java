@@ -9,6 +9,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.NodeState;
 import io.vertxraft.RaftException;
 import io.vertxraft.examples.kv.Http.Answer;
+import io.vertxraft.server.impl.http.ConnectionLimit;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.ArrayList;

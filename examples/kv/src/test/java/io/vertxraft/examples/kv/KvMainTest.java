@@ -7,6 +7,10 @@ import io.vertxraft.Bootstrap;
 import io.vertxraft.DivergenceAction;
 import io.vertxraft.Member;
 import io.vertxraft.leveldb.StorageEngine;
+import io.vertxraft.server.impl.ServerMain;
+import io.vertxraft.server.impl.cli.NumberFlag;
+import io.vertxraft.server.impl.cli.Setting;
+import io.vertxraft.server.impl.config.ServerOptions;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -21,11 +25,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class KvMainTest {
   private static final Map<String, String> VALID =
@@ -38,33 +43,34 @@ class KvMainTest {
   private final Map<String, String> environment = new TreeMap<>();
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
-  private final AtomicReference<KvServerOptions> started = new AtomicReference<>();
+  private KvApplication limits;
+  private final AtomicReference<ServerOptions> started = new AtomicReference<>();
 
   @Test
   void the_four_necessary_options_suffice_and_the_rest_has_defaults() {
-    assertThat(run(Map.of())).isEqualTo(KvMain.STOPPED);
+    assertThat(run(Map.of())).isEqualTo(ServerMain.STOPPED);
 
-    KvServerOptions options = started.get();
+    ServerOptions options = started.get();
     assertThat(options.raft().getNodeId()).isEqualTo("n1");
     assertThat(options.raft().getMembers()).hasSize(2);
     assertThat(options.raft().getElectionTimeoutMs()).isEqualTo(1_000);
     assertThat(options.raft().getCommandBytesMax())
         .isEqualTo((1 << 20) + KvCodec.PUT_OVERHEAD_BYTES_MAX);
-    assertThat(options.valueBytesMax()).isEqualTo(1 << 20);
+    assertThat(limits.valueBytesMax()).isEqualTo(1 << 20);
     assertThat(options.dataDirectory()).isEqualTo(Path.of("data-n1"));
-    assertThat(options.serveClients()).isFalse();
-    assertThat(options.httpHost()).isEqualTo("127.0.0.1");
-    assertThat(options.httpPort()).isEqualTo(8101);
+    assertThat(options.peers().isServeClients()).isFalse();
+    assertThat(options.http().host()).isEqualTo("127.0.0.1");
+    assertThat(options.http().port()).isEqualTo(8101);
     assertThat(text(out)).contains("member n1 serves http://127.0.0.1:8101/kv");
     assertThat(text(err)).isEmpty();
   }
 
   @Test
   void a_heap_of_the_size_that_is_asked_for_gives_no_warning() {
-    long storeBytesMax = 256L << 20;
-    assertThat(KvMain.heapWarning(storeBytesMax, 300L << 20)).endsWith("use -Xmx512m");
+    KvApplication store = new KvApplication(1 << 20, 256L << 20, 8L << 20);
+    assertThat(store.heapWarning(300L << 20)).endsWith("use -Xmx512m");
     // What the serial collector makes of it.
-    assertThat(KvMain.heapWarning(storeBytesMax, 494L << 20)).isNull();
+    assertThat(store.heapWarning(494L << 20)).isNull();
   }
 
   @Test
@@ -75,7 +81,7 @@ class KvMainTest {
     given.put("--priorities", "n2=7");
     given.put("--allowed-hosts", "shop.example");
     long value = 2_000_000;
-    for (Setting setting : Setting.values()) {
+    for (NumberFlag setting : numberFlags()) {
       given.put(setting.option(), Long.toString(value++));
     }
     given.put("--election-timeout-ms", "5000");
@@ -89,28 +95,31 @@ class KvMainTest {
     given.put("--snapshots-kept", "82");
     given.put("--snapshot-compressed", "1");
     given.put("--serve-clients", "1");
+    given.put("--admin-actions", "0");
+    given.put("--start-timeout-s", "83");
 
-    assertThat(run(given)).as(text(err)).isEqualTo(KvMain.STOPPED);
+    assertThat(run(given)).as(text(err)).isEqualTo(ServerMain.STOPPED);
 
-    KvServerOptions options = started.get();
-    assertThat(options.httpHost()).isEqualTo("::1");
+    ServerOptions options = started.get();
+    assertThat(options.http().host()).isEqualTo("::1");
     assertThat(text(out)).contains("serves http://[::1]:9000/kv");
     assertThat(options.raft().getMembers())
         .extracting(Member::getPriority)
         .containsExactly(Member.DEFAULT_PRIORITY, 7);
-    assertThat(options.httpConnectionsMax()).isEqualTo(79);
-    assertThat(options.valueBytesMax()).isEqualTo(80);
+    assertThat(options.http().connectionsMax()).isEqualTo(79);
+    assertThat(limits.valueBytesMax()).isEqualTo(80);
     assertThat(options.raft().getSnapshots().getIntervalMs()).isEqualTo(81_000);
     assertThat(options.raft().getSnapshots().isCompressed()).isTrue();
-    assertThat(options.serveClients()).isTrue();
+    assertThat(options.peers().isServeClients()).isTrue();
     List<String> elsewhere =
         List.of(
             "--http",
             "--priorities",
             "--snapshot-interval-s",
             "--snapshot-compressed",
+            "--admin-actions",
             "--serve-clients");
-    String all = options.raft().toJson().encode() + options;
+    String all = options.raft().toJson().encode() + options + limits + options.peers().toJson();
     given.forEach(
         (option, text) -> {
           if (!elsewhere.contains(option)) {
@@ -122,14 +131,14 @@ class KvMainTest {
   @ParameterizedTest
   @CsvSource({"never, NEVER", "NEVER, NEVER", "' Never ', NEVER", "auto, AUTO"})
   void bootstrap_is_read_from_a_flag_or_a_variable(String typed, Bootstrap expected) {
-    assertThat(run(Map.of())).isEqualTo(KvMain.STOPPED);
+    assertThat(run(Map.of())).isEqualTo(ServerMain.STOPPED);
     assertThat(started.get().raft().getBootstrap()).isEqualTo(Bootstrap.AUTO);
 
-    assertThat(run(Map.of("--bootstrap", typed))).isEqualTo(KvMain.STOPPED);
+    assertThat(run(Map.of("--bootstrap", typed))).isEqualTo(ServerMain.STOPPED);
     assertThat(started.get().raft().getBootstrap()).isEqualTo(expected);
 
     environment.put("RAFT_KV_BOOTSTRAP", typed);
-    assertThat(run(Map.of())).isEqualTo(KvMain.STOPPED);
+    assertThat(run(Map.of())).isEqualTo(ServerMain.STOPPED);
     assertThat(started.get().raft().getBootstrap()).isEqualTo(expected);
   }
 
@@ -138,7 +147,7 @@ class KvMainTest {
   void an_unknown_bootstrap_mode_is_refused_with_its_source(String typed) {
     environment.put("RAFT_KV_BOOTSTRAP", typed);
 
-    assertThat(run(Map.of())).isEqualTo(KvMain.USAGE);
+    assertThat(run(Map.of())).isEqualTo(ServerMain.USAGE);
     assertThat(text(err))
         .contains("--bootstrap is '" + typed + "'; expected auto", "never", "RAFT_KV_BOOTSTRAP");
   }
@@ -146,38 +155,38 @@ class KvMainTest {
   @Test
   void divergence_detection_is_configured_by_flags() {
     assertThat(run(Map.of("--divergence-action", "alarm", "--replica-check-interval-ms", "0")))
-        .isEqualTo(KvMain.STOPPED);
+        .isEqualTo(ServerMain.STOPPED);
     assertThat(started.get().raft().getDivergenceAction()).isEqualTo(DivergenceAction.ALARM);
     assertThat(started.get().raft().getReplicaCheckIntervalMs()).isZero();
 
-    assertThat(run(Map.of("--divergence-action", "panic"))).isEqualTo(KvMain.USAGE);
+    assertThat(run(Map.of("--divergence-action", "panic"))).isEqualTo(ServerMain.USAGE);
     assertThat(text(err)).contains("--divergence-action is 'panic'; expected auto, alarm or");
   }
 
   @Test
   void the_storage_engine_is_auto_unless_a_valid_one_is_given() {
-    assertThat(run(Map.of())).isEqualTo(KvMain.STOPPED);
+    assertThat(run(Map.of())).isEqualTo(ServerMain.STOPPED);
     assertThat(started.get().storageEngine()).isEqualTo(StorageEngine.AUTO);
-    assertThat(run(Map.of("--storage-engine", "java"))).isEqualTo(KvMain.STOPPED);
+    assertThat(run(Map.of("--storage-engine", "java"))).isEqualTo(ServerMain.STOPPED);
     assertThat(started.get().storageEngine()).isEqualTo(StorageEngine.JAVA);
-    assertThat(run(Map.of("--storage-engine", "rocks"))).isEqualTo(KvMain.USAGE);
+    assertThat(run(Map.of("--storage-engine", "rocks"))).isEqualTo(ServerMain.USAGE);
     assertThat(text(err)).contains("--storage-engine is 'rocks': use auto, native or java");
   }
 
   @Test
   void an_empty_bootstrap_flag_does_not_fall_back_to_auto() {
-    assertThat(run(Map.of("--bootstrap", ""))).isEqualTo(KvMain.USAGE);
+    assertThat(run(Map.of("--bootstrap", ""))).isEqualTo(ServerMain.USAGE);
   }
 
   @Test
   void a_small_map_takes_small_values_unless_somebody_asks_for_longer_ones() {
-    assertThat(run(Map.of("--store-bytes-max", "1000000"))).isEqualTo(KvMain.STOPPED);
-    assertThat(started.get().valueBytesMax()).isEqualTo(1_000_000);
+    assertThat(run(Map.of("--store-bytes-max", "1000000"))).isEqualTo(ServerMain.STOPPED);
+    assertThat(limits.valueBytesMax()).isEqualTo(1_000_000);
     assertThat(started.get().raft().getCommandBytesMax())
         .isEqualTo(1_000_000 + KvCodec.PUT_OVERHEAD_BYTES_MAX);
 
     assertThat(run(Map.of("--store-bytes-max", "1000000", "--value-bytes-max", "1000001")))
-        .isEqualTo(KvMain.USAGE);
+        .isEqualTo(ServerMain.USAGE);
     assertThat(text(err))
         .contains(
             "--value-bytes-max is 1000001; expected 1 to 1000000, the size of --store-bytes-max");
@@ -185,9 +194,9 @@ class KvMainTest {
 
   @Test
   void there_is_always_room_on_the_way_in_for_a_longest_value() {
-    assertThat(run(Map.of("--value-bytes-max", "16777216"))).isEqualTo(KvMain.STOPPED);
+    assertThat(run(Map.of("--value-bytes-max", "16777216"))).isEqualTo(ServerMain.STOPPED);
 
-    assertThat(started.get().httpBytesInFlightMax()).isEqualTo(16_777_216);
+    assertThat(limits.httpBytesInFlightMax()).isEqualTo(16_777_216);
   }
 
   @ParameterizedTest
@@ -244,7 +253,7 @@ class KvMainTest {
       })
   void a_wrong_value_ends_with_exit_code_2_and_names_option_value_and_range(
       String option, String value, String message) {
-    assertThat(run(Map.of(option, value))).isEqualTo(KvMain.USAGE);
+    assertThat(run(Map.of(option, value))).isEqualTo(ServerMain.USAGE);
 
     assertThat(text(err).lines())
         .containsExactly("raft-kv: " + message, "raft-kv: --help lists all options");
@@ -252,8 +261,8 @@ class KvMainTest {
   }
 
   @ParameterizedTest
-  @EnumSource(Setting.class)
-  void each_number_is_refused_beyond_both_ends_of_the_range_that_help_tells(Setting setting) {
+  @MethodSource("numberFlags")
+  void each_number_is_refused_beyond_both_ends_of_the_range_that_help_tells(NumberFlag setting) {
     var range =
         java.util.regex.Pattern.compile("Default: (\\d+)\\. Allowed: (\\d+) to (\\d+)\\.")
             .matcher(setting.help());
@@ -263,7 +272,7 @@ class KvMainTest {
     for (long value :
         List.of(Long.parseLong(range.group(2)) - 1, Long.parseLong(range.group(3)) + 1)) {
       err.reset();
-      assertThat(run(Map.of(setting.option(), Long.toString(value)))).isEqualTo(KvMain.USAGE);
+      assertThat(run(Map.of(setting.option(), Long.toString(value)))).isEqualTo(ServerMain.USAGE);
       assertThat(text(err))
           .startsWith(
               String.format(
@@ -287,7 +296,7 @@ class KvMainTest {
           }
         });
 
-    assertThat(run(arguments)).isEqualTo(KvMain.USAGE);
+    assertThat(run(arguments)).isEqualTo(ServerMain.USAGE);
     assertThat(text(err)).contains("Missing required option: '" + missing + "=");
   }
 
@@ -303,14 +312,14 @@ class KvMainTest {
     given.put("--value-bytes-max", "4MiB");
     given.put("--serve-clients", "yes");
 
-    assertThat(run(given)).as(text(err)).isEqualTo(KvMain.STOPPED);
+    assertThat(run(given)).as(text(err)).isEqualTo(ServerMain.STOPPED);
 
-    KvServerOptions options = started.get();
+    ServerOptions options = started.get();
     assertThat(options.raft().getMembers()).extracting(Member::getPriority).containsExactly(3, 4);
     assertThat(options.raft().getElectionTimeoutMs()).isEqualTo(2_500);
     assertThat(options.raft().getSnapshots().getIntervalMs()).isEqualTo(600_000);
-    assertThat(options.valueBytesMax()).isEqualTo(4 * 1024 * 1024);
-    assertThat(options.serveClients()).isTrue();
+    assertThat(limits.valueBytesMax()).isEqualTo(4 * 1024 * 1024);
+    assertThat(options.peers().isServeClients()).isTrue();
   }
 
   @Test
@@ -327,9 +336,9 @@ class KvMainTest {
       Path file = directory.resolve("n1.args");
       Files.write(file, arguments.replace("\n", "\r\n").getBytes(charset));
 
-      assertThat(run(List.of("@" + file))).as(text(err)).isEqualTo(KvMain.STOPPED);
+      assertThat(run(List.of("@" + file))).as(text(err)).isEqualTo(ServerMain.STOPPED);
       assertThat(started.get().dataDirectory()).isEqualTo(Path.of("my data"));
-      assertThat(started.get().serveClients()).isTrue();
+      assertThat(started.get().peers().isServeClients()).isTrue();
     }
   }
 
@@ -367,16 +376,16 @@ class KvMainTest {
     Path file = directory.resolve("n1.args");
     String others = "--id n1 --members n1=127.0.0.1:7101 --http 127.0.0.1:8101\n";
     assertDoesNotThrow(() -> Files.writeString(file, others + option + "\n"));
-    assertThat(run(List.of("@" + file))).as(text(err)).isEqualTo(KvMain.STOPPED);
+    assertThat(run(List.of("@" + file))).as(text(err)).isEqualTo(ServerMain.STOPPED);
     return started.get().dataDirectory();
   }
 
   @Test
   void help_names_every_option_with_its_default_and_range() {
-    assertThat(run(List.of("--help"))).isEqualTo(KvMain.STOPPED);
+    assertThat(run(List.of("--help"))).isEqualTo(ServerMain.STOPPED);
 
     String help = text(out).replaceAll("\\s+", " ");
-    for (Setting setting : Setting.values()) {
+    for (NumberFlag setting : numberFlags()) {
       String value = setting.isSwitch() ? "[=<n>]" : "=<n>";
       assertThat(help).contains(setting.option() + value).contains(setting.help());
     }
@@ -390,12 +399,12 @@ class KvMainTest {
 
   @Test
   void help_has_topics_and_completion_is_a_script() {
-    assertThat(run(List.of("--help", "snapshots"))).isEqualTo(KvMain.STOPPED);
+    assertThat(run(List.of("--help", "snapshots"))).isEqualTo(ServerMain.STOPPED);
     assertThat(text(out)).contains("--snapshots-kept").doesNotContain("--members");
-    assertThat(run(List.of("--help", "colours"))).isEqualTo(KvMain.USAGE);
+    assertThat(run(List.of("--help", "colours"))).isEqualTo(ServerMain.USAGE);
     assertThat(text(err)).contains("--help has no topic 'colours'; the topics are member, peers");
 
-    assertThat(run(List.of("completion"))).isEqualTo(KvMain.STOPPED);
+    assertThat(run(List.of("completion"))).isEqualTo(ServerMain.STOPPED);
     assertThat(text(out)).contains("complete -F _complete_raft-kv").contains("--tls-cert");
   }
 
@@ -412,19 +421,19 @@ class KvMainTest {
     environment.put("RAFT_KV_DATA", "data-n1");
     environment.put("RAFT_KV_SNAPSHOTS_KEPT", "6");
 
-    assertThat(run(List.of("--snapshots-kept", "7"))).as(text(err)).isEqualTo(KvMain.STOPPED);
+    assertThat(run(List.of("--snapshots-kept", "7"))).as(text(err)).isEqualTo(ServerMain.STOPPED);
 
     assertThat(started.get().raft().getNodeId()).isEqualTo("n1");
     assertThat(started.get().raft().getMembers()).hasSize(2);
     assertThat(started.get().raft().getSnapshots().getKept()).isEqualTo(7);
-    assertThat(started.get().serveClients()).isTrue();
+    assertThat(started.get().peers().isServeClients()).isTrue();
   }
 
   @Test
   void a_wrong_value_from_elsewhere_is_told_with_its_place() {
     environment.put("RAFT_KV_ELECTION_TIMEOUT_MS", "fast");
 
-    assertThat(run(Map.of())).isEqualTo(KvMain.USAGE);
+    assertThat(run(Map.of())).isEqualTo(ServerMain.USAGE);
     assertThat(text(err))
         .contains(
             "--election-timeout-ms is 'fast'; expected 10 to 600000 (--election-timeout-ms"
@@ -442,9 +451,10 @@ class KvMainTest {
     "::, ::, 0",
   })
   void a_member_may_listen_elsewhere_than_others_reach_it(String bind, String host, int port) {
-    assertThat(run(Map.of("--bind", bind))).as(text(err)).isEqualTo(KvMain.STOPPED);
+    assertThat(run(Map.of("--bind", bind))).as(text(err)).isEqualTo(ServerMain.STOPPED);
 
-    assertThat(started.get().peers()).isEqualTo(new PeerPort(host, port, null));
+    assertThat(started.get().peers().getBindHost()).isEqualTo(host);
+    assertThat(started.get().peers().getBindPort()).isEqualTo(port);
   }
 
   @ParameterizedTest
@@ -460,7 +470,7 @@ class KvMainTest {
         "--tls-cert|n1.crt|--tls-key and --tls-ca missing: TLS needs --tls-cert, --tls-key",
       })
   void a_wrong_address_and_half_of_tls_are_refused(String option, String value, String message) {
-    assertThat(run(Map.of(option, value))).isEqualTo(KvMain.USAGE);
+    assertThat(run(Map.of(option, value))).isEqualTo(ServerMain.USAGE);
 
     assertThat(text(err)).contains(message);
   }
@@ -470,7 +480,7 @@ class KvMainTest {
     Map<String, String> pods =
         Map.of("--id", "kv-3", "--members", "kv-0,kv-1", "--address-pattern", "{id}.kv:7101");
 
-    assertThat(run(pods)).isEqualTo(KvMain.STOPPED);
+    assertThat(run(pods)).isEqualTo(ServerMain.STOPPED);
 
     assertThat(started.get().raft().getMembers())
         .containsExactly(new Member("kv-0", "kv-0.kv", 7101), new Member("kv-1", "kv-1.kv", 7101));
@@ -480,7 +490,7 @@ class KvMainTest {
   void files_for_tls_have_to_be_there() {
     Map<String, String> tls = Map.of("--tls-cert", "no", "--tls-key", "no", "--tls-ca", "no");
 
-    assertThat(run(tls)).isEqualTo(KvMain.USAGE);
+    assertThat(run(tls)).isEqualTo(ServerMain.USAGE);
     assertThat(text(err)).contains("--tls-cert is 'no': there is no such file; 'raftctl certs'");
   }
 
@@ -490,17 +500,23 @@ class KvMainTest {
     VALID.forEach((option, value) -> arguments.addAll(List.of(option, value)));
 
     int code =
-        KvMain.run(
+        ServerMain.run(
+            new KvProgram(),
             arguments.toArray(String[]::new),
             environment,
             new PrintStream(out, true, StandardCharsets.UTF_8),
             new PrintStream(err, true, StandardCharsets.UTF_8),
             options -> "the directory is somebody else's");
 
-    assertThat(code).isEqualTo(KvMain.FAILED);
+    assertThat(code).isEqualTo(ServerMain.FAILED);
     assertThat(text(err))
         .isEqualTo(String.format(Locale.ROOT, "raft-kv: the directory is somebody else's%n"));
     assertThat(text(out)).isEmpty();
+  }
+
+  static List<NumberFlag> numberFlags() {
+    return Stream.concat(Stream.of(Setting.values()).map(Setting::flag), KvProgram.FLAGS.stream())
+        .toList();
   }
 
   private int run(Map<String, String> changes) {
@@ -512,13 +528,15 @@ class KvMainTest {
   }
 
   private int run(List<String> arguments) {
-    return KvMain.run(
+    return ServerMain.run(
+        new KvProgram(),
         arguments.toArray(String[]::new),
         environment,
         new PrintStream(out, true, StandardCharsets.UTF_8),
         new PrintStream(err, true, StandardCharsets.UTF_8),
         options -> {
-          started.set(options);
+          started.set(options.options());
+          limits = options.application();
           return null;
         });
   }

@@ -10,6 +10,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.SnapshotWriter;
 import io.vertxraft.examples.kv.KvReply.Status;
+import io.vertxraft.server.impl.http.Problem;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

@@ -110,7 +110,7 @@ class SnapshotsIT extends ProcessStory {
   // --- the tools of the stories -----------------------------------------------------------------
 
   private void takeSnapshot() throws IOException {
-    Answer answer = running.get("n1").http().call("POST", KvAdmin.SNAPSHOT_PATH, new byte[0]);
+    Answer answer = running.get("n1").http().call("POST", "/admin/snapshot", new byte[0]);
     assertThat(answer.status()).as(answer.text()).isEqualTo(200);
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertx.core.Future;
 import io.vertxraft.Member;
 import io.vertxraft.RaftOptions;
+import io.vertxraft.server.impl.StartTrouble;
 import io.vertxraft.testkit.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -107,7 +108,7 @@ class StartTroubleTest {
                 .<Throwable>map(started -> null)
                 .recover(Future::succeededFuture));
     assertThat(cause).as("trouble").isNotNull();
-    return StartTrouble.describe(cause, options);
+    return StartTrouble.describe(cause, options.shared());
   }
 
   private Path data() {

@@ -1,0 +1,139 @@
+package io.vertxraft.server.impl.cli;
+
+import static io.vertxraft.server.impl.cli.TextFlags.add;
+import static io.vertxraft.server.impl.cli.TextFlags.addPath;
+
+import io.vertx.core.net.PemKeyCertOptions;
+import io.vertx.core.net.PemTrustOptions;
+import io.vertxraft.Member;
+import io.vertxraft.grpc.GrpcTransportOptions;
+import io.vertxraft.options.OptionText;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** Declares and reads the options of the peer port. */
+final class PeerArguments {
+  static final String BIND = "--bind";
+  static final String TLS_CERT = "--tls-cert";
+  static final String TLS_KEY = "--tls-key";
+  static final String TLS_CA = "--tls-ca";
+
+  /** {@code 0.0.0.0:7101}, {@code 0.0.0.0}, {@code :7101}, {@code [::]:7101} or {@code ::}. */
+  private static final Pattern ADDRESS =
+      Pattern.compile(
+          "(?<host>\\[[^\\]]*\\]|[^:\\[\\]]*|[^:\\[\\]]*(?::[^:\\[\\]]*){2,})(?::(?<port>[^:]*))?");
+
+  private static final Pattern PORT = Pattern.compile("(?<host>)(?<port>\\d+)");
+
+  private PeerArguments() {}
+
+  /** Adds the options for the peer listener. */
+  static void addTo(CommandSpec spec) {
+    add(
+        spec,
+        BIND,
+        "<host:port>",
+        false,
+        "The listen address for peers, if it differs from the advertised address in"
+            + " --members, as in a container or behind NAT. Either host or port may be"
+            + " omitted. Default: as in --members.");
+    addPath(
+        spec,
+        TLS_CERT,
+        "<file>",
+        false,
+        "This member's PEM certificate for TLS between members; enable TLS on all"
+            + " members or none. 'raftctl certs' creates these files. A replaced file is"
+            + " reloaded without a restart. Default: none, plain text.");
+    addPath(
+        spec,
+        TLS_KEY,
+        "<file>",
+        false,
+        "The private key of --tls-cert in PEM form. Default: none.");
+    addPath(
+        spec, TLS_CA, "<file>", false, "The trusted CA certificate in PEM form. Default: none.");
+  }
+
+  /**
+   * Returns the settings of the peer listener.
+   *
+   * @throws IllegalArgumentException naming the option, its value and the remedy
+   */
+  static GrpcTransportOptions parse(GivenOptions given) {
+    GrpcTransportOptions options = new GrpcTransportOptions();
+    applyTls(given, options);
+    String typed = given.text(BIND, "").strip();
+    if (typed.isEmpty()) {
+      return options;
+    }
+    Matcher parts = (typed.matches("\\d+") ? PORT : ADDRESS).matcher(typed);
+    String host = parts.matches() ? parts.group("host") : "*";
+    int port =
+        parts.matches() && parts.group("port") != null ? HostAndPort.port(parts.group("port")) : 0;
+    boolean hasWrongPort = parts.matches() && parts.group("port") != null && port == 0;
+    if (hasWrongPort || host.equals("*") || !OptionText.isHost(host)) {
+      throw new IllegalArgumentException(
+          String.format(
+              Locale.ROOT,
+              "%s is '%s'; expected host:port, host or port, such as 0.0.0.0:7101",
+              BIND,
+              typed));
+    }
+    return options.setBindHost(host.isEmpty() ? null : HostAndPort.plain(host)).setBindPort(port);
+  }
+
+  private static void applyTls(GivenOptions given, GrpcTransportOptions options) {
+    List<String> all = List.of(TLS_CERT, TLS_KEY, TLS_CA);
+    List<String> missing = all.stream().filter(option -> given.text(option, null) == null).toList();
+    if (missing.size() == all.size()) {
+      return;
+    }
+    if (!missing.isEmpty()) {
+      throw new IllegalArgumentException(
+          String.format(
+              Locale.ROOT,
+              "%s missing: TLS needs %s; 'raftctl certs' creates these files",
+              String.join(" and ", missing),
+              String.join(", ", all)));
+    }
+    options
+        .setKeyCertOptions(
+            new PemKeyCertOptions()
+                .setCertPath(file(given, TLS_CERT))
+                .setKeyPath(file(given, TLS_KEY)))
+        .setTrustOptions(new PemTrustOptions().addCertPath(file(given, TLS_CA)));
+  }
+
+  private static String file(GivenOptions given, String option) {
+    return given.readableFile(option, "'raftctl certs' creates one").toString();
+  }
+
+  /**
+   * Checks that HTTP and peers use different addresses. Vert.x would let two servers in one process
+   * share an address, each receiving half of the connections.
+   *
+   * @throws IllegalArgumentException if the addresses overlap
+   */
+  static void requireFree(
+      HostAndPort http, GrpcTransportOptions peers, String id, List<Member> members) {
+    for (Member member : members) {
+      boolean isSelf = member.getNodeId().equals(id);
+      String host = isSelf && peers.getBindHost() != null ? peers.getBindHost() : member.getHost();
+      int port = isSelf && peers.getBindPort() != 0 ? peers.getBindPort() : member.getPort();
+      if (port == http.port() && http.overlaps(host)) {
+        boolean isBind = isSelf && (peers.getBindHost() != null || peers.getBindPort() != 0);
+        throw new IllegalArgumentException(
+            String.format(
+                Locale.ROOT,
+                "--http is '%s', which %s assigns to the peer port of %s: choose another port",
+                http.text(),
+                isBind ? BIND : "--members",
+                member.getNodeId()));
+      }
+    }
+  }
+}

@@ -1,0 +1,36 @@
+package io.vertxraft.server.impl.cli;
+
+import io.vertxraft.server.impl.config.ServerOptions;
+import picocli.CommandLine.Model.CommandSpec;
+
+/**
+ * The command line of one kind of server.
+ *
+ * @param <A> the application that it configures
+ */
+public interface Program<A> {
+  /**
+   * Returns the command's name. It also gives the prefix of the environment variables: {@code
+   * raft-kv} reads {@code RAFT_KV_*}.
+   */
+  String name();
+
+  /** Returns the first sentence of the help. */
+  String description();
+
+  /** Returns the default of {@code --serve-clients}. */
+  default boolean servesClientsByDefault() {
+    return false;
+  }
+
+  /** Declares further flags, with {@link NumberFlag} and {@link TextFlags}. */
+  default void addFlags(CommandSpec spec) {}
+
+  /**
+   * Reads the program's own flags. Must not start anything.
+   *
+   * @param options the shared options; {@code raft()} and {@code peers()} may be adjusted
+   * @throws IllegalArgumentException naming the option, its value and what is allowed
+   */
+  A configure(ServerOptions options, GivenOptions given);
+}

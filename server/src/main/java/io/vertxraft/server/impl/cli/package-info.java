@@ -1,0 +1,2 @@
+/** The command line of a standalone server. */
+package io.vertxraft.server.impl.cli;

@@ -1,0 +1,56 @@
+package io.vertxraft.server.impl.config;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.netty.util.NetUtil;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds the ports that other machines can reach without authentication or encryption. */
+public final class Exposure {
+  private Exposure() {}
+
+  /** Returns a warning with its remedy for each unprotected port. */
+  public static List<String> warnings(ServerOptions options) {
+    List<String> warnings = new ArrayList<>();
+    HttpOptions http = options.http();
+    if (!isLoopback(http.host()) && http.access().getCredentialsFile() == null) {
+      warnings.add(
+          format(
+              "The HTTP port %s has no access control: anyone who can reach it can read and change"
+                  + " all data%s. Set --credentials and --http-tls-cert%s.",
+              http.address(),
+              http.adminActions() ? " and remove members" : "",
+              http.adminActions() ? ", or at least --admin-actions=false" : ""));
+    } else if (!isLoopback(http.host()) && http.tls() == null) {
+      warnings.add(
+          format(
+              "The HTTP port %s has no TLS: tokens and data cross the network in plain text. Set"
+                  + " --http-tls-cert and --http-tls-key.",
+              http.address()));
+    }
+    if (!isLoopback(options.peerBindHost()) && options.peers().getKeyCertOptions() == null) {
+      warnings.add(
+          "The peer port has no TLS: anyone who can reach it can act as a member, without"
+              + " credentials. Set --tls-cert, --tls-key and --tls-ca.");
+    }
+    return List.copyOf(warnings);
+  }
+
+  /** Returns whether a host is {@code localhost} or a loopback address. Does no DNS lookup. */
+  public static boolean isLoopback(String host) {
+    InetAddress literal = literal(host);
+    return "localhost".equalsIgnoreCase(host) || (literal != null && literal.isLoopbackAddress());
+  }
+
+  /** Parses an IP address, with or without brackets; returns null for a name. */
+  public static InetAddress literal(String host) {
+    if (host == null) {
+      return null;
+    }
+    boolean bracketed = host.startsWith("[") && host.endsWith("]");
+    return NetUtil.createInetAddressFromIpAddressString(
+        bracketed ? host.substring(1, host.length() - 1) : host);
+  }
+}

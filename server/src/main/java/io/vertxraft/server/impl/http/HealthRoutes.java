@@ -1,0 +1,70 @@
+package io.vertxraft.server.impl.http;
+
+import io.vertx.core.Handler;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.healthchecks.CheckResult;
+import io.vertx.ext.healthchecks.HealthChecks;
+import io.vertx.ext.healthchecks.Status;
+import io.vertx.ext.web.RoutingContext;
+import io.vertxraft.RaftNode;
+import io.vertxraft.console.AccessRole;
+import io.vertxraft.metrics.RaftHealth;
+
+/**
+ * Serves {@code /health} (readiness: up while the node serves reads and writes, until shutdown
+ * begins) and {@code /health/live} (liveness: up unless a restart is required). Both need no
+ * credentials, but give details only to callers with a role.
+ */
+final class HealthRoutes implements Handler<RoutingContext> {
+  private static final long TIMEOUT_MS = 2_000;
+
+  private final RaftNode node;
+  private final Responses responses;
+  private final RoleCheck roles;
+  private final HealthChecks checks;
+  private final HealthChecks life;
+
+  HealthRoutes(Vertx vertx, RaftNode node, Responses responses, RoleCheck roles) {
+    this.roles = roles;
+    this.node = node;
+    this.responses = responses;
+    this.checks =
+        HealthChecks.create(vertx).register("raft", TIMEOUT_MS, RaftHealth.readiness(node));
+    this.life = HealthChecks.create(vertx).register("raft", TIMEOUT_MS, RaftHealth.liveness(node));
+  }
+
+  /** Reports down from now on, regardless of the node's state. */
+  void retire() {
+    String explanation = node.nodeId() + " is shutting down: use another member";
+    checks.register(
+        "serving",
+        promise -> promise.complete(Status.KO(new JsonObject().put("explanation", explanation))));
+  }
+
+  @Override
+  public void handle(RoutingContext context) {
+    answer(checks, context);
+  }
+
+  /** Answers {@code /health/live}. */
+  void live(RoutingContext context) {
+    answer(life, context);
+  }
+
+  private void answer(HealthChecks asked, RoutingContext context) {
+    asked
+        .checkStatus()
+        .onComplete(
+            result -> {
+              boolean isUp = CheckResult.isUp(result);
+              String outcome = isUp ? "UP" : "DOWN";
+              JsonObject body =
+                  roles.has(context.request(), AccessRole.MONITOR)
+                      ? result.toJson()
+                      : new JsonObject().put("status", outcome);
+              responses.json(context.request(), isUp ? 200 : 503, body.put("outcome", outcome));
+            },
+            context::fail);
+  }
+}

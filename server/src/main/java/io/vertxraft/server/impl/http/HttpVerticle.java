@@ -1,0 +1,345 @@
+package io.vertxraft.server.impl.http;
+
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.netty.handler.codec.http.TooLongHttpHeaderException;
+import io.netty.handler.codec.http.TooLongHttpLineException;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.net.SocketAddress;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import io.vertxraft.RaftNode;
+import io.vertxraft.console.AccessRole;
+import io.vertxraft.console.RaftConsole;
+import io.vertxraft.console.RaftConsoleBuilder;
+import io.vertxraft.console.RaftConsoleOptions;
+import io.vertxraft.metrics.RaftMetrics;
+import io.vertxraft.metrics.RaftMetricsOptions;
+import io.vertxraft.options.OwnHost;
+import io.vertxraft.server.impl.config.Exposure;
+import io.vertxraft.server.impl.config.HttpOptions;
+import io.vertxraft.server.impl.config.ServerOptions;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** Serves HTTP on a dedicated context. */
+public final class HttpVerticle extends VerticleBase {
+  /** Fits a query with two keys of 1 KiB whose every byte is percent-encoded. */
+  private static final int REQUEST_LINE_BYTES_MAX = 8 * 1024;
+
+  /** Requests in flight at shutdown are aborted after this time. */
+  private static final long SHUTDOWN_GRACE_MS = 5_000;
+
+  private static final long LOOK_INTERVAL_MS = 10_000;
+
+  private final ServerOptions options;
+  private final HttpApplication application;
+  private final String dataPath;
+  private final HttpSecurity security;
+  private final RaftNode node;
+  private final PrometheusMeterRegistry registry;
+  private final StatusCache status;
+  private final Responses responses;
+  private final ConnectionLimit limit;
+  private final Map<HttpConnection, ConnectionLimit.Place> places = new HashMap<>();
+  private final IdleConnections idle = new IdleConnections();
+  private BlockingWork blocking;
+  private RoleCheck roles;
+  private HealthRoutes health;
+  private RaftMetrics metrics;
+  private RaftConsole console;
+  private HttpServer server;
+  private boolean retiring;
+  private boolean refusing;
+
+  /** Creates a verticle for a started node. It does not close {@code security}. */
+  public HttpVerticle(
+      ServerOptions options,
+      HttpApplication application,
+      HttpSecurity security,
+      RaftNode node,
+      PrometheusMeterRegistry registry) {
+    this.application = application;
+    this.dataPath = application.paths().stream().findFirst().orElse(null);
+    this.security = security;
+    this.options = options;
+    this.node = node;
+    this.registry = registry;
+    this.status = new StatusCache(node);
+    this.responses = new Responses(status);
+    this.limit = new ConnectionLimit(options.http().connectionsMax());
+  }
+
+  /** Returns the bound port. */
+  public int port() {
+    return server.actualPort();
+  }
+
+  @Override
+  public Future<?> start() {
+    HttpOptions http = options.http();
+    blocking = new BlockingWork(vertx);
+    roles = new RoleCheck(vertx, security.access());
+    server =
+        vertx
+            .createHttpServer(httpOptions())
+            .connectionHandler(this::connected)
+            .invalidRequestHandler(this::invalid)
+            .requestHandler(checked(routes()));
+    vertx.setPeriodic(LOOK_INTERVAL_MS, id -> limit.look());
+    vertx.setPeriodic(
+        http.idleTimeoutMs() / IdleConnections.CHECKS_PER_TIMEOUT, id -> idle.check());
+    // Each scrape takes its own sample, so the timer is not needed.
+    return RaftMetrics.bind(vertx, node, registry, new RaftMetricsOptions().setSampleIntervalMs(0))
+        .compose(
+            bound -> {
+              metrics = bound;
+              return status.start(vertx);
+            })
+        .compose(started -> blocking.run(() -> OwnHost.listenable(http.host())))
+        .compose(host -> server.listen(http.port(), host))
+        .recover(cause -> Future.failedFuture(new ListenException(http.address(), cause)))
+        .compose(
+            listening ->
+                security.certificate() == null
+                    ? Future.succeededFuture()
+                    : security.certificate().attach(listening));
+  }
+
+  /**
+   * Starts draining: {@code /health} reports down, and clients are asked to reconnect. Requests are
+   * still served.
+   */
+  public void retire() {
+    context.runOnContext(
+        v -> {
+          retiring = true;
+          health.retire();
+        });
+  }
+
+  /** Rejects data requests from now on, so that the remaining clients fail over. */
+  public void refuse() {
+    context.runOnContext(v -> refusing = true);
+  }
+
+  @Override
+  public Future<?> stop() {
+    status.stop();
+    metrics.close();
+    long graceTimer = vertx.setTimer(SHUTDOWN_GRACE_MS, id -> idle.abortAll());
+    return console
+        .close()
+        .eventually(() -> server.shutdown(SHUTDOWN_GRACE_MS, TimeUnit.MILLISECONDS))
+        .eventually(blocking::close)
+        .andThen(closed -> vertx.cancelTimer(graceTimer));
+  }
+
+  private HttpServerOptions httpOptions() {
+    HttpServerOptions http =
+        new HttpServerOptions()
+            .setMaxInitialLineLength(REQUEST_LINE_BYTES_MAX)
+            .setHttp2ClearTextEnabled(false);
+    if (security.certificate() != null) {
+      security.certificate().applyTo(http);
+    }
+    return http;
+  }
+
+  /** Data requests have their own router, so that no spelling of a path can skip the role check. */
+  private Handler<HttpServerRequest> routes() {
+    HttpServices services =
+        new HttpServices(vertx, node, registry, status, responses, options.http().adminActions());
+    Router data = Router.router(vertx);
+    application.addRoutes(data, services);
+    addFallbacks(data);
+    Router operations = operations(services);
+    return request -> {
+      if (!isData(request)) {
+        operations.handle(request);
+      } else if (roles.admits(request, application.roleFor(request))) {
+        data.handle(request);
+      }
+    };
+  }
+
+  private boolean isData(HttpServerRequest request) {
+    String path = request.path();
+    return dataPath != null
+        && path.startsWith(dataPath)
+        && (path.length() == dataPath.length() || path.charAt(dataPath.length()) == '/');
+  }
+
+  private Router operations(HttpServices services) {
+    Router router = Router.router(vertx);
+    health = new HealthRoutes(vertx, node, responses, roles);
+    readOnly(router, "/health", health);
+    readOnly(router, "/health/live", health::live);
+    readOnly(router, "/metrics", roles.require(AccessRole.MONITOR, this::scrape));
+    Handler<RoutingContext> snapshot =
+        services.adminActions()
+            ? new SnapshotRoute(vertx, node, responses)
+            : context -> reject(context, 403, "admin actions are turned off by --admin-actions");
+    router.route(SnapshotRoute.PATH).handler(roles.require(AccessRole.ADMIN, snapshot));
+    console = console(services);
+    router.route("/raft/*").subRouter(console.router());
+    addFallbacks(router);
+    return router;
+  }
+
+  private RaftConsole console(HttpServices services) {
+    RaftConsoleBuilder builder =
+        RaftConsole.builder(vertx, node)
+            .options(new RaftConsoleOptions().setAllowedHosts(options.http().allowedHosts()))
+            .accessControl(security.access())
+            .auditFile(options.auditFile())
+            .securityWarnings(this::warnings);
+    if (services.adminActions()) {
+      builder.enableActions(security.access());
+    }
+    application.extendConsole(builder, services);
+    return builder.build();
+  }
+
+  private List<String> warnings() {
+    List<String> all = new ArrayList<>(Exposure.warnings(options));
+    if (security.certificate() != null) {
+      all.addAll(security.certificate().warnings());
+    }
+    return all;
+  }
+
+  private void addFallbacks(Router router) {
+    List<String> paths = new ArrayList<>(application.paths());
+    paths.addAll(List.of("/health", "/metrics", "/raft/"));
+    String unknown = "unknown path; use " + String.join(", ", paths) + " or " + SnapshotRoute.PATH;
+    router
+        .route()
+        .handler(roles.require(AccessRole.MONITOR, context -> reject(context, 404, unknown)));
+    router
+        .route()
+        .failureHandler(context -> responses.problem(context.request(), problemOf(context)));
+    // The router reports these for a path that it cannot decode, bypassing failure handlers.
+    router.errorHandler(400, context -> reject(context, 400, "the path cannot be decoded"));
+  }
+
+  private void reject(RoutingContext context, int code, String message) {
+    responses.problem(context.request(), Problem.rejected(code, message));
+  }
+
+  private Handler<HttpServerRequest> checked(Handler<HttpServerRequest> next) {
+    RequestCheck check = new RequestCheck(options.http().allowedHosts());
+    return request -> {
+      idle.began(request);
+      if (retiring) {
+        request.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
+      }
+      RequestCheck.Refusal refusal = check.check(request);
+      if (refusal == null) {
+        if (isLetIn(request)) {
+          next.handle(request);
+        }
+        return;
+      }
+      responses.problem(request, refusal.problem());
+      if (refusal.isFinal()) {
+        request.connection().close();
+      }
+    };
+  }
+
+  private static Problem problemOf(RoutingContext context) {
+    int code = context.statusCode();
+    return code >= 400 && code < 500
+        ? Problem.rejected(code, "malformed request")
+        : Problem.of(context.failure());
+  }
+
+  private void readOnly(Router router, String path, Handler<RoutingContext> handler) {
+    router.route(HttpMethod.GET, path).handler(handler);
+    router.route(HttpMethod.HEAD, path).handler(handler);
+    router
+        .route(path)
+        .handler(context -> responses.methodNotAllowed(context.request(), "GET, HEAD"));
+  }
+
+  /** Rendering takes milliseconds, so it runs off the event loop. */
+  private void scrape(RoutingContext context) {
+    metrics
+        .refresh()
+        .compose(sampled -> blocking.run(registry::scrape))
+        .onComplete(
+            text -> {
+              context
+                  .response()
+                  .putHeader(HttpHeaders.CONTENT_TYPE, "text/plain; version=0.0.4; charset=utf-8");
+              responses.bytes(context.request(), 200, Buffer.buffer(text));
+            },
+            context::fail);
+  }
+
+  private void connected(HttpConnection connection) {
+    connection.closeHandler(
+        closed -> {
+          idle.closed(connection);
+          ConnectionLimit.Place place = places.remove(connection);
+          if (place != null) {
+            limit.left(place);
+          }
+        });
+    idle.opened(connection);
+    SocketAddress peer = connection.remoteAddress();
+    String from = peer == null ? "an unknown address" : peer.hostAddress();
+    places.put(connection, limit.arrived(from, connection::close));
+  }
+
+  /** Returns whether the request is admitted; otherwise sends the rejection. */
+  private boolean isLetIn(HttpServerRequest request) {
+    boolean isData = isData(request);
+    ConnectionLimit.Place place = places.get(request.connection());
+    HttpServerResponse response = request.response();
+    String refusal = null;
+    if (isData && refusing) {
+      refusal = node.nodeId() + " is shutting down: use another member";
+    } else if (place != null
+        && !limit.begins(place, isData, () -> response.ended() || response.closed())) {
+      refusal =
+          String.format(
+              Locale.ROOT,
+              "%d requests are pending, the limit of --http-connections-max; retry with backoff",
+              options.http().connectionsMax());
+    }
+    if (refusal != null) {
+      response.putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
+      responses.problem(request, Problem.rejected(503, refusal));
+    }
+    return refusal == null;
+  }
+
+  /** Responds to a request that is not valid HTTP, and closes the connection. */
+  private void invalid(HttpServerRequest request) {
+    Throwable cause = request.decoderResult().cause();
+    int code = 400;
+    if (cause instanceof TooLongHttpLineException) {
+      code = 414;
+    } else if (cause instanceof TooLongHttpHeaderException) {
+      code = 431;
+    }
+    String message = cause == null ? "not an HTTP request" : String.valueOf(cause.getMessage());
+    responses.problem(request, Problem.rejected(code, "malformed request: " + message));
+    request.connection().close();
+  }
+}

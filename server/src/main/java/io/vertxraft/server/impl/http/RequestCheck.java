@@ -1,0 +1,106 @@
+package io.vertxraft.server.impl.http;
+
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
+import io.vertx.core.net.HostAndPort;
+import io.vertx.core.net.SocketAddress;
+import io.vertxraft.server.impl.config.Exposure;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/**
+ * Rejects requests before routing: those with ambiguous framing or an ambiguous host (RFC 9112, 3.2
+ * and 6.1), and DNS rebinding attempts.
+ */
+final class RequestCheck {
+  private static final Set<String> PROBES = Set.of("/health", "/health/live", "/metrics");
+
+  private final Set<String> allowedHosts = new HashSet<>();
+
+  /**
+   * Creates a check.
+   *
+   * @param allowedHosts accepted {@code Host} values; if empty, any name is accepted except over
+   *     loopback
+   */
+  RequestCheck(List<String> allowedHosts) {
+    allowedHosts.forEach(host -> this.allowedHosts.add(host.toLowerCase(Locale.ROOT)));
+  }
+
+  /**
+   * The rejection of a request.
+   *
+   * @param problem the response
+   * @param isFinal whether the connection must be closed
+   */
+  record Refusal(Problem problem, boolean isFinal) {
+    private static Refusal end(String message) {
+      return new Refusal(Problem.rejected(400, message), true);
+    }
+
+    private static Refusal of(int status, String message) {
+      return new Refusal(Problem.rejected(status, message), false);
+    }
+  }
+
+  /** Checks a request; returns null if it is acceptable. */
+  Refusal check(HttpServerRequest request) {
+    List<String> hosts = request.headers().getAll(HttpHeaders.HOST);
+    if (hosts.size() > 1) {
+      return Refusal.end(
+          String.format(Locale.ROOT, "Host is given %d times; expected once", hosts.size()));
+    }
+    boolean hasHost = hosts.size() == 1 && !hosts.get(0).isBlank();
+    if (!hasHost && request.version() != HttpVersion.HTTP_1_0) {
+      return Refusal.end("Host is missing: HTTP/1.1 requires it");
+    }
+    String coding = request.getHeader(HttpHeaders.TRANSFER_ENCODING);
+    if (coding != null && !coding.trim().equalsIgnoreCase("chunked")) {
+      return Refusal.end(
+          String.format(Locale.ROOT, "Transfer-Encoding is '%s'; expected chunked", coding));
+    }
+    String expectation = request.getHeader(HttpHeaders.EXPECT);
+    if (expectation != null && !expectation.equalsIgnoreCase("100-continue")) {
+      return Refusal.of(
+          417, String.format(Locale.ROOT, "Expect is '%s'; expected 100-continue", expectation));
+    }
+    String path = request.path();
+    if (path == null || !path.startsWith("/")) {
+      return Refusal.of(
+          400,
+          String.format(
+              Locale.ROOT,
+              "request target is '%s'; expected a path that starts with '/'",
+              request.uri()));
+    }
+    return hasHost ? foreign(request) : null;
+  }
+
+  private Refusal foreign(HttpServerRequest request) {
+    HostAndPort authority = request.authority();
+    if (authority == null) {
+      return Refusal.end(
+          String.format(
+              Locale.ROOT, "Host is '%s'; expected host:port", request.getHeader("Host")));
+    }
+    String host = authority.host().toLowerCase(Locale.ROOT);
+    boolean overLoopback = isLoopback(request.connection().localAddress());
+    boolean allowed =
+        allowedHosts.contains(host)
+            || (overLoopback ? Exposure.isLoopback(host) : allowedHosts.isEmpty());
+    // Probes and scrapers address a pod by its IP, and DNS rebinding needs a name.
+    return allowed || (PROBES.contains(request.path()) && Exposure.literal(host) != null)
+        ? null
+        : Refusal.of(
+            403,
+            String.format(
+                Locale.ROOT, "host '%s' is not allowed here; add it to --allowed-hosts", host));
+  }
+
+  private static boolean isLoopback(SocketAddress local) {
+    return local != null && local.isInetSocket() && Exposure.isLoopback(local.hostAddress());
+  }
+}

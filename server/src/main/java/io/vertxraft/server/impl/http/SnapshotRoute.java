@@ -1,0 +1,88 @@
+package io.vertxraft.server.impl.http;
+
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
+import io.vertxraft.RaftException;
+import io.vertxraft.RaftNode;
+import io.vertxraft.SnapshotOutcome;
+import io.vertxraft.SnapshotResult;
+import io.vertxraft.console.impl.access.CrossSite;
+import java.util.Locale;
+
+/** The resource {@code /admin/snapshot}: a POST takes a snapshot of this member's state. */
+final class SnapshotRoute implements Handler<RoutingContext> {
+  static final String PATH = "/admin/snapshot";
+
+  /** A longer snapshot continues after the response, because clients and proxies time out. */
+  private static final long ANSWER_AFTER_MS = 20_000;
+
+  private final Vertx vertx;
+  private final RaftNode node;
+  private final Responses responses;
+
+  SnapshotRoute(Vertx vertx, RaftNode node, Responses responses) {
+    this.vertx = vertx;
+    this.node = node;
+    this.responses = responses;
+  }
+
+  @Override
+  public void handle(RoutingContext context) {
+    HttpServerRequest request = context.request();
+    if (!request.method().equals(HttpMethod.POST)) {
+      responses.methodNotAllowed(request, "POST");
+    } else if (CrossSite.whyForeign(request) != null) {
+      responses.problem(
+          request, Problem.rejected(403, "cross-origin snapshot requests are not allowed"));
+    } else {
+      snapshot(request);
+    }
+  }
+
+  private void snapshot(HttpServerRequest request) {
+    Future<SnapshotResult> taken = node.snapshot();
+    long timer =
+        vertx.setTimer(
+            ANSWER_AFTER_MS,
+            id ->
+                responses.json(
+                    request,
+                    202,
+                    new JsonObject()
+                        .put("outcome", "SAVING")
+                        .put(
+                            "detail",
+                            "the snapshot is still in progress; see /raft/ for its result")));
+    taken.onComplete(
+        result -> {
+          vertx.cancelTimer(timer);
+          answer(request, result);
+        },
+        failure -> {
+          vertx.cancelTimer(timer);
+          responses.problem(request, problemOf(failure));
+        });
+  }
+
+  private void answer(HttpServerRequest request, SnapshotResult result) {
+    if (result.getOutcome() == SnapshotOutcome.TAKEN) {
+      responses.json(request, 200, result.toJson());
+    } else {
+      responses.problem(
+          request,
+          Problem.rejected(
+              409, String.format(Locale.ROOT, "%s: %s", result.getOutcome(), result.getDetail())));
+    }
+  }
+
+  /** Maps a failure to a response. No failure leaves a new snapshot or any other change. */
+  private static Problem problemOf(Throwable failure) {
+    int status = failure instanceof RaftException ? 503 : 500;
+    return Problem.rejected(status, "no snapshot was taken: " + failure.getMessage());
+  }
+}
