@@ -51,6 +51,11 @@ public abstract class DelegatingStateMachine implements StateMachine {
   }
 
   @Override
+  public Changes changes(Buffer query, long fromIndex, int bytesMax) {
+    return delegate.changes(query, fromIndex, bytesMax);
+  }
+
+  @Override
   public Future<Long> durableAppliedIndex() {
     return delegate.durableAppliedIndex();
   }

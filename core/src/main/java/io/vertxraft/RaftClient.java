@@ -10,7 +10,7 @@ import io.vertxraft.runtime.RaftNodes;
 import io.vertxraft.spi.ClientChannel;
 
 /**
- * A non-blocking client of a Raft group, for callers that are not members.
+ * A non-blocking client of a Raft group: remote, or {@linkplain RaftNode#client on a member}.
  *
  * <p>The client discovers the leader through any member, follows leader and membership changes, and
  * retries unanswered requests. Commands are applied exactly once: the client opens a session
@@ -98,6 +98,31 @@ public interface RaftClient extends RaftCommands {
   @GenIgnore(GenIgnore.PERMITTED_TYPE)
   default ReadStream<StateUpdate> follow(Buffer query) {
     return RaftNodes.follow(this, query);
+  }
+
+  /**
+   * Returns the current state followed by the events that match a query, like {@link
+   * RaftNode#watch(Buffer)}. After a failover it continues on another member, without going back in
+   * time. The stream fails and ends like {@link #committed}, and fails if the state machine throws.
+   *
+   * @param query passed to {@link StateMachine#query} and {@link StateMachine#changes}; must not be
+   *     modified
+   */
+  @GenIgnore(GenIgnore.PERMITTED_TYPE)
+  default ReadStream<WatchUpdate> watch(Buffer query) {
+    return RaftNodes.watch(this, query);
+  }
+
+  /**
+   * Resumes a {@linkplain #watch(Buffer) watch}, like {@link RaftNode#watch(Buffer, long)}.
+   *
+   * @param query as for {@link #watch(Buffer)}
+   * @param fromIndex the first log index of interest: {@link WatchUpdate#currentIndex()} + 1
+   * @throws IllegalArgumentException if {@code fromIndex} is less than 1
+   */
+  @GenIgnore(GenIgnore.PERMITTED_TYPE)
+  default ReadStream<WatchUpdate> watch(Buffer query, long fromIndex) {
+    return RaftNodes.watch(this, query, fromIndex);
   }
 
   /** Waits for the calls in flight, then closes the sessions and connections. Idempotent. */

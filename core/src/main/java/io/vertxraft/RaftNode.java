@@ -2,6 +2,8 @@ package io.vertxraft;
 
 import io.vertx.codegen.annotations.GenIgnore;
 import io.vertx.codegen.annotations.VertxGen;
+import io.vertx.core.Deployable;
+import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -13,6 +15,7 @@ import io.vertxraft.spi.ClientRequest;
 import io.vertxraft.spi.RaftStorage;
 import io.vertxraft.spi.Transport;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * A member of a Raft group.
@@ -97,6 +100,45 @@ public interface RaftNode extends RaftCommands {
   /** Calls {@link #session(SessionOptions)} with default options. */
   default Future<RaftSession> session() {
     return session(new SessionOptions());
+  }
+
+  /**
+   * Creates a client that calls this member directly. Its commands are applied exactly once, in a
+   * session that opens on demand and is replaced when it expires. Calls are retried until their
+   * deadline, so they wait for the node to start and for a leader to be elected.
+   *
+   * <p>The client is closed with the node, and with the calling verticle.
+   *
+   * @param options the timeouts and limits of its session
+   * @throws IllegalArgumentException if an option is invalid
+   */
+  default RaftClient client(SessionOptions options) {
+    throw new UnsupportedOperationException("this node does not support local clients");
+  }
+
+  /** Calls {@link #whileLeader(Function, DeploymentOptions)} with default options. */
+  @GenIgnore(GenIgnore.PERMITTED_TYPE)
+  default LeaderTask whileLeader(Function<Long, Deployable> verticleOfTerm) {
+    return whileLeader(verticleOfTerm, new DeploymentOptions());
+  }
+
+  /**
+   * Deploys a verticle whenever this member is a serving leader, including now, and undeploys it
+   * when the leadership ends. The next verticle starts only after the previous one has stopped. A
+   * failed start is logged, and retried with backoff while the leadership lasts. The task ends with
+   * the node, and with the calling verticle.
+   *
+   * <p>A deposed leader learns of it late, so the verticles of two members can overlap. Fence their
+   * commands with {@link ApplyOptions#setExpectedTerm}.
+   *
+   * @param verticleOfTerm creates a verticle for the leader's term; called on the caller's context
+   * @param options the options of each deployment; copied
+   * @throws IllegalArgumentException if the options ask for more than one instance
+   */
+  @GenIgnore(GenIgnore.PERMITTED_TYPE)
+  default LeaderTask whileLeader(
+      Function<Long, Deployable> verticleOfTerm, DeploymentOptions options) {
+    throw new UnsupportedOperationException("this node does not support leader tasks");
   }
 
   /**
@@ -367,6 +409,41 @@ public interface RaftNode extends RaftCommands {
   }
 
   /**
+   * Returns the current state followed by the events that match a query. Unlike {@link #follow}, it
+   * delivers what the state machine {@linkplain StateMachine#changes reports}, not the commands.
+   * Each call returns a new stream, whose handlers run on the caller's context.
+   *
+   * <p>The first item is the result of a linearizable read of {@code query}, for which the stream
+   * waits until there is a leader. The events after it follow in log order, each once. If the state
+   * machine no longer has some of them, the stream emits the state again and continues from there.
+   * While the log advances without a matching event, it emits a progress item about every second.
+   *
+   * <p>The stream reads on demand and buffers one page. Removing its handler stops it. It ends and
+   * fails like {@link #committed}. It also fails if the state machine throws, if the member has
+   * diverged, and if {@link RaftOptions#getWatchesMax()} other watches are waiting.
+   *
+   * @param query passed to {@link StateMachine#query} and {@link StateMachine#changes}; must not be
+   *     modified
+   */
+  @GenIgnore(GenIgnore.PERMITTED_TYPE)
+  default ReadStream<WatchUpdate> watch(Buffer query) {
+    throw new UnsupportedOperationException("this node does not support watches");
+  }
+
+  /**
+   * Resumes a {@linkplain #watch(Buffer) watch}. It starts with the state only if events from
+   * {@code fromIndex} on are no longer available.
+   *
+   * @param query as for {@link #watch(Buffer)}
+   * @param fromIndex the first log index of interest: {@link WatchUpdate#currentIndex()} + 1
+   * @throws IllegalArgumentException if {@code fromIndex} is less than 1
+   */
+  @GenIgnore(GenIgnore.PERMITTED_TYPE)
+  default ReadStream<WatchUpdate> watch(Buffer query, long fromIndex) {
+    throw new UnsupportedOperationException("this node does not support watches");
+  }
+
+  /**
    * Reads entries from this member's log for inspection, including uncommitted entries that may
    * still be overwritten. Use {@link #committed} to follow applied commands.
    *
@@ -387,7 +464,8 @@ public interface RaftNode extends RaftCommands {
    * Stops the node. It remains a member of the group; use {@link #changeMembership} to remove it.
    * Idempotent.
    *
-   * <p>A leader first transfers leadership if another member can take over, waiting at most two
+   * <p>A leader first undeploys its {@linkplain #whileLeader leader tasks}, waiting at most 10
+   * seconds. It then transfers leadership if another member can take over, waiting at most two
    * election timeouts. New commands and reads are then rejected. Those in flight get one election
    * timeout to complete, after which commands fail with {@link RaftException.Unknown}. The node
    * releases the group's share of storage and transport, but does not close them.

@@ -73,6 +73,9 @@ public class RaftOptions {
   /** Default {@link #getReadsInFlightMax()}: {@value}. */
   public static final int DEFAULT_READS_IN_FLIGHT_MAX = 65_536;
 
+  /** Default {@link #getWatchesMax()}: {@value}. */
+  public static final int DEFAULT_WATCHES_MAX = 10_000;
+
   /** Default {@link #getClockDriftMaxPercent()}: {@value}. */
   public static final int DEFAULT_CLOCK_DRIFT_MAX_PERCENT = 10;
 
@@ -185,6 +188,9 @@ public class RaftOptions {
 
   @NumericOption(min = 1, help = "Pending reads on this member; more are rejected.")
   private int readsInFlightMax = DEFAULT_READS_IN_FLIGHT_MAX;
+
+  @NumericOption(min = 1, help = "Watches waiting for events on this member; more are rejected.")
+  private int watchesMax = DEFAULT_WATCHES_MAX;
 
   @NumericOption(
       max = 100,
@@ -624,6 +630,17 @@ public class RaftOptions {
   /** Sets the {@linkplain #getReadsInFlightMax() limit of reads in flight}. */
   public RaftOptions setReadsInFlightMax(int readsInFlightMax) {
     this.readsInFlightMax = readsInFlightMax;
+    return this;
+  }
+
+  /** Returns the limit on watches waiting on this member; more are rejected as overloaded. */
+  public int getWatchesMax() {
+    return watchesMax;
+  }
+
+  /** Sets the {@linkplain #getWatchesMax() limit on waiting watches}. */
+  public RaftOptions setWatchesMax(int watchesMax) {
+    this.watchesMax = watchesMax;
     return this;
   }
 

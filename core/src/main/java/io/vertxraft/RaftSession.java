@@ -1,7 +1,9 @@
 package io.vertxraft;
 
+import io.vertx.codegen.annotations.Fluent;
 import io.vertx.codegen.annotations.VertxGen;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 
 /**
  * A client session with exactly-once semantics: each command is applied once, regardless of retries
@@ -27,6 +29,38 @@ public interface RaftSession extends RaftCommands {
    * sessions have larger ids, so the id can serve as a fencing token.
    */
   long id();
+
+  /**
+   * Returns for how many milliseconds the session is certain not to time out. Check it immediately
+   * before each action that relies on the session, such as one under a lock. Never blocks.
+   *
+   * <p>The deadline is the session timeout, reduced by {@link
+   * SessionOptions#getClockDriftMaxPercent()}, counted from the sending of the latest command or
+   * keep-alive that was answered. A full session table that evicts sessions can end one earlier.
+   *
+   * @return 0 if the deadline has passed, the session has ended, or the machine has slept or its
+   *     wall clock has jumped since that sending
+   */
+  default long remainingMs() {
+    throw new UnsupportedOperationException("this session does not track its deadline");
+  }
+
+  /** Returns the current state, derived from {@link #remainingMs()}. Never blocks. */
+  default SessionState state() {
+    throw new UnsupportedOperationException("this session does not track its deadline");
+  }
+
+  /**
+   * Sets the handler that receives the current state and then each change, on the caller's context.
+   * After a process pause, other code may run before the handler; {@link #remainingMs()} is correct
+   * immediately.
+   *
+   * @param handler replaces the previous handler; null for none
+   */
+  @Fluent
+  default RaftSession stateHandler(Handler<SessionState> handler) {
+    throw new UnsupportedOperationException("this session does not track its deadline");
+  }
 
   /**
    * Returns a future that completes when the session has ended, by {@link #close()} or by expiry.

@@ -1,5 +1,7 @@
 package io.vertxraft;
 
+import static io.vertxraft.impl.text.Text.format;
+
 import io.vertx.codegen.annotations.DataObject;
 import io.vertx.codegen.json.annotations.JsonGen;
 import io.vertx.core.json.JsonObject;
@@ -36,6 +38,12 @@ public class SessionOptions {
 
   @NumericOption(min = 100, max = 30L * 86_400_000)
   private long keptMs = DEFAULT_KEPT_MS;
+
+  @NumericOption(max = 15L * 86_400_000)
+  private long keepAliveIntervalMs;
+
+  @NumericOption(max = 100)
+  private int clockDriftMaxPercent = RaftOptions.DEFAULT_CLOCK_DRIFT_MAX_PERCENT;
 
   @NumericOption(min = 1, max = 86_400_000)
   private long applyTimeoutMs = DEFAULT_APPLY_TIMEOUT_MS;
@@ -81,6 +89,12 @@ public class SessionOptions {
    */
   public SessionOptions validate() {
     TABLE.validate(this);
+    if (keepAliveIntervalMs > keptMs / 2) {
+      throw new IllegalArgumentException(
+          format(
+              "keepAliveIntervalMs is %d, but must be at most half of keptMs (%d)",
+              keepAliveIntervalMs, keptMs));
+    }
     return this;
   }
 
@@ -95,6 +109,34 @@ public class SessionOptions {
   /** Sets the {@linkplain #getKeptMs() session timeout}. */
   public SessionOptions setKeptMs(long keptMs) {
     this.keptMs = keptMs;
+    return this;
+  }
+
+  /**
+   * Returns the time between the keep-alives of an idle session in milliseconds, at most half of
+   * the session timeout. The default, 0, means a third of it.
+   */
+  public long getKeepAliveIntervalMs() {
+    return keepAliveIntervalMs;
+  }
+
+  /** Sets the {@linkplain #getKeepAliveIntervalMs() time between keep-alives}. */
+  public SessionOptions setKeepAliveIntervalMs(long keepAliveIntervalMs) {
+    this.keepAliveIntervalMs = keepAliveIntervalMs;
+    return this;
+  }
+
+  /**
+   * Returns how much faster than the client's monotonic clock a leader's may run, in percent. It
+   * shortens {@link RaftSession#remainingMs()}.
+   */
+  public int getClockDriftMaxPercent() {
+    return clockDriftMaxPercent;
+  }
+
+  /** Sets the {@linkplain #getClockDriftMaxPercent() clock drift bound}. */
+  public SessionOptions setClockDriftMaxPercent(int clockDriftMaxPercent) {
+    this.clockDriftMaxPercent = clockDriftMaxPercent;
     return this;
   }
 

@@ -79,6 +79,27 @@ public interface StateMachine {
   }
 
   /**
+   * Returns the events that a {@linkplain RaftNode#watch watch} has not seen yet, without changing
+   * the state. {@link ChangeBuffer} implements this method.
+   *
+   * <p>Called between batches, on the same context as {@link #apply}, and only if commands may have
+   * been applied from {@code fromIndex} on. It runs after each batch for each distinct query that
+   * is waiting, so it must be fast. All members must report the same events for a query, but may
+   * retain different amounts.
+   *
+   * @param query the query passed to {@code watch}, which selects the events
+   * @param fromIndex the first log index of interest
+   * @param bytesMax the size limit of the page. A page holds all matching events of an index or
+   *     none, and those of its first index may exceed the limit
+   * @return the matching events in log order, {@link Changes#NONE}, or {@link Changes#GONE} if some
+   *     may have been discarded. An exception fails only this watch
+   */
+  default Changes changes(Buffer query, long fromIndex, int bytesMax) {
+    throw new IllegalStateException(
+        getClass().getName() + " does not support watches: override StateMachine.changes");
+  }
+
+  /**
    * Returns the last log index whose effects the state machine has persisted itself. Called once at
    * startup; applying resumes after this index.
    *

@@ -165,6 +165,17 @@ final class TypedAdapter<C, R> implements StateMachine {
   }
 
   @Override
+  public Changes changes(Buffer query, long fromIndex, int bytesMax) {
+    C decoded;
+    try {
+      decoded = commandCodec.decode(query);
+    } catch (Exception e) {
+      throw new CodecException("the state machine cannot decode the watch's query: " + e, false, e);
+    }
+    return stateMachine.changes(decoded, fromIndex, bytesMax);
+  }
+
+  @Override
   public Future<Long> durableAppliedIndex() {
     return stateMachine.durableAppliedIndex();
   }

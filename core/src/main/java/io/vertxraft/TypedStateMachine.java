@@ -97,6 +97,12 @@ public interface TypedStateMachine<C, R> {
         getClass().getName() + " does not support queries: override TypedStateMachine.query");
   }
 
+  /** See {@link StateMachine#changes}. The watch's query is decoded by the command codec. */
+  default Changes changes(C query, long fromIndex, int bytesMax) {
+    throw new IllegalStateException(
+        getClass().getName() + " does not support watches: override TypedStateMachine.changes");
+  }
+
   /** See {@link StateMachine#durableAppliedIndex}. */
   default Future<Long> durableAppliedIndex() {
     return StateMachine.NOTHING_DURABLE;

@@ -21,6 +21,11 @@ final class CallBudget {
     return true;
   }
 
+  /** Reserves capacity even beyond the limit, for the retry of a call that was admitted. */
+  void acquire() {
+    calls.incrementAndGet();
+  }
+
   /** Releases the capacity of one call and notifies the waiters. */
   void release() {
     calls.decrementAndGet();

@@ -72,10 +72,11 @@ final class ClientRouter implements RequestSender {
               null));
       return;
     }
-    if (request.kind() == ClientRequest.Kind.FEED && Replies.isOfOlderVersion(reply)) {
+    boolean isWatch = request.kind() == ClientRequest.Kind.WATCH;
+    if ((isWatch || request.kind() == ClientRequest.Kind.FEED) && Replies.isOfOlderVersion(reply)) {
       // During a rolling upgrade, another member may support feeds.
       leaderId = null;
-      promise.fail(Replies.withoutFeeds(reply));
+      promise.fail(Replies.unsupported(isWatch ? "watches" : "client feeds", reply));
       return;
     }
     switch (reply.outcome()) {

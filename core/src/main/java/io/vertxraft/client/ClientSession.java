@@ -3,6 +3,7 @@ package io.vertxraft.client;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.ApplyOptions;
@@ -10,6 +11,7 @@ import io.vertxraft.Consistency;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftSession;
 import io.vertxraft.SessionOptions;
+import io.vertxraft.SessionState;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.context.Contexts;
 import io.vertxraft.spi.ClientRequest;
@@ -25,9 +27,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /** A session of a local or remote client. Its state is confined to the client's context. */
 public final class ClientSession implements RaftSession, BoundedCommands {
-  /** Keep-alives per session timeout. */
-  private static final int SIGNS_OF_LIFE = 3;
-
   /**
    * The window of sequence numbers that the group tracks, starting at the lowest unanswered one.
    */
@@ -51,36 +50,51 @@ public final class ClientSession implements RaftSession, BoundedCommands {
   private final ConcurrentLinkedQueue<SessionCall> queued = new ConcurrentLinkedQueue<>();
 
   private final AtomicBoolean drainScheduled = new AtomicBoolean();
+  private final AtomicBoolean checkScheduled = new AtomicBoolean();
   private final Promise<Void> ended = Promise.promise();
   private final Promise<Void> closed = Promise.promise();
-  private RaftScheduler.Timer keepAlive;
-  private Renewal renewal;
+  private final SessionDeadline life;
+  private final KeepAlives keepAlives;
+  private final Runnable releaseBudget;
   private long nextSequence = 1;
-  private long lastSent;
   private boolean closing;
 
   /** The rejection for new calls; null while the session is open. */
   private volatile Rejected refusal;
 
-  private ClientSession(
+  /** Creates a session that the group has opened for the attempt sent at {@code opening}. */
+  ClientSession(
       RaftScheduler scheduler,
       RequestSender link,
       SessionOptions options,
       Retries retries,
-      long id) {
+      long id,
+      SessionDeadline.Sending opening) {
     this.scheduler = scheduler;
     this.link = link;
     this.options = options;
     this.retries = retries;
     this.id = id;
     this.budget = new CallBudget(options.getInFlightMax());
+    this.releaseBudget = budget::release;
+    this.life = new SessionDeadline(scheduler, options, opening);
+    this.keepAlives =
+        new KeepAlives(
+            scheduler,
+            link,
+            options,
+            life,
+            timeoutMs -> ClientRequest.keepAlive(id, acknowledged(), timeoutMs),
+            this::forgotten);
+    scheduler.execute(keepAlives::sendIfDue);
   }
 
   /** A pending command or batch of commands. */
   private final class SessionCall extends RetriedCall {
-    private final boolean several;
-    private final Buffer body;
-    private final long term;
+    private final Submission submission;
+
+    /** Releases the capacity that was reserved for the call. */
+    private final Runnable release;
 
     /** Null for an unordered call. */
     private final Row row;
@@ -95,20 +109,23 @@ public final class ClientSession implements RaftSession, BoundedCommands {
     /** Whether the call is waiting for its first attempt or a retry. */
     private boolean parked;
 
-    SessionCall(Executor caller, long deadline, boolean several, Buffer body, long term, Row row) {
-      super(caller, deadline);
-      this.several = several;
-      this.body = body;
-      this.term = term;
+    /** The sending of the latest attempt, which is the only one that can be answered. */
+    private SessionDeadline.Sending sending;
+
+    SessionCall(Submission submission, Runnable release, Row row) {
+      super(scheduler.callerContext(), submission.deadline());
+      this.submission = submission;
+      this.release = release;
       this.row = row;
     }
 
     @Override
     ClientRequest request(long timeoutMs) {
-      lastSent = scheduler.nanoTime();
-      return ClientRequest.commands(several, id, sequence, acknowledged(), timeoutMs, body)
+      sending = life.sending();
+      return ClientRequest.commands(
+              submission.several(), id, sequence, acknowledged(), timeoutMs, submission.body())
           .behind(after)
-          .inTerm(term);
+          .inTerm(submission.term());
     }
 
     @Override
@@ -128,13 +145,16 @@ public final class ClientSession implements RaftSession, BoundedCommands {
     @Override
     void ended(Throwable cause) {
       open.remove(sequence);
+      if (cause == null) {
+        life.answered(sending);
+      }
       if (row != null) {
         row.ended(this, cause);
       }
       if (lastRefusal != null && lastRefusal.reason() == Rejected.Reason.SESSION_EXPIRED) {
         forgotten(lastRefusal);
       }
-      budget.release();
+      release.run();
       if (!queued.isEmpty()) {
         requestDrain();
       }
@@ -237,29 +257,16 @@ public final class ClientSession implements RaftSession, BoundedCommands {
   }
 
   /**
-   * Opens a session. If the reply to an attempt is lost, that attempt's session expires unused.
+   * Opens a session. Called on the client's context, where the result completes.
    *
    * @param questions tracks the session's plain calls, so that they can be aborted with others
-   * @return completes on the caller's context
    */
   public static Future<ClientSession> open(
       RaftScheduler scheduler,
       RequestSender link,
       SessionOptions options,
       OpenQuestions questions) {
-    Retries retries = new Retries(scheduler, link, options, questions);
-    return ask(
-            scheduler,
-            retries,
-            ClientRequest.openSession(options.getKeptMs(), 0),
-            options.getApplyTimeoutMs())
-        .map(
-            body -> {
-              ClientSession session =
-                  new ClientSession(scheduler, link, options, retries, body.getLong(0));
-              scheduler.execute(session::stayAlive);
-              return session;
-            });
+    return new SessionOpening(scheduler, link, options, questions).session();
   }
 
   /** Sends a request that is safe to retry any number of times. */
@@ -281,8 +288,45 @@ public final class ClientSession implements RaftSession, BoundedCommands {
     return CallerFutures.bind(scheduler, ended.future());
   }
 
-  boolean hasEnded() {
-    return ended.future().isComplete();
+  @Override
+  public long remainingMs() {
+    long remainingMs = life.remainingMs();
+    if (remainingMs == 0) {
+      noticeSuspension();
+    }
+    return remainingMs;
+  }
+
+  @Override
+  public SessionState state() {
+    SessionState state = life.state();
+    if (state == SessionState.SUSPENDED) {
+      noticeSuspension();
+    }
+    return state;
+  }
+
+  /** Acts before the timers do, because they are late by the time that the machine has slept. */
+  private void noticeSuspension() {
+    if (life.seemsConnected() && checkScheduled.compareAndSet(false, true)) {
+      scheduler.execute(
+          () -> {
+            checkScheduled.set(false);
+            keepAlives.sendIfDue();
+          });
+    }
+  }
+
+  @Override
+  public RaftSession stateHandler(Handler<SessionState> handler) {
+    Executor caller = callerContext();
+    scheduler.execute(() -> life.handler(handler, caller));
+    return this;
+  }
+
+  /** Returns whether the session accepts commands; may be called on any thread. */
+  boolean isOpen() {
+    return refusal == null;
   }
 
   @Override
@@ -344,11 +388,25 @@ public final class ClientSession implements RaftSession, BoundedCommands {
                   id, budget.calls(), options.getInFlightMax()),
               null));
     }
-    long allowedMs = how.getTimeoutMs() == 0 ? options.getApplyTimeoutMs() : how.getTimeoutMs();
-    long deadline = scheduler.nanoTime() + TimeUnit.MILLISECONDS.toNanos(allowedMs);
-    SessionCall call =
-        new SessionCall(
-            scheduler.callerContext(), deadline, several, body, how.getExpectedTerm(), row);
+    return enqueue(
+        new SessionCall(Submission.of(scheduler, options, several, body, how), releaseBudget, row));
+  }
+
+  /**
+   * Submits a call that the session's client has admitted; may be called on any thread.
+   *
+   * @param release runs when the call ends
+   */
+  Future<Buffer> submit(Submission submission, Runnable release) {
+    Rejected refused = refusal;
+    if (refused != null) {
+      release.run();
+      return CallerFutures.failed(scheduler, refused);
+    }
+    return enqueue(new SessionCall(submission, release, null));
+  }
+
+  private Future<Buffer> enqueue(SessionCall call) {
     queued.add(call);
     requestDrain();
     return call.promise.future();
@@ -395,7 +453,7 @@ public final class ClientSession implements RaftSession, BoundedCommands {
 
   private void refuse(SessionCall call, Rejected why) {
     call.done = true;
-    budget.release();
+    call.release.run();
     call.caller.execute(() -> call.promise.fail(why));
   }
 
@@ -409,87 +467,27 @@ public final class ClientSession implements RaftSession, BoundedCommands {
     return breaks.isEmpty() ? lowest : Math.min(lowest, breaks.first());
   }
 
-  // --- keep-alives ------------------------------------------------------------------------------
-
-  private void stayAlive() {
-    lastSent = scheduler.nanoTime();
-    armKeepAlive();
-  }
-
-  private void armKeepAlive() {
-    if (refusal == null) {
-      long periodNanos = TimeUnit.MILLISECONDS.toNanos(options.getKeptMs()) / SIGNS_OF_LIFE;
-      keepAlive = scheduler.schedule(periodNanos, () -> keepAliveIfIdle(periodNanos));
-    }
-  }
-
-  private void keepAliveIfIdle(long periodNanos) {
-    if (scheduler.nanoTime() - lastSent >= periodNanos / 2) {
-      stopRenewal();
-      renewal = new Renewal(periodNanos);
-      retries.attempt(renewal);
-    }
-    armKeepAlive();
-  }
-
-  /** A keep-alive, retried until the next one is due. */
-  private final class Renewal extends RetriedCall {
-    /** Short enough to leave time for another member if the first one does not respond. */
-    private final long attemptMsMax;
-
-    Renewal(long periodNanos) {
-      super(scheduler, scheduler.nanoTime() + periodNanos);
-      this.attemptMsMax = Math.max(1, TimeUnit.NANOSECONDS.toMillis(periodNanos) / 2);
-    }
-
-    @Override
-    ClientRequest request(long timeoutMs) {
-      return ClientRequest.keepAlive(id, acknowledged(), Math.min(timeoutMs, attemptMsMax));
-    }
-
-    @Override
-    boolean changesState() {
-      return false;
-    }
-
-    @Override
-    void ended(Throwable cause) {
-      if (cause instanceof Rejected rejected
-          && rejected.reason() == Rejected.Reason.SESSION_EXPIRED) {
-        forgotten(rejected);
-      }
-    }
-  }
-
-  private void stopRenewal() {
-    if (renewal != null) {
-      renewal.done = true;
-    }
-  }
-
   // --- closing ----------------------------------------------------------------------------------
 
   /** Marks the session as expired. Calls in flight detect the expiry from their own replies. */
   private void forgotten(Rejected why) {
     if (refusal == null) {
       refusal = why;
-      stopKeepAlive();
-      ended.tryComplete();
+      end();
     }
   }
 
-  private void stopKeepAlive() {
-    stopRenewal();
-    if (keepAlive != null) {
-      keepAlive.cancel();
-    }
+  /** Marks the session as ended; returns false if it already was. */
+  private boolean end() {
+    keepAlives.stop();
+    life.end();
+    return ended.tryComplete();
   }
 
   /** Aborts the session because its node or client is closed. Called on the client's context. */
   public void abandon(String why) {
     refusal = new Rejected(Rejected.Reason.SHUTTING_DOWN, why, null);
-    stopKeepAlive();
-    ended.tryComplete();
+    end();
     drain();
     for (SessionCall call : new ArrayList<>(open.values())) {
       retries.abandon(call, why);
@@ -510,7 +508,7 @@ public final class ClientSession implements RaftSession, BoundedCommands {
               refusal =
                   new Rejected(Rejected.Reason.SHUTTING_DOWN, "session " + id + " is closed", null);
             }
-            stopKeepAlive();
+            keepAlives.stop();
             closeIfDone();
           }
           closed.future().onComplete(ended -> caller.execute(done::complete));
@@ -523,7 +521,7 @@ public final class ClientSession implements RaftSession, BoundedCommands {
     if (!closing || !open.isEmpty() || !queued.isEmpty()) {
       return;
     }
-    if (ended.tryComplete()) {
+    if (end()) {
       link.execute(ClientRequest.closeSession(id, options.getAttemptTimeoutMs()))
           .onComplete(done -> closed.tryComplete());
     } else {

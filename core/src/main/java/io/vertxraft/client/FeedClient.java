@@ -8,8 +8,8 @@ import java.util.concurrent.Executor;
 /** A client that can fetch pages of its group's change feed. */
 public interface FeedClient {
   /**
-   * Sends a {@link ClientRequest.Kind#FEED} request, with retries. Thread-safe; completes on the
-   * client's context.
+   * Sends a {@link ClientRequest.Kind#FEED} or {@code WATCH} request, with retries. Thread-safe;
+   * completes on the client's context.
    *
    * @param memberId the member to try first, or null for the default choice
    * @return the reply, or null as soon as the client is closed

@@ -24,18 +24,27 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** A client that uses a {@link ClientChannel}. Confined to the client's context. */
+/**
+ * A client that uses a {@link ClientChannel} or a local member. Confined to the client's context.
+ */
 public final class NetworkClient implements RaftClient, BoundedCommands, FeedClient {
   private static final String CLOSED = "the client is closed";
+  private static final ApplyOptions ANY = new ApplyOptions();
 
   private final RaftScheduler scheduler;
   private final SessionOptions options;
-  private final ClientChannel channel;
-  private final ClientRouter router;
-  private final MemberDiscovery discovery;
+  private final RequestSender link;
+
+  /** Is notified of each new session. */
+  private final Consumer<ClientSession> opened;
+
+  /** Releases the resources behind {@link #link}. */
+  private Supplier<Future<Void>> disconnect = Future::succeededFuture;
+
   private final Retries retries;
   private final CallBudget budget;
   private final OpenQuestions questions = new OpenQuestions();
@@ -46,41 +55,86 @@ public final class NetworkClient implements RaftClient, BoundedCommands, FeedCli
 
   private final Promise<Void> ended = Promise.promise();
 
+  private final Runnable releaseBudget;
+
+  /** The number of commands that are on their way to the own session through the context. */
+  private final AtomicInteger detours = new AtomicInteger();
+
+  private SessionOpening ownOpening;
   private Future<ClientSession> own;
+
+  /** The latest result of {@link #own}, which callers use directly while it is open. */
+  private volatile ClientSession ownOpened;
+
+  private volatile boolean closeCalled;
   private Future<Void> closed;
 
-  /** Creates a client whose futures complete on the callers' contexts. */
+  /** Why calls are rejected once the client is closed. */
+  private String closure = CLOSED;
+
+  /** Creates a remote client, whose futures complete on the callers' contexts. */
   public NetworkClient(RaftScheduler scheduler, SessionOptions options, ClientChannel channel) {
-    this.scheduler = scheduler;
-    this.options = new SessionOptions(options).validate();
-    this.channel = channel;
-    this.router = new ClientRouter(channel);
-    this.retries = new Retries(scheduler, router, this.options, questions);
-    this.budget = new CallBudget(this.options.getInFlightMax());
-    this.discovery = new MemberDiscovery(scheduler, channel, router::group);
+    this(scheduler, options, channel, new ClientRouter(channel));
+  }
+
+  private NetworkClient(
+      RaftScheduler scheduler, SessionOptions options, ClientChannel channel, ClientRouter router) {
+    this(scheduler, options, router, session -> {});
+    MemberDiscovery discovery = new MemberDiscovery(scheduler, channel, router::group);
+    this.disconnect =
+        () -> {
+          discovery.stop();
+          return channel.close();
+        };
     if (channel.discoversMembers()) {
       scheduler.execute(discovery::poll);
     }
   }
 
+  /**
+   * Creates a client that needs no channel, because it runs on a member.
+   *
+   * @param opened is notified of each new session, on the client's context
+   */
+  public NetworkClient(
+      RaftScheduler scheduler,
+      SessionOptions options,
+      RequestSender link,
+      Consumer<ClientSession> opened) {
+    this.scheduler = scheduler;
+    this.options = new SessionOptions(options).validate();
+    this.link = link;
+    this.opened = opened;
+    this.retries = new Retries(scheduler, link, this.options, questions);
+    this.budget = new CallBudget(this.options.getInFlightMax());
+    this.releaseBudget = budget::release;
+  }
+
   @Override
   public Future<Buffer> apply(Buffer command) {
-    return inSession(session -> session.apply(command));
+    return apply(command, ANY);
   }
 
   @Override
   public Future<Buffer> apply(Buffer command, ApplyOptions applyOptions) {
-    return inSession(session -> session.apply(command, applyOptions));
+    return submit(Submission.of(scheduler, options, false, command, applyOptions));
   }
 
   @Override
   public Future<List<Buffer>> applyAll(List<Buffer> commands) {
-    return inSession(session -> session.applyAll(commands));
+    return applyAll(commands, ANY);
   }
 
   @Override
   public Future<List<Buffer>> applyAll(List<Buffer> commands, ApplyOptions applyOptions) {
-    return inSession(session -> session.applyAll(commands, applyOptions));
+    Buffer body;
+    try {
+      body = JoinedBuffers.of(commands);
+    } catch (RuntimeException e) {
+      return CallerFutures.failed(scheduler, e);
+    }
+    return submit(Submission.of(scheduler, options, true, body, applyOptions))
+        .map(JoinedBuffers::split);
   }
 
   @Override
@@ -148,12 +202,13 @@ public final class NetworkClient implements RaftClient, BoundedCommands, FeedCli
   }
 
   private Future<ClientSession> open(SessionOptions valid) {
-    return ClientSession.open(scheduler, router, valid, questions);
+    return ClientSession.open(scheduler, link, valid, questions);
   }
 
   private ClientSession adopt(ClientSession session) {
     sessions.add(session);
     session.ended().onComplete(done -> sessions.remove(session));
+    opened.accept(session);
     if (closed != null) {
       session.close();
     }
@@ -190,44 +245,91 @@ public final class NetworkClient implements RaftClient, BoundedCommands, FeedCli
     return Contexts.ofStream(scheduler);
   }
 
-  /** Runs a call in the client's own session, which is opened on demand and again after expiry. */
-  private <T> Future<T> inSession(Function<RaftSession, Future<T>> call) {
+  /** Submits a call in the client's own session, which is opened on demand and after expiry. */
+  private Future<Buffer> submit(Submission submission) {
+    if (!budget.tryAcquire()) {
+      return overloaded();
+    }
+    ClientSession session = ownOpened;
+    // A direct call saves a task, but must not overtake one that is waiting for the session.
+    boolean isDirect = session != null && session.isOpen() && detours.get() == 0 && !closeCalled;
+    Future<Buffer> reply =
+        isDirect ? session.submit(submission, releaseBudget) : submitOnContext(submission);
+    return reply.recover(
+        cause -> {
+          if (cause instanceof Rejected rejected
+              && rejected.reason() == Rejected.Reason.SESSION_EXPIRED) {
+            // Definitely not applied, so it is safe to retry in a new session.
+            budget.acquire();
+            return submitOnContext(submission);
+          }
+          return Future.failedFuture(cause);
+        });
+  }
+
+  private Future<Buffer> submitOnContext(Submission submission) {
     RequestTrace trace = RequestTrace.capture(scheduler);
-    Function<RaftSession, Future<T>> traced = session -> trace.run(() -> call.apply(session));
-    return withRoom(
+    detours.incrementAndGet();
+    return onContext(
+        releaseBudget,
         () ->
-            ownSession()
-                .compose(traced)
-                .recover(
-                    cause ->
-                        cause instanceof Rejected rejected
-                                && rejected.reason() == Rejected.Reason.SESSION_EXPIRED
-                            // Definitely not applied, so it is safe to retry in a new session.
-                            ? ownSession().compose(traced)
-                            : Future.failedFuture(cause)));
+            ownSession(submission.deadline())
+                .transform(
+                    session -> {
+                      Future<Buffer> reply =
+                          session.failed()
+                              ? Future.failedFuture(session.cause())
+                              : trace.run(() -> session.result().submit(submission, () -> {}));
+                      detours.decrementAndGet();
+                      return reply;
+                    }));
   }
 
   private <T> Future<T> withRoom(Supplier<Future<T>> call) {
-    if (!budget.tryAcquire()) {
-      return CallerFutures.failed(
-          scheduler,
-          new Rejected(
-              Rejected.Reason.OVERLOADED,
-              format(
-                  "the client has %d pending calls (inFlightMax=%d); retry with backoff",
-                  budget.calls(), options.getInFlightMax()),
-              null));
-    }
-    return onContext(budget::release, call);
+    return budget.tryAcquire() ? onContext(releaseBudget, call) : overloaded();
+  }
+
+  private <T> Future<T> overloaded() {
+    return CallerFutures.failed(
+        scheduler,
+        new Rejected(
+            Rejected.Reason.OVERLOADED,
+            format(
+                "the client has %d pending calls (inFlightMax=%d); retry with backoff",
+                budget.calls(), options.getInFlightMax()),
+            null));
   }
 
   private Future<ClientSession> ownSession() {
-    boolean usable =
-        own != null && !own.failed() && (!own.isComplete() || !own.result().hasEnded());
+    boolean usable = own != null && !own.failed() && (!own.isComplete() || own.result().isOpen());
     if (!usable) {
-      own = open(options).map(this::adopt);
+      ownOpening = new SessionOpening(scheduler, link, options, questions);
+      own = ownOpening.session().map(this::adopt).onSuccess(session -> ownOpened = session);
     }
     return own;
+  }
+
+  /** Waits for the own session until a call's deadline, which may differ from that of others. */
+  private Future<ClientSession> ownSession(long deadline) {
+    Future<ClientSession> session = ownSession();
+    if (session.isComplete()) {
+      return session;
+    }
+    SessionOpening opening = ownOpening;
+    opening.extendTo(deadline);
+    Promise<ClientSession> inTime = Promise.promise();
+    RaftScheduler.Timer timer =
+        scheduler.schedule(
+            Math.max(1, deadline - scheduler.nanoTime()),
+            () -> inTime.tryFail(opening.timeoutFailure()));
+    session.onComplete(
+        done -> {
+          timer.cancel();
+          if (!inTime.future().isComplete()) {
+            inTime.handle(done);
+          }
+        });
+    return inTime.future();
   }
 
   private <T> Future<T> onContext(Supplier<Future<T>> call) {
@@ -263,12 +365,13 @@ public final class NetworkClient implements RaftClient, BoundedCommands, FeedCli
     }
   }
 
-  private static Rejected closedAlready() {
-    return new Rejected(Rejected.Reason.SHUTTING_DOWN, CLOSED, null);
+  private Rejected closedAlready() {
+    return new Rejected(Rejected.Reason.SHUTTING_DOWN, closure, null);
   }
 
   @Override
   public Future<Void> close() {
+    closeCalled = true;
     Promise<Void> promise = CallerFutures.promise(scheduler);
     Executor caller = scheduler.callerContext();
     scheduler.execute(
@@ -289,24 +392,26 @@ public final class NetworkClient implements RaftClient, BoundedCommands, FeedCli
     sessionsEnded
         .transform(
             done -> {
-              questions.end(CLOSED);
-              discovery.stop();
-              return channel.close();
+              questions.end(closure);
+              return disconnect.get();
             })
         .onComplete(ended);
   }
 
   /** Aborts all calls immediately, because the threads that would complete them are stopping. */
   public Future<Void> abandon() {
-    scheduler.execute(
-        () -> {
-          if (closed == null) {
-            leave(Future.succeededFuture());
-          }
-          List.copyOf(sessions).forEach(session -> session.abandon(CLOSED));
-          questions.end(CLOSED);
-        });
+    scheduler.execute(() -> abandon(CLOSED));
     return ended.future();
+  }
+
+  /** Aborts all calls with a reason. Called on the client's context. */
+  public void abandon(String why) {
+    if (closed == null) {
+      closure = why;
+      leave(Future.succeededFuture());
+    }
+    List.copyOf(sessions).forEach(session -> session.abandon(why));
+    questions.end(why);
   }
 
   /** Completes when the client is closed. */

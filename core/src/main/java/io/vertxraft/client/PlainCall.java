@@ -4,7 +4,7 @@ import io.vertxraft.spi.ClientRequest;
 import java.util.concurrent.Executor;
 
 /** A call that is safe to retry without deduplication: a read-only request or opening a session. */
-final class PlainCall extends RetriedCall {
+class PlainCall extends RetriedCall {
   private final ClientRequest request;
 
   PlainCall(Executor caller, long deadline, ClientRequest request) {

@@ -60,7 +60,7 @@ public final class Replies {
   /**
    * Recognizes the gRPC and event bus errors of older releases for an unknown request kind. Those
    * releases send no reason code, so only their text identifies them. Every later release supports
-   * feeds.
+   * feeds and watches.
    */
   static boolean isOfOlderVersion(ClientReply reply) {
     return reply.outcome() != Outcome.OK
@@ -68,11 +68,13 @@ public final class Replies {
             || reply.message().contains("No enum constant"));
   }
 
-  /** Returns the failure for a feed request to such a member. */
-  static Rejected withoutFeeds(ClientReply reply) {
+  /** Returns the failure for a request to such a member. */
+  static Rejected unsupported(String feature, ClientReply reply) {
     return new Rejected(
         Rejected.Reason.NOT_LEADER,
-        "a member's version does not support client feeds; upgrade it. Its reply: "
+        "a member's version does not support "
+            + feature
+            + "; upgrade it. Its reply: "
             + reply.message(),
         null);
   }

@@ -15,7 +15,7 @@ abstract class RetriedCall {
   final Promise<Buffer> promise;
   final RequestTrace trace;
   final Executor caller;
-  final long deadline;
+  long deadline;
   int attempts;
 
   /** The failure of an attempt that may have taken effect; null if there is none. */
@@ -42,6 +42,13 @@ abstract class RetriedCall {
 
   /** Returns whether an unanswered attempt may have changed the state. */
   abstract boolean changesState();
+
+  /** Returns the failure of a call that has run out of time without any effect. */
+  Rejected timeoutFailure() {
+    return lastRefusal != null
+        ? lastRefusal
+        : new Rejected(Rejected.Reason.TIMEOUT, "no answer after " + attempts + " attempts", null);
+  }
 
   /** Schedules another attempt after a delay. */
   void retry(RaftScheduler scheduler, long pauseNanos, Runnable attempt) {

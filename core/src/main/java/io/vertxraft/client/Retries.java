@@ -127,14 +127,20 @@ final class Retries {
     }
   }
 
-  private void retry(RetriedCall call) {
+  /** Returns the backoff after a number of failed attempts, at most {@code limitMs}. */
+  static long pauseNanos(
+      RaftScheduler scheduler, SessionOptions options, int failures, long limitMs) {
     long pauseMs =
         Math.min(
-            options.getRetryDelayMaxMs(),
-            options.getRetryDelayMs() << Math.min(call.attempts - 1, DOUBLINGS_MAX));
+            Math.min(options.getRetryDelayMaxMs(), limitMs),
+            options.getRetryDelayMs() << Math.min(failures - 1, DOUBLINGS_MAX));
     // Jitter keeps clients that failed together from retrying together.
     long jitteredMs = pauseMs / 2 + scheduler.random(pauseMs / 2 + 1);
-    long pauseNanos = TimeUnit.MILLISECONDS.toNanos(Math.max(1, jitteredMs));
+    return TimeUnit.MILLISECONDS.toNanos(Math.max(1, jitteredMs));
+  }
+
+  private void retry(RetriedCall call) {
+    long pauseNanos = pauseNanos(scheduler, options, call.attempts, Long.MAX_VALUE);
     long leftNanos = call.deadline - scheduler.nanoTime();
     call.retry(scheduler, Math.max(1, Math.min(pauseNanos, leftNanos)), () -> attempt(call));
   }
@@ -151,14 +157,8 @@ final class Retries {
               format(
                   "no answer after %d attempts; last error: %s",
                   call.attempts, call.maybe.getMessage())));
-    } else if (call.lastRefusal != null) {
-      end(call, null, call.lastRefusal);
     } else {
-      end(
-          call,
-          null,
-          new Rejected(
-              Rejected.Reason.TIMEOUT, "no answer after " + call.attempts + " attempts", null));
+      end(call, null, call.timeoutFailure());
     }
   }
 

@@ -66,7 +66,7 @@ final class ClientRequests {
       return switch (request.kind()) {
         case READ -> reads.offer(Consistency.parse(request.consistency()), request.body());
         case RESOLVE -> reads.offer(new Read.Place(request.sequence(), request.acknowledged()));
-        case FEED -> CallerFutures.bind(scheduler, feeds.serve(request));
+        case FEED, WATCH -> CallerFutures.bind(scheduler, feeds.serve(request));
         case MEMBERS -> CallerFutures.bind(scheduler, memberPolls.serve(request));
         default -> proposals.offer(entry(request), request.timeoutMs(), request.term());
       };
@@ -110,7 +110,7 @@ final class ClientRequests {
       }
       case KEEP_ALIVE -> news(Envelope.Kind.KEEP_ALIVE, request);
       case CLOSE_SESSION -> news(Envelope.Kind.CLOSE_SESSION, request);
-      case READ, RESOLVE, FEED, MEMBERS ->
+      case READ, RESOLVE, FEED, WATCH, MEMBERS ->
           throw new IllegalArgumentException(request.kind() + " is not a command request");
     };
   }

@@ -156,7 +156,7 @@ final class GroupMember {
     this.logReader = new LogReader(parts, this::storageFailed);
     SnapshotLoader loader = new SnapshotLoader(parts, opened.toLoad());
     this.applier = new Applier(parts, opened.state(), loader);
-    calls.feeds().attach(parts, applier::sessions, this::storageFailed);
+    calls.feeds().attach(parts, applier, this::storageFailed);
     this.snapshots = new SnapshotExecutor(parts, applier, loader, opened.unreadable());
     this.transfers = new TransferCalls(scheduler, options, host, core);
     this.logTime = new LogTime(parts, new AppliedView(applier));

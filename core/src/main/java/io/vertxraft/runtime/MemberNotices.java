@@ -168,6 +168,7 @@ final class MemberNotices {
             && serves.getAsBoolean()
             && (core.isLeader() ? core.isReady() : core.leaderId() != null)
             && !CurrentMembers.isRemoved(options, core);
+    readiness.leads(isUsable && core.isLeader() ? core.term() : 0);
     if (readiness.becomes(isUsable)) {
       events.publish(
           RaftEventType.READY, null, "the state is loaded, and " + core.leaderId() + " leads");

@@ -4,6 +4,7 @@ import io.vertxraft.RaftException;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.client.ClientSession;
+import io.vertxraft.client.NetworkClient;
 import io.vertxraft.client.OpenQuestions;
 import io.vertxraft.consensus.Probe;
 import io.vertxraft.runtime.apply.ChangeFeeds;
@@ -34,6 +35,12 @@ final class NodeCalls {
 
   /** The sessions that are open in this process; confined to the node's context. */
   private final Set<ClientSession> sessions = new LinkedHashSet<>();
+
+  /** The clients that call this node directly; confined to the node's context. */
+  private final Set<NetworkClient> clients = new LinkedHashSet<>();
+
+  /** Why the node is closed; null while it is not. */
+  private String closure;
 
   /**
    * Creates an instance without pending calls.
@@ -88,6 +95,15 @@ final class NodeCalls {
     session.ended().onComplete(done -> sessions.remove(session));
   }
 
+  /** Registers a local client, which is closed with the node. */
+  void add(NetworkClient client) {
+    clients.add(client);
+    client.ended().onComplete(done -> clients.remove(client));
+    if (closure != null) {
+      client.abandon(closure);
+    }
+  }
+
   /** Starts accepting commands and reads. */
   void open() {
     proposals.open();
@@ -107,6 +123,7 @@ final class NodeCalls {
     reads.failAll(reason);
     feeds.detach(reason);
     readiness.becomes(false);
+    readiness.leads(0);
     readiness.exclude(null);
   }
 
@@ -136,6 +153,8 @@ final class NodeCalls {
   void closeAll(Rejected reason) {
     proposals.closeAll();
     abandonSessions(reason.getMessage());
+    closure = reason.getMessage();
+    List.copyOf(clients).forEach(client -> client.abandon(closure));
     reads.failAll(reason);
   }
 

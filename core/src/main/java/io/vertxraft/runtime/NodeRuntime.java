@@ -2,6 +2,8 @@ package io.vertxraft.runtime;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertx.core.Deployable;
+import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
@@ -14,12 +16,14 @@ import io.vertxraft.CommandStream;
 import io.vertxraft.CommandStreamOptions;
 import io.vertxraft.Consistency;
 import io.vertxraft.LeaderLease;
+import io.vertxraft.LeaderTask;
 import io.vertxraft.LogRecord;
 import io.vertxraft.Member;
 import io.vertxraft.Membership;
 import io.vertxraft.MembershipChange;
 import io.vertxraft.MembershipReport;
 import io.vertxraft.NodeState;
+import io.vertxraft.RaftClient;
 import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftException.Unknown;
@@ -32,13 +36,16 @@ import io.vertxraft.SessionOptions;
 import io.vertxraft.SnapshotResult;
 import io.vertxraft.StateMachine;
 import io.vertxraft.StateUpdate;
+import io.vertxraft.WatchUpdate;
 import io.vertxraft.client.BoundedCommands;
 import io.vertxraft.client.ClientSession;
 import io.vertxraft.client.JoinedBuffers;
+import io.vertxraft.client.NetworkClient;
 import io.vertxraft.client.Replies;
 import io.vertxraft.consensus.Probe;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.impl.context.CallerFutures;
+import io.vertxraft.impl.context.CloseHook;
 import io.vertxraft.impl.context.Contexts;
 import io.vertxraft.protocol.Envelope;
 import io.vertxraft.protocol.Origin;
@@ -49,6 +56,7 @@ import io.vertxraft.runtime.command.CommandStreamImpl;
 import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.StateMachineContext;
 import io.vertxraft.runtime.context.StatusBuilder;
+import io.vertxraft.runtime.context.VertxScheduler;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
 import io.vertxraft.spi.RaftScheduler;
@@ -57,6 +65,7 @@ import io.vertxraft.spi.Transport;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -70,6 +79,7 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
   private final NodeCalls calls;
   private final NodeLifecycle life;
   private final ClientRequests clientRequests;
+  private final LeaderTasks leaderTasks;
 
   /**
    * Creates a node that is not started.
@@ -115,6 +125,7 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
         .proposals()
         .validator(Objects.requireNonNull(stateMachine.commandValidator(), "commandValidator"));
     this.clientRequests = new ClientRequests(this.options, scheduler, calls);
+    this.leaderTasks = new LeaderTasks(this.options, scheduler, calls.readiness());
   }
 
   private static void requireValidVersion(StateMachine stateMachine) {
@@ -224,12 +235,28 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
     SessionOptions valid = new SessionOptions(sessionOptions).validate();
     return onContext(
         () ->
-            ClientSession.open(
-                    scheduler,
-                    new LocalSender(clientRequests, this::member),
-                    valid,
-                    calls.questions())
+            ClientSession.open(scheduler, localSender(), valid, calls.questions())
                 .map(this::adopt));
+  }
+
+  private LocalSender localSender() {
+    return new LocalSender(clientRequests, this::member);
+  }
+
+  @Override
+  public RaftClient client(SessionOptions sessionOptions) {
+    NetworkClient client = new NetworkClient(scheduler, sessionOptions, localSender(), this::adopt);
+    scheduler.execute(() -> calls.add(client));
+    if (scheduler instanceof VertxScheduler) {
+      CloseHook.addToCallingVerticle(client::abandon, client.ended());
+    }
+    return client;
+  }
+
+  @Override
+  public LeaderTask whileLeader(
+      Function<Long, Deployable> verticleOfTerm, DeploymentOptions deploymentOptions) {
+    return leaderTasks.add(verticleOfTerm, deploymentOptions);
   }
 
   private RaftSession adopt(ClientSession session) {
@@ -469,8 +496,18 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
   }
 
   @Override
+  public ReadStream<WatchUpdate> watch(Buffer query) {
+    return ChangeFeed.watch(calls.feeds().open(), callerContext(), query);
+  }
+
+  @Override
+  public ReadStream<WatchUpdate> watch(Buffer query, long fromIndex) {
+    return ChangeFeed.watch(calls.feeds().open(), callerContext(), query, fromIndex);
+  }
+
+  @Override
   public Future<Void> close() {
-    return onContext(life::close);
+    return onContext(() -> leaderTasks.close().compose(stopped -> life.close()));
   }
 
   /** Completes when the node is closed. */

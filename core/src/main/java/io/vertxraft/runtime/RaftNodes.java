@@ -18,6 +18,7 @@ import io.vertxraft.StateMachine;
 import io.vertxraft.StateUpdate;
 import io.vertxraft.TypedCommandStream;
 import io.vertxraft.TypedCommands;
+import io.vertxraft.WatchUpdate;
 import io.vertxraft.client.EventBusChannel;
 import io.vertxraft.client.EventBusService;
 import io.vertxraft.client.NetworkClient;
@@ -85,6 +86,18 @@ public final class RaftNodes {
   public static ReadStream<StateUpdate> follow(RaftClient client, Buffer query) {
     RemoteFeeds feeds = RemoteFeeds.of(client);
     return ChangeFeed.follow(feeds, feeds.callerContext(), query);
+  }
+
+  /** See {@link RaftClient#watch(Buffer)}. */
+  public static ReadStream<WatchUpdate> watch(RaftClient client, Buffer query) {
+    RemoteFeeds feeds = RemoteFeeds.of(client);
+    return ChangeFeed.watch(feeds, feeds.callerContext(), query);
+  }
+
+  /** See {@link RaftClient#watch(Buffer, long)}. */
+  public static ReadStream<WatchUpdate> watch(RaftClient client, Buffer query, long fromIndex) {
+    RemoteFeeds feeds = RemoteFeeds.of(client);
+    return ChangeFeed.watch(feeds, feeds.callerContext(), query, fromIndex);
   }
 
   /** Creates a channel to a group whose members are registered on the event bus. */

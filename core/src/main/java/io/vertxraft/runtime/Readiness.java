@@ -12,6 +12,8 @@ import java.util.List;
 final class Readiness {
   private List<Promise<Void>> waiting = new ArrayList<>();
   private boolean ready;
+  private long leaderTerm;
+  private Runnable leadershipHandler = () -> {};
 
   /** Why the member will never be ready again, or null. */
   private RaftException ending;
@@ -42,6 +44,25 @@ final class Readiness {
     return news;
   }
 
+  /** Returns the term in which the member is a serving leader, or 0 if it is not one. */
+  long leaderTerm() {
+    return leaderTerm;
+  }
+
+  /** Sets the callback for changes of {@link #leaderTerm()}, which may run inside a turn. */
+  void leadershipHandler(Runnable handler) {
+    leadershipHandler = handler;
+  }
+
+  /** Updates {@link #leaderTerm()}. */
+  void leads(long term) {
+    long effective = ending == null ? term : 0;
+    if (effective != leaderTerm) {
+      leaderTerm = effective;
+      leadershipHandler.run();
+    }
+  }
+
   /** Completes the waiting futures. */
   void tell() {
     takeAll().forEach(Promise::complete);
@@ -57,6 +78,7 @@ final class Readiness {
 
   void end(RaftException cause) {
     ending = cause;
+    leads(0);
     takeAll().forEach(promise -> promise.fail(cause));
   }
 

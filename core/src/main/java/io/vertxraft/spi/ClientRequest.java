@@ -76,7 +76,7 @@ public record ClientRequest(
     this(kind, sessionId, sequence, acknowledged, consistency, timeoutMs, body, 0, 0);
   }
 
-  /** The client operations. The names are part of the wire format. */
+  /** The client operations. The names and their order are part of the wire format. */
   public enum Kind {
     /** Applies the command in the body. */
     COMMAND,
@@ -137,7 +137,18 @@ public record ClientRequest(
      * <p>The answer is the version as u64, followed by one line {@code id=host:port} per member in
      * UTF-8.
      */
-    MEMBERS
+    MEMBERS,
+    /**
+     * Fetches the events that match the query in the body, starting at index {@code sequence}. If
+     * there are none within half of {@code timeoutMs}, the page is empty. {@code acknowledged} is
+     * the maximum reply size.
+     *
+     * <p>The reply is the type byte 6 and the next index to request (u64), or 0 if events are no
+     * longer available. Each event follows as index (u64), length (u32) and bytes.
+     *
+     * <p>Index 0 requests the state as for {@link #FEED}, but from a linearizable read.
+     */
+    WATCH
   }
 
   /** Creates a request for one or several commands, with or without a session. */
@@ -200,6 +211,15 @@ public record ClientRequest(
   /** Creates a request for a further chunk of the state; see {@link Kind#FEED}. */
   public static ClientRequest stateChunk(long transferId, long offset, Buffer query) {
     return new ClientRequest(Kind.FEED, transferId, 0, 0, "", 0, query, offset);
+  }
+
+  /**
+   * Creates a request for the events of a watch; see {@link Kind#WATCH}.
+   *
+   * @param fromIndex the first index, or 0 for the state
+   */
+  public static ClientRequest watch(long fromIndex, long timeoutMs, Buffer query) {
+    return new ClientRequest(Kind.WATCH, 0, fromIndex, 0, "", timeoutMs, query);
   }
 
   /** Creates a request for the member list, in version {@code versionMin} or later. */

@@ -13,6 +13,7 @@ import io.vertxraft.peer.Checked;
 import io.vertxraft.peer.ProtocolException;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -28,7 +29,18 @@ final class ClientCodec {
   /** Upper bound of everything in a call but its body: ids of 64 characters and numbers. */
   private static final int CALL_OVERHEAD_BYTES = 512;
 
+  /** The kinds in the order of their numbers in {@code ClientCall.Kind}, which start at 1. */
+  private static final List<ClientRequest.Kind> KINDS = List.of(ClientRequest.Kind.values());
+
+  /** The highest kind of call that this version knows. */
+  static final int KIND_MAX = KINDS.size();
+
   private ClientCodec() {}
+
+  /** Returns the number of a kind in {@code ClientCall.Kind}. */
+  static int wireNumber(ClientRequest.Kind kind) {
+    return KINDS.indexOf(kind) + 1;
+  }
 
   /** Returns a cheap upper bound of the encoded size of a request. */
   static long bytesMax(ClientRequest request) {
@@ -40,20 +52,7 @@ final class ClientCodec {
         .setClusterId(clusterId)
         .setGroupId(groupId)
         .setCallId(callId)
-        .setKind(
-            switch (request.kind()) {
-              case COMMAND -> ClientCall.Kind.COMMAND;
-              case COMMANDS -> ClientCall.Kind.COMMANDS;
-              case OPEN_SESSION -> ClientCall.Kind.OPEN_SESSION;
-              case KEEP_ALIVE -> ClientCall.Kind.KEEP_ALIVE;
-              case CLOSE_SESSION -> ClientCall.Kind.CLOSE_SESSION;
-              case READ -> ClientCall.Kind.READ;
-              case RESOLVE -> ClientCall.Kind.RESOLVE;
-              case FEED -> ClientCall.Kind.FEED;
-              case COMMAND_IN_TERM -> ClientCall.Kind.COMMAND_IN_TERM;
-              case COMMANDS_IN_TERM -> ClientCall.Kind.COMMANDS_IN_TERM;
-              case MEMBERS -> ClientCall.Kind.MEMBERS;
-            })
+        .setKindValue(wireNumber(request.kind()))
         .setSessionId(request.sessionId())
         .setSequence(request.sequence())
         .setAcknowledged(request.acknowledged())
@@ -121,24 +120,12 @@ final class ClientCodec {
    * @throws ProtocolException if its kind is unknown or a field is out of range
    */
   static ClientRequest request(ClientCall call) {
-    ClientRequest.Kind kind =
-        switch (call.getKind()) {
-          case COMMAND -> ClientRequest.Kind.COMMAND;
-          case COMMANDS -> ClientRequest.Kind.COMMANDS;
-          case OPEN_SESSION -> ClientRequest.Kind.OPEN_SESSION;
-          case KEEP_ALIVE -> ClientRequest.Kind.KEEP_ALIVE;
-          case CLOSE_SESSION -> ClientRequest.Kind.CLOSE_SESSION;
-          case READ -> ClientRequest.Kind.READ;
-          case RESOLVE -> ClientRequest.Kind.RESOLVE;
-          case FEED -> ClientRequest.Kind.FEED;
-          case COMMAND_IN_TERM -> ClientRequest.Kind.COMMAND_IN_TERM;
-          case COMMANDS_IN_TERM -> ClientRequest.Kind.COMMANDS_IN_TERM;
-          case MEMBERS -> ClientRequest.Kind.MEMBERS;
-          case KIND_UNSPECIFIED, UNRECOGNIZED ->
-              throw new ProtocolException(format("kind %d is not known", call.getKindValue()));
-        };
+    int kind = call.getKindValue();
+    if (kind < 1 || kind > KINDS.size()) {
+      throw new ProtocolException(format("kind %d is not known", kind));
+    }
     return new ClientRequest(
-        kind,
+        KINDS.get(kind - 1),
         number("session_id", call.getSessionId()),
         number("sequence", call.getSequence()),
         number("acknowledged", call.getAcknowledged()),

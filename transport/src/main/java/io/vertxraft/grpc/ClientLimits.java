@@ -17,6 +17,9 @@ public class ClientLimits {
   /** Default {@link #getCallsInFlightMax()}: {@value}. */
   public static final int DEFAULT_CALLS_IN_FLIGHT_MAX = 1_024;
 
+  /** Default {@link #getWatchesMax()}: {@value}. */
+  public static final int DEFAULT_WATCHES_MAX = 16;
+
   /** Default {@link #getBytesInFlightMax()}: {@value}. */
   public static final long DEFAULT_BYTES_IN_FLIGHT_MAX = 16L * 1024 * 1024;
 
@@ -34,6 +37,9 @@ public class ClientLimits {
   @NumericOption(min = 1, max = Long.MAX_VALUE / 2)
   private long bytesInFlightMax = DEFAULT_BYTES_IN_FLIGHT_MAX;
 
+  @NumericOption(min = 1, max = 1_000_000)
+  private int watchesMax = DEFAULT_WATCHES_MAX;
+
   /** Creates limits with the defaults. */
   public ClientLimits() {}
 
@@ -42,6 +48,7 @@ public class ClientLimits {
     streamsMax = other.streamsMax;
     callsInFlightMax = other.callsInFlightMax;
     bytesInFlightMax = other.bytesInFlightMax;
+    watchesMax = other.watchesMax;
   }
 
   /** Reads limits from JSON; absent properties keep their defaults. */
@@ -50,6 +57,7 @@ public class ClientLimits {
     streamsMax = json.getInteger("streamsMax", streamsMax);
     callsInFlightMax = json.getInteger("callsInFlightMax", callsInFlightMax);
     bytesInFlightMax = json.getLong("bytesInFlightMax", bytesInFlightMax);
+    watchesMax = json.getInteger("watchesMax", watchesMax);
   }
 
   /** Returns the JSON form that {@link #ClientLimits(JsonObject)} reads. */
@@ -57,7 +65,8 @@ public class ClientLimits {
     return new JsonObject()
         .put("streamsMax", streamsMax)
         .put("callsInFlightMax", callsInFlightMax)
-        .put("bytesInFlightMax", bytesInFlightMax);
+        .put("bytesInFlightMax", bytesInFlightMax)
+        .put("watchesMax", watchesMax);
   }
 
   void validate() {
@@ -101,6 +110,20 @@ public class ClientLimits {
   /** Sets {@link #getBytesInFlightMax()}. */
   public ClientLimits setBytesInFlightMax(long bytesInFlightMax) {
     this.bytesInFlightMax = bytesInFlightMax;
+    return this;
+  }
+
+  /**
+   * Returns the maximum number of waiting watches per stream; more are rejected as overloaded. They
+   * do not count against {@link #getCallsInFlightMax()}, so they never delay a keep-alive.
+   */
+  public int getWatchesMax() {
+    return watchesMax;
+  }
+
+  /** Sets {@link #getWatchesMax()}. */
+  public ClientLimits setWatchesMax(int watchesMax) {
+    this.watchesMax = watchesMax;
     return this;
   }
 

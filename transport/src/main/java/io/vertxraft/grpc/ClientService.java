@@ -79,7 +79,7 @@ final class ClientService {
         .response()
         .headers()
         .set(Handshake.MESSAGE_BYTES_MAX, Integer.toString(options.getMessageBytesMax()))
-        .set(ClientMethod.KIND_MAX, Integer.toString(ClientCall.Kind.MEMBERS_VALUE));
+        .set(ClientMethod.KIND_MAX, Integer.toString(ClientCodec.KIND_MAX));
     new ServedStream(context, this, options, below, request, () -> streams--).open();
   }
 

@@ -166,7 +166,7 @@ public final class GrpcClientChannel implements ClientChannel {
     boolean isFull =
         calls.size() >= options.getCallsInFlightMax()
             || bytesInFlight + call.bytes > options.getBytesInFlightMax();
-    if (isFull && !isExempt(call)) {
+    if (isFull && !isExempt(call) && !call.isKeepAlive()) {
       return new Rejected(
           Rejected.Reason.OVERLOADED,
           format(

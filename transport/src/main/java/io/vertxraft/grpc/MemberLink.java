@@ -77,6 +77,7 @@ final class MemberLink {
   private boolean lastAttemptFailed;
   private boolean closed;
   private boolean listsMembers;
+  private boolean servesWatches;
 
   /** The member that last answered at this address; initially the expected one. */
   private String nodeId;
@@ -144,9 +145,11 @@ final class MemberLink {
     return nodeId.equals(id);
   }
 
-  /** Returns whether the link is open and, for a membership poll, the member supports it. */
+  /**
+   * Returns whether the link is open and, for a membership poll or a watch, the member supports it.
+   */
   boolean accepts(OutgoingCall call) {
-    return isOpen() && (listsMembers || !call.isMemberPoll());
+    return isOpen() && (listsMembers || !call.isMemberPoll()) && (servesWatches || !call.isWatch());
   }
 
   LinkHealth health() {
@@ -219,9 +222,22 @@ final class MemberLink {
               null));
       return;
     }
+    if (call.isWatch() && !servesWatches) {
+      owner.failed(
+          call,
+          new Rejected(
+              Rejected.Reason.NOT_LEADER,
+              format("the version of member '%s' does not support watches; upgrade it", nodeId),
+              null));
+      return;
+    }
     call.link = this;
-    unsent.add(call);
-    drain();
+    if (call.isKeepAlive()) {
+      transmit(call);
+    } else {
+      unsent.add(call);
+      drain();
+    }
   }
 
   private void drain() {
@@ -232,22 +248,28 @@ final class MemberLink {
     while (stream != null && !unsent.isEmpty() && writingBytes < WRITING_BYTES_MAX) {
       OutgoingCall call = unsent.iterator().next();
       unsent.remove(call);
-      call.sentAs = ++lastSentAs;
-      sent.put(call.sentAs, call);
-      ClientRequest request = adapted(call.request);
-      write(
-          Buffer.buffer(
-              ClientCodec.encode(options.getClusterId(), options.getGroupId(), call.sentAs, request)
-                  .toByteArray()));
+      transmit(call);
     }
     draining = false;
+  }
+
+  private void transmit(OutgoingCall call) {
+    call.sentAs = ++lastSentAs;
+    sent.put(call.sentAs, call);
+    ClientRequest request = adapted(call.request);
+    write(
+        Buffer.buffer(
+            ClientCodec.encode(options.getClusterId(), options.getGroupId(), call.sentAs, request)
+                .toByteArray()));
   }
 
   /** Returns a request with the group and the page size that apply to this link. */
   private ClientRequest adapted(ClientRequest request) {
     long pageBytesMax = callBytesMax - PAGE_OVERHEAD_BYTES;
+    boolean isPaged =
+        request.kind() == ClientRequest.Kind.FEED || request.kind() == ClientRequest.Kind.WATCH;
     ClientRequest bounded =
-        request.kind() == ClientRequest.Kind.FEED && request.acknowledged() > pageBytesMax
+        isPaged && request.acknowledged() > pageBytesMax
             ? request.withPageBytesMax(pageBytesMax)
             : request;
     return request.group() == 0 ? bounded.ofGroup(owner.expectedGroup(member)) : bounded;
@@ -362,7 +384,14 @@ final class MemberLink {
       nodeId = expected;
       // The header and the kind MEMBERS were introduced together.
       listsMembers = headers.contains(ClientMethod.KIND_MAX);
+      servesWatches = knows(headers.get(ClientMethod.KIND_MAX), ClientRequest.Kind.WATCH);
       return readLimit(headers.get(Handshake.MESSAGE_BYTES_MAX));
+    }
+
+    private static boolean knows(String kindMax, ClientRequest.Kind kind) {
+      return kindMax != null
+          && kindMax.matches("[0-9]{1,9}")
+          && Integer.parseInt(kindMax) >= ClientCodec.wireNumber(kind);
     }
 
     private String readLimit(String announced) {

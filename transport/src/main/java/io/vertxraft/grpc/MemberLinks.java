@@ -92,6 +92,10 @@ final class MemberLinks {
     if (link == null) {
       link = next(each -> each.accepts(call));
     }
+    if (link == null && call.isWatch()) {
+      // An older member's link explains why it cannot serve the call.
+      link = next(MemberLink::isOpen);
+    }
     return link == null ? next(MemberLink::isConnecting) : link;
   }
 

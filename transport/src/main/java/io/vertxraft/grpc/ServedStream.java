@@ -16,6 +16,7 @@ import io.vertxraft.peer.Handshake;
 import io.vertxraft.peer.ProtocolException;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientReply.Outcome;
+import io.vertxraft.spi.ClientRequest;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayDeque;
@@ -54,6 +55,9 @@ final class ServedStream {
    * otherwise occupy.
    */
   private boolean polling;
+
+  /** The number of pending watches, which have a limit of their own. */
+  private int watches;
 
   private boolean paused;
   private boolean halfClosed;
@@ -162,9 +166,43 @@ final class ServedStream {
       service.serve(call).onSuccess(reply -> onContext(() -> answerPoll(call, reply)));
       return;
     }
-    callsInFlight++;
     bytesInFlight += bytes;
+    if (isWatch(call)) {
+      watch(call, bytes);
+      return;
+    }
+    callsInFlight++;
     service.serve(call).onSuccess(reply -> onContext(() -> answer(call, bytes, reply)));
+  }
+
+  private static boolean isWatch(ClientCall call) {
+    return call.getKindValue() == ClientCodec.wireNumber(ClientRequest.Kind.WATCH);
+  }
+
+  private void watch(ClientCall call, int bytes) {
+    if (watches < limits.getWatchesMax()) {
+      watches++;
+      service
+          .serve(call)
+          .onSuccess(
+              reply ->
+                  onContext(
+                      () -> {
+                        watches--;
+                        callsInFlight++;
+                        answer(call, bytes, reply);
+                      }));
+      return;
+    }
+    String message =
+        format(
+            "too many watches on this client's stream (clientLimits.watchesMax=%d): combine them,"
+                + " or raise the limit",
+            limits.getWatchesMax());
+    ClientReply refusal =
+        new ClientReply(Outcome.REJECTED, "OVERLOADED", message, null, 0, 0, Buffer.buffer());
+    callsInFlight++;
+    onContext(() -> answer(call, bytes, refusal));
   }
 
   /** The answer counts like any other until it is written. */
@@ -189,7 +227,9 @@ final class ServedStream {
       return encoded;
     }
     boolean changesNothing =
-        call.getKind() == ClientCall.Kind.READ || call.getKind() == ClientCall.Kind.FEED;
+        call.getKind() == ClientCall.Kind.READ
+            || call.getKind() == ClientCall.Kind.FEED
+            || isWatch(call);
     String message =
         format(
             "the answer of %d bytes is larger than messageBytesMax %d",
@@ -255,7 +295,12 @@ final class ServedStream {
   /** Ends a half-closed or rejected stream once all its calls have been answered. */
   private void endIfAnswered() {
     boolean takesNoMore = halfClosed || error != null;
-    if (takesNoMore && callsInFlight == 0 && !polling && backlog.isEmpty() && !over) {
+    if (takesNoMore
+        && callsInFlight == 0
+        && !polling
+        && watches == 0
+        && backlog.isEmpty()
+        && !over) {
       end();
       try {
         if (error != null) {

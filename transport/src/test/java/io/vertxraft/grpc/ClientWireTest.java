@@ -43,7 +43,8 @@ class ClientWireTest {
           ClientRequest.commands(false, 7, 5, 2, 5_000, Buffer.buffer("put")).inTerm(9),
           ClientRequest.commands(true, 7, 6, 2, 5_000, Buffer.buffer("\0\0\0\1a\0\0\0\1b"))
               .inTerm(9),
-          ClientRequest.members(300, 5_000));
+          ClientRequest.members(300, 5_000),
+          ClientRequest.watch(300, 5_000, Buffer.buffer("all")));
 
   private static final List<ClientReply> REPLIES =
       List.of(

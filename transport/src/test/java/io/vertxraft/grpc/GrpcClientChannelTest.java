@@ -63,7 +63,8 @@ class GrpcClientChannelTest {
             ClientRequest.feed(300, 100, Buffer.buffer("all")),
             ClientRequest.commands(false, 7, 3, 2, 100, Buffer.buffer("now")).inTerm(5),
             ClientRequest.commands(true, 7, 4, 2, 100, Buffer.buffer("both")).inTerm(5),
-            ClientRequest.members(300, 100));
+            ClientRequest.members(300, 100),
+            ClientRequest.watch(300, 100, Buffer.buffer("all")));
     Outcome[] outcomes = Outcome.values();
     for (int i = 0; i < requests.size(); i++) {
       Future<ClientReply> sent = channel.send(null, requests.get(i), LONG_MS);

@@ -108,6 +108,10 @@ public final class Applier {
 
   private long appliedIndex;
   private long commandsApplied;
+
+  /** The last index of the latest applied batch that had commands. */
+  private long commandsIndex;
+
   private boolean busy;
 
   /** The size of the batch in flight, or 0 if there is none, and its start time. */
@@ -228,6 +232,16 @@ public final class Applier {
   /** Runs a query once the state machine has applied {@code index}. */
   void query(long index, Read read) {
     queries.add(index, read);
+    scheduleQueries();
+  }
+
+  /** Returns the index after which no entry has reached the state machine. */
+  long changedIndex() {
+    return Math.max(commandsIndex, stateIndex);
+  }
+
+  /** Runs the due queries and watches as soon as no batch is in flight. */
+  void scheduleQueries() {
     pacer.flush();
     if (!queriesScheduled) {
       queriesScheduled = true;
@@ -585,6 +599,7 @@ public final class Applier {
     long now = scheduler.nanoTime();
     meter.left(now - batchSince, now);
     commandsApplied += commands;
+    commandsIndex = batch.commands().isEmpty() ? commandsIndex : appliedIndex;
     batch.withoutEffect().forEach(ineffective()::add);
     replyChecksum.add(batch.commands(), replies);
     batch.settle(replies, listener);

@@ -1,6 +1,7 @@
 package io.vertxraft.runtime.apply;
 
 import static io.vertxraft.impl.text.Text.format;
+import static io.vertxraft.runtime.apply.FeedSource.STATE;
 
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -9,6 +10,7 @@ import io.vertx.core.streams.ReadStream;
 import io.vertxraft.Command;
 import io.vertxraft.LogCompactedException;
 import io.vertxraft.StateUpdate;
+import io.vertxraft.WatchUpdate;
 import io.vertxraft.runtime.apply.FeedSource.Page;
 import io.vertxraft.runtime.context.ReadStreamHandlers;
 import io.vertxraft.runtime.context.SerialLoop;
@@ -18,13 +20,10 @@ import java.util.concurrent.Executor;
 import java.util.function.LongFunction;
 
 /**
- * One subscriber's stream of applied commands. It buffers one page, and fetches the next when that
- * is consumed and there is demand. Items are delivered on the subscriber's context.
+ * One subscriber's stream of applied commands or events. It buffers one page, and fetches the next
+ * when that is consumed and there is demand. Items are delivered on the subscriber's context.
  */
 public final class ChangeFeed<T> {
-  /** The position that requests the state; no entry has this index. */
-  private static final long STATE = 0;
-
   private final LongFunction<Future<Page<T>>> source;
   private final SerialLoop loop;
   private final ReadStreamHandlers<T> handlers;
@@ -52,11 +51,15 @@ public final class ChangeFeed<T> {
    * @param context the subscriber's context
    */
   public static ReadStream<Command> committed(FeedSource source, Executor context, long fromIndex) {
+    return new ChangeFeed<Command>(validIndex(fromIndex), context, source::read).handlers;
+  }
+
+  private static long validIndex(long fromIndex) {
     if (fromIndex < 1) {
       throw new IllegalArgumentException(
           format("fromIndex is %d: the first entry of a log has index 1", fromIndex));
     }
-    return new ChangeFeed<Command>(fromIndex, context, source::read).handlers;
+    return fromIndex;
   }
 
   /**
@@ -93,6 +96,17 @@ public final class ChangeFeed<T> {
                 cause instanceof LogCompactedException
                     ? Future.succeededFuture(new Page<>(List.of(), STATE))
                     : Future.failedFuture(cause));
+  }
+
+  /** Creates a stream that delivers the state and then the events that match a query. */
+  public static ReadStream<WatchUpdate> watch(FeedSource source, Executor context, Buffer query) {
+    return new ChangeFeed<>(STATE, context, new WatchPages(source, query)).handlers;
+  }
+
+  /** Creates a stream that delivers the events from an index on, and the state after a gap. */
+  public static ReadStream<WatchUpdate> watch(
+      FeedSource source, Executor context, Buffer query, long fromIndex) {
+    return new ChangeFeed<>(validIndex(fromIndex), context, new WatchPages(source, query)).handlers;
   }
 
   private void step() {

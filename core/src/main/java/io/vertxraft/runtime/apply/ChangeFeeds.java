@@ -5,7 +5,9 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Change;
 import io.vertxraft.Command;
+import io.vertxraft.Consistency;
 import io.vertxraft.LogCompactedException;
 import io.vertxraft.RaftException;
 import io.vertxraft.RaftException.Rejected;
@@ -35,8 +37,8 @@ import java.util.function.Supplier;
 /**
  * Serves applied entries to change feeds, one page per subscriber at a time, from the cache if
  * possible. An idle subscriber costs nothing and does not delay compaction, so it loses the entries
- * that are compacted before it reads them. Confined to the node's context, except for {@link #open}
- * and {@link #serve(ClientRequest)}.
+ * that are compacted before it reads them. Watches are passed to {@link Watches}. Confined to the
+ * node's context, except for {@link #open} and {@link #serve(ClientRequest)}.
  */
 public final class ChangeFeeds {
   /** The long-poll duration for a client that specifies no timeout. */
@@ -49,6 +51,10 @@ public final class ChangeFeeds {
   private Set<Wanted<?>> waiting = new LinkedHashSet<>();
   private MemberContext parts;
   private Supplier<SessionTable> sessions;
+
+  /** Null until the first member is attached. */
+  private Watches watches;
+
   private Consumer<Throwable> storageFailed;
   private boolean ended;
   private RaftException failure;
@@ -70,11 +76,10 @@ public final class ChangeFeeds {
 
   /** Starts serving a member's log. */
   public void attach(
-      MemberContext newParts,
-      Supplier<SessionTable> newSessions,
-      Consumer<Throwable> newStorageFailed) {
+      MemberContext newParts, Applier applier, Consumer<Throwable> newStorageFailed) {
     parts = newParts;
-    sessions = newSessions;
+    sessions = applier::sessions;
+    watches = new Watches(newParts, applier);
     storageFailed = newStorageFailed;
   }
 
@@ -107,6 +112,9 @@ public final class ChangeFeeds {
     waiting.clear();
     loading.clear();
     interrupted.forEach(wanted -> wanted.promise.tryFail(cause));
+    if (watches != null) {
+      watches.abort(promise -> promise.tryFail(cause));
+    }
   }
 
   /** A pending request of a feed. */
@@ -131,7 +139,17 @@ public final class ChangeFeeds {
 
       @Override
       public Future<StateUpdate> state(Buffer query) {
-        return ask(new State(query));
+        return ask(new State(Consistency.LOCAL, query));
+      }
+
+      @Override
+      public Future<StateUpdate> latestState(Buffer query) {
+        return ask(new State(Consistency.LINEARIZABLE, query));
+      }
+
+      @Override
+      public Future<Page<Change>> changes(Buffer query, long fromIndex) {
+        return ask(new Events(query, fromIndex, null));
       }
 
       private <T> Future<T> ask(Wanted<T> wanted) {
@@ -144,7 +162,7 @@ public final class ChangeFeeds {
 
   private void fetch(Wanted<?> wanted) {
     if (ended) {
-      end(wanted);
+      end(wanted.promise);
     } else if (wanted.discardSeen != discardCause) {
       wanted.promise.tryFail(discardCause);
     } else if (exclusion != null) {
@@ -161,6 +179,9 @@ public final class ChangeFeeds {
     if (parts != null && parts.core().eligibility().isIsolated()) {
       // The held states may have diverged too.
       transfers.clear();
+    }
+    if (parts != null) {
+      watches.turnEnded();
     }
     if (waiting.isEmpty()) {
       return;
@@ -189,17 +210,20 @@ public final class ChangeFeeds {
       transfers.clear();
       failure = cause;
     }
-    waiting.forEach(this::end);
+    waiting.forEach(wanted -> end(wanted.promise));
     waiting.clear();
-    loading.forEach(this::end);
+    loading.forEach(wanted -> end(wanted.promise));
     loading.clear();
+    if (watches != null) {
+      watches.abort(this::end);
+    }
   }
 
-  private void end(Wanted<?> wanted) {
+  private void end(Promise<?> promise) {
     if (failure == null) {
-      wanted.promise.tryComplete();
+      promise.tryComplete();
     } else {
-      wanted.promise.tryFail(failure);
+      promise.tryFail(failure);
     }
   }
 
@@ -214,11 +238,13 @@ public final class ChangeFeeds {
 
   // --- state ------------------------------------------------------------------------------------
 
-  /** A request for the local state, which may be stale because the later commands follow it. */
+  /** A request for the state, which is retried until the member can answer it. */
   private final class State extends Wanted<StateUpdate> {
+    private final Consistency consistency;
     private final Buffer query;
 
-    State(Buffer query) {
+    State(Consistency consistency, Buffer query) {
+      this.consistency = consistency;
       this.query = query;
     }
 
@@ -229,7 +255,7 @@ public final class ChangeFeeds {
         return;
       }
       reads
-          .state(query)
+          .state(consistency, query)
           .onComplete(
               done -> {
                 if (done.cause() instanceof Rejected rejected && passes(rejected)) {
@@ -241,9 +267,10 @@ public final class ChangeFeeds {
     }
 
     /** Returns whether a rejection is transient: the member is starting, busy or stopping. */
-    private static boolean passes(Rejected rejected) {
+    private boolean passes(Rejected rejected) {
       return switch (rejected.reason()) {
         case NOT_LEADER, RECOVERING, OVERLOADED, SHUTTING_DOWN -> true;
+        case TIMEOUT -> consistency.equals(Consistency.LINEARIZABLE);
         default -> false;
       };
     }
@@ -256,6 +283,34 @@ public final class ChangeFeeds {
       long pauseMs = parts.options().getHeartbeatIntervalMs();
       scheduler.schedule(
           TimeUnit.MILLISECONDS.toNanos(pauseMs), () -> ChangeFeeds.this.fetch(this));
+    }
+  }
+
+  // --- events -----------------------------------------------------------------------------------
+
+  /** A watch's request for the events from an index on. */
+  private final class Events extends Wanted<Page<Change>> {
+    private final Watches.Poll poll;
+    private final long waitMs;
+
+    /**
+     * Creates a request.
+     *
+     * @param remote the client's request, or null for a local watch
+     */
+    Events(Buffer query, long fromIndex, ClientRequest remote) {
+      int bytesMax = remote == null ? FeedSource.PAGE_BYTES_MAX : StateTransfers.chunkBytes(remote);
+      this.poll = new Watches.Poll(promise, query, fromIndex, bytesMax, remote != null);
+      this.waitMs = remote == null ? WAIT_MS : waitMs(remote);
+    }
+
+    @Override
+    void fetch() {
+      if (readableIndex() == 0) {
+        waiting.add(this);
+      } else {
+        watches.add(poll, waitMs);
+      }
     }
   }
 
@@ -443,6 +498,10 @@ public final class ChangeFeeds {
       answer.fail(Rejections.notLeader(parts.options(), parts.core()));
       return;
     }
+    if (request.kind() == ClientRequest.Kind.WATCH) {
+      serveWatch(request).onComplete(answer);
+      return;
+    }
     if (request.sequence() == 0) {
       transfers
           .begin(parts.options().getNodeId(), request, parts.core().log().firstIndex() - 1)
@@ -453,9 +512,9 @@ public final class ChangeFeeds {
     Batch batch = new Batch(request.sequence());
     fetch(batch);
     if (waiting.contains(batch)) {
-      long waitMs = request.timeoutMs() == 0 ? WAIT_MS : request.timeoutMs() / 2;
       RaftScheduler.Timer timer =
-          scheduler.schedule(TimeUnit.MILLISECONDS.toNanos(waitMs), () -> giveNothing(batch));
+          scheduler.schedule(
+              TimeUnit.MILLISECONDS.toNanos(waitMs(request)), () -> giveNothing(batch));
       batch.promise.future().onComplete(done -> timer.cancel());
     }
     batch
@@ -468,6 +527,30 @@ public final class ChangeFeeds {
                     ? Future.succeededFuture(FeedCodec.gone(gone))
                     : Future.failedFuture(cause))
         .onComplete(answer);
+  }
+
+  private Future<Buffer> serveWatch(ClientRequest request) {
+    String nodeId = parts.options().getNodeId();
+    if (readableIndex() == 0) {
+      return Future.failedFuture(
+          new Rejected(Rejected.Reason.RECOVERING, nodeId + " is still replaying its log", null));
+    }
+    if (request.sequence() == FeedSource.STATE) {
+      return reads
+          .state(Consistency.LINEARIZABLE, request.body())
+          .map(state -> transfers.answer(nodeId, request, state));
+    }
+    Events events = new Events(request.body(), request.sequence(), request);
+    fetch(events);
+    int bytesMax = StateTransfers.chunkBytes(request);
+    return events
+        .promise
+        .future()
+        .compose(page -> orClosed(page, found -> FeedCodec.events(found, bytesMax)));
+  }
+
+  private static long waitMs(ClientRequest request) {
+    return request.timeoutMs() == 0 ? WAIT_MS : request.timeoutMs() / 2;
   }
 
   private static <T> Future<Buffer> orClosed(T found, Function<T, Buffer> encoder) {

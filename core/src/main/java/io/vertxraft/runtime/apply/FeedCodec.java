@@ -2,6 +2,7 @@ package io.vertxraft.runtime.apply;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Change;
 import io.vertxraft.Command;
 import io.vertxraft.LogCompactedException;
 import io.vertxraft.RaftException.Unknown;
@@ -17,13 +18,17 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Encodes and decodes replies in the format that {@link ClientRequest.Kind#FEED} describes. */
+/** Encodes and decodes replies of the kinds {@link ClientRequest.Kind#FEED} and {@code WATCH}. */
 public final class FeedCodec {
   private static final byte COMMANDS = 1;
   private static final byte STATE = 2;
   private static final byte GONE = 3;
   private static final byte CHUNK = 4;
   private static final byte VERSIONED_COMMANDS = 5;
+  private static final byte EVENTS = 6;
+
+  /** Index and length. */
+  private static final int EVENT_HEADER_BYTES = Long.BYTES + Integer.BYTES;
 
   /** Index, term, session, application version and length. */
   private static final int COMMAND_HEADER_BYTES = 3 * Long.BYTES + Short.BYTES + Integer.BYTES;
@@ -81,6 +86,54 @@ public final class FeedCodec {
       }
     }
     return page;
+  }
+
+  /** Encodes a watch's page, up to the last whole index that fits, but at least the first. */
+  static Buffer events(Page<Change> page, int bytesMax) {
+    Buffer out = Buffer.buffer().appendByte(EVENTS).appendLong(page.nextIndex());
+    int head = out.length();
+    int indexStart = head;
+    long index = 0;
+    for (Change event : page.items()) {
+      if (event.index() != index) {
+        index = event.index();
+        indexStart = out.length();
+      }
+      long length = (long) out.length() + EVENT_HEADER_BYTES + event.data().length();
+      if (length > bytesMax && indexStart > head) {
+        return out.getBuffer(0, indexStart).setLong(1, index);
+      }
+      out.appendLong(index).appendInt(event.data().length()).appendBuffer(event.data());
+    }
+    return out;
+  }
+
+  /** Decodes the reply to a request for the events from an index on. */
+  static Future<Page<Change>> readEvents(long fromIndex, Buffer answer) {
+    int at = 1 + Long.BYTES;
+    if (answer.length() < at || answer.getByte(0) != EVENTS) {
+      return senseless("it holds no events");
+    }
+    long nextIndex = answer.getLong(1);
+    long last = fromIndex;
+    List<Change> events = new ArrayList<>();
+    while (at < answer.length()) {
+      int dataAt = at + EVENT_HEADER_BYTES;
+      int length = dataAt > answer.length() ? -1 : answer.getInt(at + Long.BYTES);
+      if (length < 0 || length > answer.length() - dataAt) {
+        return senseless("it is truncated");
+      }
+      long index = answer.getLong(at);
+      if (index < last || index >= nextIndex) {
+        return senseless("its events are out of order");
+      }
+      last = index;
+      at = dataAt + length;
+      events.add(new Change(index, answer.getBuffer(dataAt, at)));
+    }
+    return nextIndex < fromIndex && nextIndex != FeedSource.STATE
+        ? senseless("its position moves backwards")
+        : Future.succeededFuture(new Page<>(events, nextIndex));
   }
 
   static Buffer chunk(Chunk chunk) {

@@ -73,9 +73,9 @@ public final class PendingReads {
     return offer(read(consistency, query, null));
   }
 
-  /** Queries the local state together with its index; may be called on any thread. */
-  Future<StateUpdate> state(Buffer query) {
-    Read read = read(Consistency.LOCAL, query, null);
+  /** Queries the state together with its index; may be called on any thread. */
+  Future<StateUpdate> state(Consistency consistency, Buffer query) {
+    Read read = read(consistency, query, null);
     return offer(read).map(answer -> StateUpdate.of(read.stateIndex, answer));
   }
 

@@ -2,19 +2,19 @@ package io.vertxraft.runtime.apply;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Change;
 import io.vertxraft.Command;
 import io.vertxraft.RaftClient;
+import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.StateUpdate;
 import io.vertxraft.client.FeedClient;
 import io.vertxraft.spi.ClientRequest;
+import java.util.List;
 import java.util.concurrent.Executor;
 
 /** The feed source of a remote client. */
 public record RemoteFeeds(FeedClient client) implements FeedSource {
   private static final Buffer NO_QUERY = Buffer.buffer(0);
-
-  /** Small enough not to delay the other calls on a connection for long. */
-  static final int PAGE_BYTES_MAX = 1024 * 1024;
 
   /**
    * Returns the feed source of a client.
@@ -45,6 +45,25 @@ public record RemoteFeeds(FeedClient client) implements FeedSource {
 
   @Override
   public Future<StateUpdate> state(Buffer query) {
-    return new StateDownload(client, query).start();
+    return new StateDownload(client, ClientRequest.Kind.FEED, query).start();
+  }
+
+  @Override
+  public Future<StateUpdate> latestState(Buffer query) {
+    return new StateDownload(client, ClientRequest.Kind.WATCH, query).start();
+  }
+
+  @Override
+  public Future<Page<Change>> changes(Buffer query, long fromIndex) {
+    return client
+        .feed(ClientRequest.watch(fromIndex, 0, query).withPageBytesMax(PAGE_BYTES_MAX), null)
+        .compose(
+            answer ->
+                answer == null ? Future.succeededFuture() : FeedCodec.readEvents(fromIndex, answer),
+            // Events of one index that exceed the message size limit are a gap like any other.
+            cause ->
+                cause instanceof Rejected rejected && rejected.reason() == Rejected.Reason.TOO_LARGE
+                    ? Future.succeededFuture(new Page<>(List.of(), STATE))
+                    : Future.failedFuture(cause));
   }
 }

@@ -22,6 +22,7 @@ final class StateDownload {
   private static final int RESTARTS_MAX = 16;
 
   private final FeedClient client;
+  private final ClientRequest.Kind kind;
   private final Buffer query;
   private final Promise<StateUpdate> result = Promise.promise();
   private int restarts;
@@ -29,7 +30,8 @@ final class StateDownload {
   private String memberId;
   private Buffer state;
 
-  StateDownload(FeedClient client, Buffer query) {
+  StateDownload(FeedClient client, ClientRequest.Kind kind, Buffer query) {
+    this.kind = kind;
     this.client = client;
     this.query = query;
   }
@@ -41,10 +43,11 @@ final class StateDownload {
   }
 
   private void requestNext() {
+    long offset = state == null ? 0 : state.length();
     ClientRequest request =
-        ClientRequest.stateChunk(transferId, state == null ? 0 : state.length(), query);
+        new ClientRequest(kind, transferId, FeedSource.STATE, 0, "", 0, query, offset);
     client
-        .feed(request.withPageBytesMax(RemoteFeeds.PAGE_BYTES_MAX), memberId)
+        .feed(request.withPageBytesMax(FeedSource.PAGE_BYTES_MAX), memberId)
         .onComplete(this::answered, result::fail);
   }
 

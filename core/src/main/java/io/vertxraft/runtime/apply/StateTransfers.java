@@ -120,7 +120,8 @@ final class StateTransfers {
     return state.future();
   }
 
-  private Buffer answer(String nodeId, ClientRequest request, StateUpdate state) {
+  /** Returns a state that the caller has queried, or its first chunk. */
+  Buffer answer(String nodeId, ClientRequest request, StateUpdate state) {
     int length = state.state().length();
     if (request.acknowledged() <= 0 || length <= chunkBytes(request)) {
       return FeedCodec.state(state);
@@ -168,9 +169,10 @@ final class StateTransfers {
             transfer.state.state().slice(offset, end)));
   }
 
-  private static int chunkBytes(ClientRequest request) {
+  /** Returns the size limit for the answer to a request. */
+  static int chunkBytes(ClientRequest request) {
     return (int)
-        Math.max(CHUNK_BYTES_MIN, Math.min(request.acknowledged(), RemoteFeeds.PAGE_BYTES_MAX));
+        Math.max(CHUNK_BYTES_MIN, Math.min(request.acknowledged(), FeedSource.PAGE_BYTES_MAX));
   }
 
   private void releaseWhenIdle(Transfer transfer) {

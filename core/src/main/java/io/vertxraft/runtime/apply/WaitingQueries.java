@@ -30,6 +30,7 @@ final class WaitingQueries {
   private BiConsumer<Read, Future<Buffer>> answered = (read, result) -> {};
   private Runnable batchDone = () -> {};
   private long added;
+  private Watches watches;
 
   WaitingQueries(
       RaftScheduler scheduler, CallContext stateMachineContext, StateMachine stateMachine) {
@@ -54,8 +55,13 @@ final class WaitingQueries {
     waiting.add(new Waiting(index, added++, read));
   }
 
+  /** Checks the given watches whenever queries may run. */
+  void include(Watches newWatches) {
+    watches = newWatches;
+  }
+
   boolean isEmpty() {
-    return waiting.isEmpty();
+    return waiting.isEmpty() && (watches == null || watches.isEmpty());
   }
 
   /**
@@ -64,6 +70,9 @@ final class WaitingQueries {
    * @param stateIndex the index that the state reflects, which may exceed {@code appliedIndex}
    */
   void run(long appliedIndex, long stateIndex) {
+    if (watches != null) {
+      watches.run(stateIndex);
+    }
     if (waiting.isEmpty() || waiting.peek().index() > appliedIndex) {
       return;
     }

@@ -2,6 +2,7 @@ package io.vertxraft.runtime.context;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Changes;
 import io.vertxraft.Command;
 import io.vertxraft.DelegatingStateMachine;
 import io.vertxraft.SnapshotReader;
@@ -24,6 +25,7 @@ public final class StateMachineCalls extends DelegatingStateMachine {
   private enum Kind {
     APPLY(5, "StateMachine.apply has not finished the commands from index %d on"),
     QUERY(5, "StateMachine.query has not answered a query after index %d"),
+    CHANGES(5, "StateMachine.changes has not returned after index %d"),
     SAVE(5, "StateMachine.saveSnapshot has not returned at index %d"),
     LOAD(
         30,
@@ -141,6 +143,16 @@ public final class StateMachineCalls extends DelegatingStateMachine {
       return answer;
     } finally {
       endWith(call, answer);
+    }
+  }
+
+  @Override
+  public Changes changes(Buffer query, long fromIndex, int bytesMax) {
+    Call call = begin(Kind.CHANGES, lastIndex);
+    try {
+      return super.changes(query, fromIndex, bytesMax);
+    } finally {
+      end(call);
     }
   }
 

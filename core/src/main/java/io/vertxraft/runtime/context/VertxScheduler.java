@@ -28,6 +28,11 @@ public final class VertxScheduler implements RaftScheduler, VertxExecutor {
     this.context = new ContextExecutor(context);
   }
 
+  /** Returns the member's context. */
+  public Context context() {
+    return context.context();
+  }
+
   @Override
   public long nanoTime() {
     return System.nanoTime();

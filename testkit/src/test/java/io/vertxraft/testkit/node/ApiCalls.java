@@ -2,6 +2,8 @@ package io.vertxraft.testkit.node;
 
 import static org.assertj.core.api.Assertions.fail;
 
+import io.vertx.core.DeploymentOptions;
+import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.ApplyOptions;
 import io.vertxraft.CommandStreamOptions;
@@ -52,6 +54,10 @@ final class ApiCalls {
       return Consistency.LINEARIZABLE;
     } else if (type == Function.class) {
       return Function.identity();
+    } else if (type == DeploymentOptions.class) {
+      return new DeploymentOptions();
+    } else if (type == Handler.class) {
+      return (Handler<Object>) ignored -> {};
     } else if (type == ApplyOptions.class) {
       return new ApplyOptions();
     } else if (type == SessionOptions.class) {
