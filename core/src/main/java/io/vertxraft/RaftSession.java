@@ -69,8 +69,9 @@ public interface RaftSession extends RaftCommands {
   Future<Void> ended();
 
   /**
-   * Waits for the calls in flight, then closes the session in the group. Succeeds even if the group
-   * is unreachable, in which case the session expires. Idempotent.
+   * Waits for the calls in flight, then closes the session in the group, with retries for the
+   * shorter of {@link SessionOptions#getApplyTimeoutMs()} and the session timeout. Succeeds even if
+   * the group is unreachable, in which case the session expires. Idempotent.
    */
   Future<Void> close();
 }

@@ -58,6 +58,10 @@ public final class ClientSession implements RaftSession, BoundedCommands {
   private final Runnable releaseBudget;
   private long nextSequence = 1;
   private boolean closing;
+  private boolean retriesClose = true;
+
+  /** Null until the group is asked to close the session. */
+  private Future<Buffer> closeRequest;
 
   /** The rejection for new calls; null while the session is open. */
   private volatile Rejected refusal;
@@ -477,11 +481,10 @@ public final class ClientSession implements RaftSession, BoundedCommands {
     }
   }
 
-  /** Marks the session as ended; returns false if it already was. */
-  private boolean end() {
+  private void end() {
     keepAlives.stop();
     life.end();
-    return ended.tryComplete();
+    ended.tryComplete();
   }
 
   /** Aborts the session because its node or client is closed. Called on the client's context. */
@@ -521,11 +524,35 @@ public final class ClientSession implements RaftSession, BoundedCommands {
     if (!closing || !open.isEmpty() || !queued.isEmpty()) {
       return;
     }
-    if (end()) {
-      link.execute(ClientRequest.closeSession(id, options.getAttemptTimeoutMs()))
-          .onComplete(done -> closed.tryComplete());
-    } else {
-      closed.tryComplete();
+    if (closeRequest == null && !ended.future().isComplete()) {
+      closeRequest = requestClose();
+      end();
     }
+    released().onComplete(done -> closed.tryComplete());
+  }
+
+  /** Asks the group to end the session, for no longer than the session would take to expire. */
+  private Future<Buffer> requestClose() {
+    ClientRequest request = ClientRequest.closeSession(id, options.getAttemptTimeoutMs());
+    return retriesClose
+        ? ask(
+            scheduler, retries, request, Math.min(options.getApplyTimeoutMs(), options.getKeptMs()))
+        : link.execute(request);
+  }
+
+  /** Makes closing a single attempt, so that an unreachable group does not delay it. */
+  void closeWithoutRetries() {
+    retriesClose = false;
+  }
+
+  /** Completes when the session has ended and its request to close, if any, is over. */
+  Future<Void> released() {
+    return ended
+        .future()
+        .compose(
+            done ->
+                closeRequest == null
+                    ? Future.succeededFuture()
+                    : closeRequest.otherwiseEmpty().mapEmpty());
   }
 }

@@ -207,7 +207,7 @@ public final class NetworkClient implements RaftClient, BoundedCommands, FeedCli
 
   private ClientSession adopt(ClientSession session) {
     sessions.add(session);
-    session.ended().onComplete(done -> sessions.remove(session));
+    session.released().onComplete(done -> sessions.remove(session));
     opened.accept(session);
     if (closed != null) {
       session.close();
@@ -304,9 +304,15 @@ public final class NetworkClient implements RaftClient, BoundedCommands, FeedCli
     boolean usable = own != null && !own.failed() && (!own.isComplete() || own.result().isOpen());
     if (!usable) {
       ownOpening = new SessionOpening(scheduler, link, options, questions);
-      own = ownOpening.session().map(this::adopt).onSuccess(session -> ownOpened = session);
+      own = ownOpening.session().map(this::adoptOwn);
     }
     return own;
+  }
+
+  private ClientSession adoptOwn(ClientSession session) {
+    session.closeWithoutRetries();
+    ownOpened = session;
+    return adopt(session);
   }
 
   /** Waits for the own session until a call's deadline, which may differ from that of others. */

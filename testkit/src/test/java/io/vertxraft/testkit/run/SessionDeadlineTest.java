@@ -15,6 +15,7 @@ import io.vertxraft.RaftSession;
 import io.vertxraft.SessionOptions;
 import io.vertxraft.SessionState;
 import io.vertxraft.spi.ClientReply;
+import io.vertxraft.spi.ClientRequest;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -140,5 +141,20 @@ class SessionDeadlineTest {
         (node, request) -> request.kind() == KEEP_ALIVE ? node.serve(request) : silence();
     group.failure(session.apply(Buffer.buffer("a")));
     assertThat(states).containsExactly(CONNECTED);
+  }
+
+  @Test
+  void closingIsRetriedAcrossAFailoverButEndsWithoutAQuorum() {
+    RaftSession session = open();
+    RaftSession other = group.await(remote.connect(options).session(options));
+    group.crash("n1");
+    group.await(session.close());
+    ClientRequest keepAlive = ClientRequest.keepAlive(session.id(), 0, 0);
+    assertThat(group.await(group.node(group.leader()).serve(keepAlive)).reason())
+        .isEqualTo("SESSION_EXPIRED");
+    group.crash("n2");
+    Future<Void> closed = other.close();
+    group.run(11_500);
+    assertThat(closed.succeeded()).isTrue();
   }
 }

@@ -74,8 +74,10 @@ class WatchTest {
     group.apply("n1", "a1");
     List<Reader> readers = List.of(started(group.node("n2").watch(A)), started(client.watch(A)));
     group.apply("n1", "b1");
-    group.apply("n2", "a2");
-    group.run(20);
+    group.apply("n1", "a2");
+    long index = group.node("n1").core().appliedIndex();
+    group.until(() -> group.node("n2").core().appliedIndex() >= index);
+    group.run(10);
     readers.forEach(reader -> assertThat(reader.seen()).containsExactly("[a1]", "a2"));
 
     group.await(client.close());
