@@ -15,6 +15,10 @@ public class ProcessStatus {
   private long openFiles = -1;
   private long openFilesMax = -1;
   private long diskFreeBytes = -1;
+  private long diskTotalBytes = -1;
+  private long heapLiveBytes = -1;
+  private long startTimeMs = -1;
+  private String version;
   private int pauses;
   private long pausedMs;
   private long longestPauseMs;
@@ -153,6 +157,50 @@ public class ProcessStatus {
   /** Sets {@link #getPauseReason()}. */
   public ProcessStatus setPauseReason(PauseReason pauseReason) {
     this.pauseReason = pauseReason;
+    return this;
+  }
+
+  /** Returns the size of the file system of the member's storage in bytes. */
+  public long getDiskTotalBytes() {
+    return diskTotalBytes;
+  }
+
+  /** Sets {@link #getDiskTotalBytes()}. */
+  public ProcessStatus setDiskTotalBytes(long diskTotalBytes) {
+    this.diskTotalBytes = diskTotalBytes;
+    return this;
+  }
+
+  /** Returns the heap in bytes that was still used after the latest garbage collections. */
+  public long getHeapLiveBytes() {
+    return heapLiveBytes;
+  }
+
+  /** Sets {@link #getHeapLiveBytes()}. */
+  public ProcessStatus setHeapLiveBytes(long heapLiveBytes) {
+    this.heapLiveBytes = heapLiveBytes;
+    return this;
+  }
+
+  /** Returns when the member was started, in milliseconds since the epoch. */
+  public long getStartTimeMs() {
+    return startTimeMs;
+  }
+
+  /** Sets {@link #getStartTimeMs()}. */
+  public ProcessStatus setStartTimeMs(long startTimeMs) {
+    this.startTimeMs = startTimeMs;
+    return this;
+  }
+
+  /** Returns the version of vertx-raft that the member runs, or null if it is unknown. */
+  public String getVersion() {
+    return version;
+  }
+
+  /** Sets {@link #getVersion()}. */
+  public ProcessStatus setVersion(String version) {
+    this.version = version;
     return this;
   }
 

@@ -345,6 +345,18 @@ public interface RaftNode extends RaftCommands {
   Future<RaftStatus> memberStatus(String nodeId);
 
   /**
+   * Publishes an attribute in this member's {@linkplain RaftStatus#getAttributes() status}, which
+   * the other members can read. Attributes are not replicated or persisted. May be called on any
+   * thread, also before the start.
+   *
+   * @param name the attribute, such as {@link RaftStatus#CONSOLE_URL}
+   * @param value its value, or null to remove it
+   * @throws IllegalArgumentException if there would be more than 32 attributes, or the name and
+   *     value together exceed 2,000 characters
+   */
+  default void advertise(String name, String value) {}
+
+  /**
    * Returns the group's events of the last hours, as far as this member knows them: its own,
    * including those from before its last restart, and those received from other members through
    * {@link #memberStatus}. Routine events, such as snapshots, are omitted.

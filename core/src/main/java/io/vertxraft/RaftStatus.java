@@ -6,11 +6,19 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** A consistent view of a member's state and its knowledge of the group. */
 @DataObject
 @JsonGen(publicConverter = false)
 public class RaftStatus {
+  /** The {@linkplain #getAttributes() attribute} with the URL of the member's console. */
+  public static final String CONSOLE_URL = "consoleUrl";
+
+  /** The {@linkplain #getAttributes() attribute} with a warning that consoles show prominently. */
+  public static final String WARNING = "warning";
+
   private String clusterId;
   private String groupId;
   private String nodeId;
@@ -50,6 +58,8 @@ public class RaftStatus {
   private List<Member> members = new ArrayList<>();
   private List<String> learners = new ArrayList<>();
   private long membersIndex;
+  private ConfigurationStatus configuration;
+  private Map<String, String> attributes = new TreeMap<>();
   private List<FollowerStatus> followers = new ArrayList<>();
   private List<RaftAlarm> alarms = new ArrayList<>();
   private ProcessStatus process = new ProcessStatus();
@@ -403,6 +413,28 @@ public class RaftStatus {
   /** Sets {@link #getMembersIndex()}. */
   public RaftStatus setMembersIndex(long membersIndex) {
     this.membersIndex = membersIndex;
+    return this;
+  }
+
+  /** Returns the voter sets in force; null before the start, and from earlier releases. */
+  public ConfigurationStatus getConfiguration() {
+    return configuration;
+  }
+
+  /** Sets {@link #getConfiguration()}. */
+  public RaftStatus setConfiguration(ConfigurationStatus configuration) {
+    this.configuration = configuration;
+    return this;
+  }
+
+  /** Returns the attributes that the application has {@linkplain RaftNode#advertise advertised}. */
+  public Map<String, String> getAttributes() {
+    return attributes;
+  }
+
+  /** Sets {@link #getAttributes()}. */
+  public RaftStatus setAttributes(Map<String, String> attributes) {
+    this.attributes = new TreeMap<>(attributes);
     return this;
   }
 

@@ -2,13 +2,17 @@ package io.vertxraft.process;
 
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import java.lang.management.MemoryType;
+import java.lang.management.MemoryUsage;
 import java.lang.management.OperatingSystemMXBean;
 
 /**
  * Figures from the JDK's management modules. A figure is -1 if the operating system does not report
  * it or the runtime image lacks its module.
  */
-record JvmStatistics(double cpuPercent, long openFiles, long openFilesMax, long collectorMs) {
+record JvmStatistics(
+    double cpuPercent, long openFiles, long openFilesMax, long collectorMs, long heapLiveBytes) {
   private static final boolean HAS_JAVA_MANAGEMENT = has("java.management");
   private static final boolean HAS_JDK_MANAGEMENT = has("jdk.management");
 
@@ -31,7 +35,21 @@ record JvmStatistics(double cpuPercent, long openFiles, long openFilesMax, long 
         filesMax = unix.getMaxFileDescriptorCount();
       }
     }
-    return new JvmStatistics(cpu, files, filesMax, HAS_JAVA_MANAGEMENT ? pausesMs() : -1);
+    return HAS_JAVA_MANAGEMENT
+        ? new JvmStatistics(cpu, files, filesMax, pausesMs(), liveBytes())
+        : new JvmStatistics(cpu, files, filesMax, -1, -1);
+  }
+
+  /** Sums each heap pool's usage after its latest collection, which excludes most garbage. */
+  private static long liveBytes() {
+    long bytes = 0;
+    for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
+      MemoryUsage collected = pool.getType() == MemoryType.HEAP ? pool.getCollectionUsage() : null;
+      if (collected != null) {
+        bytes += collected.getUsed();
+      }
+    }
+    return bytes;
   }
 
   /** Concurrent collectors count only with their stop-the-world pauses. */

@@ -105,7 +105,8 @@ public final class ProcessWatch {
             jvm.openFilesMax(),
             TimeUnit.NANOSECONDS.toMillis(stoppedNanos),
             jvm.collectorMs(),
-            waited < 0 ? -1 : TimeUnit.NANOSECONDS.toMillis(waitedNanosBefore + waitedNanos));
+            waited < 0 ? -1 : TimeUnit.NANOSECONDS.toMillis(waitedNanosBefore + waitedNanos),
+            jvm.heapLiveBytes());
   }
 
   /** Returns how long this thread has waited for a CPU; -1 if the system does not report it. */

@@ -65,6 +65,7 @@ final class NodeLifecycle {
   private final Probe probe;
   private final NodeCalls calls;
   private final Function<ClientRequest, Future<ClientReply>> clients;
+  private final Attributes attributes = new Attributes();
   private final Promise<Void> started = Promise.promise();
   private final Promise<Void> closed = Promise.promise();
 
@@ -104,6 +105,11 @@ final class NodeLifecycle {
     this.probe = probe;
     this.calls = calls;
     this.clients = clients;
+  }
+
+  /** Returns the advertised attributes; may be called on any thread. */
+  Attributes attributes() {
+    return attributes;
   }
 
   /** Returns the member, or null before recovery has finished; may be called on any thread. */
@@ -385,6 +391,7 @@ final class NodeLifecycle {
         StatusBuilder.identity(options, scheduler)
             .setState(stage == Stage.RUNNING ? member.state() : state())
             .setFailure(failure)
+            .setAttributes(attributes.all())
             .setProposalsInFlight(calls.proposals().inFlight())
             .setProposalBytesInFlight(calls.proposals().bytesInFlight());
     if (member != null) {

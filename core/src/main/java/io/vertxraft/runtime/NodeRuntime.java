@@ -436,6 +436,11 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
   }
 
   @Override
+  public void advertise(String name, String value) {
+    life.attributes().put(name, value);
+  }
+
+  @Override
   public Future<RaftStatus> memberStatus(String nodeId) {
     if (nodeId.equals(options.getNodeId())) {
       return status();

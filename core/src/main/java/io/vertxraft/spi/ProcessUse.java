@@ -11,6 +11,7 @@ package io.vertxraft.spi;
  * @param stoppedMs the total time for which the whole process was paused
  * @param collectorMs the total garbage collection pause time
  * @param cpuWaitMs the total time for which a sampled thread was runnable but waited for a CPU
+ * @param heapLiveBytes the heap that was still used after the latest garbage collections
  */
 public record ProcessUse(
     double cpuPercent,
@@ -20,7 +21,30 @@ public record ProcessUse(
     long openFilesMax,
     long stoppedMs,
     long collectorMs,
-    long cpuWaitMs) {
+    long cpuWaitMs,
+    long heapLiveBytes) {
   /** All values are unknown. */
   public static final ProcessUse UNKNOWN = new ProcessUse(-1, -1, -1, -1, -1, -1, -1, -1);
+
+  /** Creates a measurement without the live heap. */
+  public ProcessUse(
+      double cpuPercent,
+      long heapUsedBytes,
+      long heapMaxBytes,
+      long openFiles,
+      long openFilesMax,
+      long stoppedMs,
+      long collectorMs,
+      long cpuWaitMs) {
+    this(
+        cpuPercent,
+        heapUsedBytes,
+        heapMaxBytes,
+        openFiles,
+        openFilesMax,
+        stoppedMs,
+        collectorMs,
+        cpuWaitMs,
+        -1);
+  }
 }

@@ -8,8 +8,14 @@ package io.vertxraft.spi;
  * @param usableBytes the free bytes; {@link Long#MAX_VALUE} if there is no limit
  * @param reason a human-readable description with location, bytes and remedy; empty unless {@code
  *     low}
+ * @param totalBytes the size of the file system; -1 if it is unknown
  */
-public record Room(boolean low, long usableBytes, String reason) {
+public record Room(boolean low, long usableBytes, String reason, long totalBytes) {
   /** Unlimited space. */
   public static final Room UNLIMITED = new Room(false, Long.MAX_VALUE, "");
+
+  /** Creates a measurement without the size of the file system. */
+  public Room(boolean low, long usableBytes, String reason) {
+    this(low, usableBytes, reason, -1);
+  }
 }

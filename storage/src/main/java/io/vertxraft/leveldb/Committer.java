@@ -257,9 +257,9 @@ final class Committer implements WriterThread.Sink {
     Room room = opened.room();
     if (opened.hasFailed()) {
       // Report the failure now, because the next write may be a long time away.
-      room = new Room(true, room.usableBytes(), opened.failure().getMessage());
+      room = new Room(true, room.usableBytes(), opened.failure().getMessage(), room.totalBytes());
     } else if (shortage != null && !room.low()) {
-      room = new Room(true, room.usableBytes(), shortage.getMessage());
+      room = new Room(true, room.usableBytes(), shortage.getMessage(), room.totalBytes());
     }
     host.report(room);
   }

@@ -44,7 +44,7 @@ public record ActionEffect(
     String text =
         format(
             "%s; quorum stays %d of %d; fault tolerance %s → %s",
-            does, view.majority(), view.members().size(), words(before), words(after));
+            does, view.majority(), view.verdict().tally().voters(), words(before), words(after));
     return new ActionEffect(
         costs == null ? text : text + "; " + costs,
         view.members().size(),

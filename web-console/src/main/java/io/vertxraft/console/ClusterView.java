@@ -1,13 +1,15 @@
 package io.vertxraft.console;
 
 import io.vertx.core.json.JsonObject;
-import io.vertxraft.NodeState;
+import io.vertxraft.FollowerStatus;
 import io.vertxraft.PeerContact;
 import io.vertxraft.RaftStatus;
-import java.util.Comparator;
+import io.vertxraft.impl.quorum.MemberCondition;
+import io.vertxraft.impl.quorum.Observation;
+import io.vertxraft.impl.quorum.QuorumVerdict;
+import io.vertxraft.impl.quorum.VoterSets;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -114,59 +116,72 @@ public record ClusterView(
         .reduce((a, b) -> b.status().getTerm() > a.status().getTerm() ? b : a);
   }
 
-  /** Returns the ids of the voters, according to the report with the newest membership. */
-  public List<String> voters() {
-    List<String> learners =
-        members.stream()
-            .map(MemberReport::status)
-            .filter(Objects::nonNull)
-            .max(Comparator.comparingLong(RaftStatus::getMembersIndex))
-            .map(RaftStatus::getLearners)
-            .orElse(List.of());
-    return members.stream().map(MemberReport::nodeId).filter(id -> !learners.contains(id)).toList();
+  /** Returns the verdict from which all quorum figures derive. Its type is not part of the API. */
+  public QuorumVerdict verdict() {
+    List<Observation> observations = members.stream().map(this::observation).toList();
+    return QuorumVerdict.of(seenFrom, observations, silentAfterMs, this::progress);
   }
 
-  /** Returns the voter sets whose majorities form a quorum; this is always a single set. */
+  private Observation observation(MemberReport member) {
+    boolean fails = member.error() != null || member.unansweredMs() > 0;
+    return new Observation(
+        member.nodeId(),
+        member.status(),
+        member.ageMs(),
+        isFresh(member),
+        fails ? member.unansweredMs() : -1);
+  }
+
+  private MemberCondition progress(FollowerStatus status) {
+    return followers.stream()
+        .filter(follower -> follower.nodeId().equals(status.getNodeId()))
+        .map(
+            follower ->
+                switch (follower.state()) {
+                  case HEALTHY -> MemberCondition.UP;
+                  case CATCHING_UP, SNAPSHOT -> MemberCondition.CATCHING_UP;
+                  case FALLING_BEHIND, STALLED -> MemberCondition.BEHIND;
+                })
+        .findFirst()
+        .orElse(MemberCondition.UNKNOWN);
+  }
+
+  /** Returns the ids of the voters, according to the report with the newest membership. */
+  public List<String> voters() {
+    return verdict().voters().voters();
+  }
+
+  /** Returns the voter sets whose majorities form a quorum: one, or two during joint consensus. */
   public List<VoterSet> configurations() {
-    return List.of(new VoterSet("current", voters()));
+    List<List<String>> sets = verdict().voters().sets();
+    VoterSet current = new VoterSet("current", sets.get(0));
+    return sets.size() == 1
+        ? List.of(current)
+        : List.of(current, new VoterSet("next", sets.get(1)));
   }
 
   /**
-   * Returns the members that currently count for a quorum: the leader and its in-sync followers or,
-   * without a leader, the running members with a current report.
+   * Returns the voters that currently count for a quorum: those that are reachable, can store
+   * entries and, if there is a leader, are in sync with it.
    */
   public Set<String> countedOn() {
-    Set<String> counted = new LinkedHashSet<>();
-    Optional<MemberReport> leader = claimant();
-    for (MemberReport member : members) {
-      boolean counts =
-          leader.isPresent()
-              ? member.nodeId().equals(leader.get().nodeId()) || followsInStep(member.nodeId())
-              : isFresh(member) && member.status().getState() == NodeState.RUNNING;
-      if (counts) {
-        counted.add(member.nodeId());
-      }
-    }
-    return counted;
+    return new LinkedHashSet<>(verdict().counted());
   }
 
-  private boolean followsInStep(String nodeId) {
-    return followers.stream().anyMatch(f -> f.nodeId().equals(nodeId) && f.isInStep());
-  }
-
-  /** Returns the quorum size. */
+  /** Returns the quorum size; during joint consensus, that of the set with the smaller margin. */
   public int majority() {
-    return voters().size() / 2 + 1;
+    return verdict().tally().required();
   }
 
   /** Returns how many voters may fail when all are healthy. */
   public int faultTolerance() {
-    return voters().size() - majority();
+    VoterSets sets = verdict().voters();
+    return sets.tally(sets.voters()).spare();
   }
 
-  /** Returns the number of in-sync voters, including the leader. */
+  /** Returns the number of voters that count, in the set to which {@link #majority()} refers. */
   public int inStep() {
-    return 1 + (int) votingFollowers().filter(FollowerReport::isInStep).count();
+    return verdict().tally().up();
   }
 
   /** Returns the number of voters that the leader reaches, including itself. */

@@ -149,6 +149,7 @@ public final class DiagnosticBundle {
         eventsJson(),
         outages(newest.view()),
         new JsonArray(),
+        null,
         settings);
   }
 

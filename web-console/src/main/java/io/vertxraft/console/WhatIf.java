@@ -4,27 +4,37 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.RaftStatus;
+import io.vertxraft.console.impl.text.Conditions;
 import io.vertxraft.console.impl.text.Words;
-import java.util.ArrayList;
+import io.vertxraft.impl.quorum.MemberVerdict;
+import io.vertxraft.impl.quorum.QuorumVerdict;
+import io.vertxraft.impl.quorum.QuorumVerdict.Safety;
+import io.vertxraft.impl.quorum.QuorumVerdict.Stop;
+import io.vertxraft.impl.quorum.Tally;
 import java.util.Collection;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 
-/** Calculates whether a group would keep its quorum without some members. Changes nothing. */
+/**
+ * Calculates whether a group would keep its quorum if some members were stopped now. Members that
+ * are down, lagging or unable to store entries do not count. Changes nothing.
+ */
 public final class WhatIf {
-  private final ClusterView view;
-  private final Set<String> down;
-  private final Set<String> up;
-  private final Set<String> inStep;
+  /** The exit code of {@code raftctl} for a group that would be unavailable. */
+  private static final int EXIT_NOT_SAFE = 3;
 
-  private WhatIf(ClusterView view, Collection<String> down) {
+  private final ClusterView view;
+  private final QuorumVerdict verdict;
+  private final List<String> down;
+  private final List<String> up;
+  private final Stop stop;
+
+  private WhatIf(ClusterView view, List<String> down) {
     this.view = view;
-    this.down = new LinkedHashSet<>(down);
-    this.up = new LinkedHashSet<>(memberIds(view));
-    this.up.removeAll(this.down);
-    this.inStep = new LinkedHashSet<>(view.countedOn());
-    this.inStep.retainAll(up);
+    this.verdict = view.verdict();
+    this.down = down;
+    this.up = verdict.counted().stream().filter(id -> !down.contains(id)).toList();
+    this.stop = verdict.without(down);
   }
 
   /**
@@ -34,7 +44,7 @@ public final class WhatIf {
    * @throws IllegalArgumentException if an id is not a member
    */
   public static WhatIf without(ClusterView view, Collection<String> down) {
-    List<String> members = memberIds(view);
+    List<String> members = view.members().stream().map(MemberReport::nodeId).toList();
     for (String id : down) {
       if (!members.contains(id)) {
         throw new IllegalArgumentException(
@@ -43,90 +53,90 @@ public final class WhatIf {
                 Words.plain(id), Words.list(members)));
       }
     }
-    return new WhatIf(view, down);
-  }
-
-  private static List<String> memberIds(ClusterView view) {
-    return view.members().stream().map(MemberReport::nodeId).toList();
-  }
-
-  /** Returns whether the remaining members, assumed up, are a majority of every voter set. */
-  public boolean hasMajority() {
-    return spare(up) >= 0;
+    return new WhatIf(view, down.stream().distinct().toList());
   }
 
   /**
-   * Returns how many more members may fail if all remaining ones are up; negative without a quorum.
+   * Returns whether the members can be stopped: a quorum remains, also throughout a pending
+   * membership change, and can elect a leader. False if the reports do not show that.
    */
+  public boolean isSafe() {
+    return stop.safety() == Safety.SAFE;
+  }
+
+  /** Returns whether the remaining members that count now are a majority of every voter set. */
+  public boolean hasMajority() {
+    return faultTolerance() >= 0;
+  }
+
+  /** Returns how many more members may fail; negative without a quorum. */
   public int faultTolerance() {
-    return spare(up);
+    return verdict.voters().tally(up).spare();
   }
 
-  /** Returns the fault tolerance counting only the members that are currently in sync. */
+  /** Returns {@link #faultTolerance()}. */
   public int faultToleranceNow() {
-    return spare(inStep);
+    return faultTolerance();
   }
 
-  private int spare(Set<String> able) {
-    return view.configurations().stream().mapToInt(c -> c.spare(able)).min().orElse(-1);
+  private String leaderId() {
+    return verdict.leader().map(RaftStatus::getNodeId).orElse(null);
   }
 
-  private boolean leaderLost(String leaderId) {
-    return leaderId != null && down.contains(leaderId);
+  private boolean isLeaderLost() {
+    return leaderId() != null && down.contains(leaderId());
   }
 
-  /** Returns a one-sentence summary. */
+  private List<MemberVerdict> notCounted() {
+    return verdict.members().stream()
+        .filter(member -> member.voter() && !member.counts() && !down.contains(member.nodeId()))
+        .toList();
+  }
+
+  /** Returns the verdict and its reason. */
   public String text() {
-    String leaderId = view.claimant().map(MemberReport::nodeId).orElse(null);
-    List<String> parts = new ArrayList<>();
-    for (VoterSet voters : view.configurations()) {
-      int left = voters.among(up).size();
-      String of = view.configurations().size() > 1 ? " of the " + voters.name() + " voters" : "";
-      parts.add(
+    List<MemberVerdict> missing = notCounted();
+    String others = missing.isEmpty() ? "" : Conditions.summarize(missing, false) + ". ";
+    return switch (stop.risk()) {
+      case NONE -> "Safe: " + others + arithmetic() + "." + consequence();
+      case QUORUM -> "Not safe: " + others + arithmetic() + ".";
+      case PENDING_CHANGE ->
           format(
-              "%d of %s%s %s left and %s needed",
-              left,
-              Words.count(voters.voters().size(), "voter", "voters"),
-              of,
-              left == 1 ? "is" : "are",
-              voters.majority() == 1 ? "1 is" : voters.majority() + " are"));
-    }
-    String start =
-        down.isEmpty()
-            ? "With all members up, "
-            : format("Without %s, ", Words.list(List.copyOf(down)));
-    return start + String.join(", ", parts) + ": " + consequence(leaderId) + isolation();
+              "Not safe: %s%s after the membership change in progress. Wait until it has ended.",
+              others, arithmetic());
+      case NO_SUCCESSOR ->
+          format("Not safe: %s%s, but none of them may become the leader.", others, arithmetic());
+      case NO_LEADER_REPORT ->
+          format(
+              "Not safe: %s has no report from a leader, so it cannot tell which members are in"
+                  + " sync. Retry, or ask another member.",
+              view.seenFrom());
+    };
   }
 
-  private String isolation() {
+  private String arithmetic() {
+    Tally tally = stop.tally();
+    String voters = Words.count(tally.voters(), "voter", "voters");
+    String required = tally.required() + (tally.required() == 1 ? " is" : " are") + " required";
+    return down.isEmpty()
+        ? format("%d of %s %s up; %s", tally.up(), voters, tally.up() == 1 ? "is" : "are", required)
+        : format("Stopping %s leaves %d of %s; %s", Words.list(down), tally.up(), voters, required);
+  }
+
+  private String consequence() {
     List<String> isolated = view.isolated().stream().filter(up::contains).toList();
-    return isolated.isEmpty() || !hasMajority()
-        ? ""
-        : "; isolated, so counted for the quorum but not serving: " + Words.list(isolated);
-  }
-
-  private String consequence(String leaderId) {
-    int spare = faultTolerance();
-    if (spare < 0) {
-      return format("quorum lost until %s back", -spare == 1 ? "1 more is" : -spare + " more are");
-    }
-    String tolerance = "fault tolerance " + spare;
-    String serves =
-        leaderLost(leaderId)
-            ? "the group is available after an election, with " + tolerance
-            : "the group is available, with " + tolerance;
-    if (faultToleranceNow() >= 0) {
-      return serves;
-    }
-    List<String> late = up.stream().filter(id -> !inStep.contains(id)).toList();
     return format(
-        "%s; but %s %s not in sync now, so commits are blocked",
-        serves, Words.list(late), late.size() == 1 ? "is" : "are");
+        " Fault tolerance: %d.%s%s",
+        faultTolerance(),
+        isLeaderLost() ? " A new leader is elected." : "",
+        isolated.isEmpty()
+            ? ""
+            : format(
+                " Isolated, so counted for the quorum but not serving: %s.", Words.list(isolated)));
   }
 
   /** Returns the JSON form. */
   public JsonObject toJson() {
-    String leaderId = view.claimant().map(MemberReport::nodeId).orElse(null);
     JsonArray sets = new JsonArray();
     for (VoterSet voters : view.configurations()) {
       sets.add(
@@ -138,22 +148,26 @@ public final class WhatIf {
               .put("hasMajority", voters.spare(up) >= 0)
               .put("faultTolerance", voters.spare(up)));
     }
-    List<String> late = up.stream().filter(id -> !inStep.contains(id)).toList();
     return new JsonObject()
         .put("seenFrom", view.seenFrom())
-        .put("down", new JsonArray(List.copyOf(down)))
+        .put("down", new JsonArray(down))
+        .put("safe", isSafe())
+        .put("verdict", stop.safety().name())
+        .put("exitCode", isSafe() ? 0 : EXIT_NOT_SAFE)
         .put("configurations", sets)
         .put("hasMajority", hasMajority())
         .put("faultTolerance", faultTolerance())
-        .put("leaderId", leaderId)
-        .put("leaderLost", leaderLost(leaderId))
+        .put("leaderId", leaderId())
+        .put("leaderLost", isLeaderLost())
         .put(
             "now",
             new JsonObject()
-                .put("inStep", new JsonArray(List.copyOf(inStep)))
-                .put("notInStep", new JsonArray(late))
-                .put("hasMajority", faultToleranceNow() >= 0)
-                .put("faultTolerance", faultToleranceNow()))
+                .put("inStep", new JsonArray(up))
+                .put(
+                    "notInStep",
+                    new JsonArray(notCounted().stream().map(MemberVerdict::nodeId).toList()))
+                .put("hasMajority", hasMajority())
+                .put("faultTolerance", faultTolerance()))
         .put("text", text());
   }
 }

@@ -245,7 +245,7 @@ class ConsoleActionsTest {
     leader.getFollowers().get(0).setDamaged(true);
     server.node.says(leader);
     ConsoleServer.until(
-        () -> "DEGRADED".equals(server.get("/raft/api/v1/state").json().getString("health")));
+        () -> "NO_LEADER".equals(server.get("/raft/api/v1/state").json().getString("health")));
     ConsoleServer.Answer answer = act("transfer", new JsonObject().put("target", "n3"));
     assertThat(answer.status()).isEqualTo(409);
     assertThat(answer.json().getString("error"))

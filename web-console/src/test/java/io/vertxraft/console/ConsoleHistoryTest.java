@@ -142,9 +142,7 @@ class ConsoleHistoryTest {
     JsonObject answer = server.get("/raft/api/v1/what-if?down=n3").json();
     assertThat(answer.getBoolean("hasMajority")).isTrue();
     assertThat(answer.getString("text"))
-        .isEqualTo(
-            "Without n3, 2 of 3 voters are left and 2 are needed: the group is available,"
-                + " with fault tolerance 0");
+        .isEqualTo("Safe: Stopping n3 leaves 2 of 3 voters; 2 are required. Fault tolerance: 0.");
   }
 
   @Test

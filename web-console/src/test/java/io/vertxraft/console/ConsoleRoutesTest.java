@@ -296,7 +296,7 @@ class ConsoleRoutesTest {
     String text = server.get("/raft/api/v1/text").body();
     assertThat(text)
         .startsWith("Healthy: n2 has led term 7 for 4 min; fault tolerance 1\n\nMEMBER ")
-        .containsPattern("n2 +LEADER +7 +1000 +1000 +1000 +1000 +1 +0 ")
+        .containsPattern("n2 +LEADER +up +7 +1000 +1000 +1000 +1000 +1 +0 ")
         .endsWith("seen from n1\n");
   }
 

@@ -39,7 +39,9 @@ class DiagnosticBundleTest {
 
     Map<String, String> files = Zips.read(Buffer.buffer(Files.readAllBytes(file)));
     assertThat(new JsonObject(files.get("explanation.json")).getString("headline"))
-        .isEqualTo("No leader for 3.0 s: quorum lost: 1 of 3 voters reachable from n1, 2 required");
+        .isEqualTo(
+            "No leader for 3.0 s: no quorum reachable: 1 of 3 voters reachable from n1,"
+                + " 2 required");
     assertThat(new JsonObject(files.get("manifest.json")).getString("reason"))
         .isEqualTo("seed 17 lost its leader");
     assertThat(files.get("history.ndjson").lines().map(JsonObject::new))

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertxraft.NodeState;
 import io.vertxraft.PauseReason;
+import io.vertxraft.ProcessStatus;
 import io.vertxraft.RaftRole;
 import io.vertxraft.RaftStage;
 import io.vertxraft.RaftStatus;
@@ -58,9 +59,15 @@ class ExplainTest {
                 + " tolerance 0"),
         row(
             "a member that has just been started is not called silent",
-            Views.of(n1(), leaderHearingNot("n3", 4_700), n3().setRoleSinceMs(400)),
-            HEALTHY,
-            "Healthy: n2 has led term 7 for 4 min; fault tolerance 0"),
+            Views.of(
+                n1(),
+                leaderHearingNot("n3", 4_700),
+                n3().setRoleSinceMs(400)
+                    .setTimeMs(1_400)
+                    .setProcess(new ProcessStatus().setStartTimeMs(1_000))),
+            DEGRADED,
+            "Degraded: n3 is catching up (waiting for the leader's first contact); n2 has led term 7"
+                + " for 4 min, fault tolerance 0"),
         row(
             "a follower falls behind",
             well().state("n3", FollowerState.FALLING_BEHIND, 12_000),
@@ -176,10 +183,17 @@ class ExplainTest {
         row(
             "a disk comes before those that fall behind because of it",
             Views.of(n1(), n2(), slower(n3(), RaftStage.LOG))
-                .state("n3", FollowerState.CATCHING_UP, 5_000),
+                .state("n3", FollowerState.FALLING_BEHIND, 5_000),
             DEGRADED,
             "Degraded: the disk of n3 takes 200 ms per write (normally 27 ms); n2 has led"
                 + " term 7 for 4 min, fault tolerance 0"),
+        row(
+            "catching up is not a slow disk",
+            Views.of(n1(), n2(), slower(n3().setLastIndex(9_000), RaftStage.LOG))
+                .state("n3", FollowerState.CATCHING_UP, 5_000),
+            DEGRADED,
+            "Degraded: n3 is catching up: 5,000 entries behind n2; n2 has led term 7 for"
+                + " 4 min, fault tolerance 0"),
         row(
             "nothing explains it",
             Views.of(n1(), slowCommands(n2()), n3()),
@@ -217,7 +231,7 @@ class ExplainTest {
                 .silent("n3", 6_300, "connection refused")
                 .noLeaderFor(6_200),
             NO_LEADER,
-            "No leader for 6.2 s: quorum lost: 1 of 3 voters reachable from n1, 2 required"),
+            "No leader for 6.2 s: no quorum reachable: 1 of 3 voters reachable from n1, 2 required"),
         row(
             "a leader that hears nobody",
             Views.of(
@@ -322,7 +336,7 @@ class ExplainTest {
     assertThat(explanation.sentences()).extracting(Sentence::severity).isSorted();
     assertThat(explanation.sentences().get(0).evidence())
         .extracting(Sentence.Evidence::fact)
-        .containsExactly("n2 is FAILED: disk gone", "n3 unreachable for 9.0 s: x");
+        .containsExactly("n2 has failed (disk gone)", "n3 has been unreachable for 40 ms");
   }
 
   @Test
@@ -363,7 +377,7 @@ class ExplainTest {
     Explanation explanation = Views.of().silent("n1", 4_000, "node is closed").explain();
     assertThat(explanation.health()).isEqualTo(NO_LEADER);
     assertThat(explanation.headline())
-        .isEqualTo("No leader: quorum lost: 0 of 3 voters reachable from n1, 2 required");
+        .isEqualTo("No leader: no quorum reachable: 0 of 3 voters available, 2 required");
   }
 
   private static Arguments row(String story, Views views, ClusterHealth health, String headline) {

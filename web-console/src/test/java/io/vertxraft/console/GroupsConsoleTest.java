@@ -6,25 +6,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
-import io.vertxraft.NodeState;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftRole;
 import io.vertxraft.RaftStatus;
-import io.vertxraft.console.impl.explain.GroupSummary;
 import io.vertxraft.console.impl.http.Assets;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
 @DisplayName("a console of many groups")
 @Timeout(60)
@@ -74,7 +71,7 @@ class GroupsConsoleTest {
     assertThat(list.getJsonArray("groups")).hasSize(50);
     assertThat(ids(list)).startsWith("g0500", "g0700", "g0000", "g0001");
     JsonObject worst = list.getJsonArray("groups").getJsonObject(0);
-    assertThat(worst.getString("headline")).isEqualTo("n1 has no leader");
+    assertThat(worst.getString("headline")).startsWith("No leader");
     assertThat(worst.getString("href")).isEqualTo("groups/g0500/");
 
     assertThat(ids(server.get("/raft/api/v1/groups?sort=name&offset=500&limit=2").json()))
@@ -87,11 +84,15 @@ class GroupsConsoleTest {
   }
 
   @Test
-  void theListAsksNobodyButThisProcessAndASecondLookWithinASecondNobody() {
+  void theListPollsEachMemberAndIsCached() {
     serve(3, fast());
-    server.get("/raft/api/v1/groups");
-    server.get("/raft/api/v1/groups");
-    assertThat(nodes.values()).allSatisfy(node -> assertThat(node.questions).hasValueLessThan(3));
+    Set<Long> surveys = new HashSet<>();
+    for (int i = 0; i < 5; i++) {
+      surveys.add(server.get("/raft/api/v1/groups").json().getLong("timeMs"));
+    }
+    assertThat(surveys).hasSizeLessThan(5);
+    assertThat(nodes.values())
+        .allSatisfy(node -> assertThat(node.questions).hasValue(4 * surveys.size()));
     assertThat(server.openCount()).isZero();
   }
 
@@ -206,62 +207,23 @@ class GroupsConsoleTest {
     assertThat(nodes.get("g0000").sink.hasHandler()).isFalse();
   }
 
-  static Stream<Arguments> glances() {
-    return Stream.of(
-        glance(ClusterHealth.HEALTHY, "n2 leads term 7", Reports.follower("n1", "n2", 7)),
-        glance(ClusterHealth.HEALTHY, "n1 leads term 7", Reports.leader("n1", 7)),
-        glance(
-            ClusterHealth.NO_LEADER,
-            "n1 is failed: no room",
-            Reports.leader("n1", 7).setState(NodeState.FAILED).setFailure("no room")),
-        glance(
-            ClusterHealth.DEGRADED,
-            "n1 is stopped",
-            Reports.leader("n1", 7).setState(NodeState.STOPPED)),
-        glance(
-            ClusterHealth.NO_LEADER, "n1 has no leader", Reports.lost("n1", RaftRole.FOLLOWER, 7)),
-        glance(
-            ClusterHealth.DEGRADED,
-            "n3 has not responded to leader n1 for 9.0 s",
-            hearing(30, 9_000)),
-        glance(ClusterHealth.DEGRADED, "n3 has not responded to leader n1", hearing(30, -1)),
-        glance(
-            ClusterHealth.NO_LEADER,
-            "n1 is the leader, but reaches only 1 of 3 members",
-            hearing(9_000, 9_000)),
-        glance(ClusterHealth.HEALTHY, "n1 leads term 7", hearing(-1, -1).setRoleSinceMs(100)),
-        glance(
-            ClusterHealth.DEGRADED,
-            "the disk of n1 has not finished a write for 2.0 s",
-            Reports.leader("n1", 7).setOldestWriteAgeMs(2_000)),
-        glance(
-            ClusterHealth.DEGRADED,
-            "n1 has low disk space: 1 MiB left",
-            Reports.leader("n1", 7).setStorageShortage("1 MiB left")),
-        glance(
-            ClusterHealth.DEGRADED,
-            "n1 is recovering",
-            Reports.follower("n1", "n2", 7).setRecovering(true)));
-  }
+  @Test
+  void aFollowerListsTheSameVerdictAsTheGroupsOwnConsole() {
+    serve(1, fast());
+    RaftStatus leader = Reports.leader("n2", 7);
+    leader.getFollowers().get(1).setLastContactAgeMs(25_000);
+    ScriptedNode node = nodes.get("g0000");
+    says(node, "g0000", Reports.follower("n1", "n2", 7));
+    says(node, "g0000", leader);
+    node.isSilent("n3", "gone");
 
-  @ParameterizedTest(name = "{1}")
-  @MethodSource("glances")
-  void oneReportTellsHowAGroupSeemsToBe(ClusterHealth health, String headline, RaftStatus status) {
-    server = new GroupsServer(List::of, fast());
-    GroupSummary glance = GroupSummary.of(status, 3_000);
-    assertThat(glance.headline()).isEqualTo(headline);
-    assertThat(glance.health()).isEqualTo(health);
-  }
+    JsonObject row =
+        server.get("/raft/api/v1/groups").json().getJsonArray("groups").getJsonObject(0);
+    JsonObject own = server.get("/raft/groups/g0000/api/v1/health").json();
 
-  private static Arguments glance(ClusterHealth health, String headline, RaftStatus status) {
-    return Arguments.of(health, headline, status);
-  }
-
-  private static RaftStatus hearing(long n2AgeMs, long n3AgeMs) {
-    RaftStatus leader = Reports.leader("n1", 7);
-    leader.getFollowers().get(0).setLastContactAgeMs(n2AgeMs);
-    leader.getFollowers().get(1).setLastContactAgeMs(n3AgeMs);
-    return leader;
+    assertThat(row.getString("health")).isEqualTo("DEGRADED").isEqualTo(own.getString("health"));
+    assertThat(row.getJsonObject("quorum")).isEqualTo(own.getJsonObject("quorum"));
+    assertThat(row.getJsonObject("quorum").getInteger("faultTolerance")).isZero();
   }
 
   private static Collection<String> ids(JsonObject list) {

@@ -56,7 +56,7 @@ class MemberFindingsTest {
             "low disk space",
             Views.of(n1(), n2(), n3().setStorageShortage("12 MiB left, 64 MiB are needed")),
             DEGRADED,
-            "Degraded: n3 rejects entries because of low disk space" + ONE_MORE),
+            "Degraded: n3 rejects entries because of low disk space; n2 has led term 7 for 4 min, fault tolerance 0"),
         row(
             "a member that recovers",
             Views.of(n1().setRecovering(true).setAppliedIndex(200), n2(), n3()),
@@ -181,13 +181,14 @@ class MemberFindingsTest {
         Views.of(n1(), leader.setAlarms(List.of(unreachable)))
             .silent("n3", 41_000, "timeout")
             .explain();
-    assertThat(explanation.headline())
-        .startsWith(
-            "Degraded: n2 reports: n3 cannot be reached at 127.0.0.1:7003: connection"
-                + " refused;");
     assertThat(explanation.sentences())
-        .extracting(Sentence::text)
-        .noneMatch(text -> text.contains("has not responded to leader"));
+        .filteredOn(sentence -> sentence.severity() == Sentence.Severity.WARNING)
+        .singleElement()
+        .satisfies(
+            finding ->
+                assertThat(finding.evidence())
+                    .extracting(Sentence.Evidence::fact)
+                    .contains(unreachable.getText()));
 
     RaftAlarm newer = new RaftAlarm().setCode("FROM_LATER").setText("the moon is full");
     assertThat(Views.of(n1().setAlarms(List.of(newer)), n2(), n3()).explain().headline())

@@ -37,7 +37,7 @@ class ReplicasTest {
 
     assertThat(explanation.headline()).startsWith("Degraded: n3 reports: it differs");
     assertThat(explanation.sentences().get(0).severity()).isEqualTo(Sentence.Severity.CRITICAL);
-    assertThat(GroupSummary.of(diverged("n3", "n2"), 3_000).health())
+    assertThat(GroupSummary.of(with(diverged("n3", "n2")).view()).health())
         .isEqualTo(ClusterHealth.DEGRADED);
   }
 
@@ -52,7 +52,7 @@ class ReplicasTest {
     WhatIf whatIf = WhatIf.without(with(diverged("n3", "n2")).view(), List.of("n1"));
 
     assertThat(whatIf.faultToleranceNow()).isZero();
-    assertThat(whatIf.text()).endsWith("counted for the quorum but not serving: n3");
+    assertThat(whatIf.text()).endsWith("counted for the quorum but not serving: n3.");
   }
 
   @Test

@@ -18,38 +18,33 @@ class WhatIfTest {
             well(),
             List.of(),
             1,
-            "With all members up, 3 of 3 voters are left and 2 are needed: the group is"
-                + " available, with fault tolerance 1"),
+            "Safe: 3 of 3 voters are up; 2 are required. Fault tolerance: 1."),
         row(
             well(),
             List.of("n1"),
             0,
-            "Without n1, 2 of 3 voters are left and 2 are needed: the group is available,"
-                + " with fault tolerance 0"),
+            "Safe: Stopping n1 leaves 2 of 3 voters; 2 are required. Fault tolerance: 0."),
         row(
             well(),
             List.of("n2"),
             0,
-            "Without n2, 2 of 3 voters are left and 2 are needed: the group is available"
-                + " after an election, with fault tolerance 0"),
+            "Safe: Stopping n2 leaves 2 of 3 voters; 2 are required. Fault tolerance: 0."
+                + " A new leader is elected."),
         row(
             well(),
             List.of("n2", "n3"),
             -1,
-            "Without n2 and n3, 1 of 3 voters is left and 2 are needed: quorum lost until"
-                + " 1 more is back"),
+            "Not safe: Stopping n2 and n3 leaves 1 of 3 voters; 2 are required."),
         row(
-            well(),
-            List.of("n1", "n2", "n3"),
-            -2,
-            "Without n1, n2 and n3, 0 of 3 voters are left and 2 are needed: quorum lost"
-                + " until 2 more are back"),
+            well().silent("n3", 10, "refused"),
+            List.of("n1"),
+            -1,
+            "Not safe: n3 is unreachable. Stopping n1 leaves 1 of 3 voters; 2 are required."),
         row(
             well().state("n3", FollowerState.CATCHING_UP, 9_000),
             List.of("n1"),
-            0,
-            "Without n1, 2 of 3 voters are left and 2 are needed: the group is available,"
-                + " with fault tolerance 0; but n3 is not in sync now, so commits are blocked"));
+            -1,
+            "Not safe: n3 is catching up. Stopping n1 leaves 1 of 3 voters; 2 are required."));
   }
 
   @ParameterizedTest(name = "{3}")
@@ -58,6 +53,7 @@ class WhatIfTest {
     WhatIf whatIf = WhatIf.without(views.view(), down);
     assertThat(whatIf.text()).isEqualTo(text);
     assertThat(whatIf.faultTolerance()).isEqualTo(tolerates);
+    assertThat(whatIf.isSafe()).isEqualTo(tolerates >= 0);
     assertThat(whatIf.hasMajority()).isEqualTo(tolerates >= 0);
     assertThat(whatIf.toJson().getString("text")).isEqualTo(text);
     assertThat(whatIf.toJson().getBoolean("leaderLost")).isEqualTo(down.contains("n2"));

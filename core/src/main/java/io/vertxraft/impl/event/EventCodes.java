@@ -27,7 +27,7 @@ public final class EventCodes {
    *     system; may be null
    */
   public static JsonObject leaderLoss(String connectError) {
-    return new JsonObject().put(CONNECTION_REFUSED, mentions(connectError, "connection refused"));
+    return new JsonObject().put(CONNECTION_REFUSED, isConnectionRefused(connectError));
   }
 
   /** Returns whether the previous leader initiated the election that a candidate's event begins. */
@@ -44,6 +44,11 @@ public final class EventCodes {
     return code(event, CONNECTION_REFUSED) instanceof Boolean refused
         ? refused
         : mentions(event.getCause(), "refused");
+  }
+
+  /** Returns whether a transport's error, which may be null, reports a refused connection. */
+  public static boolean isConnectionRefused(String connectError) {
+    return mentions(connectError, "connection refused");
   }
 
   private static Object code(RaftEvent event, String key) {

@@ -1,5 +1,6 @@
 package io.vertxraft.runtime.context;
 
+import io.vertxraft.ConfigurationStatus;
 import io.vertxraft.FollowerStatus;
 import io.vertxraft.LeaderLease;
 import io.vertxraft.RaftOptions;
@@ -9,9 +10,15 @@ import io.vertxraft.consensus.LeaseState;
 import io.vertxraft.consensus.Progress;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.consensus.RoleKind;
+import io.vertxraft.protocol.Configuration;
+import io.vertxraft.protocol.MembershipEntry;
+import io.vertxraft.protocol.MembershipEntry.Arrival;
+import io.vertxraft.protocol.MembershipEntry.Seat;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.spi.RaftScheduler;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** Converts the consensus core's state to API types. */
 public final class StatusBuilder {
@@ -58,11 +65,30 @@ public final class StatusBuilder {
         .setTransferTarget(core.leadership().transferTarget())
         .setSilenceMs(millis(core.eligibility().silenceRemaining(now)))
         .setElectionDueMs(core.isLeader() ? -1 : Math.max(0, millis(core.deadline() - now)))
+        .setConfiguration(configuration(core))
         .setOldestWriteAgeMs(millis(core.eligibility().oldestWriteAge(now)));
     for (Progress progress : core.followers()) {
       boolean votes = core.configuration().isVoter(progress.nodeId());
       status.getFollowers().add(follower(progress, now).setCounted(votes && !progress.isDamaged()));
     }
+  }
+
+  private static ConfigurationStatus configuration(RaftCore core) {
+    Configuration inForce = core.configuration();
+    MembershipEntry entry = core.log().memberships().inForce();
+    List<String> voters = List.copyOf(inForce.voters());
+    return new ConfigurationStatus()
+        .setVoters(voters)
+        .setOutgoingVoters(List.copyOf(inForce.outgoing()))
+        .setNextVoters(entry.isKnown() ? ids(entry, m -> m.wish() == Seat.VOTER) : voters)
+        .setNextLearners(ids(entry, m -> m.wish() == Seat.LEARNER))
+        .setJoining(ids(entry, m -> m.arrival() == Arrival.NEW))
+        .setChanging(entry.isChanging())
+        .setCancellable(entry.isPending() && !entry.isJoint());
+  }
+
+  private static List<String> ids(MembershipEntry entry, Predicate<MembershipEntry.Member> test) {
+    return entry.members().stream().filter(test).map(MembershipEntry.Member::id).toList();
   }
 
   /** Evaluates a lease at the given time. */

@@ -43,6 +43,7 @@ final class MemberVitals implements StageMeter.PaceListener {
 
   private final PauseMeter pauses;
   private final long longPauseMs;
+  private final long startTimeMs;
   private final List<Pause> gathered = new ArrayList<>();
   private List<MemberHealth.Stage> stages = List.of();
   private RaftScheduler.Timer timer;
@@ -52,6 +53,7 @@ final class MemberVitals implements StageMeter.PaceListener {
   MemberVitals(RaftOptions options, RaftScheduler scheduler, MemberEvents events) {
     this.scheduler = scheduler;
     this.events = events;
+    this.startTimeMs = scheduler.wallMillis();
     long periodMs =
         Math.min(PERIOD_MS_MAX, Math.max(PERIOD_MS_MIN, options.getHeartbeatIntervalMs()));
     this.longPauseMs = options.getElectionTimeoutMs() / 2;
@@ -211,6 +213,10 @@ final class MemberVitals implements StageMeter.PaceListener {
             .setCpuPercent(use.cpuPercent())
             .setHeapUsedBytes(use.heapUsedBytes())
             .setHeapMaxBytes(use.heapMaxBytes())
+            .setHeapLiveBytes(use.heapLiveBytes())
+            .setDiskTotalBytes(room.totalBytes())
+            .setStartTimeMs(startTimeMs)
+            .setVersion(ProcessStatus.class.getPackage().getImplementationVersion())
             .setCollectorMs(use.collectorMs())
             .setOpenFiles(use.openFiles())
             .setOpenFilesMax(use.openFilesMax())

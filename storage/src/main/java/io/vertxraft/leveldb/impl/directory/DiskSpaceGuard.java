@@ -74,7 +74,11 @@ public final class DiskSpaceGuard {
   public Room look() throws IOException {
     long usable = freeSpace.usableBytes(home);
     boolean low = usable < (room.low() ? lowBytes + lowBytes / 8 : lowBytes);
-    room = low ? new Room(true, usable, lowReason(usable)) : new Room(false, usable, "");
+    // The size rarely changes, so it is not measured again before every write.
+    boolean isKnown = room.totalBytes() >= usable && usable <= room.usableBytes();
+    long total = isKnown ? room.totalBytes() : freeSpace.totalBytes(home);
+    room =
+        new Room(low, usable, low ? lowReason(usable) : "", total == Long.MAX_VALUE ? -1 : total);
     return room;
   }
 

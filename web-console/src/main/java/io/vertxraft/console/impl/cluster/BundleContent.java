@@ -26,6 +26,7 @@ import java.util.zip.ZipOutputStream;
  * @param events the events as {@code api/v1/events} returns them, oldest first
  * @param outages outage reports, newest first
  * @param audit the audit log
+ * @param series the charts' data by range, or null
  * @param options the settings, which are redacted when written
  */
 public record BundleContent(
@@ -36,6 +37,7 @@ public record BundleContent(
     JsonObject events,
     JsonArray outages,
     JsonArray audit,
+    JsonObject series,
     JsonObject options) {
   static final String FORMAT = "vertx-raft-bundle";
   static final int FORMAT_VERSION = 1;
@@ -51,6 +53,7 @@ public record BundleContent(
         state.json        status when the bundle was created
         reports.json      status report of each member
         history.ndjson    earlier frames, one per line, oldest first
+        series.json       chart data of up to 24 hours, if recorded
         events.json       events, with causes
         outages.json      outage reports
         audit.json        audit log
@@ -74,6 +77,9 @@ public record BundleContent(
     add(zip, files, "audit.json", "audit log", audited.encodePrettily());
     String settings = Secrets.redacted(options).encodePrettily();
     add(zip, files, "options.json", "settings, without secrets", settings);
+    if (series != null) {
+      add(zip, files, "series.json", "chart data", series.encode());
+    }
     history(zip, files);
     // Written last, because it lists the sizes of the other entries.
     add(zip, new JsonArray(), "manifest.json", "", manifest(files).encodePrettily());

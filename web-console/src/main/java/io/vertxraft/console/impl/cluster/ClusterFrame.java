@@ -6,32 +6,68 @@ import io.vertxraft.RaftStatus;
 import io.vertxraft.console.ClusterView;
 import io.vertxraft.console.Explanation;
 import io.vertxraft.console.MemberReport;
-import io.vertxraft.console.Sentence;
-import io.vertxraft.console.impl.text.Words;
-import java.util.Locale;
+import io.vertxraft.console.impl.explain.Banner;
+import io.vertxraft.console.impl.explain.PendingChange;
+import io.vertxraft.impl.quorum.QuorumVerdict;
+import java.util.Map;
 
 /** A view with its explanation, and their JSON and text forms. Thread-safe. */
 public final class ClusterFrame {
   private final ClusterView view;
   private final Explanation explanation;
   private final JsonObject outage;
+  private final Double writesPerSecond;
+  private final Map<String, String> consoles;
+  private final Overview overview;
+  private final Banner banner;
 
   /** Cached for the stream and the history. A race only encodes it again. */
   private String encoded;
 
   public ClusterFrame(ClusterView view, Explanation explanation) {
-    this(view, explanation, null);
+    this(view, explanation, null, null, Map.of());
   }
 
   /**
    * Creates a frame.
    *
    * @param outage a summary of the latest outage, or null if there was none recently
+   * @param writesPerSecond the write rate, or null if it is unknown
+   * @param consoles the configured URLs of the members' consoles
    */
-  ClusterFrame(ClusterView view, Explanation explanation, JsonObject outage) {
+  ClusterFrame(
+      ClusterView view,
+      Explanation explanation,
+      JsonObject outage,
+      Double writesPerSecond,
+      Map<String, String> consoles) {
     this.view = view;
     this.explanation = explanation;
     this.outage = outage;
+    this.writesPerSecond = writesPerSecond;
+    this.consoles = consoles;
+    QuorumVerdict verdict = view.verdict();
+    this.overview = new Overview(view, verdict, explanation);
+    this.banner = new Banner(view, verdict, explanation);
+  }
+
+  Overview overview() {
+    return overview;
+  }
+
+  JsonObject summary() {
+    return overview.summary(writesPerSecond);
+  }
+
+  /** Returns the health, with the banner, the quorum figures and the advertised warnings. */
+  public JsonObject health() {
+    return new JsonObject()
+        .put("health", explanation.health().name())
+        .put("headline", explanation.headline())
+        .put("seenFrom", view.seenFrom())
+        .put("banner", banner.toJson())
+        .put("quorum", banner.quorum())
+        .put("warnings", overview.warnings());
   }
 
   public ClusterView view() {
@@ -76,11 +112,13 @@ public final class ClusterFrame {
         .put("timeMs", view.timeMs())
         .put("silentAfterMs", view.silentAfterMs())
         .put("health", explanation.health().name())
-        .put(
-            "banner",
-            new JsonObject()
-                .put("health", explanation.health().name())
-                .put("headline", explanation.headline()))
+        .put("banner", banner.toJson())
+        .put("quorum", banner.quorum())
+        .put("summary", summary())
+        .put("change", PendingChange.of(overview.verdict()).map(PendingChange::toJson).orElse(null))
+        .put("nodes", overview.nodes(consoles))
+        .put("alerts", overview.alerts())
+        .put("warnings", overview.warnings())
         .put("leaderId", explanation.leaderId())
         .put("noLeaderForMs", view.noLeaderForMs())
         .put("outage", outage)
@@ -138,71 +176,6 @@ public final class ClusterFrame {
 
   /** Returns the plain-text form: headline, one line per member, and findings. */
   public String toText() {
-    StringBuilder text = new StringBuilder(Words.plain(explanation.headline())).append("\n\n");
-    text.append(
-        row(
-            "MEMBER",
-            "ROLE",
-            "TERM",
-            "COMMIT",
-            "APPLIED",
-            "DURABLE",
-            "LAST",
-            "FIRST",
-            "SNAPSHOT",
-            "AGE"));
-    for (MemberReport member : view.members()) {
-      RaftStatus s = member.status();
-      String age = Words.duration(member.ageMs());
-      text.append(
-          s == null
-              ? row(member.nodeId(), "?", "?", "?", "?", "?", "?", "?", "?", age)
-              : row(
-                  member.nodeId(),
-                  roleOrState(s),
-                  s.getTerm(),
-                  s.getCommitIndex(),
-                  s.getAppliedIndex(),
-                  s.getDurableIndex(),
-                  s.getLastIndex(),
-                  s.getFirstIndex(),
-                  s.getSnapshots().getLastIndex(),
-                  age));
-    }
-    text.append('\n');
-    explanation.disagreements().forEach(d -> line(text, d));
-    explanation.sentences().forEach(s -> line(text, s));
-    return text.append("\nseen from ").append(Words.plain(view.seenFrom())).append('\n').toString();
-  }
-
-  private static String roleOrState(RaftStatus status) {
-    return switch (status.getState()) {
-      case RUNNING -> status.getRole().name();
-      default -> status.getState().name();
-    };
-  }
-
-  private static void line(StringBuilder text, Sentence sentence) {
-    text.append(String.format(Locale.ROOT, "%-8s  ", sentence.severity()))
-        .append(Words.plain(sentence.text()))
-        .append('\n');
-    for (Sentence.Evidence evidence : sentence.evidence()) {
-      text.append("          ")
-          .append(Words.plain(evidence.source()))
-          .append(", ")
-          .append(Words.duration(evidence.ageMs()))
-          .append(" ago: ")
-          .append(Words.plain(evidence.fact()))
-          .append('\n');
-    }
-  }
-
-  private static String row(Object... cells) {
-    StringBuilder row = new StringBuilder();
-    for (int i = 0; i < cells.length; i++) {
-      String cell = Words.plain(String.valueOf(cells[i]));
-      row.append(String.format(Locale.ROOT, i < 2 ? "%-14s" : "%12s", cell));
-    }
-    return row.append('\n').toString();
+    return FrameText.of(overview, banner.toJson().getString("nextStep"));
   }
 }

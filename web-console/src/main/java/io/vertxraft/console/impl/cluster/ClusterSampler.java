@@ -45,6 +45,7 @@ public final class ClusterSampler {
   private final Handler<ClusterFrame> onFrame;
   private final Map<String, MemberPoller> probes = new LinkedHashMap<>();
   private final FollowerTracker tracker;
+  private final WriteRate writeRate = new WriteRate();
   private final List<Handler<ClusterFrame>> waiting = new ArrayList<>();
   private Map<String, Member> members = new LinkedHashMap<>();
   private RaftStatus tracked;
@@ -299,10 +300,16 @@ public final class ClusterSampler {
     Explanation explanation = Explainer.explain(view);
     if (explanation.leaderId() != null) {
       leaderLostAtMs = NONE;
-      return new ClusterFrame(view, explanation, outages.newest(view.timeMs()));
+    } else {
+      view = view(reports, followers, noLeaderForMs(view, nowMs));
+      explanation = Explainer.explain(view);
     }
-    view = view(reports, followers, noLeaderForMs(view, nowMs));
-    return new ClusterFrame(view, Explainer.explain(view), outages.newest(view.timeMs()));
+    return new ClusterFrame(
+        view,
+        explanation,
+        outages.newest(view.timeMs()),
+        writeRate.see(leader.map(MemberReport::status).orElse(null)),
+        options.getMemberConsoles());
   }
 
   private List<FollowerReport> judge(MemberReport leader, List<MemberReport> reports, long nowMs) {

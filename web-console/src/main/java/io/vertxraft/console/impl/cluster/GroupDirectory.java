@@ -6,7 +6,6 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftStatus;
-import io.vertxraft.console.impl.explain.GroupSummary;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -27,7 +26,6 @@ public final class GroupDirectory {
   private final Vertx vertx;
   private final Context context;
   private final Supplier<? extends Collection<RaftNode>> nodes;
-  private final long silentAfterMs;
   private Listing newest;
   private Promise<Listing> refreshing;
 
@@ -38,18 +36,14 @@ public final class GroupDirectory {
     }
   }
 
-  /** A group's local member and the summary of its status. */
-  public record Known(RaftNode node, GroupSummary summary) {}
+  /** A group's local member and its status. */
+  public record Known(RaftNode node, RaftStatus status) {}
 
   public GroupDirectory(
-      Vertx vertx,
-      Context context,
-      Supplier<? extends Collection<RaftNode>> nodes,
-      long silentAfterMs) {
+      Vertx vertx, Context context, Supplier<? extends Collection<RaftNode>> nodes) {
     this.vertx = vertx;
     this.context = context;
     this.nodes = nodes;
-    this.silentAfterMs = silentAfterMs;
   }
 
   /** Returns a listing that is at most a second old; fails if the supplier of nodes throws. */
@@ -98,8 +92,7 @@ public final class GroupDirectory {
     for (int i = 0; i < asked.size(); i++) {
       RaftStatus status = answers.get(i).result();
       if (status != null) {
-        groups.putIfAbsent(
-            status.getGroupId(), new Known(asked.get(i), GroupSummary.of(status, silentAfterMs)));
+        groups.putIfAbsent(status.getGroupId(), new Known(asked.get(i), status));
       }
     }
     newest = new Listing(System.currentTimeMillis(), System.nanoTime(), groups);

@@ -4,10 +4,12 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.console.ClusterHealth;
 import io.vertxraft.console.Explanation;
+import io.vertxraft.outage.Outage;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.zip.DataFormatException;
@@ -15,19 +17,26 @@ import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 
 /**
- * Recent frames, compressed individually and bounded by age and size. The oldest are evicted first.
+ * Recent frames, compressed individually and bounded by age and size. The oldest are evicted first,
+ * but those around the start and end of outages are retained in up to a quarter of the size.
  * Confined to the console's context; {@link Moment} is thread-safe.
  */
 public final class HistoryRing {
   /** The estimated memory overhead per frame. */
   private static final int MOMENT_BYTES = 200;
 
+  /** Frames this close to the start or end of an outage are retained. */
+  private static final long AROUND_MS = 10_000;
+
   private final long historyMs;
   private final long bytesMax;
   private final TreeMap<Long, Moment> moments = new TreeMap<>();
   private final Deflater deflater = new Deflater(Deflater.BEST_SPEED, true);
   private final byte[] scratch = new byte[8 * 1024];
+  private final TreeMap<Long, Moment> retained = new TreeMap<>();
+  private List<Outage> outages = List.of();
   private long bytes;
+  private long retainedBytes;
 
   /** A recorded frame. */
   public record Moment(
@@ -93,7 +102,32 @@ public final class HistoryRing {
     bytes += moment.cost();
     while (!moments.isEmpty()
         && (bytes > bytesMax || moments.firstKey() < moment.timeMs() - historyMs)) {
-      bytes -= moments.pollFirstEntry().getValue().cost();
+      evict(moments.pollFirstEntry().getValue());
+    }
+  }
+
+  /** Sets the outages around which frames are retained. */
+  public void keepAround(List<Outage> known) {
+    outages = known;
+  }
+
+  private void evict(Moment moment) {
+    long timeMs = moment.timeMs();
+    boolean isNearOutage =
+        outages.stream()
+            .anyMatch(
+                outage ->
+                    Math.abs(timeMs - outage.fromMs()) <= AROUND_MS
+                        || (!outage.isOngoing() && Math.abs(timeMs - outage.toMs()) <= AROUND_MS));
+    if (!isNearOutage || retained.putIfAbsent(timeMs, moment) != null) {
+      bytes -= moment.cost();
+      return;
+    }
+    retainedBytes += moment.cost();
+    while (retainedBytes > bytesMax / 4) {
+      int cost = retained.pollFirstEntry().getValue().cost();
+      retainedBytes -= cost;
+      bytes -= cost;
     }
   }
 
@@ -117,16 +151,26 @@ public final class HistoryRing {
     if (moments.isEmpty()) {
       return null;
     }
-    var floor = moments.floorEntry(timeMs);
-    return (floor == null ? moments.firstEntry() : floor).getValue();
+    Map.Entry<Long, Moment> floor = moments.floorEntry(timeMs);
+    if (floor != null) {
+      return floor.getValue();
+    }
+    Map.Entry<Long, Moment> old = retained.floorEntry(timeMs);
+    if (old == null || timeMs - old.getKey() > AROUND_MS) {
+      old = retained.ceilingEntry(timeMs);
+    }
+    boolean isNear = old != null && Math.abs(timeMs - old.getKey()) <= AROUND_MS;
+    return (isNear ? old : moments.firstEntry()).getValue();
   }
 
   public Long before(Moment moment) {
-    return moments.lowerKey(moment.timeMs());
+    Long recent = moments.lowerKey(moment.timeMs());
+    return recent == null ? retained.lowerKey(moment.timeMs()) : recent;
   }
 
   public Long after(Moment moment) {
-    return moments.higherKey(moment.timeMs());
+    Long old = retained.higherKey(moment.timeMs());
+    return old == null ? moments.higherKey(moment.timeMs()) : old;
   }
 
   public Long firstMs() {
@@ -193,6 +237,8 @@ public final class HistoryRing {
   /** Discards all frames and releases the compressor. */
   public void close() {
     moments.clear();
+    retained.clear();
+    retainedBytes = 0;
     bytes = 0;
     deflater.end();
   }

@@ -8,7 +8,6 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftNode;
-import io.vertxraft.console.ClusterHealth;
 import io.vertxraft.console.ClusterView;
 import io.vertxraft.console.MemberReport;
 import io.vertxraft.console.impl.text.Words;
@@ -47,14 +46,20 @@ public final class OutageLog {
   /** Rebuilds the reports if the frame has new events or an outage is ongoing. */
   void see(ClusterFrame frame) {
     String news = news(frame.view());
-    boolean lasts =
-        frame.explanation().health() == ClusterHealth.NO_LEADER
-            || (!reports.isEmpty() && reports.get(0).isOngoing());
+    boolean lasts = isLeaderless(frame) || (!reports.isEmpty() && reports.get(0).isOngoing());
     if (!asking && (lasts || !news.equals(told))) {
       told = news;
       refresh(frame);
     }
     log(frame);
+  }
+
+  /** A node outside the group has no leader either, but that is no outage. */
+  private static boolean isLeaderless(ClusterFrame frame) {
+    return switch (frame.overview().verdict().state()) {
+      case ELECTING, QUORUM_LOST, UNKNOWN -> frame.explanation().leaderId() == null;
+      case HEALTHY, DEGRADED, REMOVED, WAITING -> false;
+    };
   }
 
   /** Returns a key that changes when any member has a new event. */
@@ -74,7 +79,7 @@ public final class OutageLog {
   public Future<List<Outage>> refresh(ClusterFrame frame) {
     asking = true;
     List<String> members = frame.view().voters();
-    boolean leaderless = frame.explanation().health() == ClusterHealth.NO_LEADER;
+    boolean leaderless = isLeaderless(frame);
     Promise<List<Outage>> promise = Promise.promise();
     node.history()
         .onComplete(

@@ -3,27 +3,25 @@ package io.vertxraft.console.impl.explain;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.NodeState;
-import io.vertxraft.PeerContact;
-import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftRole;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.console.ClusterHealth;
 import io.vertxraft.console.ClusterView;
 import io.vertxraft.console.Explanation;
 import io.vertxraft.console.FollowerReport;
-import io.vertxraft.console.FollowerState;
 import io.vertxraft.console.MemberReport;
 import io.vertxraft.console.Sentence;
 import io.vertxraft.console.Sentence.Evidence;
 import io.vertxraft.console.Sentence.Severity;
+import io.vertxraft.console.impl.text.Conditions;
 import io.vertxraft.console.impl.text.Words;
+import io.vertxraft.impl.quorum.MemberVerdict;
+import io.vertxraft.impl.quorum.QuorumVerdict;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /** Derives a group's health and findings from a view. */
 public final class Explainer {
@@ -31,10 +29,12 @@ public final class Explainer {
   static final long BACKLOG_ENTRIES_MAX = 1_000;
 
   private final ClusterView view;
+  private final QuorumVerdict verdict;
   private final List<Sentence> sentences = new ArrayList<>();
 
   private Explainer(ClusterView view) {
     this.view = view;
+    this.verdict = view.verdict();
   }
 
   /** Returns the health and findings for a view. */
@@ -44,19 +44,29 @@ public final class Explainer {
 
   private Explanation explain() {
     List<Sentence> disagreements = Disagreements.of(view);
-    Optional<MemberReport> claimant = view.claimant();
-    Optional<MemberReport> witness = witnessOfLeader(claimant);
-    Explanation explanation;
-    if (claimant.isPresent() && hearsMajority(claimant.get())) {
-      explanation = withLeader(claimant.get(), disagreements);
-    } else if (claimant.isPresent() && witness.isEmpty() && isNew(claimant.get())) {
-      explanation = newLeader(claimant.get(), disagreements);
-    } else if (witness.isPresent()) {
-      explanation = withUnseenLeader(witness.get(), disagreements);
-    } else {
-      explanation = withoutLeader(claimant, disagreements);
-    }
-    return explanation;
+    Optional<MemberReport> leader = verdict.leader().flatMap(s -> view.member(s.getNodeId()));
+    return switch (verdict.state()) {
+      case REMOVED -> outside("Removed", "was removed from the group");
+      case WAITING -> outside("Waiting", "has not been added to a group yet");
+      case ELECTING, QUORUM_LOST, UNKNOWN -> withoutLeader(view.claimant(), disagreements);
+      case HEALTHY, DEGRADED -> {
+        if (leader.isEmpty()) {
+          MemberReport witness = verdict.witness().flatMap(view::member).orElseThrow();
+          yield withUnseenLeader(witness, disagreements);
+        }
+        yield isNew(leader.get()) && view.heardByLeader() < view.majority()
+            ? newLeader(leader.get(), disagreements)
+            : withLeader(leader.get(), disagreements);
+      }
+    };
+  }
+
+  /** A node outside the group has an outdated member list, so it judges nobody. */
+  private Explanation outside(String title, String predicate) {
+    MemberReport own = view.own().orElseThrow();
+    String text = format("This node (%s) %s", own.nodeId(), predicate);
+    add(Severity.WARNING, text, fact(own, "state " + own.status().getState()));
+    return done(ClusterHealth.NO_LEADER, title + ": " + afterColon(text), null, List.of());
   }
 
   private Explanation withLeader(MemberReport leader, List<Sentence> disagreements) {
@@ -67,11 +77,11 @@ public final class Explainer {
             leader.nodeId(), status.getTerm(), Words.duration(status.getRoleSinceMs()));
     failedMembers();
     // List causes before their effects, such as lagging followers.
-    SlowFindings.add(view, sentences);
+    SlowFindings.add(view, verdict, sentences);
+    AbsentMembers.add(view, verdict, null, sentences);
     followers(leader);
-    silentMembers();
     backlogs();
-    MemberFindings.add(view, sentences);
+    MemberFindings.add(view, verdict, sentences);
     if (!status.isLeaderReady()) {
       add(
           Severity.WARNING,
@@ -80,6 +90,7 @@ public final class Explainer {
               leader.nodeId(), status.getTerm()),
           fact(leader, "commit index " + status.getCommitIndex()));
     }
+    unexplainedMembers(leader);
     boolean healthy = mostImportant(disagreements).isEmpty();
     String headline =
         healthy
@@ -102,7 +113,7 @@ public final class Explainer {
             leader,
             format(
                 "reaches %d of %s, including itself",
-                view.heardByLeader(), Words.count(view.voters().size(), "member", "members")));
+                view.heardByLeader(), Words.count(view.voters().size(), "voter", "voters")));
     String cause = leader.status().getRoleCause();
     return cause == null
         ? new Evidence[] {hears}
@@ -117,7 +128,7 @@ public final class Explainer {
             leader.nodeId(), status.getTerm());
     addFirst(Sentence.of(Severity.WARNING, text, heardBy(leader)));
     failedMembers();
-    silentMembers();
+    AbsentMembers.add(view, verdict, null, sentences);
     return done(ClusterHealth.DEGRADED, "Degraded: " + text, leader.nodeId(), disagreements);
   }
 
@@ -150,43 +161,54 @@ public final class Explainer {
                 witness,
                 "last contact " + Words.duration(status.getLeaderContactAgeMs()) + " ago")));
     failedMembers();
-    silentMembers();
+    AbsentMembers.add(view, verdict, leader, sentences);
     backlogs();
-    SlowFindings.add(view, sentences);
-    MemberFindings.add(view, sentences);
+    SlowFindings.add(view, verdict, sentences);
+    MemberFindings.add(view, verdict, sentences);
     return done(ClusterHealth.DEGRADED, "Degraded: " + text, leader, disagreements);
   }
 
   private Explanation withoutLeader(Optional<MemberReport> claimant, List<Sentence> disagreements) {
     StuckEntries.add(view, sentences);
-    claimant.ifPresent(
-        leader ->
-            add(
-                Severity.CRITICAL,
-                format(
-                    "%s claims to lead term %d, but reaches only %d of %d voters; %d"
-                        + " are required",
-                    leader.nodeId(),
-                    leader.status().getTerm(),
-                    view.heardByLeader(),
-                    view.voters().size(),
-                    view.majority()),
-                heardBy(leader)));
+    claimant
+        .filter(leader -> verdict.state() == QuorumVerdict.State.ELECTING)
+        .ifPresent(
+            leader ->
+                add(
+                    Severity.CRITICAL,
+                    format(
+                        "%s claims to lead term %d, but reaches only %d of %d voters; %d"
+                            + " are required",
+                        leader.nodeId(),
+                        leader.status().getTerm(),
+                        view.heardByLeader(),
+                        view.voters().size(),
+                        view.majority()),
+                    heardBy(leader)));
     if (view.fresh().stream().noneMatch(Explainer::leadsButIsStuck)) {
-      LeaderlessReasons.add(view, sentences);
+      LeaderlessReasons.add(view, verdict, sentences);
     }
     otherFailedMembers();
-    silentMembers();
+    AbsentMembers.add(
+        view,
+        verdict,
+        LeaderlessReasons.lostLeader(view, verdict).map(MemberReport::nodeId).orElse(null),
+        sentences);
     backlogs();
-    SlowFindings.add(view, sentences);
-    MemberFindings.add(view, sentences);
+    SlowFindings.add(view, verdict, sentences);
+    MemberFindings.add(view, verdict, sentences);
     String since =
         view.noLeaderForMs() > 0
             ? "No leader for " + Words.duration(view.noLeaderForMs())
             : "No leader";
     String headline =
         sentences.isEmpty() ? since : since + ": " + afterColon(sentences.get(0).text());
-    return done(ClusterHealth.NO_LEADER, headline, null, disagreements);
+    if (verdict.leader().isPresent() && !sentences.isEmpty()) {
+      // The leader reaches a quorum, but too few of its members can store entries.
+      headline = sentences.get(0).text();
+    }
+    String leaderId = verdict.leader().map(RaftStatus::getNodeId).orElse(null);
+    return done(ClusterHealth.NO_LEADER, headline, leaderId, disagreements);
   }
 
   /** Lowercases the first letter for use after a colon, unless the text begins with a node id. */
@@ -204,27 +226,8 @@ public final class Explainer {
     return new Explanation(health, headline, leaderId, sentences, disagreements);
   }
 
-  private boolean hearsMajority(MemberReport leader) {
-    return view.voters().size() == 1
-        || (isClaimant(leader) && view.heardByLeader() >= view.majority());
-  }
-
-  private boolean isClaimant(MemberReport member) {
-    return view.claimant().filter(member::equals).isPresent();
-  }
-
   private boolean isNew(MemberReport leader) {
     return leader.status().getRoleSinceMs() <= view.silentAfterMs();
-  }
-
-  /** Returns a member that follows an unreachable leader of a later term than the claimant's. */
-  private Optional<MemberReport> witnessOfLeader(Optional<MemberReport> claimant) {
-    long termMin = claimant.map(c -> c.status().getTerm() + 1).orElse(0L);
-    return view.fresh().stream()
-        .filter(m -> m.status().getLeaderId() != null && m.status().getTerm() >= termMin)
-        .filter(m -> hears(m, m.status().getLeaderId(), m.status().getTerm()))
-        .filter(m -> view.member(m.status().getLeaderId()).filter(view::isFresh).isEmpty())
-        .max(Comparator.comparingLong(m -> m.status().getTerm()));
   }
 
   /**
@@ -272,66 +275,63 @@ public final class Explainer {
   }
 
   private void followers(MemberReport leader) {
+    Optional<MemberVerdict> blocker = PendingChange.of(verdict).flatMap(PendingChange::blocker);
     for (FollowerReport follower : view.followers()) {
-      if (view.member(follower.nodeId()).filter(MemberReport::hasFailed).isPresent()
-          || isAlarmOf(leader, follower.nodeId())
-          || hasJustStarted(follower)) {
-        continue;
-      }
-      long contactAgeMs = follower.status().getLastContactAgeMs();
-      String holds =
-          follower.isLagKnown()
-              ? format(
-                  "match %d of %d",
-                  follower.status().getMatchIndex(), leader.status().getLastIndex())
-              : "match index unknown";
-      if (follower.fetchesSnapshot()) {
-        holds += ", snapshot up to index " + follower.status().getSnapshotIndex();
-      }
-      Evidence evidence =
-          fact(
-              leader,
-              format(
-                  "%s, last contact %s",
-                  holds, contactAgeMs < 0 ? "never" : Words.duration(contactAgeMs) + " ago"));
-      String text = followerText(follower, leader.nodeId());
-      if (text != null) {
-        add(isTakenIn(leader, follower) ? Severity.INFO : Severity.WARNING, text, evidence);
+      MemberVerdict member = verdict.member(follower.nodeId()).orElse(null);
+      if (member != null
+          && member.condition().isLagging()
+          && !blocker.equals(Optional.of(member))) {
+        add(
+            verdict.isInOrder(member) ? Severity.INFO : Severity.WARNING,
+            view.isHeard(follower)
+                ? followerText(follower, leader.nodeId())
+                : Conditions.describe(member),
+            replication(leader, follower));
       }
     }
   }
 
-  /** A learner that is catching up does not reduce the fault tolerance. */
-  private static boolean isTakenIn(MemberReport leader, FollowerReport follower) {
-    return leader.status().getLearners().contains(follower.nodeId())
-        && (follower.state() == FollowerState.CATCHING_UP
-            || follower.state() == FollowerState.SNAPSHOT);
+  /** Reports the conditions that no other finding covers. */
+  private void unexplainedMembers(MemberReport leader) {
+    for (MemberVerdict member : verdict.members()) {
+      boolean isUncovered =
+          switch (member.condition()) {
+            case UP, STARTING, WAITING, REMOVED, UNKNOWN -> true;
+            default -> false;
+          };
+      if (isUncovered && !verdict.isInOrder(member)) {
+        add(
+            Severity.WARNING,
+            verdict.isRecovering(member)
+                ? member.nodeId() + " has a new directory, and votes again once it has caught up"
+                : Conditions.describe(member),
+            fact(leader, "not counted for the quorum"));
+      }
+    }
   }
 
-  /** Detects a member that has just started and that the leader has not contacted yet. */
-  private boolean hasJustStarted(FollowerReport follower) {
-    return !view.isHeard(follower)
-        && view.member(follower.nodeId())
-            .filter(view::isFresh)
-            .filter(member -> member.status().getRoleSinceMs() <= view.silentAfterMs())
-            .isPresent();
-  }
-
-  /** The leader's alarm is more informative, because it names the address and the cause. */
-  private static boolean isAlarmOf(MemberReport leader, String nodeId) {
-    return leader.status().getAlarms().stream()
-        .anyMatch(
-            alarm ->
-                RaftAlarm.PEER_UNREACHABLE.equals(alarm.getCode())
-                    && nodeId.equals(alarm.getPeerId()));
+  static Evidence replication(MemberReport leader, FollowerReport follower) {
+    long contactAgeMs = follower.status().getLastContactAgeMs();
+    String holds =
+        follower.isLagKnown()
+            ? format(
+                "match %d of %d", follower.status().getMatchIndex(), leader.status().getLastIndex())
+            : "match index unknown";
+    if (follower.fetchesSnapshot()) {
+      holds += ", snapshot up to index " + follower.status().getSnapshotIndex();
+    }
+    return fact(
+        leader,
+        format(
+            "%s, last contact %s",
+            holds, contactAgeMs < 0 ? "never" : Words.duration(contactAgeMs) + " ago"));
   }
 
   private String followerText(FollowerReport follower, String leaderId) {
     String id = follower.nodeId();
     String lag = Words.count(follower.lagEntries(), "entry", "entries");
     return switch (follower.state()) {
-      case HEALTHY -> null;
-      case CATCHING_UP ->
+      case HEALTHY, CATCHING_UP ->
           !follower.isLagKnown()
               ? format("%s has not yet reported its match index to %s", id, leaderId)
               : format("%s is catching up: %s behind %s", id, lag, leaderId);
@@ -341,27 +341,17 @@ public final class Explainer {
               "%s is downloading a snapshot, because the entries it needs were"
                   + " compacted: it has %s",
               id, snapshotProgress(follower));
-      case STALLED -> {
-        long ageMs = follower.status().getLastContactAgeMs();
-        MemberReport member = view.member(id).orElse(null);
-        if (member != null && !view.isHeard(follower) && !view.isFresh(member)) {
-          yield silence(member);
-        }
-        if (ageMs < 0) {
-          yield format("%s has not responded since %s became leader", id, leaderId);
-        }
-        if (view.isHeard(follower) && follower.fetchesSnapshot()) {
-          yield format(
-              "%s responds to leader %s, but its snapshot download has stalled for %s:"
-                  + " it has %s",
-              id, leaderId, Words.duration(follower.snapshotStillMs()), snapshotProgress(follower));
-        }
-        yield view.isHeard(follower)
-            ? format(
-                "%s responds to leader %s but accepts no entries: %s behind", id, leaderId, lag)
-            : format(
-                "%s has not responded to leader %s for %s", id, leaderId, Words.duration(ageMs));
-      }
+      case STALLED ->
+          follower.fetchesSnapshot()
+              ? format(
+                  "%s responds to leader %s, but its snapshot download has stalled for %s:"
+                      + " it has %s",
+                  id,
+                  leaderId,
+                  Words.duration(follower.snapshotStillMs()),
+                  snapshotProgress(follower))
+              : format(
+                  "%s responds to leader %s but accepts no entries: %s behind", id, leaderId, lag);
     };
   }
 
@@ -370,50 +360,11 @@ public final class Explainer {
         follower.status().getSnapshotBytesDone(), follower.status().getSnapshotBytesTotal());
   }
 
-  /** Adds notes only. Whether the group is degraded depends on the leader's view. */
-  private void silentMembers() {
-    for (MemberReport member : view.members()) {
-      if (view.isFresh(member)) {
-        continue;
-      }
-      OptionalLong silenceMs = view.silenceMs(member);
-      boolean heard = silenceMs.isPresent() && silenceMs.getAsLong() < member.unansweredMs();
-      String text =
-          heard
-              ? format(
-                  "%s does not respond to %s, but other members reach it",
-                  member.nodeId(), view.seenFrom())
-              : silence(member);
-      String error = member.error() == null ? "no response yet" : Words.plain(member.error());
-      String trouble = whyNotReached(member.nodeId());
-      add(
-          Severity.INFO,
-          text,
-          new Evidence(view.seenFrom(), 0, trouble == null ? error : Words.plain(trouble)));
-    }
-  }
-
-  private String silence(MemberReport member) {
-    OptionalLong ageMs = view.silenceMs(member);
-    return ageMs.isEmpty()
-        ? member.nodeId() + " has never connected"
-        : format(
-            "%s has been unreachable for %s", member.nodeId(), Words.duration(ageMs.getAsLong()));
-  }
-
-  /** Returns the collecting member's connection error for a peer, or null. */
-  private String whyNotReached(String nodeId) {
-    return view.own().filter(view::isFresh).stream()
-        .flatMap(own -> own.status().getContacts().stream())
-        .filter(contact -> nodeId.equals(contact.getNodeId()))
-        .map(PeerContact::getTrouble)
-        .filter(Objects::nonNull)
-        .findFirst()
-        .orElse(null);
-  }
-
   private void backlogs() {
     for (MemberReport member : view.fresh()) {
+      if (SlowFindings.isCatchingUp(verdict, member)) {
+        continue;
+      }
       RaftStatus status = member.status();
       long toApply = status.getCommitIndex() - status.getAppliedIndex();
       if (toApply > BACKLOG_ENTRIES_MAX
@@ -444,17 +395,15 @@ public final class Explainer {
   }
 
   private String faultTolerance() {
-    int more = view.inStep() - view.majority();
-    if (more < 0) {
-      return "commits are blocked until a quorum is in sync";
-    }
-    return "fault tolerance " + more;
+    return verdict.faultTolerance().isPresent()
+        ? "fault tolerance " + verdict.faultTolerance().getAsInt()
+        : "no quorum is in sync";
   }
 
   private String membership() {
     return format(
         "%s, quorum %d, tolerates %s",
-        Words.count(view.members().size(), "member", "members"),
+        Banner.members(verdict),
         view.majority(),
         Words.count(view.faultTolerance(), "failure", "failures"));
   }

@@ -15,10 +15,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * Derives each follower's lag time and trend from the leader's last {@link #SAMPLES_MAX} reports.
- * Not thread-safe.
- */
+/** Derives each follower's lag time and trend from the leader's recent reports. Not thread-safe. */
 public final class FollowerTracker {
   static final int SAMPLES_MAX = 240;
 
@@ -26,11 +23,17 @@ public final class FollowerTracker {
 
   private final long silentAfterMs;
   private final long lagEntriesMax;
+  private final int samplesMax;
   private final Deque<Sample> samples = new ArrayDeque<>();
   private String leaderId;
   private long term;
 
   public FollowerTracker(long silentAfterMs, long lagEntriesMax) {
+    this(silentAfterMs, lagEntriesMax, SAMPLES_MAX);
+  }
+
+  public FollowerTracker(long silentAfterMs, long lagEntriesMax, int samplesMax) {
+    this.samplesMax = samplesMax;
     this.silentAfterMs = silentAfterMs;
     this.lagEntriesMax = lagEntriesMax;
   }
@@ -49,7 +52,7 @@ public final class FollowerTracker {
     Map<String, FollowerStatus> followers = new HashMap<>();
     leader.getFollowers().forEach(f -> followers.put(f.getNodeId(), f));
     samples.addLast(new Sample(timeMs, leader.getLastIndex(), followers));
-    if (samples.size() > SAMPLES_MAX) {
+    if (samples.size() > samplesMax) {
       samples.removeFirst();
     }
   }

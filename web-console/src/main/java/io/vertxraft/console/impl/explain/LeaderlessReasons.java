@@ -10,18 +10,27 @@ import io.vertxraft.console.MemberReport;
 import io.vertxraft.console.Sentence;
 import io.vertxraft.console.Sentence.Evidence;
 import io.vertxraft.console.Sentence.Severity;
+import io.vertxraft.console.impl.text.Conditions;
 import io.vertxraft.console.impl.text.Words;
+import io.vertxraft.impl.quorum.MemberVerdict;
+import io.vertxraft.impl.quorum.QuorumVerdict;
+import io.vertxraft.impl.quorum.Tally;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /** Findings on why a group has no leader, most significant first. */
 final class LeaderlessReasons {
   private LeaderlessReasons() {}
 
-  static void add(ClusterView view, List<Sentence> sentences) {
-    tooFewMembers(view, sentences);
-    silentLeader(view, sentences);
+  static void add(ClusterView view, QuorumVerdict verdict, List<Sentence> sentences) {
+    if (verdict.state() != QuorumVerdict.State.ELECTING) {
+      // Elections are futile without a quorum, so they are no further problem.
+      sentences.add(tooFewMembers(view, verdict));
+      return;
+    }
+    silentLeader(view, verdict, sentences);
     splitVote(view, sentences);
     campaigns(view, sentences);
     if (sentences.isEmpty()) {
@@ -29,37 +38,28 @@ final class LeaderlessReasons {
     }
   }
 
-  private static void tooFewMembers(ClusterView view, List<Sentence> sentences) {
-    List<MemberReport> able =
-        view.fresh().stream()
-            .filter(m -> m.status().getState() == NodeState.RUNNING)
-            .filter(m -> view.voters().contains(m.nodeId()))
-            .toList();
-    if (able.size() >= view.majority()) {
-      return;
-    }
+  private static Sentence tooFewMembers(ClusterView view, QuorumVerdict verdict) {
     List<Evidence> evidence = new ArrayList<>();
-    for (MemberReport member : view.members()) {
-      if (!able.contains(member)) {
-        evidence.add(whyNotAble(view, member));
+    boolean areAbsent = true;
+    for (MemberVerdict member : verdict.members()) {
+      if (member.voter() && !member.counts()) {
+        evidence.add(new Evidence(view.seenFrom(), 0, Conditions.describe(member)));
+        areAbsent &= member.condition().isAbsent();
       }
     }
+    Tally tally = verdict.tally();
     String text =
         format(
-            "Quorum lost: %d of %s reachable from %s, %d required",
-            able.size(),
-            Words.count(view.voters().size(), "voter", "voters"),
-            view.seenFrom(),
-            view.majority());
-    sentences.add(new Sentence(Severity.CRITICAL, text, evidence));
+            "%s: %d of %s %s, %d required",
+            verdict.state() == QuorumVerdict.State.UNKNOWN ? "No quorum reachable" : "Quorum lost",
+            tally.up(),
+            Words.count(tally.voters(), "voter", "voters"),
+            areAbsent ? "reachable from " + view.seenFrom() : "available",
+            tally.required());
+    return new Sentence(Severity.CRITICAL, text, evidence);
   }
 
   private static Evidence whyNotAble(ClusterView view, MemberReport member) {
-    if (view.isFresh(member)) {
-      String state = member.nodeId() + " is " + member.status().getState();
-      String failure = member.status().getFailure();
-      return Explainer.fact(member, failure == null ? state : state + ": " + Words.plain(failure));
-    }
     String error = member.error() == null ? "no response yet" : Words.plain(member.error());
     return new Evidence(
         view.seenFrom(),
@@ -68,11 +68,17 @@ final class LeaderlessReasons {
             "%s unreachable for %s: %s", member.nodeId(), Words.duration(member.ageMs()), error));
   }
 
-  /** Reports the last leader if it is unreachable. */
-  private static void silentLeader(ClusterView view, List<Sentence> sentences) {
-    view.members().stream()
+  /** Returns the last leader, if its loss is the reason for an election. */
+  static Optional<MemberReport> lostLeader(ClusterView view, QuorumVerdict verdict) {
+    return view.members().stream()
+        .filter(member -> verdict.state() == QuorumVerdict.State.ELECTING)
         .filter(member -> member.claimsToLead() && !view.isFresh(member))
-        .max(Comparator.comparingLong(member -> member.status().getTerm()))
+        .max(Comparator.comparingLong(member -> member.status().getTerm()));
+  }
+
+  private static void silentLeader(
+      ClusterView view, QuorumVerdict verdict, List<Sentence> sentences) {
+    lostLeader(view, verdict)
         .ifPresent(
             leader ->
                 sentences.add(

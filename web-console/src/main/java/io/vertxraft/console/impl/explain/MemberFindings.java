@@ -11,10 +11,15 @@ import io.vertxraft.ReplicaVerdict;
 import io.vertxraft.console.ClusterView;
 import io.vertxraft.console.MemberReport;
 import io.vertxraft.console.Sentence;
+import io.vertxraft.console.Sentence.Evidence;
 import io.vertxraft.console.Sentence.Severity;
 import io.vertxraft.console.impl.text.Words;
+import io.vertxraft.impl.quorum.QuorumVerdict;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /** Findings on members' alarms and conditions, as reported by themselves or by the leader. */
 final class MemberFindings {
@@ -26,8 +31,9 @@ final class MemberFindings {
     this.sentences = sentences;
   }
 
-  static void add(ClusterView view, List<Sentence> sentences) {
+  static void add(ClusterView view, QuorumVerdict verdict, List<Sentence> sentences) {
     MemberFindings findings = new MemberFindings(view, sentences);
+    findings.alarms(verdict);
     SnapshotFindings snapshots = new SnapshotFindings(sentences);
     view.fresh().stream()
         .filter(member -> member.status().getState() == NodeState.RUNNING)
@@ -39,16 +45,51 @@ final class MemberFindings {
     view.claimant().ifPresent(findings::ofLeader);
   }
 
+  private record Raised(MemberReport reporter, RaftAlarm alarm) {}
+
+  /** Adds one finding per problem, however many members have raised an alarm for it. */
+  private void alarms(QuorumVerdict verdict) {
+    Map<String, List<Raised>> problems = new LinkedHashMap<>();
+    for (MemberReport member : view.fresh()) {
+      for (RaftAlarm alarm : member.status().getAlarms()) {
+        boolean isShared = alarm.getPeerId() != null || RaftAlarm.NO_LEADER.equals(alarm.getCode());
+        String subject = isShared ? "peer " + alarm.getPeerId() : "node " + member.nodeId();
+        if (member.status().getState() == NodeState.RUNNING && !isExplained(verdict, alarm)) {
+          problems
+              .computeIfAbsent(alarm.getCode() + " " + subject, key -> new ArrayList<>())
+              .add(new Raised(member, alarm));
+        }
+      }
+    }
+    for (List<Raised> raised : problems.values()) {
+      RaftAlarm first = raised.get(0).alarm();
+      // Without a leader, the findings on the quorum already name the problem.
+      boolean repeats = RaftAlarm.NO_LEADER.equals(first.getCode()) && verdict.leader().isEmpty();
+      // Quote the alarm, so that operators can search the member's log for it.
+      sentences.add(
+          new Sentence(
+              repeats ? Severity.INFO : severity(first),
+              format(
+                  "%s %s: %s",
+                  Words.list(raised.stream().map(one -> one.reporter().nodeId()).toList()),
+                  raised.size() == 1 ? "reports" : "report",
+                  Words.plain(first.getText())),
+              raised.stream().map(MemberFindings::evidence).toList()));
+    }
+  }
+
+  private static Evidence evidence(Raised raised) {
+    return Explainer.fact(raised.reporter(), "for " + Words.duration(raised.alarm().getAgeMs()));
+  }
+
+  /** The finding on an absent member has these alarms as its evidence. */
+  private static boolean isExplained(QuorumVerdict verdict, RaftAlarm alarm) {
+    return RaftAlarm.PEER_UNREACHABLE.equals(alarm.getCode())
+        && verdict.member(alarm.getPeerId()).filter(m -> m.condition().isAbsent()).isPresent();
+  }
+
   private void ofMember(MemberReport member) {
     RaftStatus status = member.status();
-    for (RaftAlarm alarm : status.getAlarms()) {
-      // Quote the alarm, so that operators can search the member's log for it.
-      add(
-          severity(alarm),
-          format("%s reports: %s", member.nodeId(), Words.plain(alarm.getText())),
-          member,
-          "for " + Words.duration(alarm.getAgeMs()));
-    }
     if (status.isIsolated() && status.getReplicaVerdict() != ReplicaVerdict.DIVERGED) {
       add(
           Severity.WARNING,

@@ -6,6 +6,7 @@ import io.vertxraft.LatencyStatus;
 import io.vertxraft.NodeState;
 import io.vertxraft.PauseReason;
 import io.vertxraft.ProcessStatus;
+import io.vertxraft.RaftRole;
 import io.vertxraft.RaftStage;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.StageStatus;
@@ -14,6 +15,8 @@ import io.vertxraft.console.MemberReport;
 import io.vertxraft.console.Sentence;
 import io.vertxraft.console.Sentence.Severity;
 import io.vertxraft.console.impl.text.Words;
+import io.vertxraft.impl.quorum.MemberCondition;
+import io.vertxraft.impl.quorum.QuorumVerdict;
 import io.vertxraft.outage.Phrases;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -48,12 +51,31 @@ final class SlowFindings {
 
   private final ClusterView view;
 
-  private SlowFindings(ClusterView view) {
+  private final QuorumVerdict verdict;
+
+  private SlowFindings(ClusterView view, QuorumVerdict verdict) {
     this.view = view;
+    this.verdict = verdict;
   }
 
-  static void add(ClusterView view, List<Sentence> sentences) {
-    sentences.addAll(new SlowFindings(view).find());
+  static void add(ClusterView view, QuorumVerdict verdict, List<Sentence> sentences) {
+    sentences.addAll(new SlowFindings(view, verdict).find());
+  }
+
+  /**
+   * Returns whether a follower is catching up, or has started so recently that its latencies still
+   * include that. Its batches are then large, which says nothing about its disk or state machine.
+   */
+  static boolean isCatchingUp(QuorumVerdict verdict, MemberReport member) {
+    RaftStatus status = member.status();
+    long startTimeMs = status.getProcess().getStartTimeMs();
+    boolean hasJustStarted = startTimeMs >= 0 && status.getTimeMs() - startTimeMs < SETTLED_MS;
+    return status.getRole() != RaftRole.LEADER
+        && (hasJustStarted
+            || verdict
+                .member(member.nodeId())
+                .filter(judged -> judged.condition() == MemberCondition.CATCHING_UP)
+                .isPresent());
   }
 
   private List<Sentence> find() {
@@ -73,8 +95,11 @@ final class SlowFindings {
               if (settled) {
                 pauses(member, waiting.isPresent(), causes);
               }
-              disk(member, causes);
-              stateMachine(member, causes);
+              boolean hangs = member.status().getOldestWriteAgeMs() >= STALL_MS_MIN;
+              if (hangs || !isCatchingUp(verdict, member)) {
+                disk(member, causes);
+                stateMachine(member, causes);
+              }
             });
     if (waiting.isEmpty()) {
       return causes;

@@ -27,6 +27,8 @@ import io.vertxraft.console.impl.cluster.EventRing;
 import io.vertxraft.console.impl.cluster.HealthLog;
 import io.vertxraft.console.impl.cluster.HistoryRing;
 import io.vertxraft.console.impl.cluster.OutageLog;
+import io.vertxraft.console.impl.cluster.SeriesRecorder;
+import io.vertxraft.console.impl.cluster.SeriesStore;
 import io.vertxraft.console.impl.text.Versions;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.context.CloseHook;
@@ -53,6 +55,7 @@ public final class ConsoleImpl implements RaftConsole {
   private final AuditLog audit;
   private final StreamHub hub;
   private final HistoryRing history;
+  private final SeriesRecorder series = new SeriesRecorder();
   private final OutageLog outages;
   private final HealthLog healthLog = new HealthLog();
   private final ClusterSampler sampler;
@@ -95,7 +98,11 @@ public final class ConsoleImpl implements RaftConsole {
 
   private void sampled(ClusterFrame frame) {
     hub.publish(frame);
+    history.keepAround(outages.reports());
     history.add(frame);
+    if (setup.options().getHistoryMs() > 0) {
+      series.add(frame);
+    }
     if (setup.options().isLogHealth()) {
       healthLog.see(frame);
     }
@@ -147,6 +154,11 @@ public final class ConsoleImpl implements RaftConsole {
   /** Confined to {@link #context()}. */
   HistoryRing history() {
     return history;
+  }
+
+  /** Confined to {@link #context()}. */
+  SeriesStore series() {
+    return series.store();
   }
 
   /** Confined to {@link #context()}. */
@@ -295,6 +307,7 @@ public final class ConsoleImpl implements RaftConsole {
     JsonArray reported = new JsonArray();
     outages.reports().forEach(report -> reported.add(report.toJson(frame.view().timeMs())));
     JsonArray audited = audit.since(0);
+    JsonObject charts = series.store().toJson(frame.view().timeMs());
     // Unordered, so that bundles and other blocking work do not wait for each other.
     return vertx.executeBlocking(
         () -> {
@@ -309,6 +322,7 @@ public final class ConsoleImpl implements RaftConsole {
                       happened,
                       reported,
                       audited,
+                      charts,
                       settings)
                   .toBytes());
         },

@@ -10,10 +10,8 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertxraft.RaftStatus;
-import io.vertxraft.console.Explanation;
 import io.vertxraft.console.WhatIf;
 import io.vertxraft.console.impl.text.WrongParameter;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
@@ -50,6 +48,8 @@ final class ConsoleRoutes {
     get(API + "outages.txt", outages::text);
     get(API + "outages.html", outages::page);
     get(API + "what-if", this::whatIf);
+    get(API + "safe-to-stop", this::safeToStop);
+    get(API + "series", history::series);
     get(API + "members", this::members);
     get(API + "log", new LogRoutes(console)::handle);
     TableRoutes tables = new TableRoutes(console);
@@ -92,6 +92,8 @@ final class ConsoleRoutes {
             "outages",
             "diagnostics.zip",
             "what-if",
+            "safe-to-stop",
+            "series",
             "members",
             "log",
             "tables");
@@ -128,6 +130,7 @@ final class ConsoleRoutes {
                 frame
                     .explanation()
                     .toJson()
+                    .put("banner", frame.health().getJsonObject("banner"))
                     .put("seenFrom", frame.view().seenFrom())
                     .put("timeMs", frame.view().timeMs())));
   }
@@ -135,15 +138,8 @@ final class ConsoleRoutes {
   private void health(RoutingContext request) {
     console.withFrame(
         request,
-        (frame, extra) -> {
-          Explanation explanation = frame.explanation();
-          JsonObject body =
-              new JsonObject()
-                  .put("health", explanation.health().name())
-                  .put("headline", explanation.headline())
-                  .put("seenFrom", frame.view().seenFrom());
-          Responses.json(request, explanation.health().httpStatus(), body);
-        });
+        (frame, extra) ->
+            Responses.json(request, frame.explanation().health().httpStatus(), frame.health()));
   }
 
   private void text(RoutingContext request) {
@@ -223,9 +219,7 @@ final class ConsoleRoutes {
   }
 
   private void whatIf(RoutingContext request) {
-    String down = request.request().getParam("down", "");
-    List<String> ids =
-        Arrays.stream(down.split(",")).map(String::strip).filter(id -> !id.isEmpty()).toList();
+    List<String> ids = QueryParameters.list(request, "down");
     console.withFrame(
         request,
         (frame, extra) -> {
@@ -235,5 +229,26 @@ final class ConsoleRoutes {
             Responses.badRequest(request, new WrongParameter("down", e.getMessage()));
           }
         });
+  }
+
+  /** Samples again, because a script may ask right after it has stopped another member. */
+  private void safeToStop(RoutingContext request) {
+    List<String> named = QueryParameters.list(request, "nodes");
+    List<String> ids = named.isEmpty() ? List.of(console.node().nodeId()) : named;
+    Context own = request.vertx().getOrCreateContext();
+    console.onNewFrame(
+        request,
+        frame ->
+            own.runOnContext(
+                v -> {
+                  try {
+                    WhatIf whatIf = WhatIf.without(frame.view(), ids);
+                    Responses.json(request, whatIf.isSafe() ? 200 : 409, whatIf.toJson());
+                  } catch (IllegalArgumentException e) {
+                    Responses.badRequest(
+                        request,
+                        new WrongParameter("nodes", e.getMessage().replaceFirst("^down", "nodes")));
+                  }
+                }));
   }
 }

@@ -18,6 +18,7 @@ import io.vertxraft.console.RaftConsole;
 import io.vertxraft.console.impl.cluster.GroupDirectory;
 import io.vertxraft.console.impl.cluster.GroupDirectory.Known;
 import io.vertxraft.console.impl.cluster.GroupDirectory.Listing;
+import io.vertxraft.console.impl.cluster.GroupSurvey;
 import io.vertxraft.console.impl.explain.GroupSummary;
 import io.vertxraft.console.impl.text.Versions;
 import io.vertxraft.console.impl.text.Words;
@@ -48,6 +49,7 @@ public final class GroupsConsole implements RaftConsole {
   private final ConsoleSetup setup;
   private final Context context;
   private final GroupDirectory directory;
+  private final GroupSurvey survey;
   private final Router router;
 
   /** The consoles that are open, by group, the least recently used first. */
@@ -67,7 +69,8 @@ public final class GroupsConsole implements RaftConsole {
     this.vertx = vertx;
     this.setup = setup;
     this.context = Contexts.longLived(vertx);
-    this.directory = new GroupDirectory(vertx, context, nodes, setup.options().getSilentAfterMs());
+    this.directory = new GroupDirectory(vertx, context, nodes);
+    this.survey = new GroupSurvey(directory, setup.options());
     this.router = new GroupsRoutes(vertx, this).router();
   }
 
@@ -230,7 +233,7 @@ public final class GroupsConsole implements RaftConsole {
   /** Responds with a page of the group list. */
   void list(RoutingContext request, ListQuery wanted) {
     Context own = request.vertx().getOrCreateContext();
-    onContext(() -> directory.list().map(listing -> page(listing, wanted)))
+    onContext(() -> survey.take().map(listing -> page(listing, wanted)))
         .onComplete(
             done ->
                 own.runOnContext(
@@ -243,15 +246,14 @@ public final class GroupsConsole implements RaftConsole {
                     }));
   }
 
-  private static JsonObject page(Listing listing, ListQuery wanted) {
+  private static JsonObject page(GroupSurvey.Result listing, ListQuery wanted) {
     Map<ClusterHealth, Integer> counts = new EnumMap<>(ClusterHealth.class);
     for (ClusterHealth health : ClusterHealth.values()) {
       counts.put(health, 0);
     }
-    listing.groups().values().forEach(k -> counts.merge(k.summary().health(), 1, Integer::sum));
+    listing.groups().forEach(group -> counts.merge(group.health(), 1, Integer::sum));
     List<GroupSummary> matching =
-        listing.groups().values().stream()
-            .map(Known::summary)
+        listing.groups().stream()
             .filter(summary -> summary.matches(wanted.search()))
             .sorted(wanted.byTrouble() ? GroupSummary.BY_TROUBLE : GroupSummary.BY_NAME)
             .toList();
@@ -259,7 +261,7 @@ public final class GroupsConsole implements RaftConsole {
     matching.stream()
         .skip(wanted.offset())
         .limit(wanted.limit())
-        .forEach(summary -> groups.add(summary.toJson()));
+        .forEach(summary -> groups.add(summary.row()));
     JsonObject counted = new JsonObject();
     counts.forEach((health, count) -> counted.put(health.name(), count));
     return new JsonObject()

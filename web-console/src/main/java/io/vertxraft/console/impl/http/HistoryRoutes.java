@@ -11,6 +11,8 @@ import io.vertxraft.console.impl.cluster.HistoryRing.Moment;
 import io.vertxraft.console.impl.cluster.MemberPoller;
 import io.vertxraft.console.impl.cluster.OutageLog;
 import io.vertxraft.console.impl.cluster.OutageSpans;
+import io.vertxraft.console.impl.cluster.SeriesStore;
+import io.vertxraft.console.impl.text.Words;
 import io.vertxraft.console.impl.text.WrongParameter;
 import io.vertxraft.outage.Outage;
 import java.time.Instant;
@@ -69,10 +71,6 @@ final class HistoryRoutes {
     List<Moment> moments = history.between(fromMs, toMs);
     JsonArray times = new JsonArray();
     moments.forEach(moment -> times.add(moment.timeMs()));
-    long gapMs =
-        Math.max(
-            GAP_SAMPLES * options.getSampleIntervalMs(),
-            options.getSampleIntervalMs() + MemberPoller.ANSWER_TIMEOUT_MS);
     long firstMs = history.firstMs() == null ? 0 : history.firstMs();
     long nowMs = System.currentTimeMillis();
     List<Outage> outages = console.outages().reports();
@@ -80,7 +78,7 @@ final class HistoryRoutes {
         moments.isEmpty()
             ? new JsonArray()
             : OutageSpans.with(
-                HistoryRing.spans(moments, gapMs),
+                HistoryRing.spans(moments, gapMs()),
                 moments,
                 outages,
                 moments.get(0).timeMs(),
@@ -104,9 +102,51 @@ final class HistoryRoutes {
         .put("events", console.events().between(Math.max(fromMs, firstMs), toMs));
   }
 
+  private long gapMs() {
+    long intervalMs = console.setup().options().getSampleIntervalMs();
+    return Math.max(GAP_SAMPLES * intervalMs, intervalMs + MemberPoller.ANSWER_TIMEOUT_MS);
+  }
+
+  /** {@code series}. */
+  void series(RoutingContext request) {
+    String label = request.request().getParam("range", "5m");
+    SeriesStore.Range range = SeriesStore.Range.of(label).orElse(null);
+    if (range == null) {
+      String problem = format("range is '%s': it must be 5m, 1h or 24h", Words.plain(label));
+      Responses.badRequest(request, new WrongParameter("range", problem));
+      return;
+    }
+    List<String> names = QueryParameters.list(request, "names");
+    console.ask(
+        request,
+        () ->
+            console
+                .series()
+                .toJson(
+                    range,
+                    System.currentTimeMillis(),
+                    name -> names.isEmpty() || names.contains(name)),
+        body -> Responses.json(request, 200, body));
+  }
+
+  /** Returns the id of the outage at a time, or null. */
+  private String outageAt(long atMs) {
+    return console.outages().reports().stream()
+        .filter(outage -> outage.fromMs() <= atMs && (outage.isOngoing() || atMs <= outage.toMs()))
+        .map(Outage::id)
+        .findFirst()
+        .orElse(null);
+  }
+
   /** A frame with its neighbours' timestamps and the preceding events. */
   private record Found(
-      Moment moment, Long before, Long after, Long first, Long last, JsonArray events) {}
+      Moment moment,
+      Long before,
+      Long after,
+      Long first,
+      Long last,
+      JsonArray events,
+      String outageId) {}
 
   private void moment(RoutingContext request, long atMs) {
     console.ask(
@@ -122,7 +162,8 @@ final class HistoryRoutes {
                   history.after(moment),
                   history.firstMs(),
                   history.lastMs(),
-                  console.events().upTo(moment.timeMs(), ConsoleImpl.STATE_EVENTS_MAX));
+                  console.events().upTo(moment.timeMs(), ConsoleImpl.STATE_EVENTS_MAX),
+                  outageAt(atMs));
         },
         found -> {
           if (found == null) {
@@ -141,6 +182,8 @@ final class HistoryRoutes {
     return new JsonObject()
         .put("epoch", console.epoch())
         .put("atMs", atMs)
+        .put("recorded", Math.abs(atMs - found.moment().timeMs()) <= gapMs() || atMs > found.last())
+        .put("outageId", found.outageId())
         .put("timeMs", found.moment().timeMs())
         .put("previousMs", found.before())
         .put("nextMs", found.after())

@@ -5,6 +5,8 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.ext.web.RoutingContext;
 import io.vertxraft.console.impl.text.Words;
 import io.vertxraft.console.impl.text.WrongParameter;
+import java.util.Arrays;
+import java.util.List;
 
 /** Reads query parameters. */
 final class QueryParameters {
@@ -38,5 +40,14 @@ final class QueryParameters {
   static boolean has(RoutingContext request, String name) {
     String text = request.request().getParam(name);
     return text != null && !text.isEmpty();
+  }
+
+  /** Returns the items of a comma-separated parameter, which may be repeated. */
+  static List<String> list(RoutingContext request, String name) {
+    return request.queryParam(name).stream()
+        .flatMap(value -> Arrays.stream(value.split(",")))
+        .map(String::strip)
+        .filter(item -> !item.isEmpty())
+        .toList();
   }
 }

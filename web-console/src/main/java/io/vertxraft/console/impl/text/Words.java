@@ -1,11 +1,14 @@
 package io.vertxraft.console.impl.text;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
 /** Formats numbers and lists, independently of the default locale. */
 public final class Words {
   private static final List<String> BYTE_UNITS = List.of("B", "KiB", "MiB", "GiB", "TiB");
+
+  private static final int ID_CHARS_MAX = 20;
 
   private Words() {}
 
@@ -55,5 +58,30 @@ public final class Words {
   /** Returns the text on one line, without control characters. */
   public static String plain(String text) {
     return text == null ? "" : text.replaceAll("\\p{Cntrl}+", " ");
+  }
+
+  /** Returns {@code host:port}, with an IPv6 host in brackets. */
+  public static String address(String host, int port) {
+    return (host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host) + ":" + port;
+  }
+
+  /** Shortens a long id in the middle, because ids usually differ at their start or end. */
+  public static String shortId(String id) {
+    int half = ID_CHARS_MAX / 2;
+    return plain(
+        id.length() <= ID_CHARS_MAX
+            ? id
+            : id.substring(0, half - 1) + "…" + id.substring(id.length() - half));
+  }
+
+  /** Shortens the given ids wherever they occur in a text. */
+  public static String withShortIds(String text, List<String> ids) {
+    String shortened = text;
+    // Longest first, because one id may contain another.
+    for (String id :
+        ids.stream().sorted(Comparator.comparing(String::length).reversed()).toList()) {
+      shortened = shortened.replace(id, shortId(id));
+    }
+    return shortened;
   }
 }

@@ -1,0 +1,46 @@
+package io.vertxraft.impl.quorum;
+
+/** The condition of a member. Only a voter that is {@link #UP} counts for the quorum. */
+public enum MemberCondition {
+  /** Reachable and in sync. */
+  UP,
+  /** Lagging, and the lag is not growing. */
+  CATCHING_UP,
+  /** Lagging, and not catching up. */
+  BEHIND,
+  /** Rejects entries because of low disk space. */
+  DISK_FULL,
+  /** Has lost entries or its whole directory. */
+  DATA_LOST,
+  /** Its storage or state machine has failed, or it is fenced. */
+  FAILED,
+  /** Is opening its storage. */
+  STARTING,
+  /** Waits to be added to a group. */
+  WAITING,
+  /** Has learned of its removal. */
+  REMOVED,
+  /** Is closed, or connections to it are refused. */
+  DOWN,
+  /** Does not respond, but may be running. */
+  UNREACHABLE,
+  /** No reporting member has ever heard from it. */
+  NEVER_CONNECTED,
+  /** The reports do not reveal its condition. */
+  UNKNOWN;
+
+  /** Returns whether the member is known to be out of contact. */
+  public boolean isAbsent() {
+    return this == DOWN || this == UNREACHABLE || this == NEVER_CONNECTED;
+  }
+
+  /** Returns whether the member responds to the leader but lacks entries. */
+  public boolean isLagging() {
+    return this == CATCHING_UP || this == BEHIND;
+  }
+
+  /** Returns whether the member might be in sync with a leader that the observer cannot see. */
+  boolean isUncertain() {
+    return this == UNREACHABLE || this == NEVER_CONNECTED || this == UNKNOWN;
+  }
+}

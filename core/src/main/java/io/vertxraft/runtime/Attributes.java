@@ -1,0 +1,39 @@
+package io.vertxraft.runtime;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The attributes that a node advertises. Bounded, because every status carries them. Thread-safe.
+ */
+final class Attributes {
+  private static final int COUNT_MAX = 32;
+  private static final int CHARS_MAX = 2_000;
+
+  private volatile Map<String, String> all = Map.of();
+
+  Map<String, String> all() {
+    return all;
+  }
+
+  synchronized void put(String name, String value) {
+    Map<String, String> next = new TreeMap<>(all);
+    if (value == null) {
+      next.remove(name);
+    } else if (name.length() + value.length() > CHARS_MAX) {
+      throw new IllegalArgumentException(
+          format(
+              "an attribute has %d characters, but at most %d are allowed: shorten it",
+              name.length() + value.length(), CHARS_MAX));
+    } else {
+      next.put(name, value);
+    }
+    if (next.size() > COUNT_MAX) {
+      throw new IllegalArgumentException(
+          format("attribute '%s' exceeds the limit of %d: remove another one", name, COUNT_MAX));
+    }
+    all = next;
+  }
+}

@@ -1,0 +1,247 @@
+package io.vertxraft.console.impl.explain;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.console.ClusterHealth;
+import io.vertxraft.console.ClusterView;
+import io.vertxraft.console.Explanation;
+import io.vertxraft.console.Sentence;
+import io.vertxraft.console.Sentence.Severity;
+import io.vertxraft.console.impl.text.Conditions;
+import io.vertxraft.console.impl.text.Words;
+import io.vertxraft.impl.quorum.MemberCondition;
+import io.vertxraft.impl.quorum.MemberVerdict;
+import io.vertxraft.impl.quorum.QuorumVerdict;
+import io.vertxraft.impl.quorum.QuorumVerdict.State;
+import io.vertxraft.impl.quorum.Tally;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+
+/** Puts the verdict into words: the state, its cause, the effect on writes, and the next step. */
+public final class Banner {
+  private final ClusterView view;
+  private final QuorumVerdict verdict;
+  private final Explanation explanation;
+  private final State state;
+
+  public Banner(ClusterView view, QuorumVerdict verdict, Explanation explanation) {
+    this.view = view;
+    this.verdict = verdict;
+    this.explanation = explanation;
+    // Findings such as a slow disk degrade a group whose quorum is in order.
+    this.state = explanation.health() == ClusterHealth.DEGRADED ? State.DEGRADED : verdict.state();
+  }
+
+  private String title() {
+    return switch (state) {
+      case HEALTHY -> "Healthy";
+      case DEGRADED -> "Degraded";
+      case ELECTING -> "Electing a leader";
+      case QUORUM_LOST -> "Quorum lost";
+      case UNKNOWN -> "No quorum reachable";
+      case REMOVED -> "Removed";
+      case WAITING -> "Waiting";
+    };
+  }
+
+  private Optional<Sentence> worst() {
+    return Stream.concat(explanation.disagreements().stream(), explanation.sentences().stream())
+        .filter(sentence -> sentence.severity() != Severity.INFO)
+        .min(Comparator.comparing(Sentence::severity));
+  }
+
+  private boolean isCritical() {
+    return worst().filter(sentence -> sentence.severity() == Severity.CRITICAL).isPresent();
+  }
+
+  private String severity() {
+    if (state == State.HEALTHY) {
+      return "OK";
+    }
+    boolean isMild = state == State.WAITING || (state == State.DEGRADED && !isCritical());
+    return isMild ? "WARNING" : "CRITICAL";
+  }
+
+  private List<MemberVerdict> missingVoters() {
+    return verdict.members().stream()
+        .filter(member -> member.voter() && !member.counts())
+        .filter(member -> member.condition() != MemberCondition.UNKNOWN)
+        .toList();
+  }
+
+  private String cause() {
+    List<MemberVerdict> missing = missingVoters();
+    boolean namesVoters =
+        switch (state) {
+          case QUORUM_LOST, UNKNOWN, ELECTING -> !missing.isEmpty();
+          case DEGRADED -> missing.size() > 1 && !isCritical() && verdict.leader().isPresent();
+          default -> false;
+        };
+    if (namesVoters) {
+      return Conditions.summarize(missing, true);
+    }
+    return worst()
+        .or(() -> explanation.sentences().stream().findFirst())
+        .map(Sentence::text)
+        .orElse(explanation.headline());
+  }
+
+  private String effect() {
+    String self = view.seenFrom();
+    Tally tally = verdict.tally();
+    String count =
+        format(
+            "%d of %s available, %d required",
+            tally.up(), Words.count(tally.voters(), "voter", "voters"), tally.required());
+    return switch (state) {
+      case ELECTING -> "Writes wait until a leader is elected.";
+      case QUORUM_LOST -> format("Writes are unavailable: %s.", count);
+      case UNKNOWN ->
+          format("Writes through %s are unavailable. The others may still have a quorum.", self);
+      case REMOVED, WAITING -> "This node serves no reads or writes.";
+      case HEALTHY, DEGRADED ->
+          switch (verdict.writes()) {
+            case AVAILABLE -> "Writes are available." + tolerance();
+            case READ_ONLY -> "Writes are rejected: the group is read-only." + tolerance();
+            case UNAVAILABLE ->
+                tally.isQuorum()
+                    ? "Writes are unavailable until the leader can accept them."
+                    : format("Writes wait until a quorum is in sync: %s.", count);
+            case UNKNOWN -> format("%s cannot tell whether writes are available.", self);
+          };
+    };
+  }
+
+  private String tolerance() {
+    int spare = verdict.faultTolerance().orElse(0);
+    if (spare > 0) {
+      return format(" Fault tolerance: %d.", spare);
+    }
+    return missingVoters().isEmpty()
+        ? " Fault tolerance: 0."
+        : " One more failure loses the quorum.";
+  }
+
+  private String nextStep() {
+    return switch (state) {
+      case HEALTHY ->
+          verdict.writes() == QuorumVerdict.Writes.READ_ONLY
+              ? "Turn read-only mode off to accept writes."
+              : null;
+      case REMOVED -> "Shut it down, and use the console of a current member.";
+      case WAITING -> "Add it with 'raftctl members add', run against a member of the group.";
+      case ELECTING -> "Wait for the election. If it does not end, check the network.";
+      case UNKNOWN -> format("Check %s and its network, and ask another member.", view.seenFrom());
+      case QUORUM_LOST -> restoreQuorum();
+      case DEGRADED -> repair();
+    };
+  }
+
+  private String restoreQuorum() {
+    List<MemberVerdict> absent =
+        missingVoters().stream().filter(member -> member.condition().isAbsent()).toList();
+    int needed = -verdict.tally().spare();
+    if (absent.size() < needed || absent.isEmpty()) {
+      return missingVoters().stream()
+          .filter(member -> !member.condition().isAbsent())
+          .findFirst()
+          .map(this::remedy)
+          .orElse("Start the other voters, or check the network.");
+    }
+    List<String> places = absent.stream().map(member -> place(member.nodeId())).toList();
+    String some = absent.size() == needed ? "" : format("at least %d of ", needed);
+    boolean areDown = absent.stream().allMatch(m -> m.condition() == MemberCondition.DOWN);
+    return format(
+        "Start %s%s%s.", some, Words.list(places), areDown ? "" : ", or check the network");
+  }
+
+  private String repair() {
+    Optional<MemberVerdict> blocker = PendingChange.of(verdict).flatMap(PendingChange::blocker);
+    if (isCritical()) {
+      return "Follow the critical alert.";
+    }
+    if (missingVoters().isEmpty() && blocker.filter(m -> m.condition().isAbsent()).isPresent()) {
+      return format("Start %s, or cancel the membership change.", place(blocker.get().nodeId()));
+    }
+    return verdict.members().stream()
+        .filter(member -> !verdict.isInOrder(member))
+        .min(
+            Comparator.comparing((MemberVerdict member) -> !member.voter())
+                .thenComparing(member -> !member.condition().isAbsent()))
+        .map(this::remedy)
+        .orElse("See the alerts for details.");
+  }
+
+  private String remedy(MemberVerdict member) {
+    String id = member.nodeId();
+    return switch (member.condition()) {
+      case DOWN -> format("Start %s, or replace it.", place(id));
+      case UNREACHABLE, NEVER_CONNECTED ->
+          format("Check that %s is running, and check the network.", place(id));
+      case DISK_FULL -> format("Free disk space on %s.", id);
+      case FAILED -> format("Fix the cause in the log of %s, then restart it.", id);
+      case BEHIND -> format("Check the disk and the network of %s.", id);
+      case DATA_LOST ->
+          verdict.leader().isPresent()
+              ? format("Keep the other members running until %s has caught up.", id)
+              : format("Restore the directory of %s, or start the members that have data.", id);
+      case REMOVED, WAITING -> format("Check the member list and the directory of %s.", id);
+      case UP, CATCHING_UP, STARTING, UNKNOWN ->
+          format("Wait until %s is in sync before stopping another member.", id);
+    };
+  }
+
+  private String place(String nodeId) {
+    return view.member(nodeId)
+        .filter(member -> !member.host().isEmpty())
+        .map(member -> nodeId + " at " + Words.address(member.host(), member.port()))
+        .orElse(nodeId);
+  }
+
+  public JsonObject toJson() {
+    return new JsonObject()
+        .put("health", explanation.health().name())
+        .put("headline", explanation.headline())
+        .put("state", state.name())
+        .put("title", title())
+        .put("severity", severity())
+        .put("cause", cause() + ".")
+        .put("writes", verdict.writes().name())
+        .put("effect", effect())
+        .put("nextStep", nextStep())
+        .put(
+            "exitCode",
+            switch (explanation.health()) {
+              case HEALTHY -> 0;
+              case DEGRADED -> 1;
+              case NO_LEADER -> 3;
+            });
+  }
+
+  /** Returns the figures behind the banner. */
+  public JsonObject quorum() {
+    Tally tally = verdict.tally();
+    OptionalInt tolerance = verdict.faultTolerance();
+    return new JsonObject()
+        .put("voters", tally.voters())
+        .put("learners", verdict.learners().size())
+        .put("votersUp", tally.up())
+        .put("required", tally.required())
+        .put("joint", verdict.voters().isJoint())
+        .put("faultTolerance", tolerance.isPresent() ? tolerance.getAsInt() : null)
+        .put("text", members(verdict));
+  }
+
+  /** Returns a text such as {@code 3 voters, 1 learner}. */
+  static String members(QuorumVerdict verdict) {
+    List<List<String>> sets = verdict.voters().sets();
+    int learners = verdict.learners().size();
+    return (sets.size() > 1 ? sets.get(0).size() + " → " : "")
+        + Words.count(sets.get(sets.size() - 1).size(), "voter", "voters")
+        + (learners == 0 ? "" : ", " + Words.count(learners, "learner", "learners"));
+  }
+}

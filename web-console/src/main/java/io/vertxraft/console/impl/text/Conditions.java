@@ -1,0 +1,97 @@
+package io.vertxraft.console.impl.text;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertxraft.impl.quorum.MemberVerdict;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Describes the conditions of members. */
+public final class Conditions {
+  private Conditions() {}
+
+  /** Returns a table cell, such as {@code Down 42 s}. */
+  public static String label(MemberVerdict member) {
+    String since = member.silenceMs() < 0 ? "" : " " + Words.duration(member.silenceMs());
+    return switch (member.condition()) {
+      case UP -> "Up";
+      case CATCHING_UP -> "Catching up";
+      case BEHIND -> "Behind";
+      case DISK_FULL -> "Low disk space";
+      case DATA_LOST -> "Data lost";
+      case FAILED -> "Failed";
+      case STARTING -> "Starting";
+      case WAITING -> "Waiting";
+      case REMOVED -> "Removed";
+      case DOWN -> "Down" + since;
+      case UNREACHABLE -> "Unreachable" + since;
+      case NEVER_CONNECTED -> "Never connected";
+      case UNKNOWN -> "Unknown";
+    };
+  }
+
+  /** Returns a clause with the details, such as {@code n3 is down (connection refused, 42 s)}. */
+  public static String describe(MemberVerdict member) {
+    String detail = member.detail() == null ? null : Words.plain(member.detail());
+    String since = member.silenceMs() < 0 ? null : Words.duration(member.silenceMs());
+    String id = member.nodeId();
+    return switch (member.condition()) {
+      case DOWN -> format("%s is down (%s%s)", id, detail, since == null ? "" : ", " + since);
+      case UNREACHABLE ->
+          detail == null
+              ? format("%s has been unreachable for %s", id, since)
+              : format("%s is unreachable (%s)", id, detail);
+      default -> id + " " + predicate(member, false) + (detail == null ? "" : " (" + detail + ")");
+    };
+  }
+
+  /**
+   * Returns one clause per condition, such as {@code n2 and n3 are down; n4 is catching up}.
+   *
+   * @param detailed whether to add a detail that the members with a condition share
+   */
+  public static String summarize(List<MemberVerdict> members, boolean detailed) {
+    Map<String, List<MemberVerdict>> alike = new LinkedHashMap<>();
+    members.forEach(
+        m -> alike.computeIfAbsent(m.condition().name(), k -> new ArrayList<>()).add(m));
+    List<String> clauses = new ArrayList<>();
+    for (List<MemberVerdict> group : alike.values()) {
+      MemberVerdict first = group.get(0);
+      boolean shared =
+          detailed
+              && first.detail() != null
+              && group.stream().allMatch(m -> first.detail().equals(m.detail()));
+      clauses.add(
+          detailed && group.size() == 1
+              ? describe(first)
+              : format(
+                  "%s %s%s",
+                  Words.list(group.stream().map(MemberVerdict::nodeId).toList()),
+                  predicate(first, group.size() > 1),
+                  shared ? " (" + Words.plain(first.detail()) + ")" : ""));
+    }
+    return String.join("; ", clauses);
+  }
+
+  private static String predicate(MemberVerdict member, boolean plural) {
+    String is = plural ? "are " : "is ";
+    String has = plural ? "have " : "has ";
+    return switch (member.condition()) {
+      case UP -> is + "up";
+      case CATCHING_UP -> is + "catching up";
+      case BEHIND -> is + "behind the leader";
+      case DISK_FULL -> has + "low disk space";
+      case DATA_LOST -> has + "lost data";
+      case FAILED -> has + "failed";
+      case STARTING -> is + "starting";
+      case WAITING -> is + "waiting to join";
+      case REMOVED -> has + "been removed";
+      case DOWN -> is + "down";
+      case UNREACHABLE -> is + "unreachable";
+      case NEVER_CONNECTED -> has + "never connected";
+      case UNKNOWN -> is + "in an unknown state";
+    };
+  }
+}
