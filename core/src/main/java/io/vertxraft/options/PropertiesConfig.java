@@ -1,5 +1,7 @@
 package io.vertxraft.options;
 
+import static io.vertxraft.impl.text.Text.format;
+
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.ArrayList;
@@ -16,7 +18,7 @@ import java.util.regex.Pattern;
 final class PropertiesConfig {
   private static final Pattern COMMENT_LINE = Pattern.compile("(?U)\\s*(?:[#!;].*|//.*)?");
   private static final Pattern ENTRY =
-      Pattern.compile("(?sU)(?:export\\s+)?((?:\\\\.|[^\\s=:])*)\\s*[=:]?\\s*(.*)");
+      Pattern.compile("(?sU)(?:export\\s+)?((?:\\\\.|[^\\s=:])*+)\\s*[=:]?\\s*(.*)");
   private static final Pattern ASSIGNMENT = Pattern.compile("([\\w.-]+)\\s*[=:].*");
   private static final Pattern QUOTED = Pattern.compile("(?U)([\"'])(.*?)\\1\\s*(?:(?:#|//|;).*)?");
   private static final Pattern COMMENT = Pattern.compile("(?U)^#(?:\\s|$)|(?<!\\\\)\\s(?:#|//)");
@@ -26,6 +28,8 @@ final class PropertiesConfig {
 
   /** The escapes that {@link Properties#store} writes into a path. */
   private static final Pattern ESCAPE = Pattern.compile("\\\\(?:[\\\\:=#! ]|u\\p{XDigit}{4})");
+
+  private static final int LINE_CHARS_MAX = 32 * 1024;
 
   private PropertiesConfig() {}
 
@@ -42,7 +46,9 @@ final class PropertiesConfig {
       }
       while (next < lines.size() && continues(line, lines.get(next), isOption)) {
         line = line.substring(0, line.length() - 1) + lines.get(next++).stripLeading();
+        requireShort(line, number);
       }
+      requireShort(line, number);
       Matcher entry = ENTRY.matcher(line);
       if (entry.matches()) {
         String key = unescape(entry.group(1));
@@ -82,7 +88,7 @@ final class PropertiesConfig {
     }
     Matcher comment = comments.matcher(value);
     return (comment.find() ? value.substring(0, comment.start()) : value)
-        .replaceFirst("(?U)\\s+$", "");
+        .replaceFirst("(?U)(?<!\\s)\\s++$", "");
   }
 
   private static String unquoted(String value) {
@@ -101,6 +107,13 @@ final class PropertiesConfig {
       return properties;
     } catch (IOException | IllegalArgumentException e) {
       return new Properties();
+    }
+  }
+
+  private static void requireShort(String line, int number) {
+    if (line.length() > LINE_CHARS_MAX) {
+      throw new IllegalArgumentException(
+          format("line %d is longer than %d characters: shorten it", number, LINE_CHARS_MAX));
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.vertxraft.options;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -8,13 +9,21 @@ import java.nio.file.Path;
 
 /** Reads a text file in the encoding that its byte-order mark indicates. */
 public final class TextFile {
+  private static final int BYTES_MAX = 1024 * 1024;
   private static final char MARK = '\uFEFF';
 
   private TextFile() {}
 
   /** Returns the text without its byte-order mark. It is UTF-8 unless the mark indicates UTF-16. */
   public static String read(Path file) throws IOException {
-    return decode(Files.readAllBytes(file));
+    try (InputStream in = Files.newInputStream(file)) {
+      byte[] bytes = in.readNBytes(BYTES_MAX + 1);
+      if (bytes.length > BYTES_MAX) {
+        throw new IOException(
+            "'" + file + "' is larger than 1 MiB: check that it is the right file");
+      }
+      return decode(bytes);
+    }
   }
 
   /** Decodes the content of a file as {@link #read} does. */

@@ -187,6 +187,7 @@ public record SnapshotManifest(
     if (!sha256(json).equals(head[2])) {
       throw new IllegalArgumentException("the manifest's checksum does not match");
     }
+    requireFewValues(bytes);
     try {
       return fromJson(new JsonObject(json));
     } catch (DecodeException
@@ -194,6 +195,19 @@ public record SnapshotManifest(
         | NullPointerException
         | CorruptEntryException e) {
       throw new IllegalArgumentException("the manifest cannot be read: " + e.getMessage(), e);
+    }
+  }
+
+  /**
+   * Bounds the heap that parsing takes. The description of a file has four of these characters in
+   * about a hundred bytes.
+   */
+  private static void requireFewValues(byte[] json) {
+    int left = 16_384 + json.length / 16;
+    for (byte one : json) {
+      if ((one == ',' || one == '{' || one == '[') && --left < 0) {
+        throw new IllegalArgumentException("the manifest has too many JSON values for its size");
+      }
     }
   }
 

@@ -123,9 +123,16 @@ public final class SnapshotArchive {
   }
 
   private static SnapshotManifest manifest(ZipInputStream zip, String name) throws IOException {
-    byte[] encoded = zip.readNBytes(SnapshotManifest.ENCODED_BYTES_MAX + 1);
-    if (encoded.length > SnapshotManifest.ENCODED_BYTES_MAX) {
-      throw new IllegalArgumentException("its manifest is too long");
+    // Parsing takes several times the size of the text, which may be compressed a thousandfold.
+    int bytesMax =
+        (int) Math.min(SnapshotManifest.ENCODED_BYTES_MAX, Runtime.getRuntime().maxMemory() / 12);
+    byte[] encoded = zip.readNBytes(bytesMax + 1);
+    if (encoded.length > bytesMax) {
+      throw new IllegalArgumentException(
+          bytesMax == SnapshotManifest.ENCODED_BYTES_MAX
+              ? "its manifest is too long"
+              : format(
+                  "its manifest is too long for this heap (over %d bytes; see -Xmx)", bytesMax));
     }
     requireKnownVersion(encoded, name);
     return SnapshotManifest.decode(Buffer.buffer(encoded));

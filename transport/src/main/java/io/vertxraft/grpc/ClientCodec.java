@@ -4,7 +4,9 @@ import static io.vertxraft.impl.text.Text.format;
 import static io.vertxraft.peer.Checked.id;
 import static io.vertxraft.peer.Checked.number;
 
+import com.google.protobuf.DiscardUnknownFieldsParser;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Parser;
 import com.google.protobuf.UnsafeByteOperations;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.grpc.proto.ClientAnswer;
@@ -34,6 +36,12 @@ final class ClientCodec {
 
   /** The highest kind of call that this version knows. */
   static final int KIND_MAX = KINDS.size();
+
+  // A retained unknown field takes a hundred times its size.
+  private static final Parser<ClientCall> CALLS =
+      DiscardUnknownFieldsParser.wrap(ClientCall.parser());
+  private static final Parser<ClientAnswer> ANSWERS =
+      DiscardUnknownFieldsParser.wrap(ClientAnswer.parser());
 
   private ClientCodec() {}
 
@@ -95,7 +103,7 @@ final class ClientCodec {
    */
   static ClientCall parseCall(byte[] bytes) {
     try {
-      return ClientCall.parseFrom(bytes);
+      return CALLS.parseFrom(bytes);
     } catch (InvalidProtocolBufferException e) {
       throw new ProtocolException(format("call of %d bytes cannot be parsed", bytes.length), e);
     }
@@ -108,7 +116,7 @@ final class ClientCodec {
    */
   static ClientAnswer parseAnswer(byte[] bytes) {
     try {
-      return ClientAnswer.parseFrom(bytes);
+      return ANSWERS.parseFrom(bytes);
     } catch (InvalidProtocolBufferException e) {
       throw new ProtocolException(format("answer of %d bytes cannot be parsed", bytes.length), e);
     }

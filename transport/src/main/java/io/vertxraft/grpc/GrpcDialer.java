@@ -39,7 +39,7 @@ final class GrpcDialer implements Dialer {
     this.self = self;
     this.peer = peer;
     this.kind = kind;
-    this.client = new CallClient(() -> http.createClient(Handshake.PEER_MESSAGE_BYTES_MAX));
+    this.client = new CallClient(() -> http.createClient(Handshake.peerMessageBytesMax()));
   }
 
   @Override

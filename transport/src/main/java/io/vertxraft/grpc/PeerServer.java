@@ -66,7 +66,7 @@ final class PeerServer implements WireProtocol.Listening {
 
   @Override
   public Future<Void> listen(String host, int port) {
-    GrpcServer peers = http.grpcServer(Handshake.PEER_MESSAGE_BYTES_MAX);
+    GrpcServer peers = http.grpcServer(Handshake.peerMessageBytesMax());
     for (StreamKind kind : StreamKind.values()) {
       peers.callHandler(PeerMethod.server(kind), request -> open(kind, request));
     }
@@ -194,7 +194,7 @@ final class PeerServer implements WireProtocol.Listening {
         e -> {
           inbound.reader().tooLarge();
           reject.accept(
-              StreamError.tooLarge("the limit for peers of", Handshake.PEER_MESSAGE_BYTES_MAX));
+              StreamError.tooLarge("the limit for peers of", Handshake.peerMessageBytesMax()));
         });
     request.messageHandler(
         message -> {

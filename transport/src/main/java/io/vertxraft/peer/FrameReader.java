@@ -67,9 +67,7 @@ public final class FrameReader {
   public void readFrame(byte[] bytes) {
     countFrame();
     try {
-      for (Envelope envelope : MessageCodec.parseFrame(bytes).getEnvelopesList()) {
-        read(envelope);
-      }
+      EnvelopeParser.parseFrame(bytes, this::read);
     } catch (ProtocolException e) {
       malformed(e);
     }
@@ -81,7 +79,7 @@ public final class FrameReader {
    * @throws ProtocolException if the bytes are malformed
    */
   public void readEnvelope(byte[] bytes) {
-    read(MessageCodec.parseEnvelope(bytes));
+    read(EnvelopeParser.parseEnvelope(bytes));
   }
 
   private void read(Envelope envelope) {

@@ -82,6 +82,16 @@ public final class Handshake {
    */
   public record Refusal(Status status, String message) {}
 
+  /**
+   * Returns the largest message that this process accepts from a member and announces: {@link
+   * #PEER_MESSAGE_BYTES_MAX}, or less if the heap could not hold such a message beside its decoded
+   * form.
+   */
+  public static int peerMessageBytesMax() {
+    long fitting = Math.max(SILENT_MESSAGE_BYTES_MAX, Runtime.getRuntime().maxMemory() / 3);
+    return (int) Math.min(PEER_MESSAGE_BYTES_MAX, fitting);
+  }
+
   /** Adds the opener's handshake headers. */
   public static void putRequest(MultiMap headers, GroupIdentity self, String peerId) {
     headers
@@ -89,7 +99,7 @@ public final class Handshake {
         .set(FROM, self.nodeId())
         .set(TO, peerId)
         .set(VERSION_KEY, VERSION)
-        .set(MESSAGE_BYTES_MAX, Integer.toString(PEER_MESSAGE_BYTES_MAX));
+        .set(MESSAGE_BYTES_MAX, Integer.toString(peerMessageBytesMax()));
   }
 
   /** Adds the opener's handshake headers, including its process identity and advertised address. */
@@ -154,7 +164,7 @@ public final class Handshake {
         .set(CLUSTER, self.clusterId())
         .set(NODE, self.nodeId())
         .set(VERSION_KEY, VERSION)
-        .set(MESSAGE_BYTES_MAX, Integer.toString(PEER_MESSAGE_BYTES_MAX));
+        .set(MESSAGE_BYTES_MAX, Integer.toString(peerMessageBytesMax()));
   }
 
   /**

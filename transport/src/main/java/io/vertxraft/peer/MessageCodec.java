@@ -1,12 +1,7 @@
 package io.vertxraft.peer;
 
-import static io.vertxraft.impl.text.Text.format;
 
-import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.UnsafeByteOperations;
 import io.vertxraft.grpc.proto.Envelope;
-import io.vertxraft.grpc.proto.Frame;
 import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.ForwardReply;
@@ -23,7 +18,6 @@ import io.vertxraft.protocol.RaftMessage;
 import io.vertxraft.protocol.SnapshotReply;
 import io.vertxraft.protocol.SnapshotRequest;
 import io.vertxraft.protocol.StatusReply;
-import java.io.IOException;
 
 /**
  * Encodes and decodes peer messages; see {@code vertxraft.proto}. Stateless.
@@ -122,41 +116,6 @@ public final class MessageCodec {
           CallCodec.decode(envelope);
       case MESSAGE_NOT_SET -> throw new ProtocolException("envelope without a known message");
     };
-  }
-
-  /**
-   * Parses a received frame.
-   *
-   * @param bytes the frame; the result refers to it
-   * @throws ProtocolException if the bytes are malformed
-   */
-  static Frame parseFrame(byte[] bytes) {
-    try {
-      // With aliasing, each entry is copied only once, into its own array.
-      CodedInputStream in = UnsafeByteOperations.unsafeWrap(bytes).newCodedInput();
-      in.enableAliasing(true);
-      return Frame.parseFrom(in);
-    } catch (InvalidProtocolBufferException e) {
-      throw new ProtocolException(format("frame of %d bytes cannot be parsed", bytes.length), e);
-    } catch (IOException e) {
-      throw new ProtocolException(format("frame of %d bytes is truncated", bytes.length), e);
-    }
-  }
-
-  /**
-   * Parses a received envelope.
-   *
-   * @param bytes the envelope; the result refers to it
-   * @throws ProtocolException if the bytes are malformed
-   */
-  static Envelope parseEnvelope(byte[] bytes) {
-    try {
-      CodedInputStream in = UnsafeByteOperations.unsafeWrap(bytes).newCodedInput();
-      in.enableAliasing(true);
-      return Envelope.parseFrom(in);
-    } catch (IOException e) {
-      throw new ProtocolException(format("envelope of %d bytes cannot be parsed", bytes.length), e);
-    }
   }
 
   /**

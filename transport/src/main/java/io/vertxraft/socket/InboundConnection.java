@@ -26,7 +26,7 @@ final class InboundConnection implements InboundDecoder.Sink {
     this.parts = parts;
     this.streams = streams;
     this.inflow =
-        new InboundDecoder(RawSockets.allocator(socket), Handshake.PEER_MESSAGE_BYTES_MAX, this);
+        new InboundDecoder(RawSockets.allocator(socket), Handshake.peerMessageBytesMax(), this);
   }
 
   /**

@@ -88,7 +88,7 @@ final class SocketCall implements InboundDecoder.Sink, CallLife.Call {
     }
     socket = opened;
     inflow =
-        new InboundDecoder(RawSockets.allocator(socket), Handshake.PEER_MESSAGE_BYTES_MAX, this);
+        new InboundDecoder(RawSockets.allocator(socket), Handshake.peerMessageBytesMax(), this);
     RawSockets.handle(
         socket,
         arrived -> {

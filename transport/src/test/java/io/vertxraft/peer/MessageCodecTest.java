@@ -35,7 +35,7 @@ class MessageCodecTest {
         Message sent = messages.ofType(type);
         Frame frame = Frame.newBuilder().addEnvelopes(MessageCodec.encode(GROUP, sent)).build();
 
-        Frame parsed = MessageCodec.parseFrame(frame.toByteArray());
+        Frame parsed = parseFrame(frame.toByteArray());
         assertThat(parsed.getEnvelopes(0).getGroupId()).isEqualTo(GROUP);
         Message received = MessageCodec.decode(parsed.getEnvelopes(0), codec);
 
@@ -217,9 +217,8 @@ class MessageCodecTest {
             .toByteString()
             .substring(0, 40)
             .toByteArray();
-    assertThatThrownBy(() -> MessageCodec.parseFrame(truncated))
-        .isInstanceOf(ProtocolException.class);
-    assertThatThrownBy(() -> MessageCodec.parseFrame(new byte[] {10, 127, 1, 2, 3}))
+    assertThatThrownBy(() -> parseFrame(truncated)).isInstanceOf(ProtocolException.class);
+    assertThatThrownBy(() -> parseFrame(new byte[] {10, 127, 1, 2, 3}))
         .isInstanceOf(ProtocolException.class);
   }
 
@@ -244,5 +243,11 @@ class MessageCodecTest {
     assertThatThrownBy(() -> MessageCodec.decode(envelope, codec))
         .isInstanceOf(ProtocolException.class)
         .hasMessageContaining(reason);
+  }
+
+  private static Frame parseFrame(byte[] bytes) {
+    Frame.Builder frame = Frame.newBuilder();
+    EnvelopeParser.parseFrame(bytes, frame::addEnvelopes);
+    return frame.build();
   }
 }

@@ -454,7 +454,7 @@ public final class SessionTable {
     if (encoded.length() > 0) {
       try {
         table.read(ByteBuffer.wrap(encoded.getBytes()));
-      } catch (BufferUnderflowException | NegativeArraySizeException e) {
+      } catch (BufferUnderflowException e) {
         throw new IllegalArgumentException("the session table of a snapshot is truncated", e);
       }
     }
@@ -497,6 +497,9 @@ public final class SessionTable {
     Slot slot = new Slot(in.getLong(), sequence, null);
     int length = in.getInt();
     slot.skipped = length == SKIPPED;
+    if (length > in.remaining()) {
+      throw new BufferUnderflowException();
+    }
     if (length >= 0) {
       byte[] reply = new byte[length];
       in.get(reply);

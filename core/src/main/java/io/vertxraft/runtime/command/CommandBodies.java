@@ -21,6 +21,8 @@ public final class CommandBodies {
 
   private static final int WORTH_DEFLATING = 64;
 
+  private static final int INFLATED_BYTES_AT_FIRST = 1024 * 1024;
+
   private CommandBodies() {}
 
   /** A part of an array. */
@@ -109,9 +111,14 @@ public final class CommandBodies {
     Inflater inflater = new Inflater(true);
     try {
       inflater.setInput(bytes, from + Integer.BYTES, available);
-      byte[] out = new byte[length];
-      if (inflater.inflate(out) != length
-          || (!inflater.finished() && inflater.inflate(new byte[1]) != 0)) {
+      // The declared length is trusted only as far as the data bears it out.
+      byte[] out = new byte[Math.min(length, INFLATED_BYTES_AT_FIRST)];
+      int filled = inflater.inflate(out);
+      while (filled == out.length && filled < length) {
+        out = Arrays.copyOf(out, (int) Math.min(length, 4L * filled));
+        filled += inflater.inflate(out, filled, out.length - filled);
+      }
+      if (filled != length || (!inflater.finished() && inflater.inflate(new byte[1]) != 0)) {
         throw new CorruptEntryException(
             format("a compressed envelope does not contain the declared %d bytes", length));
       }

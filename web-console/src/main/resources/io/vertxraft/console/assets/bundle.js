@@ -1,20 +1,65 @@
 // Opens a diagnostic bundle, which the page can show without a member.
 
-import { unzip } from './zip.js';
+import { UNPACKED_BYTES_MAX, tooLarge, unzip } from './zip.js';
 
 const FORMAT = 'vertx-raft-bundle';
 const FORMAT_VERSION = 1;
+const DEPTH_MAX = 64;
+const VALUES_MAX = 2_000_000;
+
+/** Bounds the nesting and the number of values of a JSON text before it is parsed. */
+function checkShape(text, name) {
+  let depth = 0;
+  let values = 0;
+  let inString = false;
+  for (let at = 0; at < text.length; at += 1) {
+    const char = text[at];
+    if (inString) {
+      at += char === '\\' ? 1 : 0;
+      inString = char !== '"';
+    } else if (char === '"') {
+      inString = true;
+    } else if (char === '}' || char === ']') {
+      depth -= 1;
+    } else if (char === '{' || char === '[' || char === ',') {
+      depth += char === ',' ? 0 : 1;
+      values += 1;
+      if (depth > DEPTH_MAX || values > VALUES_MAX) {
+        throw new Error(`the bundle's ${name} is nested too deeply or has too many values`);
+      }
+    }
+  }
+}
 
 function parse(texts, name) {
   const text = texts.get(name);
   if (text === undefined) {
     throw new Error(`the bundle has no ${name}`);
   }
+  checkShape(text, name);
+  let value;
   try {
-    return JSON.parse(text);
+    value = JSON.parse(text);
   } catch {
     throw new Error(`the bundle's ${name} is not valid JSON`);
   }
+  if (!isObject(value)) {
+    throw new Error(`the bundle's ${name} is not a JSON object`);
+  }
+  return value;
+}
+
+function isObject(value) {
+  return typeof value === 'object' && value !== null;
+}
+
+/** The objects in a list of an optional file. */
+function list(texts, name, key) {
+  const values = texts.has(name) ? parse(texts, name)[key] ?? [] : [];
+  if (!Array.isArray(values)) {
+    throw new Error(`'${key}' in the bundle's ${name} is not a list`);
+  }
+  return values.filter(isObject);
 }
 
 /** Checks for the fields that the page needs. Their content is rendered only as text. */
@@ -32,28 +77,33 @@ function isOutage(value) {
 
 function lines(text) {
   const frames = [];
-  for (const line of (text ?? '').split('\n')) {
-    if (line.trim() === '') {
-      continue;
-    }
+  for (const [line] of (text ?? '').matchAll(/\S[^\n]*/g)) {
+    checkShape(line, 'history.ndjson');
     try {
-      frames.push(JSON.parse(line));
+      const frame = JSON.parse(line);
+      if (isFrame(frame)) {
+        frames.push(frame);
+      }
     } catch {
       // A truncated last line; the earlier lines are complete.
       break;
     }
   }
-  return frames.filter(isFrame);
+  return frames;
 }
 
 /** Reads a bundle, or throws an error that says why the file is invalid. */
 export async function openBundle(file) {
+  if (file.size > UNPACKED_BYTES_MAX) {
+    throw tooLarge();
+  }
   const texts = await unzip(await file.arrayBuffer());
   const manifest = parse(texts, 'manifest.json');
   if (manifest.format !== FORMAT) {
-    throw new Error(`this is not a diagnostic bundle: its format is '${manifest.format}', not '${FORMAT}'`);
+    const format = isObject(manifest.format) ? 'an object' : manifest.format;
+    throw new Error(`this is not a diagnostic bundle: its format is '${format}', not '${FORMAT}'`);
   }
-  if (manifest.formatVersion > FORMAT_VERSION) {
+  if (typeof manifest.formatVersion === 'number' && manifest.formatVersion > FORMAT_VERSION) {
     throw new Error(
       `the bundle has format version ${manifest.formatVersion}, this page reads up to ${FORMAT_VERSION}: `
       + 'open it with a newer console');
@@ -66,8 +116,8 @@ export async function openBundle(file) {
   if (frames.length === 0 || frames.at(-1).timeMs < state.timeMs) {
     frames.push(state);
   }
-  const events = texts.has('events.json') ? parse(texts, 'events.json').events ?? [] : [];
-  const outages = texts.has('outages.json') ? parse(texts, 'outages.json').outages ?? [] : [];
-  const audit = texts.has('audit.json') ? parse(texts, 'audit.json').entries ?? [] : [];
+  const events = list(texts, 'events.json', 'events');
+  const outages = list(texts, 'outages.json', 'outages');
+  const audit = list(texts, 'audit.json', 'entries');
   return { name: file.name, manifest, frames, events, outages: outages.filter(isOutage), audit };
 }

@@ -10,7 +10,7 @@ const DEFLATED = 8;
 
 const ENTRIES_MAX = 64;
 /** Limits the total unpacked size, to protect against zip bombs. */
-const UNPACKED_BYTES_MAX = 512 * 1024 * 1024;
+export const UNPACKED_BYTES_MAX = 512 * 1024 * 1024;
 
 function endOf(view) {
   const least = Math.max(0, view.byteLength - END_BYTES - COMMENT_BYTES_MAX);
@@ -20,6 +20,10 @@ function endOf(view) {
     }
   }
   throw new Error('this is not a complete ZIP file');
+}
+
+export function tooLarge() {
+  return new Error(`the file unpacks to more than ${UNPACKED_BYTES_MAX / 1024 / 1024} MiB`);
 }
 
 async function inflate(packed, bytesLeft) {
@@ -35,7 +39,7 @@ async function inflate(packed, bytesLeft) {
     total += value.length;
     if (total > bytesLeft) {
       await reader.cancel();
-      throw new Error(`the file unpacks to more than ${UNPACKED_BYTES_MAX / 1024 / 1024} MiB`);
+      throw tooLarge();
     }
     parts.push(value);
   }
@@ -95,6 +99,9 @@ async function entries(buffer) {
     }
     const blob = method === STORED ? new Blob([packed]) : await inflate(packed, bytesLeft);
     bytesLeft -= blob.size;
+    if (bytesLeft < 0) {
+      throw tooLarge();
+    }
     texts.set(name, await blob.text());
   }
   return texts;
