@@ -1,6 +1,5 @@
 package io.vertxraft.peer;
 
-
 import io.vertxraft.grpc.proto.Envelope;
 import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.EntryCodec;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.peer.Certificates;
 import org.junit.jupiter.api.Test;
 
 class GrpcTransportOptionsTest {
@@ -32,6 +33,10 @@ class GrpcTransportOptionsTest {
             .setQueueMessagesMax(9)
             .setInboundBytesMax(100_010)
             .setOwnEventLoops(true)
+            .setTlsOptional(true)
+            .setDenyListPath("denied.txt")
+            .setKeyCertOptions(Certificates.key("n1"))
+            .setTrustOptions(Certificates.trust("n1"))
             .setStreamWindowBytes(100_011)
             .setConnectionWindowBytes(100_012)
             .setPlainSockets(false)

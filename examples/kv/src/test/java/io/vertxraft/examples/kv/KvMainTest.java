@@ -468,6 +468,9 @@ class KvMainTest {
         "--address-pattern|raft:7101|--address-pattern is 'raft:7101'; expected host:port with {id}",
         "--address-pattern|{id}.raft|--address-pattern is '{id}.raft'; expected host:port with {id}",
         "--tls-cert|n1.crt|--tls-key and --tls-ca missing: TLS needs --tls-cert, --tls-key",
+        "--tls-optional|1|--tls-ca missing: TLS needs",
+        "--tls-optional|perhaps|--tls-optional is 'perhaps'",
+        "--tls-deny|denied.txt|--tls-ca missing: TLS needs",
       })
   void a_wrong_address_and_half_of_tls_are_refused(String option, String value, String message) {
     assertThat(run(Map.of(option, value))).isEqualTo(ServerMain.USAGE);
@@ -484,6 +487,27 @@ class KvMainTest {
 
     assertThat(started.get().raft().getMembers())
         .containsExactly(new Member("kv-0", "kv-0.kv", 7101), new Member("kv-1", "kv-1.kv", 7101));
+  }
+
+  @Test
+  void tls_may_be_optional_and_have_a_deny_list(@TempDir Path folder) throws Exception {
+    String file = Files.createFile(folder.resolve("any")).toString();
+    Map<String, String> tls =
+        Map.of(
+            "--tls-cert",
+            file,
+            "--tls-key",
+            file,
+            "--tls-ca",
+            file,
+            "--tls-deny",
+            file,
+            "--tls-optional",
+            "1");
+
+    assertThat(run(tls)).as(text(err)).isEqualTo(ServerMain.STOPPED);
+    assertThat(started.get().peers().isTlsOptional()).isTrue();
+    assertThat(started.get().peers().getDenyListPath()).isEqualTo(file);
   }
 
   @Test

@@ -20,6 +20,8 @@ final class PeerArguments {
   static final String TLS_CERT = "--tls-cert";
   static final String TLS_KEY = "--tls-key";
   static final String TLS_CA = "--tls-ca";
+  static final String TLS_DENY = "--tls-deny";
+  static final String TLS_OPTIONAL = "--tls-optional";
 
   /** {@code 0.0.0.0:7101}, {@code 0.0.0.0}, {@code :7101}, {@code [::]:7101} or {@code ::}. */
   private static final Pattern ADDRESS =
@@ -45,8 +47,8 @@ final class PeerArguments {
         TLS_CERT,
         "<file>",
         false,
-        "This member's PEM certificate for TLS between members; enable TLS on all"
-            + " members or none. 'raftctl certs' creates these files. A replaced file is"
+        "This member's PEM certificate for TLS between members; see also"
+            + " --tls-optional. 'raftctl certs' creates these files. A replaced file is"
             + " reloaded without a restart. Default: none, plain text.");
     addPath(
         spec,
@@ -56,6 +58,20 @@ final class PeerArguments {
         "The private key of --tls-cert in PEM form. Default: none.");
     addPath(
         spec, TLS_CA, "<file>", false, "The trusted CA certificate in PEM form. Default: none.");
+    addPath(
+        spec,
+        TLS_DENY,
+        "<file>",
+        false,
+        "The certificates to refuse on the peer port; 'raftctl certs --deny' adds to it. It may be"
+            + " empty, and is reloaded without a restart. Default: none.");
+    add(
+        spec,
+        TLS_OPTIONAL,
+        "<0|1>",
+        false,
+        "1 allows plain text beside TLS, to enable or disable TLS by rolling restarts. The peer"
+            + " port is unprotected meanwhile. Default: 0.");
   }
 
   /**
@@ -89,7 +105,9 @@ final class PeerArguments {
   private static void applyTls(GivenOptions given, GrpcTransportOptions options) {
     List<String> all = List.of(TLS_CERT, TLS_KEY, TLS_CA);
     List<String> missing = all.stream().filter(option -> given.text(option, null) == null).toList();
-    if (missing.size() == all.size()) {
+    boolean isOptional = OptionText.bool(TLS_OPTIONAL, given.text(TLS_OPTIONAL, "0"));
+    boolean denies = given.text(TLS_DENY, null) != null;
+    if (missing.size() == all.size() && !isOptional && !denies) {
       return;
     }
     if (!missing.isEmpty()) {
@@ -105,7 +123,12 @@ final class PeerArguments {
             new PemKeyCertOptions()
                 .setCertPath(file(given, TLS_CERT))
                 .setKeyPath(file(given, TLS_KEY)))
-        .setTrustOptions(new PemTrustOptions().addCertPath(file(given, TLS_CA)));
+        .setTrustOptions(new PemTrustOptions().addCertPath(file(given, TLS_CA)))
+        .setTlsOptional(isOptional)
+        .setDenyListPath(
+            denies
+                ? given.readableFile(TLS_DENY, "create it, even if it is empty").toString()
+                : null);
   }
 
   private static String file(GivenOptions given, String option) {
