@@ -86,7 +86,10 @@ class LogMatchingTest {
     assertThat(reply()).isEqualTo(AppendEntriesReply.accepted(2, 5));
     n1.receive("n2", new Heartbeat(2, 0, 0, 0, 0));
     assertThat(n1.lastSent("n2", HeartbeatReply.class).features())
-        .isEqualTo(HeartbeatReply.CONFIGURATIONS | HeartbeatReply.DISK_FULL);
+        .isEqualTo(
+            HeartbeatReply.CONFIGURATIONS
+                | HeartbeatReply.READ_ONLY_MODE
+                | HeartbeatReply.DISK_FULL);
   }
 
   @Test
