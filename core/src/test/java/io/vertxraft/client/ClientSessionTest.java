@@ -368,8 +368,11 @@ class ClientSessionTest {
 
     assertThat(outcome.succeeded()).isTrue();
     assertThat(last().request.kind()).isEqualTo(Kind.CLOSE_SESSION);
-    assertThat(closed.isComplete()).isFalse();
     fail(lost());
+    assertThat(closed.isComplete()).isFalse();
+    passMs(1_000);
+    assertThat(last().request.kind()).isEqualTo(Kind.CLOSE_SESSION);
+    answer(Buffer.buffer());
     assertThat(closed.succeeded()).isTrue();
     Future<Void> again = session.close();
     scheduler.run();

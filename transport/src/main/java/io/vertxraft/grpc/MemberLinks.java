@@ -93,7 +93,7 @@ final class MemberLinks {
       link = next(each -> each.accepts(call));
     }
     if (link == null && call.isWatch()) {
-      // An older member's link explains why it cannot serve the call.
+      // The link to an older member rejects the call with an explanation.
       link = next(MemberLink::isOpen);
     }
     return link == null ? next(MemberLink::isConnecting) : link;

@@ -15,6 +15,9 @@ import io.vertxraft.consensus.Choice;
 import io.vertxraft.consensus.Mark;
 import io.vertxraft.consensus.Probe;
 import io.vertxraft.impl.context.CallerFutures;
+import io.vertxraft.protocol.EntryCodec;
+import io.vertxraft.protocol.EntryType;
+import io.vertxraft.protocol.Envelope;
 import io.vertxraft.runtime.context.CallQueue;
 import io.vertxraft.runtime.context.Completions;
 import io.vertxraft.runtime.context.Deadlines;
@@ -144,7 +147,11 @@ public final class PendingProposals {
     if (refused != null) {
       return CallerFutures.failed(scheduler, refused);
     }
-    if (pace.refuses(budget.count(), conditions.allowedNanos())) {
+    // Load from other clients must not expire a session.
+    boolean isKeepAlive =
+        EntryCodec.typeOf(entry) == EntryType.ENVELOPE
+            && Envelope.kindOfUnsealed(entry) == Envelope.Kind.KEEP_ALIVE;
+    if (!isKeepAlive && pace.refuses(budget.count(), conditions.allowedNanos())) {
       probe.reached(Mark.OVERLOADED);
       return CallerFutures.failed(scheduler, backlogged());
     }
@@ -155,7 +162,7 @@ public final class PendingProposals {
     } catch (Rejected invalid) {
       return Future.failedFuture(invalid);
     }
-    if (!budget.tryAcquire(entry.length)) {
+    if (!budget.tryAcquire(entry.length, isKeepAlive)) {
       probe.reached(Mark.OVERLOADED);
       return CallerFutures.failed(scheduler, overloaded());
     }

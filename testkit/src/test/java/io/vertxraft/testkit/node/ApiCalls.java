@@ -48,6 +48,8 @@ final class ApiCalls {
       return "n1";
     } else if (type == long.class) {
       return 1L;
+    } else if (type == boolean.class) {
+      return false;
     } else if (type == int.class) {
       return 1;
     } else if (type == Consistency.class) {

@@ -5,6 +5,8 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.ChangeBuffer;
+import io.vertxraft.Changes;
 import io.vertxraft.Command;
 import io.vertxraft.Member;
 import io.vertxraft.RaftNode;
@@ -87,20 +89,31 @@ final class GroupOfThree {
         v ->
             created.complete(
                 RaftNode.create(
-                    vertx, options, new Notebook(applied), new MemoryStorage(), transport)));
+                    vertx,
+                    options,
+                    new Notebook(applied, new ChangeBuffer<>(1 << 24)),
+                    new MemoryStorage(),
+                    transport)));
     return new TestMember(address, get(created.future()), transport, applied);
   }
 
   /** Answers each command with its place among those applied, and any query with their number. */
-  private record Notebook(List<String> applied) implements StateMachine {
+  private record Notebook(List<String> applied, ChangeBuffer<Buffer> events)
+      implements StateMachine {
     @Override
     public Future<List<Buffer>> apply(List<Command> batch) {
       List<Buffer> replies = new ArrayList<>();
       for (Command command : batch) {
         applied.add(command.payload().toString());
+        events.add(command.index(), command.payload(), command.payloadBytes());
         replies.add(Buffer.buffer("" + applied.size()));
       }
       return Future.succeededFuture(replies);
+    }
+
+    @Override
+    public Changes changes(Buffer query, long fromIndex, int bytesMax) {
+      return events.changes(fromIndex, bytesMax, event -> event);
     }
 
     @Override

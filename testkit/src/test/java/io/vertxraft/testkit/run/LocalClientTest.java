@@ -6,6 +6,7 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.ApplyOptions;
 import io.vertxraft.Consistency;
+import io.vertxraft.OverflowPolicy;
 import io.vertxraft.RaftClient;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.SessionOptions;
@@ -94,5 +95,17 @@ class LocalClientTest {
       assertThat(group.failure(late.apply(Buffer.buffer("b")))).hasMessage("n2 is closed");
       group.await(late.close());
     }
+  }
+
+  @Test
+  void aFullSessionTableFailsTheCallWithoutRetries() {
+    group.options.getSessions().setCountMax(1).setOverflowPolicy(OverflowPolicy.REJECT);
+    group.startAll(id -> new Topics(1_000));
+    group.await(group.node("n1").session());
+    Future<Buffer> reply = group.node("n2").client(new SessionOptions()).apply(Buffer.buffer("a"));
+    group.run(200);
+    assertThat(reply.cause())
+        .isInstanceOfSatisfying(
+            Rejected.class, e -> assertThat(e.reason()).isEqualTo(Rejected.Reason.SESSIONS_FULL));
   }
 }

@@ -157,4 +157,16 @@ class SessionDeadlineTest {
     group.run(11_500);
     assertThat(closed.succeeded()).isTrue();
   }
+
+  @Test
+  void anOverloadedMemberStillAcceptsKeepAlives() {
+    group.options.setProposalsInFlightMax(1);
+    RaftSession session = open();
+    RaftNode leader = group.node("n1");
+    leader.apply(Buffer.buffer("a"));
+    Future<Buffer> excess = leader.apply(Buffer.buffer("b"));
+    Future<ClientReply> renewed = leader.serve(ClientRequest.keepAlive(session.id(), 0, 0));
+    assertThat(group.failure(excess)).hasMessageContaining("too many pending commands");
+    assertThat(group.await(renewed).outcome()).isEqualTo(ClientReply.Outcome.OK);
+  }
 }

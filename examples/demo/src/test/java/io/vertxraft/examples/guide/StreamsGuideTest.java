@@ -21,6 +21,7 @@ import io.vertxraft.Codec;
 import io.vertxraft.Command;
 import io.vertxraft.Consistency;
 import io.vertxraft.DelegatingStateMachine;
+import io.vertxraft.LeaderTask;
 import io.vertxraft.Member;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftOptions;
@@ -75,11 +76,15 @@ class StreamsGuideTest {
               }
             });
     await(node.apply(Buffer.buffer("order 2")));
-    Billing billing = new Billing(node);
     long term = await(node.status()).getTerm();
 
-    assertThat(await(billing.bill(term))).hasToString("bill 1 and 2");
-    assertThatThrownBy(() -> await(billing.bill(term + 1)))
+    Promise<Buffer> billed = Promise.promise();
+    node.committed(await(node.status()).getAppliedIndex() + 1)
+        .handler(command -> billed.tryComplete(command.payload()));
+    LeaderTask task = Billing.schedule(node);
+    assertThat(await(billed.future())).hasToString("bill 1 and 2");
+    await(task.close());
+    assertThatThrownBy(() -> await(new Billing(node, term + 1).bill()))
         .hasMessageContaining("knows of no leader of term " + (term + 1));
   }
 
