@@ -540,9 +540,10 @@ public final class ClientSession implements RaftSession, BoundedCommands {
         : link.execute(request);
   }
 
-  /** Makes closing a single attempt, so that an unreachable group does not delay it. */
-  void closeWithoutRetries() {
+  /** Closes with a single attempt, so that an unreachable group does not delay it. */
+  Future<Void> closeWithoutRetries() {
     retriesClose = false;
+    return close();
   }
 
   /** Completes when the session has ended and its request to close, if any, is over. */

@@ -210,7 +210,7 @@ public final class NetworkClient implements RaftClient, BoundedCommands, FeedCli
     session.released().onComplete(done -> sessions.remove(session));
     opened.accept(session);
     if (closed != null) {
-      session.close();
+      session.closeWithoutRetries();
     }
     return session;
   }
@@ -310,7 +310,6 @@ public final class NetworkClient implements RaftClient, BoundedCommands, FeedCli
   }
 
   private ClientSession adoptOwn(ClientSession session) {
-    session.closeWithoutRetries();
     ownOpened = session;
     return adopt(session);
   }
@@ -384,7 +383,7 @@ public final class NetworkClient implements RaftClient, BoundedCommands, FeedCli
         () -> {
           if (closed == null) {
             List<Future<Void>> ends = new ArrayList<>();
-            sessions.forEach(session -> ends.add(session.close()));
+            sessions.forEach(session -> ends.add(session.closeWithoutRetries()));
             leave(ends.isEmpty() ? Future.<Void>succeededFuture() : Future.join(ends));
             List.copyOf(pages).forEach(page -> retries.abandon(page, CLOSED));
           }

@@ -159,6 +159,14 @@ public record Envelope(
         && isOf(Kind.READ_ONLY, entry.encoded(), entry.payloadOffset());
   }
 
+  /** Returns whether an unsealed entry of any type is a keep-alive. */
+  public static boolean isKeepAlive(byte[] entry) {
+    return EntryCodec.typeOf(entry) == EntryType.ENVELOPE
+        && entry.length == BODY_AT
+        && entry[EntryCodec.HEADER_BYTES] == VERSION
+        && entry[EntryCodec.HEADER_BYTES + 1] == KINDS.indexOf(Kind.KEEP_ALIVE);
+  }
+
   /** Returns the kind of a validated, unsealed envelope, without parsing the rest. */
   public static Kind kindOfUnsealed(byte[] entry) {
     return KINDS.get(entry[EntryCodec.HEADER_BYTES + 1]);

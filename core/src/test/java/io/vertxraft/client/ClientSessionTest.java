@@ -370,7 +370,7 @@ class ClientSessionTest {
     assertThat(last().request.kind()).isEqualTo(Kind.CLOSE_SESSION);
     fail(lost());
     assertThat(closed.isComplete()).isFalse();
-    passMs(1_000);
+    passMs(100);
     assertThat(last().request.kind()).isEqualTo(Kind.CLOSE_SESSION);
     answer(Buffer.buffer());
     assertThat(closed.succeeded()).isTrue();

@@ -15,8 +15,6 @@ import io.vertxraft.consensus.Choice;
 import io.vertxraft.consensus.Mark;
 import io.vertxraft.consensus.Probe;
 import io.vertxraft.impl.context.CallerFutures;
-import io.vertxraft.protocol.EntryCodec;
-import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.Envelope;
 import io.vertxraft.runtime.context.CallQueue;
 import io.vertxraft.runtime.context.Completions;
@@ -148,9 +146,7 @@ public final class PendingProposals {
       return CallerFutures.failed(scheduler, refused);
     }
     // Load from other clients must not expire a session.
-    boolean isKeepAlive =
-        EntryCodec.typeOf(entry) == EntryType.ENVELOPE
-            && Envelope.kindOfUnsealed(entry) == Envelope.Kind.KEEP_ALIVE;
+    boolean isKeepAlive = Envelope.isKeepAlive(entry);
     if (!isKeepAlive && pace.refuses(budget.count(), conditions.allowedNanos())) {
       probe.reached(Mark.OVERLOADED);
       return CallerFutures.failed(scheduler, backlogged());

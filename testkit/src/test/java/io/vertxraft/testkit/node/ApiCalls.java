@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.fail;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
 import io.vertxraft.ApplyOptions;
 import io.vertxraft.CommandStreamOptions;
 import io.vertxraft.Consistency;
@@ -50,6 +51,8 @@ final class ApiCalls {
       return 1L;
     } else if (type == boolean.class) {
       return false;
+    } else if (type == JsonObject.class) {
+      return new JsonObject();
     } else if (type == int.class) {
       return 1;
     } else if (type == Consistency.class) {

@@ -195,7 +195,7 @@ class EndedApiTest {
   }
 
   private static boolean isFeed(String name) {
-    return Set.of("committed", "follow", "events").contains(name);
+    return Set.of("committed", "follow", "watch", "events").contains(name);
   }
 
   private void call(Object target, Method method) throws Exception {
