@@ -20,6 +20,7 @@ import io.vertxraft.Command;
 import io.vertxraft.CommandStream;
 import io.vertxraft.CommandStreamOptions;
 import io.vertxraft.Consistency;
+import io.vertxraft.LeaderTask;
 import io.vertxraft.Member;
 import io.vertxraft.RaftClient;
 import io.vertxraft.RaftCommands;
@@ -154,6 +155,7 @@ class CallerContextTest {
     RaftClient client = RaftClient.overEventBus(vertx);
     RaftSession session = get(node.session());
     api.put(node, RaftNode.class);
+    api.put(node.whileLeader(term -> context -> Future.succeededFuture()), LeaderTask.class);
     api.put(client, RaftClient.class);
     api.put(session, RaftSession.class);
     api.put(get(client.session(new SessionOptions())), RaftSession.class);
