@@ -48,6 +48,16 @@ public final class JsonMapping<T> {
     return new JsonMapping<>(() -> own, mapper.constructType(type), false);
   }
 
+  /** Returns a mapping of another type that shares this one's mapper. */
+  public <U> JsonMapping<U> forType(Type other) {
+    return new JsonMapping<>(mappers, extendedMapper().constructType(other), vertx);
+  }
+
+  /** Returns the mapper with {@code java.time}, sealed types and a stable order; do not modify. */
+  public ObjectMapper extendedMapper() {
+    return mappers.get().extended();
+  }
+
   /**
    * Encodes a value, and checks that decoding the result gives the same value.
    *

@@ -70,6 +70,12 @@ final class SealedTypes extends StdTypeResolverBuilder {
         : null;
   }
 
+  /** Called if the mapper maps an abstract type to a class; such a type gets no tag. */
+  @Override
+  public StdTypeResolverBuilder withDefaultImpl(Class<?> defaultImpl) {
+    return this;
+  }
+
   private static StdTypeResolverBuilder byName() {
     return new StdTypeResolverBuilder()
         .init(JsonTypeInfo.Id.NAME, null)
