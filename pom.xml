@@ -28,6 +28,8 @@
     <module>web-console</module>
     <module>metrics</module>
     <module>server</module>
+    <module>app</module>
+    <module>app-testkit</module>
     <module>cli</module>
     <module>module-path</module>
   </modules>
@@ -122,6 +124,16 @@
         <version>${junit.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.vertxraft</groupId>
+        <artifactId>vertx-raft</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertxraft</groupId>
+        <artifactId>vertx-raft-app-testkit</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.vertxraft</groupId>

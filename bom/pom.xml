@@ -24,6 +24,16 @@
     <dependencies>
       <dependency>
         <groupId>io.vertxraft</groupId>
+        <artifactId>vertx-raft</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertxraft</groupId>
+        <artifactId>vertx-raft-app-testkit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertxraft</groupId>
         <artifactId>vertx-raft-core</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -1,0 +1,46 @@
+package io.vertxraft.app.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.streams.ReadStream;
+import io.vertxraft.app.Event;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+
+/** Collects what an event stream delivers: events, its failure, or {@link #END}. */
+final class Received {
+  static final String END = "end";
+
+  private final BlockingQueue<Object> items = new LinkedBlockingQueue<>();
+
+  <E> Received(ReadStream<Event<E>> stream) {
+    stream.handler(items::add).exceptionHandler(items::add).endHandler(end -> items.add(END));
+  }
+
+  Object next() throws InterruptedException {
+    Object item = items.poll(60, TimeUnit.SECONDS);
+    assertThat(item).as("the next item of the stream").isNotNull();
+    return item;
+  }
+
+  Event<?> event() throws InterruptedException {
+    Object item = next();
+    assertThat(item).isInstanceOf(Event.class);
+    return (Event<?>) item;
+  }
+
+  List<Object> values(int count) throws InterruptedException {
+    List<Object> values = new ArrayList<>();
+    while (values.size() < count) {
+      values.add(event().value());
+    }
+    return values;
+  }
+
+  boolean isEmpty() {
+    return items.isEmpty();
+  }
+}

@@ -1,0 +1,201 @@
+package io.vertxraft.app;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.console.RaftConsoleOptions;
+import io.vertxraft.options.NumericOption;
+import io.vertxraft.options.OptionReader;
+import io.vertxraft.options.OptionTable;
+import io.vertxraft.options.OptionText;
+import java.util.Objects;
+
+/** The HTTP server of a {@link RaftApp}, with the console, metrics and health checks. */
+public class AppConsoleOptions {
+  /** Default {@link #getHost()}: {@value}. */
+  public static final String DEFAULT_HOST = "127.0.0.1";
+
+  private static final OptionTable TABLE = OptionTable.of(AppConsoleOptions.class, "console");
+
+  private String host = DEFAULT_HOST;
+
+  @NumericOption(max = 65_535)
+  private int port;
+
+  private String credentials;
+  private String tlsCert;
+  private String tlsKey;
+  private boolean actions;
+  private boolean showPayloads;
+  private RaftConsoleOptions page = new RaftConsoleOptions();
+
+  /** Creates options for a free port on loopback. */
+  public AppConsoleOptions() {}
+
+  /** Copies options. */
+  public AppConsoleOptions(AppConsoleOptions other) {
+    read(other.toJson());
+  }
+
+  /**
+   * Reads options from JSON; absent properties keep their defaults.
+   *
+   * @throws IllegalArgumentException for an unknown key or an unreadable value
+   */
+  public AppConsoleOptions(JsonObject json) {
+    read(OptionReader.strict(AppConsoleOptions.class).read(json));
+  }
+
+  private void read(JsonObject json) {
+    host = json.getString("host", host);
+    port = json.getInteger("port", port);
+    credentials = json.getString("credentials");
+    tlsCert = json.getString("tlsCert");
+    tlsKey = json.getString("tlsKey");
+    actions = json.getBoolean("actions", actions);
+    showPayloads = json.getBoolean("showPayloads", showPayloads);
+    page = new RaftConsoleOptions(json.getJsonObject("page", new JsonObject()));
+  }
+
+  /** Expands the short forms {@code port} and {@code host:port}. */
+  static JsonObject expand(String text) {
+    int colon = text.lastIndexOf(':');
+    String host = colon < 0 ? null : text.substring(0, colon).replaceAll("^\\[|]$", "");
+    String port = text.substring(colon + 1);
+    if (!port.matches("\\d{1,5}") || (host != null && !OptionText.isHost(host))) {
+      throw new IllegalArgumentException(
+          format(
+              "console is '%s': give a port, host:port or an object, or omit it for no console",
+              text));
+    }
+    return new JsonObject().put("host", host).put("port", Integer.parseInt(port));
+  }
+
+  /** Returns the JSON form that {@link #AppConsoleOptions(JsonObject)} reads. */
+  public JsonObject toJson() {
+    JsonObject json =
+        new JsonObject()
+            .put("host", host)
+            .put("port", port)
+            .put("credentials", credentials)
+            .put("tlsCert", tlsCert)
+            .put("tlsKey", tlsKey)
+            .put("actions", actions)
+            .put("showPayloads", showPayloads)
+            .put("page", page.toJson());
+    json.getMap().values().removeIf(Objects::isNull);
+    return json;
+  }
+
+  /**
+   * Validates every option.
+   *
+   * @return this
+   * @throws IllegalArgumentException with the first invalid option and the remedy
+   */
+  public AppConsoleOptions validate() {
+    TABLE.validate(this);
+    if (host == null || !OptionText.isHost(host)) {
+      throw new IllegalArgumentException(
+          format("console.host is '%s'; expected a host name or an IP address", host));
+    }
+    if ((tlsCert == null) != (tlsKey == null)) {
+      throw new IllegalArgumentException(
+          format(
+              "console.%s is missing: HTTPS needs both tlsCert and tlsKey",
+              tlsCert == null ? "tlsCert" : "tlsKey"));
+    }
+    return this;
+  }
+
+  /** Returns the listen address. One that is not loopback should have credentials. */
+  public String getHost() {
+    return host;
+  }
+
+  /** Sets {@link #getHost()}. */
+  public AppConsoleOptions setHost(String host) {
+    this.host = host;
+    return this;
+  }
+
+  /** Returns the listen port; 0 for a free one, see {@link RaftApp#consoleUrl()}. */
+  public int getPort() {
+    return port;
+  }
+
+  /** Sets {@link #getPort()}. */
+  public AppConsoleOptions setPort(int port) {
+    this.port = port;
+    return this;
+  }
+
+  /** Returns the path of the credentials file, or null for no authentication. */
+  public String getCredentials() {
+    return credentials;
+  }
+
+  /** Sets {@link #getCredentials()}. */
+  public AppConsoleOptions setCredentials(String credentials) {
+    this.credentials = credentials;
+    return this;
+  }
+
+  /** Returns the path of the PEM certificate chain for HTTPS, or null for HTTP. */
+  public String getTlsCert() {
+    return tlsCert;
+  }
+
+  /** Sets {@link #getTlsCert()}. */
+  public AppConsoleOptions setTlsCert(String tlsCert) {
+    this.tlsCert = tlsCert;
+    return this;
+  }
+
+  /** Returns the path of the PEM private key for HTTPS, or null for HTTP. */
+  public String getTlsKey() {
+    return tlsKey;
+  }
+
+  /** Sets {@link #getTlsKey()}. */
+  public AppConsoleOptions setTlsKey(String tlsKey) {
+    this.tlsKey = tlsKey;
+    return this;
+  }
+
+  /**
+   * Returns whether the console and {@code raftctl} may change the group, for example add members.
+   * Beyond loopback this needs credentials.
+   */
+  public boolean isActions() {
+    return actions;
+  }
+
+  /** Sets {@link #isActions()}. */
+  public AppConsoleOptions setActions(boolean actions) {
+    this.actions = actions;
+    return this;
+  }
+
+  /** Returns whether the log view shows the tags and content of writes. */
+  public boolean isShowPayloads() {
+    return showPayloads;
+  }
+
+  /** Sets {@link #isShowPayloads()}. */
+  public AppConsoleOptions setShowPayloads(boolean showPayloads) {
+    this.showPayloads = showPayloads;
+    return this;
+  }
+
+  /** Returns the console's intervals and limits. */
+  public RaftConsoleOptions getPage() {
+    return page;
+  }
+
+  /** Sets {@link #getPage()}. */
+  public AppConsoleOptions setPage(RaftConsoleOptions page) {
+    this.page = Objects.requireNonNull(page, "page");
+    return this;
+  }
+}

@@ -1,0 +1,261 @@
+package io.vertxraft.app;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.RaftOptions;
+import io.vertxraft.SessionOptions;
+import io.vertxraft.grpc.GrpcTransportOptions;
+import io.vertxraft.leveldb.LevelDbOptions;
+import io.vertxraft.metrics.RaftMetricsOptions;
+import io.vertxraft.options.ConfiguredPath;
+import io.vertxraft.options.StrictOptions;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeSet;
+
+/**
+ * The configuration of a {@link RaftApp}.
+ *
+ * <pre>{@code
+ * {"nodeId": "n1", "members": "n1=10.0.0.1:7101,n2=10.0.0.2:7101,n3=10.0.0.3:7101",
+ *  "data": "data/n1", "console": 8080}
+ * }</pre>
+ *
+ * <p>Reading is strict: an unknown key or an unreadable value is an error. The environment variable
+ * of an option is its path with the prefix {@code RAFT_}, such as {@code RAFT_NODE_ID} or {@code
+ * RAFT_CONSOLE_PORT}.
+ */
+public class RaftAppOptions {
+  private static final String PREFIX = "RAFT_";
+  private static final String FILE_VARIABLE = PREFIX + "CONFIG";
+
+  /** The prefix of the key-value server's variables. */
+  private static final String FOREIGN_PREFIX = "RAFT_KV_";
+
+  private RaftOptions raft = new RaftOptions();
+  private String data;
+  private AppConsoleOptions console;
+  private LevelDbOptions storage = new LevelDbOptions();
+  private GrpcTransportOptions transport = new GrpcTransportOptions();
+  private SessionOptions client = new SessionOptions();
+  private RaftMetricsOptions metrics = new RaftMetricsOptions();
+
+  /**
+   * Creates options without {@code nodeId}, {@code members} and {@code data}, which are required.
+   */
+  public RaftAppOptions() {}
+
+  /** Copies options. */
+  public RaftAppOptions(RaftAppOptions other) {
+    raft = new RaftOptions(other.raft);
+    data = other.data;
+    console = other.console == null ? null : new AppConsoleOptions(other.console);
+    storage = new LevelDbOptions(other.storage);
+    transport = new GrpcTransportOptions(other.transport);
+    client = new SessionOptions(other.client);
+    metrics = new RaftMetricsOptions(other.metrics);
+  }
+
+  /**
+   * Reads options from JSON alone, without the environment.
+   *
+   * @throws IllegalArgumentException with the key, the problem and the remedy
+   */
+  public RaftAppOptions(JsonObject json) {
+    this(reader().add(json));
+  }
+
+  private RaftAppOptions(StrictOptions given) {
+    JsonObject json = given.toJson();
+    JsonObject none = new JsonObject();
+    raft = new RaftOptions(json.getJsonObject("raft", none));
+    data = json.getString("data");
+    console =
+        json.containsKey("console") ? new AppConsoleOptions(json.getJsonObject("console")) : null;
+    storage = new LevelDbOptions(json.getJsonObject("storage", none));
+    transport = new GrpcTransportOptions(json.getJsonObject("transport", none));
+    client = new SessionOptions(json.getJsonObject("client", none));
+    metrics = new RaftMetricsOptions(json.getJsonObject("metrics", none));
+  }
+
+  private static StrictOptions reader() {
+    return new StrictOptions(RaftAppOptions.class, "raft")
+        .shorthand("console", AppConsoleOptions::expand);
+  }
+
+  /**
+   * Reads a JSON or properties file, and then the environment, which overrides it. Blocks.
+   *
+   * @throws IllegalArgumentException with the source, the problem and the remedy
+   */
+  public static RaftAppOptions load(Path file) {
+    return new RaftAppOptions(reader().addFile(file).addEnvironment(PREFIX, System.getenv()));
+  }
+
+  /**
+   * Reads a deployment's configuration, then the file that {@code RAFT_CONFIG} names, then the
+   * environment. Blocks.
+   *
+   * @return null only if there is no trace of a configuration
+   */
+  static RaftAppOptions ofDeployment(JsonObject config, Map<String, String> environment) {
+    TreeSet<String> variables = new TreeSet<>(environment.keySet());
+    variables.removeIf(
+        name ->
+            !name.regionMatches(true, 0, PREFIX, 0, PREFIX.length())
+                || name.startsWith(FOREIGN_PREFIX));
+    if (config.isEmpty() && variables.isEmpty()) {
+      return null;
+    }
+    StrictOptions given = reader().add(config);
+    String file = environment.getOrDefault(FILE_VARIABLE, "").strip();
+    if (!file.isEmpty()) {
+      given.addFile(ConfiguredPath.resolve(FILE_VARIABLE, file, "", warning -> {}));
+    }
+    if (given.addEnvironment(PREFIX, environment).toJson().isEmpty() && config.isEmpty()) {
+      throw new IllegalArgumentException(
+          format(
+              "the environment has %s, but no option is set: set nodeId, members and data, or unset"
+                  + " the variables to run one temporary member",
+              String.join(", ", variables)));
+    }
+    return new RaftAppOptions(given);
+  }
+
+  /** Returns the JSON form that {@link #RaftAppOptions(JsonObject)} reads. */
+  public JsonObject toJson() {
+    JsonObject json =
+        new JsonObject()
+            .put("raft", raft.toJson())
+            .put("data", data)
+            .put("console", console == null ? null : console.toJson())
+            .put("storage", storage.toJson())
+            .put("transport", transport.toJson())
+            .put("client", client.toJson())
+            .put("metrics", metrics.toJson());
+    json.getMap().values().removeIf(Objects::isNull);
+    return json;
+  }
+
+  /**
+   * Validates every option.
+   *
+   * @return this
+   * @throws IllegalArgumentException with the missing options, or the first invalid one
+   */
+  public RaftAppOptions validate() {
+    return validate(true);
+  }
+
+  RaftAppOptions validate(boolean needsData) {
+    List<String> missing = new ArrayList<>();
+    if (raft.getNodeId() == null) {
+      missing.add("nodeId");
+    }
+    if (raft.getMembers().isEmpty()) {
+      missing.add("members");
+    }
+    if (needsData && (data == null || data.isBlank())) {
+      missing.add("data");
+    }
+    if (!missing.isEmpty()) {
+      throw new IllegalArgumentException(
+          format(
+              "the configuration lacks %s; a complete one is {\"nodeId\": \"n1\", \"members\":"
+                  + " \"n1=host1:7101,n2=host2:7101,n3=host3:7101\", \"data\": \"data/n1\"}",
+              String.join(" and ", missing)));
+    }
+    if (storage.getDirectory() != null) {
+      throw new IllegalArgumentException("storage.directory is set: use the option data instead");
+    }
+    raft.validate();
+    transport.validate();
+    client.validate();
+    metrics.validate();
+    if (console != null) {
+      console.validate();
+    }
+    return this;
+  }
+
+  /** Returns the options of the member. In JSON they may also be written at the top level. */
+  public RaftOptions getRaft() {
+    return raft;
+  }
+
+  /** Sets {@link #getRaft()}. */
+  public RaftAppOptions setRaft(RaftOptions raft) {
+    this.raft = Objects.requireNonNull(raft, "raft");
+    return this;
+  }
+
+  /** Returns the data directory, which is created if missing. Each member needs its own. */
+  public String getData() {
+    return data;
+  }
+
+  /** Sets {@link #getData()}. */
+  public RaftAppOptions setData(String data) {
+    this.data = data;
+    return this;
+  }
+
+  /** Returns the options of the HTTP server, or null for none. */
+  public AppConsoleOptions getConsole() {
+    return console;
+  }
+
+  /** Sets {@link #getConsole()}. */
+  public RaftAppOptions setConsole(AppConsoleOptions console) {
+    this.console = console;
+    return this;
+  }
+
+  /** Returns the options of the storage, whose directory is {@link #getData()}. */
+  public LevelDbOptions getStorage() {
+    return storage;
+  }
+
+  /** Sets {@link #getStorage()}. */
+  public RaftAppOptions setStorage(LevelDbOptions storage) {
+    this.storage = Objects.requireNonNull(storage, "storage");
+    return this;
+  }
+
+  /** Returns the options of the peer port, such as TLS and {@code serveClients}. */
+  public GrpcTransportOptions getTransport() {
+    return transport;
+  }
+
+  /** Sets {@link #getTransport()}. */
+  public RaftAppOptions setTransport(GrpcTransportOptions transport) {
+    this.transport = Objects.requireNonNull(transport, "transport");
+    return this;
+  }
+
+  /** Returns the timeouts and limits of this member's own calls. */
+  public SessionOptions getClient() {
+    return client;
+  }
+
+  /** Sets {@link #getClient()}. */
+  public RaftAppOptions setClient(SessionOptions client) {
+    this.client = Objects.requireNonNull(client, "client");
+    return this;
+  }
+
+  /** Returns the options of the metrics. */
+  public RaftMetricsOptions getMetrics() {
+    return metrics;
+  }
+
+  /** Sets {@link #getMetrics()}. */
+  public RaftAppOptions setMetrics(RaftMetricsOptions metrics) {
+    this.metrics = Objects.requireNonNull(metrics, "metrics");
+    return this;
+  }
+}

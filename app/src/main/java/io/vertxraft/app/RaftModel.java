@@ -1,0 +1,156 @@
+package io.vertxraft.app;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.Codec;
+import io.vertxraft.SnapshotReader;
+import io.vertxraft.SnapshotWriter;
+import io.vertxraft.StateMachine;
+import io.vertxraft.app.impl.json.JsonFormat;
+import io.vertxraft.app.impl.model.Model;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+
+/**
+ * Describes a replicated state with its writes, queries and events.
+ *
+ * <pre>{@code
+ * static final RaftModel<Accounts> BANK = RaftModel.json(Accounts.class, Accounts::new)
+ *     .write("deposit", Deposit.class, (s, d, ctx) -> s.balances.merge(d.account(), d.amount(), Long::sum))
+ *     .query("balance", Balance.class, (s, q) -> s.balances.getOrDefault(q.account(), 0L));
+ * }</pre>
+ *
+ * <p>A model is immutable and thread-safe: each method returns a new one. Tags identify types in
+ * the log and on the network, so classes can be renamed but tags cannot. A tag has 1 to 64
+ * characters of {@code A-Z a-z 0-9 . _ -}. Values are mapped to JSON by their fields, whatever the
+ * visibility; {@code transient} fields are omitted.
+ *
+ * <p>The methods throw {@link IllegalArgumentException} for a tag or class that is registered
+ * twice, and for a type that cannot be read back from JSON.
+ *
+ * <p>Not to be implemented by applications.
+ *
+ * @param <S> the type of the state
+ */
+public interface RaftModel<S> {
+  /** Default of {@link #retainEventBytes}: {@value}. */
+  int DEFAULT_RETAIN_EVENT_BYTES = 4 * 1024 * 1024;
+
+  /**
+   * Creates a model whose snapshots and checksums are derived from the state's JSON form.
+   *
+   * @param type the state's class
+   * @param initial returns a new initial state, the same each time and on every member
+   */
+  static <S> RaftModel<S> json(Class<S> type, Supplier<S> initial) {
+    return Model.json(JsonFormat.standard(), type, initial);
+  }
+
+  /**
+   * Like {@link #json(Class, Supplier)}, with the modules and settings of a mapper.
+   *
+   * @param mapper is copied and not modified; it must write JSON
+   */
+  static <S> RaftModel<S> json(ObjectMapper mapper, Class<S> type, Supplier<S> initial) {
+    return Model.json(new JsonFormat(mapper), type, initial);
+  }
+
+  /**
+   * Creates a model whose state has no JSON form. It needs {@link #snapshots}, and should have a
+   * {@link #checksum}.
+   *
+   * @param initial returns a new initial state, the same each time and on every member
+   */
+  static <S> RaftModel<S> of(Supplier<S> initial) {
+    return Model.custom(initial);
+  }
+
+  /** Registers a write and its handler. */
+  <R, W extends Write<R>> RaftModel<S> write(
+      String tag, Class<W> type, WriteHandler<S, W, R> handler);
+
+  /** Registers a write whose handler returns nothing. */
+  <W extends Write<Void>> RaftModel<S> writeVoid(
+      String tag, Class<W> type, WriteHandler.WithoutReply<S, W> handler);
+
+  /**
+   * Registers a query and its handler, which must neither change the state nor block. The result is
+   * encoded at once, so it may refer to the state. An exception fails only that read.
+   */
+  <R, Q extends Query<R>> RaftModel<S> query(
+      String tag, Class<Q> type, BiFunction<S, Q, R> handler);
+
+  /** Registers a class that handlers may {@linkplain WriteContext#emit emit}. */
+  RaftModel<S> event(String tag, Class<?> type);
+
+  /**
+   * Sets the handler for a session that was closed or has expired, for example to release its
+   * locks. {@link WriteContext#sessionId()} identifies the session. The rules of {@link
+   * WriteHandler} apply.
+   */
+  RaftModel<S> onSessionEnd(BiConsumer<S, WriteContext> handler);
+
+  /**
+   * Sets how many bytes of the newest events are kept for readers that lag or resume. They are part
+   * of each snapshot.
+   */
+  RaftModel<S> retainEventBytes(int bytes);
+
+  /**
+   * Declares the newest version that this code supports; 0 by default. The group switches to it
+   * once all members support it. See {@link StateMachine#applicationVersion()}.
+   */
+  RaftModel<S> version(int version);
+
+  /**
+   * Makes the write that was registered last need a version. Until all members support that
+   * version, the write is rejected before it enters the log.
+   */
+  RaftModel<S> since(int version);
+
+  /**
+   * Sets the conversion of JSON snapshots that a model with a lower {@link #version} has written.
+   * Older members cannot read the new form, so this model takes no snapshots until the group has
+   * switched to its version.
+   */
+  RaftModel<S> migrate(Migration migration);
+
+  /**
+   * Replaces JSON for one class of write, query, reply or event, for example with protobuf. Call it
+   * before registering anything that uses the class.
+   */
+  <T> RaftModel<S> codec(Class<T> type, Codec<T> codec);
+
+  /**
+   * Sets how the state of a model from {@link #of} is saved and loaded. Timers, events and the
+   * revision are saved automatically, in the file {@code raft-app.json}.
+   *
+   * @param save has the contract of {@link StateMachine#saveSnapshot}: it captures the state before
+   *     it returns, and writes it while later writes are applied
+   * @param load reads a new state, like {@link StateMachine#loadSnapshot}
+   */
+  RaftModel<S> snapshots(
+      BiFunction<S, SnapshotWriter, Future<Void>> save, Function<SnapshotReader, Future<S>> load);
+
+  /**
+   * Sets the checksum by which members detect divergence, instead of a hash of the state's JSON. It
+   * runs on a worker thread while writes wait. Equal states must give equal checksums.
+   */
+  RaftModel<S> checksum(ToLongFunction<S> checksum);
+
+  /** Converts the state in an older snapshot to the current form. */
+  @FunctionalInterface
+  interface Migration {
+    /**
+     * Converts a state, on a worker thread. An exception stops the member.
+     *
+     * @param from the version of the model that wrote the snapshot
+     * @param state the state as that model wrote it; may be modified and returned
+     */
+    JsonObject migrate(int from, JsonObject state);
+  }
+}

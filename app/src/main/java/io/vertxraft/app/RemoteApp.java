@@ -1,0 +1,11 @@
+package io.vertxraft.app;
+
+import io.vertx.core.Future;
+
+/**
+ * A connection to an application from a process that is not a member; see {@link RaftApp#connect}.
+ */
+public interface RemoteApp extends AppClient {
+  /** Waits for the calls in flight, then closes the session and the connections. Idempotent. */
+  Future<Void> close();
+}

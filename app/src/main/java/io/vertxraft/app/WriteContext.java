@@ -1,0 +1,63 @@
+package io.vertxraft.app;
+
+import java.time.Duration;
+import java.util.Random;
+
+/**
+ * Gives a handler time, randomness, timers and events that are the same on every member and in
+ * every replay. It is valid only until the handler returns.
+ */
+public interface WriteContext {
+  /**
+   * Returns the log index of the write, which the writes of one {@link AppClient#applyEach} share.
+   * A timer has the index of the write that scheduled it.
+   */
+  long index();
+
+  /**
+   * Returns a number that is unique to this call of the handler and higher than all earlier ones.
+   * Use it as an id or a fencing token. Revisions have gaps.
+   */
+  long revision();
+
+  /** Returns the session of the caller, or the session that has ended; 0 for a timer. */
+  long sessionId();
+
+  /**
+   * Returns the log time in milliseconds, or the due time for a timer. Log time starts at 0, never
+   * decreases, and stops while the group has no leader. It is not wall-clock time.
+   */
+  long timeMs();
+
+  /** Returns the group's effective {@linkplain RaftModel#version version} at this write. */
+  int version();
+
+  /** Returns a generator that is seeded from the revision. It is predictable: not for secrets. */
+  Random random();
+
+  /**
+   * Applies a write once the log time has advanced by {@code delay}. Its reply or refusal is
+   * discarded. Timers survive failovers and restarts, and fire in the order of their due times.
+   *
+   * @param delay at least one millisecond is used
+   * @param write a registered write; it is encoded at once
+   * @return the timer's id, which is positive and never reused
+   * @throws IllegalArgumentException if the write is not registered
+   */
+  long schedule(Duration delay, Write<?> write);
+
+  /**
+   * Cancels a timer.
+   *
+   * @return false if the timer has fired, was cancelled or never existed
+   */
+  boolean cancel(long timerId);
+
+  /**
+   * Publishes an event to the readers of {@link AppClient#events()}.
+   *
+   * @param event of a {@linkplain RaftModel#event registered} class; it is encoded at once
+   * @throws IllegalArgumentException if the class is not registered
+   */
+  void emit(Object event);
+}

@@ -1,0 +1,35 @@
+package io.vertxraft.app;
+
+import io.vertxraft.CommandRefusedException;
+
+/**
+ * Applies one type of write. It runs on every member, in log order, and again when the log is
+ * replayed. It must therefore be deterministic, have no effect outside the state, and not block.
+ *
+ * @param <S> the type of the state
+ * @param <W> the type of the write
+ * @param <R> the type of the reply
+ */
+@FunctionalInterface
+public interface WriteHandler<S, W, R> {
+  /**
+   * Changes the state. Any exception other than a refusal stops the member.
+   *
+   * @return the reply, which is encoded at once and so may refer to the state
+   * @throws CommandRefusedException to fail only this call. Its timers and events are discarded,
+   *     but changes to the state are not undone, so validate first
+   */
+  R handle(S state, W write, WriteContext context);
+
+  /**
+   * A {@link WriteHandler} without a reply.
+   *
+   * @param <S> the type of the state
+   * @param <W> the type of the write
+   */
+  @FunctionalInterface
+  interface WithoutReply<S, W> {
+    /** Changes the state, like {@link WriteHandler#handle}. */
+    void handle(S state, W write, WriteContext context);
+  }
+}

@@ -1,0 +1,177 @@
+package io.vertxraft.app.impl.client;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.streams.ReadStream;
+import io.vertxraft.ApplyOptions;
+import io.vertxraft.Consistency;
+import io.vertxraft.RaftClient;
+import io.vertxraft.app.Event;
+import io.vertxraft.app.Query;
+import io.vertxraft.app.RemoteApp;
+import io.vertxraft.app.Revised;
+import io.vertxraft.app.Write;
+import io.vertxraft.app.impl.model.EventLog;
+import io.vertxraft.app.impl.model.EventQuery;
+import io.vertxraft.app.impl.model.Frame;
+import io.vertxraft.app.impl.model.Model;
+import io.vertxraft.app.impl.model.Registered;
+import io.vertxraft.app.impl.model.Registered.Kind;
+import io.vertxraft.app.impl.model.Replies;
+import io.vertxraft.impl.context.CallerFutures;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Encodes the calls of a model for a client, and decodes the replies on the caller's context. */
+public final class ModelClient implements RemoteApp {
+  private static final ApplyOptions DEFAULTS = new ApplyOptions();
+
+  private final Vertx vertx;
+  private final Model<?> model;
+  private final RaftClient client;
+
+  /** Completes when the newest stream of future events knows where it starts. */
+  private volatile Future<?> subscribing = Future.succeededFuture();
+
+  /** Creates the typed form of a client, which it closes with itself. */
+  public ModelClient(Vertx vertx, Model<?> model, RaftClient client) {
+    this.vertx = vertx;
+    this.model = model;
+    this.client = client;
+  }
+
+  @Override
+  public <R> Future<R> apply(Write<R> write) {
+    return apply(write, DEFAULTS);
+  }
+
+  @Override
+  public <R> Future<R> apply(Write<R> write, ApplyOptions options) {
+    Registered<?> registered;
+    Buffer command;
+    try {
+      registered = model.registered(Kind.WRITE, write);
+      command = Frame.of(registered, write).toBuffer();
+    } catch (RuntimeException e) {
+      return failed(e);
+    }
+    return afterSubscriptions(() -> client.apply(command, options))
+        .map(reply -> Replies.<R>decode(registered, reply));
+  }
+
+  @Override
+  public <R> Future<List<AsyncResult<R>>> applyEach(
+      List<? extends Write<? extends R>> writes, ApplyOptions options) {
+    if (writes.isEmpty()) {
+      return CallerFutures.bind(Future.succeededFuture(List.of()));
+    }
+    List<Registered<?>> types = new ArrayList<>(writes.size());
+    List<Buffer> commands = new ArrayList<>(writes.size());
+    try {
+      for (Write<?> write : writes) {
+        Registered<?> registered = model.registered(Kind.WRITE, write);
+        types.add(registered);
+        commands.add(Frame.of(registered, write).toBuffer());
+      }
+    } catch (RuntimeException e) {
+      return failed(e);
+    }
+    return afterSubscriptions(() -> client.applyAll(commands, options))
+        .map(replies -> results(types, replies));
+  }
+
+  private static <R> List<AsyncResult<R>> results(List<Registered<?>> types, List<Buffer> replies) {
+    List<AsyncResult<R>> results = new ArrayList<>(replies.size());
+    for (int i = 0; i < replies.size(); i++) {
+      try {
+        results.add(Future.succeededFuture(Replies.<R>decode(types.get(i), replies.get(i))));
+      } catch (RuntimeException e) {
+        results.add(Future.failedFuture(e));
+      }
+    }
+    return results;
+  }
+
+  private <T> Future<T> afterSubscriptions(Supplier<Future<T>> call) {
+    Future<?> pending = subscribing;
+    return pending.isComplete()
+        ? call.get()
+        : CallerFutures.bind(pending).transform(subscribed -> call.get());
+  }
+
+  @Override
+  public <R> Future<R> read(Query<R> query, Consistency consistency) {
+    return readRevised(query, consistency).map(Revised::value);
+  }
+
+  @Override
+  public <R> Future<Revised<R>> readWithRevision(Query<R> query) {
+    return readRevised(query, Consistency.LINEARIZABLE);
+  }
+
+  private <R> Future<Revised<R>> readRevised(Query<R> query, Consistency consistency) {
+    try {
+      Registered<?> registered = model.registered(Kind.QUERY, query);
+      return client
+          .read(consistency, Frame.of(registered, query).toBuffer())
+          .map(reply -> Replies.<R>decodeRevised(registered, reply));
+    } catch (RuntimeException e) {
+      return failed(e);
+    }
+  }
+
+  @Override
+  public <E> ReadStream<Event<E>> events(Class<E> type) {
+    List<String> tags = model.eventTags(type);
+    Future<Long> start = position().map(EventQuery.Position::revision);
+    synchronized (this) {
+      subscribing = subscribing.isComplete() ? start : Future.join(subscribing, start);
+    }
+    return stream(type, tags, start);
+  }
+
+  @Override
+  public <E> ReadStream<Event<E>> events(Class<E> type, long afterRevision) {
+    if (afterRevision < 0) {
+      throw new IllegalArgumentException(
+          format("afterRevision is %d; expected at least 0", afterRevision));
+    }
+    List<String> tags = model.eventTags(type);
+    return stream(type, tags, position().map(at -> EventStream.requireRetained(afterRevision, at)));
+  }
+
+  private Future<EventQuery.Position> position() {
+    return client
+        .read(Consistency.LINEARIZABLE, new EventQuery(0, List.of()).toBuffer())
+        .map(EventQuery.Position::parse);
+  }
+
+  private <E> ReadStream<Event<E>> stream(Class<E> type, List<String> tags, Future<Long> start) {
+    Context context = vertx.getOrCreateContext();
+    return new EventStream<>(
+        task -> context.runOnContext(now -> task.run()),
+        start,
+        after -> client.watch(new EventQuery(after, tags).toBuffer(), 1),
+        data -> EventLog.decode(model, type, data));
+  }
+
+  @Override
+  public Future<Void> whenReady() {
+    return client.whenReady();
+  }
+
+  @Override
+  public Future<Void> close() {
+    return client.close();
+  }
+
+  private static <T> Future<T> failed(Throwable cause) {
+    return CallerFutures.bind(Future.failedFuture(cause));
+  }
+}

@@ -1,0 +1,231 @@
+package io.vertxraft.app.impl.json;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.BeanProperty;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+
+/**
+ * Writes a map or collection in an order that is the same on every member. The order depends on the
+ * type that it will be loaded as, because a member that has loaded it no longer knows the original.
+ */
+final class CanonicalSerializer extends JsonSerializer<Object> {
+  private static final JsonFactory TEXT = new JsonFactory();
+
+  /** An attribute of the serialization: receives the properties whose order is not preserved. */
+  interface LostOrder {
+    void report(String property, Class<?> actual);
+  }
+
+  /** Writes one item of a container. */
+  private interface ItemWriter<T> {
+    void write(T item, JsonGenerator out) throws IOException;
+  }
+
+  private record Keyed<T>(String text, T item) {}
+
+  /** The serializers for one class of values. */
+  private record Resolved(Class<?> type, JsonSerializer<Object> values, TypeSerializer tags) {}
+
+  private final JavaType type;
+  private final BeanProperty property;
+
+  /** Null unless the values are containers themselves. */
+  private final CanonicalSerializer nested;
+
+  private volatile Resolved last;
+
+  CanonicalSerializer(JavaType type, BeanProperty property) {
+    this.type = type;
+    this.property = property;
+    JavaType content = type.getContentType();
+    this.nested =
+        Containers.isContainer(content) ? new CanonicalSerializer(content, property) : null;
+  }
+
+  @Override
+  public boolean isEmpty(SerializerProvider provider, Object value) {
+    return value instanceof Map<?, ?> map ? map.isEmpty() : ((Collection<?>) value).isEmpty();
+  }
+
+  @Override
+  public void serialize(Object value, JsonGenerator out, SerializerProvider provider)
+      throws IOException {
+    if (value instanceof Map<?, ?> map) {
+      writeMap(map, out, provider);
+      return;
+    }
+    Collection<?> elements = (Collection<?>) value;
+    if (mustSort(elements, elements.size(), provider)) {
+      List<Object> sorted = new ArrayList<>(elements);
+      if (Containers.hasSimpleKeys(type)) {
+        sorted.sort(Containers.KEY_ORDER);
+      } else {
+        sortByText(sorted, (element, text) -> writeValue(element, text, provider));
+      }
+      elements = sorted;
+    }
+    out.writeStartArray();
+    for (Object element : elements) {
+      writeValue(element, out, provider);
+    }
+    out.writeEndArray();
+  }
+
+  private void writeMap(Map<?, ?> map, JsonGenerator out, SerializerProvider provider)
+      throws IOException {
+    JsonSerializer<Object> keys = provider.findKeySerializer(type.getKeyType(), property);
+    Collection<? extends Map.Entry<?, ?>> entries = map.entrySet();
+    if (mustSort(map, map.size(), provider)) {
+      List<Map.Entry<?, ?>> sorted = new ArrayList<>(entries);
+      if (Containers.hasSimpleKeys(type)) {
+        sorted.sort((a, b) -> Containers.KEY_ORDER.compare(a.getKey(), b.getKey()));
+      } else {
+        sortByText(
+            sorted,
+            (entry, text) -> {
+              text.writeStartObject();
+              keys.serialize(keyOf(entry, provider), text, provider);
+              text.writeNull();
+            });
+      }
+      entries = sorted;
+    }
+    out.writeStartObject();
+    for (Map.Entry<?, ?> entry : entries) {
+      keys.serialize(keyOf(entry, provider), out, provider);
+      writeValue(entry.getValue(), out, provider);
+    }
+    out.writeEndObject();
+  }
+
+  private Object keyOf(Map.Entry<?, ?> entry, SerializerProvider provider) throws IOException {
+    if (entry.getKey() == null) {
+      throw problem(provider, "has a null key, which JSON cannot hold: refuse such writes");
+    }
+    return entry.getKey();
+  }
+
+  private boolean mustSort(Object container, int size, SerializerProvider provider)
+      throws IOException {
+    boolean keepsClass = type.getRawClass().isInstance(container) && definesOrder();
+    Comparator<?> comparator = comparatorOf(container);
+    boolean isNatural = comparator == null || comparator == Containers.KEY_ORDER;
+    if (!isNatural) {
+      throw problem(
+          provider, "has a comparator, which JSON cannot hold: make the keys Comparable instead");
+    }
+    if (container instanceof Set && !type.isTypeOrSubTypeOf(Set.class)) {
+      throw problem(provider, "holds a set, which would be loaded as a list: declare it as Set");
+    }
+    if (keepsClass || size < 2 || !(container instanceof Set || container instanceof Map)) {
+      return false;
+    }
+    boolean isSorted = container instanceof SortedMap || container instanceof SortedSet;
+    if (isSorted && Containers.loadsSorted(type)) {
+      return false;
+    }
+    if (hasOrder(container.getClass())
+        && provider.getAttribute(LostOrder.class) instanceof LostOrder lost) {
+      lost.report(name(), container.getClass());
+    }
+    return true;
+  }
+
+  private boolean definesOrder() {
+    return hasOrder(type.getRawClass());
+  }
+
+  private static boolean hasOrder(Class<?> container) {
+    return LinkedHashMap.class.isAssignableFrom(container)
+        || LinkedHashSet.class.isAssignableFrom(container)
+        || SortedMap.class.isAssignableFrom(container)
+        || SortedSet.class.isAssignableFrom(container)
+        || EnumMap.class.isAssignableFrom(container)
+        || EnumSet.class.isAssignableFrom(container);
+  }
+
+  private static Comparator<?> comparatorOf(Object container) {
+    if (container instanceof SortedMap<?, ?> map) {
+      return map.comparator();
+    }
+    if (container instanceof SortedSet<?> set) {
+      return set.comparator();
+    }
+    return container instanceof PriorityQueue<?> queue ? queue.comparator() : null;
+  }
+
+  private static <T> void sortByText(List<T> items, ItemWriter<T> writer) throws IOException {
+    List<Keyed<T>> keyed = new ArrayList<>(items.size());
+    for (T item : items) {
+      StringWriter text = new StringWriter();
+      try (JsonGenerator out = TEXT.createGenerator(text)) {
+        writer.write(item, out);
+      }
+      keyed.add(new Keyed<>(text.toString(), item));
+    }
+    keyed.sort(Comparator.comparing(Keyed::text));
+    items.clear();
+    keyed.forEach(each -> items.add(each.item()));
+  }
+
+  private void writeValue(Object value, JsonGenerator out, SerializerProvider provider)
+      throws IOException {
+    if (value == null) {
+      out.writeNull();
+    } else if (nested != null) {
+      nested.serialize(value, out, provider);
+    } else {
+      Resolved resolved = resolve(value.getClass(), provider);
+      if (resolved.tags() == null) {
+        resolved.values().serialize(value, out, provider);
+      } else {
+        resolved.values().serializeWithType(value, out, provider, resolved.tags());
+      }
+    }
+  }
+
+  private Resolved resolve(Class<?> actual, SerializerProvider provider) throws IOException {
+    Resolved known = last;
+    if (known == null || known.type() != actual) {
+      JavaType declared = type.getContentType();
+      known =
+          new Resolved(
+              actual,
+              provider.findContentValueSerializer(
+                  provider.constructSpecializedType(declared, actual), property),
+              known == null ? provider.findTypeSerializer(declared) : known.tags());
+      last = known;
+    }
+    return known;
+  }
+
+  private String name() {
+    return property.getMember().getDeclaringClass().getName() + "." + property.getName();
+  }
+
+  private JsonMappingException problem(SerializerProvider provider, String what) {
+    return JsonMappingException.from(provider, format("%s %s", name(), what));
+  }
+}

@@ -1,0 +1,158 @@
+package io.vertxraft.app.impl.json;
+
+import com.fasterxml.jackson.databind.AbstractTypeResolver;
+import com.fasterxml.jackson.databind.BeanDescription;
+import com.fasterxml.jackson.databind.DeserializationConfig;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.SerializationConfig;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import com.fasterxml.jackson.databind.cfg.MapperConfig;
+import com.fasterxml.jackson.databind.introspect.Annotated;
+import com.fasterxml.jackson.databind.introspect.AnnotatedField;
+import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
+import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Makes a loaded map or collection behave like the one that was saved. Jackson alone reads every
+ * {@code Map} as a {@code LinkedHashMap} and every {@code Set} as a {@code HashSet}, so a member
+ * that has loaded a snapshot would iterate in another order than one that has not.
+ *
+ * <p>A field keeps the class that its initializer gives it. Any other {@code Map} or {@code Set} of
+ * strings or whole numbers is loaded sorted, which suits both hashed and sorted originals.
+ */
+@SuppressWarnings("serial")
+final class Containers extends SimpleModule {
+  /** The natural order, extended so that a lookup never throws where a hash table would not. */
+  @SuppressWarnings("unchecked")
+  static final Comparator<Object> KEY_ORDER =
+      Comparator.nullsFirst(
+          (a, b) ->
+              a.getClass() == b.getClass()
+                  ? ((Comparable<Object>) a).compareTo(b)
+                  : a.getClass().getName().compareTo(b.getClass().getName()));
+
+  /** A map in {@link #KEY_ORDER}. */
+  static final class SortedKeys<K, V> extends TreeMap<K, V> {
+    SortedKeys() {
+      super(KEY_ORDER);
+    }
+  }
+
+  /** A set in {@link #KEY_ORDER}. */
+  static final class SortedElements<E> extends TreeSet<E> {
+    SortedElements() {
+      super(KEY_ORDER);
+    }
+  }
+
+  Containers() {
+    super("vertx-raft-containers");
+  }
+
+  @Override
+  public void setupModule(SetupContext context) {
+    context.appendAnnotationIntrospector(new Initializers());
+    context.addAbstractTypeResolver(new SortedByDefault());
+    context.addBeanSerializerModifier(new CanonicalProperties());
+  }
+
+  /** Returns whether this is a map or collection of the JDK. */
+  static boolean isContainer(JavaType type) {
+    return (type.isMapLikeType() || type.isCollectionLikeType()) && isOfJdk(type.getRawClass());
+  }
+
+  /** Returns whether the keys or elements have a natural order that agrees with equals. */
+  static boolean hasSimpleKeys(JavaType container) {
+    JavaType key = container.isMapLikeType() ? container.getKeyType() : container.getContentType();
+    return key.hasRawClass(String.class)
+        || key.hasRawClass(Long.class)
+        || key.hasRawClass(Integer.class);
+  }
+
+  /** Returns whether a container of this type is loaded in {@link #KEY_ORDER}. */
+  static boolean loadsSorted(JavaType type) {
+    return (type.hasRawClass(Map.class) || type.hasRawClass(Set.class)) && hasSimpleKeys(type);
+  }
+
+  private static boolean isOfJdk(Class<?> type) {
+    return type.getName().startsWith("java.");
+  }
+
+  /** Narrows the type of a container field to the class of its initial value. */
+  private static JavaType asInitialized(MapperConfig<?> config, Annotated member, JavaType type) {
+    if (!(member instanceof AnnotatedField field) || !isContainer(type) || !type.isAbstract()) {
+      return type;
+    }
+    Object initial = initialValue(field.getAnnotated());
+    if (initial == null) {
+      return type;
+    }
+    Class<?> actual = initial instanceof EnumSet ? EnumSet.class : initial.getClass();
+    boolean canBeCreated =
+        isOfJdk(actual)
+            && Modifier.isPublic(actual.getModifiers())
+            && actual.getEnclosingClass() == null;
+    return canBeCreated ? config.getTypeFactory().constructSpecializedType(type, actual) : type;
+  }
+
+  private static Object initialValue(Field field) {
+    try {
+      Constructor<?> constructor = field.getDeclaringClass().getDeclaredConstructor();
+      return !field.getDeclaringClass().isRecord()
+              && constructor.trySetAccessible()
+              && field.trySetAccessible()
+          ? field.get(constructor.newInstance())
+          : null;
+    } catch (ReflectiveOperationException noDefaultInstance) {
+      return null;
+    }
+  }
+
+  private static final class Initializers extends NopAnnotationIntrospector {
+    @Override
+    public JavaType refineDeserializationType(
+        MapperConfig<?> config, Annotated member, JavaType type) {
+      return asInitialized(config, member, type);
+    }
+  }
+
+  private static final class SortedByDefault extends AbstractTypeResolver {
+    @Override
+    public JavaType findTypeMapping(DeserializationConfig config, JavaType type) {
+      if (!loadsSorted(type)) {
+        return null;
+      }
+      Class<?> sorted = type.isMapLikeType() ? SortedKeys.class : SortedElements.class;
+      return config.getTypeFactory().constructSpecializedType(type, sorted);
+    }
+  }
+
+  private static final class CanonicalProperties extends BeanSerializerModifier {
+    @Override
+    public List<BeanPropertyWriter> changeProperties(
+        SerializationConfig config, BeanDescription bean, List<BeanPropertyWriter> properties) {
+      for (BeanPropertyWriter property : properties) {
+        if (isContainer(property.getType())
+            && !property.hasSerializer()
+            && property.getAnnotation(JsonSerialize.class) == null) {
+          property.assignSerializer(
+              new CanonicalSerializer(
+                  asInitialized(config, property.getMember(), property.getType()), property));
+        }
+      }
+      return properties;
+    }
+  }
+}

@@ -1,0 +1,2 @@
+/** Internal: canonical JSON for states, writes and replies. */
+package io.vertxraft.app.impl.json;

@@ -1,0 +1,2 @@
+/** Internal: the resources that a deployed application owns. */
+package io.vertxraft.app.impl.member;

@@ -1,0 +1,141 @@
+package io.vertxraft.app.impl.model;
+
+import io.vertxraft.app.Write;
+import io.vertxraft.app.WriteContext;
+import io.vertxraft.app.impl.model.Registered.Kind;
+import io.vertxraft.app.impl.model.Timers.Timer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+
+/** The context of one call of a handler. It can undo the call's timers and events. */
+final class HandlerCall implements WriteContext {
+  /** Far beyond any log time, and small enough to be added to one. */
+  private static final Duration DELAY_MAX = Duration.ofMillis(Long.MAX_VALUE / 2);
+
+  private final Replica<?> replica;
+  private final Replica.Position at;
+  private final long index;
+  private final long timeMs;
+  private final long sessionId;
+  private final long revision;
+
+  private Random random;
+  private List<Runnable> undo;
+  private List<EventLog.Entry> emitted;
+  private boolean ended;
+
+  HandlerCall(Replica<?> replica, Replica.Position at, long index, long timeMs, long sessionId) {
+    this.replica = replica;
+    this.at = at;
+    this.index = index;
+    this.timeMs = timeMs;
+    this.sessionId = sessionId;
+    this.revision = replica.nextRevision();
+  }
+
+  @Override
+  public long index() {
+    return index;
+  }
+
+  @Override
+  public long revision() {
+    return revision;
+  }
+
+  @Override
+  public long sessionId() {
+    return sessionId;
+  }
+
+  @Override
+  public long timeMs() {
+    return timeMs;
+  }
+
+  @Override
+  public int version() {
+    return at.version();
+  }
+
+  /** The algorithms of {@link Random} are specified, so they are the same on every JDK. */
+  @Override
+  public Random random() {
+    requireOpen();
+    if (random == null) {
+      // The SplitMix64 finalizer: similar seeds would give similar first values.
+      long seed = revision * 0x9e3779b97f4a7c15L;
+      seed = (seed ^ (seed >>> 30)) * 0xbf58476d1ce4e5b9L;
+      seed = (seed ^ (seed >>> 27)) * 0x94d049bb133111ebL;
+      random = new Random(seed ^ (seed >>> 31));
+    }
+    return random;
+  }
+
+  @Override
+  public long schedule(Duration delay, Write<?> write) {
+    requireOpen();
+    Registered<?> registered = replica.model().registered(Kind.WRITE, write);
+    byte[] payload = registered.encode(write).getBytes();
+    // A timer that reschedules itself without a delay would never let the member continue.
+    long delayMs =
+        delay.isNegative()
+            ? 1
+            : Math.max(1, (delay.compareTo(DELAY_MAX) > 0 ? DELAY_MAX : delay).toMillis());
+    long id = replica.nextRevision();
+    replica.timers().add(new Timer(id, timeMs + delayMs, index, registered.tag(), payload));
+    onRefusal(() -> replica.timers().remove(id));
+    return id;
+  }
+
+  @Override
+  public boolean cancel(long timerId) {
+    requireOpen();
+    Timer timer = replica.timers().remove(timerId);
+    if (timer != null) {
+      onRefusal(() -> replica.timers().add(timer));
+    }
+    return timer != null;
+  }
+
+  @Override
+  public void emit(Object event) {
+    requireOpen();
+    Registered<?> registered = replica.model().registered(Kind.EVENT, event);
+    byte[] payload = registered.encode(event).getBytes();
+    if (emitted == null) {
+      emitted = new ArrayList<>();
+    }
+    emitted.add(new EventLog.Entry(replica.nextRevision(), at.index(), registered.tag(), payload));
+  }
+
+  private void onRefusal(Runnable step) {
+    if (undo == null) {
+      undo = new ArrayList<>();
+    }
+    undo.add(step);
+  }
+
+  void commit() {
+    ended = true;
+    if (emitted != null) {
+      emitted.forEach(replica.events()::add);
+    }
+  }
+
+  void rollBack() {
+    ended = true;
+    for (int i = undo == null ? -1 : undo.size() - 1; i >= 0; i--) {
+      undo.get(i).run();
+    }
+  }
+
+  private void requireOpen() {
+    if (ended) {
+      throw new IllegalStateException(
+          "the handler of this WriteContext has returned: use a context only inside its handler");
+    }
+  }
+}

@@ -1,0 +1,423 @@
+package io.vertxraft.app.impl.model;
+
+import static io.vertxraft.impl.text.Text.format;
+import static java.util.Objects.requireNonNull;
+
+import com.fasterxml.jackson.databind.JavaType;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Codec;
+import io.vertxraft.SnapshotReader;
+import io.vertxraft.SnapshotWriter;
+import io.vertxraft.StateMachine;
+import io.vertxraft.app.Query;
+import io.vertxraft.app.RaftModel;
+import io.vertxraft.app.Write;
+import io.vertxraft.app.WriteContext;
+import io.vertxraft.app.WriteHandler;
+import io.vertxraft.app.impl.json.JsonFormat;
+import io.vertxraft.app.impl.json.StateJson;
+import io.vertxraft.app.impl.model.Registered.Kind;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import java.util.regex.Pattern;
+
+/**
+ * The definition of a model. It is never changed after the method that copies it has returned.
+ *
+ * @param <S> the type of the state
+ */
+public final class Model<S> implements RaftModel<S> {
+  private static final Pattern TAG = Pattern.compile("[A-Za-z0-9._-]{1,64}");
+
+  private final JsonFormat json;
+  private final Supplier<S> initial;
+
+  /** Null if the application saves and loads the state itself. */
+  private final StateJson<S> stateJson;
+
+  private final Map<String, Registered<S>> byTag = new LinkedHashMap<>();
+  private final Map<Kind, Map<Class<?>, Registered<S>>> byClass = new HashMap<>();
+  private final Map<Class<?>, Codec<Object>> codecs = new HashMap<>();
+
+  /** The classes whose codec has been chosen. */
+  private final List<Class<?>> encoded = new ArrayList<>();
+
+  private Registered<S> last;
+  private int version;
+  private int retainEventBytes = DEFAULT_RETAIN_EVENT_BYTES;
+  private BiConsumer<S, WriteContext> sessionEnd = (state, context) -> {};
+  private Migration migration;
+  private BiFunction<S, SnapshotWriter, Future<Void>> save;
+  private Function<SnapshotReader, Future<S>> load;
+  private ToLongFunction<S> checksum;
+
+  private Model(JsonFormat json, Supplier<S> initial, StateJson<S> stateJson) {
+    this.json = json;
+    this.initial = requireNonNull(initial, "initial");
+    this.stateJson = stateJson;
+    for (Kind kind : Kind.values()) {
+      byClass.put(kind, new HashMap<>());
+    }
+  }
+
+  /** See {@link RaftModel#json(Class, Supplier)}. */
+  public static <S> Model<S> json(JsonFormat json, Class<S> type, Supplier<S> initial) {
+    Model<S> model = new Model<>(json, initial, json.state(requireNonNull(type, "type")));
+    SnapshotFiles.requireLoadable(model.stateJson, model.newState());
+    return model;
+  }
+
+  /** See {@link RaftModel#of}. */
+  public static <S> Model<S> custom(Supplier<S> initial) {
+    return new Model<>(JsonFormat.standard(), initial, null);
+  }
+
+  /**
+   * Returns the definition of a model that is about to be used.
+   *
+   * @throws IllegalArgumentException if it is incomplete
+   */
+  public static <S> Model<S> of(RaftModel<S> model) {
+    Model<S> complete = (Model<S>) requireNonNull(model, "model");
+    if (complete.stateJson == null && complete.save == null) {
+      throw new IllegalArgumentException(
+          "the model has no snapshots, so its log would grow without bound: call snapshots(save,"
+              + " load), or create it with RaftModel.json");
+    }
+    for (Registered<S> write : complete.byTag.values()) {
+      if (write.since() > complete.version) {
+        throw new IllegalArgumentException(
+            format(
+                "%s needs version %d, but the model has version %d: call version(%2$d)",
+                write, write.since(), complete.version));
+      }
+    }
+    return complete;
+  }
+
+  private Model<S> with(Consumer<Model<S>> change) {
+    Model<S> copy = new Model<>(json, initial, stateJson);
+    byTag.values().forEach(copy::put);
+    copy.codecs.putAll(codecs);
+    copy.encoded.addAll(encoded);
+    copy.last = last;
+    copy.version = version;
+    copy.retainEventBytes = retainEventBytes;
+    copy.sessionEnd = sessionEnd;
+    copy.migration = migration;
+    copy.save = save;
+    copy.load = load;
+    copy.checksum = checksum;
+    change.accept(copy);
+    return copy;
+  }
+
+  // --- registration -----------------------------------------------------------------------------
+
+  @Override
+  public <R, W extends Write<R>> RaftModel<S> write(
+      String tag, Class<W> type, WriteHandler<S, W, R> handler) {
+    requireNonNull(handler, "handler");
+    return register(
+        Kind.WRITE,
+        tag,
+        type,
+        (state, write, context) -> handler.handle(state, type.cast(write), context));
+  }
+
+  @Override
+  public <W extends Write<Void>> RaftModel<S> writeVoid(
+      String tag, Class<W> type, WriteHandler.WithoutReply<S, W> handler) {
+    requireNonNull(handler, "handler");
+    return write(
+        tag,
+        type,
+        (state, write, context) -> {
+          handler.handle(state, write, context);
+          return null;
+        });
+  }
+
+  @Override
+  public <R, Q extends Query<R>> RaftModel<S> query(
+      String tag, Class<Q> type, BiFunction<S, Q, R> handler) {
+    requireNonNull(handler, "handler");
+    return register(
+        Kind.QUERY, tag, type, (state, query, none) -> handler.apply(state, type.cast(query)));
+  }
+
+  @Override
+  public RaftModel<S> event(String tag, Class<?> type) {
+    return register(Kind.EVENT, tag, type, null);
+  }
+
+  private Model<S> register(
+      Kind kind, String tag, Class<?> type, WriteHandler<S, Object, Object> handler) {
+    requireNew(kind, requireNonNull(tag, "tag"), requireNonNull(type, "type"));
+    String what = format("%s '%s' (%s)", kind, tag, type.getName());
+    JavaType resolved = json.typeOf(type);
+    return with(
+        copy -> {
+          Codec<Object> codec = copy.codecOf(resolved, kind != Kind.EVENT, what);
+          Codec<Object> replyCodec =
+              kind == Kind.EVENT
+                  ? null
+                  : copy.codecOf(replyType(kind, resolved, what), false, "the reply of " + what);
+          copy.put(new Registered<>(kind, tag, type, 0, codec, replyCodec, handler));
+        });
+  }
+
+  private void put(Registered<S> registered) {
+    byTag.put(registered.tag(), registered);
+    byClass.get(registered.kind()).put(registered.type(), registered);
+    last = registered;
+  }
+
+  private void requireNew(Kind kind, String tag, Class<?> type) {
+    String problem = null;
+    if (!TAG.matcher(tag).matches()) {
+      problem = "the tag is invalid: use 1 to 64 characters of A-Z a-z 0-9 . _ -";
+    } else if (byTag.containsKey(tag)) {
+      problem =
+          format("the tag is already used by %s: choose another", byTag.get(tag).type().getName());
+    } else if (byClass.get(kind).containsKey(type)) {
+      problem = format("the class is already registered as %s", byClass.get(kind).get(type));
+    } else if (Modifier.isAbstract(type.getModifiers()) && !type.isEnum()) {
+      problem = "the class is abstract: register each implementation with its own tag";
+    }
+    if (problem != null) {
+      throw new IllegalArgumentException(
+          format("cannot register %s '%s' (%s): %s", kind, tag, type.getName(), problem));
+    }
+  }
+
+  private static JavaType replyType(Kind kind, JavaType type, String what) {
+    Class<?> marker = kind == Kind.WRITE ? Write.class : Query.class;
+    JavaType reply = type.findSuperType(marker).containedTypeOrUnknown(0);
+    if (reply.isJavaLangObject()) {
+      throw new IllegalArgumentException(
+          format(
+              "%s does not declare the type of its reply: implement %s<Long>, for example",
+              what, marker.getSimpleName()));
+    }
+    return reply;
+  }
+
+  private Codec<Object> codecOf(JavaType type, boolean isInput, String what) {
+    encoded.add(type.getRawClass());
+    Codec<Object> own = codecs.get(type.getRawClass());
+    if (own != null) {
+      return own;
+    }
+    if (type.hasRawClass(Optional.class)) {
+      return optional(codecOf(type.containedTypeOrUnknown(0), isInput, what));
+    }
+    return isInput ? json.inputCodec(type, what) : json.outputCodec(type, what);
+  }
+
+  /** Encodes an empty value as no bytes, and marks a present one, whose bytes may be empty too. */
+  private static Codec<Object> optional(Codec<Object> present) {
+    return Codec.of(
+        value ->
+            ((Optional<?>) value).isEmpty()
+                ? Buffer.buffer()
+                : Buffer.buffer(" ").appendBuffer(present.encode(((Optional<?>) value).get())),
+        bytes ->
+            bytes.length() == 0
+                ? Optional.empty()
+                : Optional.of(present.decode(bytes.slice(1, bytes.length()))));
+  }
+
+  @Override
+  public <T> RaftModel<S> codec(Class<T> type, Codec<T> codec) {
+    requireNonNull(codec, "codec");
+    if (encoded.contains(requireNonNull(type, "type"))) {
+      throw new IllegalArgumentException(
+          format(
+              "the codec for %s comes too late: call codec before the write, query or event that"
+                  + " uses the class",
+              type.getName()));
+    }
+    Codec<Object> untyped = Codec.of(value -> codec.encode(type.cast(value)), codec::decode);
+    return with(copy -> copy.codecs.put(type, untyped));
+  }
+
+  // --- settings ---------------------------------------------------------------------------------
+
+  @Override
+  public RaftModel<S> onSessionEnd(BiConsumer<S, WriteContext> handler) {
+    return with(copy -> copy.sessionEnd = requireNonNull(handler, "handler"));
+  }
+
+  @Override
+  public RaftModel<S> retainEventBytes(int bytes) {
+    if (bytes < 1) {
+      throw new IllegalArgumentException(
+          format("retainEventBytes is %d; expected at least 1", bytes));
+    }
+    return with(copy -> copy.retainEventBytes = bytes);
+  }
+
+  @Override
+  public RaftModel<S> version(int newVersion) {
+    return with(copy -> copy.version = requireVersion(newVersion));
+  }
+
+  @Override
+  public RaftModel<S> since(int needed) {
+    if (last == null || last.kind() != Kind.WRITE) {
+      throw new IllegalArgumentException(
+          format(
+              "since(%d) follows %s: call it directly after the write that needs the version",
+              needed, last == null ? "no write" : last));
+    }
+    return with(copy -> copy.put(last.withSince(requireVersion(needed))));
+  }
+
+  private static int requireVersion(int version) {
+    if (version < 0 || version > StateMachine.APPLICATION_VERSION_MAX) {
+      throw new IllegalArgumentException(
+          format("version is %d; expected 0 to %d", version, StateMachine.APPLICATION_VERSION_MAX));
+    }
+    return version;
+  }
+
+  @Override
+  public RaftModel<S> migrate(Migration newMigration) {
+    if (stateJson == null) {
+      throw new IllegalArgumentException(
+          "migrate converts JSON snapshots, which this model does not have: convert older"
+              + " snapshots in the load function");
+    }
+    return with(copy -> copy.migration = requireNonNull(newMigration, "migration"));
+  }
+
+  @Override
+  public RaftModel<S> snapshots(
+      BiFunction<S, SnapshotWriter, Future<Void>> newSave,
+      Function<SnapshotReader, Future<S>> newLoad) {
+    return with(
+        copy -> {
+          copy.save = requireNonNull(newSave, "save");
+          copy.load = requireNonNull(newLoad, "load");
+        });
+  }
+
+  @Override
+  public RaftModel<S> checksum(ToLongFunction<S> newChecksum) {
+    return with(copy -> copy.checksum = requireNonNull(newChecksum, "checksum"));
+  }
+
+  // --- lookup -----------------------------------------------------------------------------------
+
+  /**
+   * Returns the registration of a value's class.
+   *
+   * @throws IllegalArgumentException if there is none
+   */
+  public Registered<S> registered(Kind kind, Object value) {
+    if (value == null) {
+      throw new IllegalArgumentException(format("the %s is null", kind));
+    }
+    Class<?> type =
+        value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
+    Registered<S> registered = byClass.get(kind).get(type);
+    if (registered == null) {
+      throw new IllegalArgumentException(
+          format(
+              "%s is not a registered %s: add .%2$s(tag, %s.class%s) to the model",
+              type.getName(), kind, type.getSimpleName(), kind == Kind.EVENT ? "" : ", handler"));
+    }
+    return registered;
+  }
+
+  /**
+   * Returns the registration of a tag.
+   *
+   * @throws IllegalArgumentException if there is none
+   */
+  public Registered<S> tagged(Kind kind, String tag) {
+    Registered<S> registered = byTag.get(tag);
+    if (registered == null || registered.kind() != kind) {
+      throw new IllegalArgumentException(
+          format(
+              "the model of this member has no %s '%s': deploy a model that registers it",
+              kind, tag));
+    }
+    return registered;
+  }
+
+  /**
+   * Returns the tags of the events of a type.
+   *
+   * @throws IllegalArgumentException if there are none
+   */
+  public List<String> eventTags(Class<?> type) {
+    List<String> tags =
+        byTag.values().stream()
+            .filter(each -> each.kind() == Kind.EVENT && type.isAssignableFrom(each.type()))
+            .map(Registered::tag)
+            .toList();
+    if (tags.isEmpty()) {
+      throw new IllegalArgumentException(
+          format(
+              "no registered event is of type %s: add .event(tag, class) to the model",
+              type.getName()));
+    }
+    return tags;
+  }
+
+  S newState() {
+    return requireNonNull(initial.get(), "the supplier of the initial state returned null");
+  }
+
+  /** Returns whether any event is registered. */
+  public boolean hasEvents() {
+    return !byClass.get(Kind.EVENT).isEmpty();
+  }
+
+  /** Returns the newest version that the model supports. */
+  public int version() {
+    return version;
+  }
+
+  int retainEventBytes() {
+    return retainEventBytes;
+  }
+
+  BiConsumer<S, WriteContext> sessionEnd() {
+    return sessionEnd;
+  }
+
+  StateJson<S> stateJson() {
+    return stateJson;
+  }
+
+  Migration migration() {
+    return migration;
+  }
+
+  BiFunction<S, SnapshotWriter, Future<Void>> save() {
+    return save;
+  }
+
+  Function<SnapshotReader, Future<S>> load() {
+    return load;
+  }
+
+  ToLongFunction<S> checksum() {
+    return checksum;
+  }
+}

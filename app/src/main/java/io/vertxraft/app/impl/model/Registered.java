@@ -1,0 +1,83 @@
+package io.vertxraft.app.impl.model;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Codec;
+import io.vertxraft.CodecException;
+import io.vertxraft.app.WriteHandler;
+import io.vertxraft.app.impl.json.JsonFormat;
+import java.util.Locale;
+import java.util.Objects;
+
+/**
+ * A class that a model knows.
+ *
+ * @param since the version that a write needs
+ * @param replyCodec null for an event
+ * @param handler null for an event; that of a query gets no context
+ * @param <S> the type of the state
+ */
+public record Registered<S>(
+    Kind kind,
+    String tag,
+    Class<?> type,
+    int since,
+    Codec<Object> codec,
+    Codec<Object> replyCodec,
+    WriteHandler<S, Object, Object> handler) {
+
+  /** What a class is used for; also the name of the method that registers it. */
+  public enum Kind {
+    WRITE,
+    QUERY,
+    EVENT;
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  Registered<S> withSince(int version) {
+    return new Registered<>(kind, tag, type, version, codec, replyCodec, handler);
+  }
+
+  /**
+   * Encodes a value of this class.
+   *
+   * @throws CodecException naming the class and the property
+   */
+  public Buffer encode(Object value) {
+    try {
+      return Objects.requireNonNull(codec.encode(value), "the codec returned null");
+    } catch (Exception e) {
+      throw failure("encoded", e);
+    }
+  }
+
+  /**
+   * Decodes a value of this class.
+   *
+   * @throws CodecException naming the class and the property
+   */
+  public Object decode(Buffer bytes) {
+    try {
+      return Objects.requireNonNull(codec.decode(bytes), "it is null");
+    } catch (Exception e) {
+      throw failure("decoded", e);
+    }
+  }
+
+  private CodecException failure(String verb, Exception cause) {
+    return new CodecException(
+        format("%s (%s) cannot be %s: %s", this, type.getName(), verb, JsonFormat.reason(cause)),
+        false,
+        cause);
+  }
+
+  @Override
+  public String toString() {
+    return format("%s '%s'", kind, tag);
+  }
+}

@@ -1,0 +1,160 @@
+package io.vertxraft.app.impl.model;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.VertxException;
+import io.vertx.core.buffer.Buffer;
+import io.vertxraft.CommandRefusedException;
+import io.vertxraft.app.impl.model.Registered.Kind;
+import io.vertxraft.app.impl.model.Timers.Timer;
+import io.vertxraft.logging.Logs;
+import java.lang.System.Logger;
+
+/**
+ * One member's copy of the application's state, with its revision, timers and events. Synchronous
+ * and deterministic; not thread-safe.
+ *
+ * <p>Handler calls, timers and events all take their numbers from one counter, the revision.
+ *
+ * @param <S> the type of the state
+ */
+final class Replica<S> {
+  private static final Logger LOG = Logs.of(Replica.class);
+
+  /** The log entry that is being applied. */
+  record Position(long index, long timeMs, int version) {}
+
+  private final Model<S> model;
+  private final Timers timers = new Timers();
+  private final EventLog events;
+  private S state;
+  private long revision;
+
+  Replica(Model<S> model, S state, long revision, EventLog.Lost lost) {
+    this.model = model;
+    this.state = state;
+    this.revision = revision;
+    this.events = new EventLog(model.retainEventBytes(), lost);
+  }
+
+  /**
+   * Fires the timers that are due. Each runs at its own due time, so the result does not depend on
+   * the entries that have carried the time.
+   */
+  void advance(Position at) {
+    for (Timer timer; (timer = timers.pollDue(at.timeMs())) != null; ) {
+      Registered<S> registered = model.tagged(Kind.WRITE, timer.tag());
+      Object write = registered.decode(Buffer.buffer(timer.payload()));
+      HandlerCall call = new HandlerCall(this, at, timer.index(), timer.dueMs(), 0);
+      try {
+        registered.handler().handle(state, write, call);
+        call.commit();
+      } catch (CommandRefusedException refused) {
+        call.rollBack();
+      } catch (RuntimeException | AssertionError | StackOverflowError e) {
+        throw new VertxException(
+            format(
+                "the handler of %s, scheduled at log index %d, threw %s; skipping an entry does"
+                    + " not remove a timer, so deploy a corrected handler",
+                registered, timer.index(), e),
+            e,
+            true);
+      }
+    }
+  }
+
+  /** Applies a write and returns its encoded reply. */
+  Buffer write(Position at, long sessionId, Buffer command) {
+    Frame frame = Frame.parse(command);
+    Registered<S> registered = model.tagged(Kind.WRITE, frame.tag());
+    Object write = registered.decode(frame.payload());
+    HandlerCall call = new HandlerCall(this, at, at.index(), at.timeMs(), sessionId);
+    Object reply;
+    try {
+      reply = registered.handler().handle(state, write, call);
+    } catch (CommandRefusedException refused) {
+      call.rollBack();
+      return refused.toReply();
+    } catch (RuntimeException | AssertionError | StackOverflowError e) {
+      throw new VertxException(
+          format(
+              "the handler of %s threw %s; to fail only the call, throw CommandRefusedException",
+              registered, e),
+          e,
+          true);
+    }
+    call.commit();
+    return Replies.encode(registered, reply);
+  }
+
+  /** Takes a revision even without a handler, so that a later version can add one. */
+  void sessionEnded(Position at, long sessionId) {
+    HandlerCall call = new HandlerCall(this, at, at.index(), at.timeMs(), sessionId);
+    try {
+      model.sessionEnd().accept(state, call);
+      call.commit();
+    } catch (CommandRefusedException refused) {
+      call.rollBack();
+    } catch (RuntimeException | AssertionError | StackOverflowError e) {
+      throw new VertxException(format("the handler of onSessionEnd threw %s", e), e, true);
+    }
+  }
+
+  /** Answers a query; its failure is part of the reply. */
+  Buffer query(Buffer query) {
+    Registered<S> registered;
+    Object decoded;
+    try {
+      Frame frame = Frame.parse(query);
+      if (frame.tag().equals(EventQuery.TAG)) {
+        return new EventQuery.Position(revision, events.lost().revision()).toBuffer();
+      }
+      registered = model.tagged(Kind.QUERY, frame.tag());
+      decoded = registered.decode(frame.payload());
+    } catch (RuntimeException e) {
+      return Replies.atRevision(revision, Replies.queryFailed(e.getMessage()));
+    }
+    return Replies.atRevision(revision, answer(registered, decoded));
+  }
+
+  private Buffer answer(Registered<S> registered, Object query) {
+    try {
+      return Replies.encode(registered, registered.handler().handle(state, query, null));
+    } catch (CommandRefusedException refused) {
+      return refused.toReply();
+    } catch (RuntimeException e) {
+      String message = format("the handler of %s threw %s", registered, e);
+      LOG.log(Logger.Level.WARNING, message, e);
+      return Replies.queryFailed(message);
+    }
+  }
+
+  long nextRevision() {
+    return ++revision;
+  }
+
+  long revision() {
+    return revision;
+  }
+
+  Model<S> model() {
+    return model;
+  }
+
+  S state() {
+    return state;
+  }
+
+  /** Frees the state before a snapshot replaces it. */
+  void dropState() {
+    state = null;
+  }
+
+  Timers timers() {
+    return timers;
+  }
+
+  EventLog events() {
+    return events;
+  }
+}

@@ -1,0 +1,23 @@
+package io.vertxraft.app.impl.model;
+
+import io.vertx.core.Future;
+import java.util.concurrent.Callable;
+
+/** Runs long tasks one at a time and in order, and completes them on the caller's context. */
+public interface Worker {
+  /** Runs each task at once on the calling thread, for tests and the simulator. */
+  Worker INLINE =
+      new Worker() {
+        @Override
+        public <T> Future<T> run(Callable<T> task) {
+          try {
+            return Future.succeededFuture(task.call());
+          } catch (Exception e) {
+            return Future.failedFuture(e);
+          }
+        }
+      };
+
+  /** Runs a task. */
+  <T> Future<T> run(Callable<T> task);
+}
