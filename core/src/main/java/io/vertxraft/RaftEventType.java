@@ -5,16 +5,21 @@ import io.vertx.codegen.annotations.VertxGen;
 /** The kinds of {@link RaftEvent}. */
 @VertxGen
 public enum RaftEventType {
-  /** The node has opened its storage and transport and participates in its group. */
+  /**
+   * The node has opened its storage and transport and participates in its group. In the {@linkplain
+   * RaftNode#history() history}, the duration is the time since it was last known to be running.
+   */
   STARTED,
   /**
    * The member's role or term changed. For a candidate, the details contain {@code planned}:
-   * whether the previous leader initiated the election.
+   * whether the previous leader initiated the election. For a leader they contain {@code votes}:
+   * the other members that elected it.
    */
   ROLE_CHANGED,
   /**
    * The member learned of a leader, or lost it. If it lost another member as leader, the details
-   * contain {@code connectionRefused}.
+   * contain {@code connectionRefused}. They also list the {@code voters} and, during joint
+   * consensus, the {@code outgoingVoters}.
    */
   LEADER_CHANGED,
   /** This leader has applied the first entry of its term and is serving. */

@@ -6,6 +6,8 @@ import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftEventType;
 import io.vertxraft.RaftRole;
 import io.vertxraft.impl.event.EventCodes;
+import io.vertxraft.impl.quorum.VoterSets;
+import io.vertxraft.outage.MajorityLoss.Loss;
 import io.vertxraft.outage.Outage.Commands;
 import io.vertxraft.outage.Outage.Kind;
 import io.vertxraft.outage.OutageReports.Evidence;
@@ -13,8 +15,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /** Finds the periods without a leader and writes a report for each. */
@@ -23,6 +25,9 @@ final class LeaderGaps {
   private static final long OUTCOMES_MS = 4_000;
 
   private static final long AFTER_MS = 60_000;
+
+  /** Nodes that stop within this time of the leader have stopped together with it. */
+  private static final long TOGETHER_MS = 3_000;
 
   /**
    * One leader's tenure.
@@ -92,34 +97,50 @@ final class LeaderGaps {
         losses.remove(event.getNodeId());
       }
     }
-    return losses;
+    // Learners matter only as witnesses, when no voter has reported.
+    Map<String, RaftEvent> ofVoters = new LinkedHashMap<>(losses);
+    ofVoters.keySet().removeIf(id -> !voters(losses.get(id)).voters().contains(id));
+    return ofVoters.isEmpty() ? losses : ofVoters;
+  }
+
+  private VoterSets voters(RaftEvent loss) {
+    return evidence.votersAt(loss.getTimeMs());
   }
 
   /**
    * Returns when writes stopped: when the leader and the followers that still heard it were no
    * longer a quorum. Members without a report may have failed earlier.
    */
-  private long silentMs(Map<String, RaftEvent> losses) {
-    List<Long> heardMs =
-        losses.values().stream()
-            .map(loss -> loss.getTimeMs() - loss.getDurationMs())
-            .sorted(Comparator.reverseOrder())
-            .toList();
-    int needed = Math.min(heardMs.size(), evidence.majority() - 1);
-    return heardMs.get(Math.max(0, needed - 1));
+  private long silentMs(Reign lost, Map<String, RaftEvent> losses) {
+    List<RaftEvent> latestFirst = new ArrayList<>(losses.values());
+    latestFirst.sort(Comparator.comparingLong(MissingVoters::heardMs).reversed());
+    VoterSets voters = voters(latestFirst.get(0));
+    List<String> hearing = new ArrayList<>(List.of(lost.leader()));
+    long heardMs = 0;
+    for (RaftEvent loss : latestFirst) {
+      hearing.add(loss.getNodeId());
+      heardMs = MissingVoters.heardMs(loss);
+      if (voters.tally(hearing).isQuorum()) {
+        break;
+      }
+    }
+    return heardMs;
   }
 
   private Outage between(Reign before, Reign next) {
     Map<String, RaftEvent> losses = losses(before, next.readyMs());
-    LossCause others =
+    Loss others =
         MajorityLoss.of(evidence, before.leader(), before.wonMs(), next.readyMs(), losses);
     if (others != null) {
-      return report(before, next, losses, others.sinceMs(), others);
+      return report(before, next, losses, others.cause().sinceMs(), others);
     }
     if (losses.isEmpty()) {
-      return null;
+      // Nobody has witnessed the loss, but the leader's restart proves it.
+      Long aliveMs =
+          Downtime.leaderAliveMs(evidence, before.leader(), before.wonMs(), next.readyMs());
+      return aliveMs == null ? null : report(before, next, losses, aliveMs, null);
     }
-    long silentMs = silentMs(losses);
+    long silentMs = silentMs(before, losses);
     // A transfer caused by a stalled disk is an outage, because writes had already stopped.
     boolean harmless =
         next.planned() && !LossCause.hadSlowDisk(evidence, before.leader(), silentMs);
@@ -129,74 +150,108 @@ final class LeaderGaps {
   /** Returns the ongoing outage if the last leader is lost and has no successor; otherwise null. */
   private Outage lasting(Reign last, boolean leaderless) {
     Map<String, RaftEvent> losses = losses(last, Long.MAX_VALUE);
-    LossCause gone = MajorityLoss.of(evidence, last.leader(), last.wonMs(), Long.MAX_VALUE, losses);
+    Loss gone = MajorityLoss.of(evidence, last.leader(), last.wonMs(), Long.MAX_VALUE, losses);
     if (gone != null && leaderless) {
-      return report(last, null, losses, gone.sinceMs(), gone);
+      return report(last, null, losses, gone.cause().sinceMs(), gone);
     }
-    int others = evidence.members().size() - 1;
-    boolean noMajority = leaderless || losses.size() > others - (evidence.majority() - 1);
-    return losses.isEmpty() || !noMajority
-        ? null
-        : report(last, null, losses, silentMs(losses), null);
+    if (losses.isEmpty()) {
+      Long aliveMs = Downtime.leaderAliveMs(evidence, last.leader(), last.wonMs(), Long.MAX_VALUE);
+      return aliveMs == null || !leaderless ? null : report(last, null, losses, aliveMs, null);
+    }
+    long silentMs = silentMs(last, losses);
+    VoterSets voters = evidence.votersAt(silentMs);
+    List<String> following = new ArrayList<>(voters.voters());
+    following.removeAll(losses.keySet());
+    return leaderless || !voters.tally(following).isQuorum()
+        ? report(last, null, losses, silentMs, null)
+        : null;
+  }
+
+  /** Describes the loss of the leader, with the further failures that prevented an election. */
+  private Loss leaderLoss(
+      Reign before, Map<String, RaftEvent> losses, long silentMs, long untilMs) {
+    String leader = before.leader();
+    LossCause cause = LossCause.of(evidence, leader, silentMs, untilMs, losses.values());
+    List<String> down = new ArrayList<>(List.of(leader));
+    StringBuilder text = new StringBuilder(cause.text());
+    VoterSets voters = evidence.votersAt(silentMs);
+    for (String id : MissingVoters.of(evidence, voters, leader, losses, silentMs, untilMs)) {
+      down.add(id);
+      text.append(
+          format("; %s %s", id, LossCause.of(evidence, id, silentMs, untilMs, List.of()).text()));
+    }
+    return new Loss(new LossCause(cause.cause(), text.toString(), cause.sinceMs(), leader), down);
   }
 
   /**
    * Writes the report.
    *
-   * @param known the cause, or null to derive it from the events
+   * @param known the loss of the leader's quorum, or null if the leader itself was lost
    */
   private Outage report(
-      Reign before, Reign next, Map<String, RaftEvent> losses, long silentMs, LossCause known) {
+      Reign before, Reign next, Map<String, RaftEvent> losses, long silentMs, Loss known) {
     long untilMs = next == null ? Long.MAX_VALUE : next.readyMs();
-    LossCause cause =
-        known != null
-            ? known
-            : LossCause.of(evidence, before.leader(), silentMs, untilMs, losses.values());
-    long fromMs = Math.min(silentMs, cause.sinceMs());
-    List<OutageSentence> story = new ArrayList<>();
+    Loss loss = known != null ? known : leaderLoss(before, losses, silentMs, untilMs);
+    LossCause cause = loss.cause();
+    List<String> voters = evidence.votersAt(silentMs).voters();
+    Downtime downtime = Downtime.of(evidence, voters, silentMs, untilMs);
+    boolean allDown = downtime != null && downtime.fromMs() - silentMs <= TOGETHER_MS;
+    long fromMs =
+        allDown && losses.isEmpty() && known == null
+            ? downtime.fromMs()
+            : Math.min(silentMs, cause.sinceMs());
+    String what =
+        allDown
+            ? "all nodes were down " + downtime.period()
+            : format(
+                "%s%s, the leader of term %d, %s",
+                known == null && loss.down().size() > 1 ? "the quorum was lost: " : "",
+                before.leader(),
+                before.term(),
+                cause.text());
     String gap =
         next == null
-            ? "No leader since %s, the leader of term %d, %s"
-            : "No writes for "
-                + Phrases.duration(untilMs - fromMs)
-                + ": %s, the leader of term %d, %s";
-    story.add(
-        new OutageSentence(
-            String.format(Locale.ROOT, gap, before.leader(), before.term(), cause.text()),
-            fromMs,
-            before.leader()));
+            ? "No leader since "
+            : "No writes for " + Phrases.duration(untilMs - fromMs) + ": ";
+    List<OutageSentence> story = new ArrayList<>();
+    story.add(new OutageSentence(gap + what, fromMs, before.leader()));
     if (next != null && next.planned()) {
-      story.add(
-          new OutageSentence(
-              format("%s transferred leadership to %s", before.leader(), next.leader()),
-              next.wonMs(),
-              before.leader()));
-    } else if (known == null) {
+      String text = format("%s transferred leadership to %s", before.leader(), next.leader());
+      story.add(new OutageSentence(text, next.wonMs(), before.leader()));
+    } else if (known == null && !allDown) {
       noticed(losses, silentMs, story);
+    }
+    if (downtime != null && !allDown) {
+      story.add(
+          new OutageSentence("All nodes were down " + downtime.period(), downtime.fromMs(), null));
     }
     Commands commands = Commands.NONE;
     if (next != null) {
       tookOver(next, story);
       commands = commands(fromMs, untilMs, story);
-      if (known == null) {
+      if (known == null && !allDown) {
         cameBack(before, next, cause, story);
       }
     }
-    long toMs = next == null ? fromMs + AFTER_MS : next.readyMs() + OUTCOMES_MS;
     return new Outage(
         Kind.NO_LEADER,
         fromMs,
         next == null ? Outage.ONGOING : untilMs,
-        cause.cause(),
-        cause.cause() == OutageCause.UNKNOWN ? null : cause.culprit(),
+        allDown ? OutageCause.ALL_DOWN : cause.cause(),
+        allDown || cause.cause() == OutageCause.UNKNOWN ? null : cause.culprit(),
         before.leader(),
         next == null ? null : next.leader(),
         next == null ? before.term() : next.term(),
         commands,
         story,
-        evidence.events().stream()
-            .filter(e -> e.getTimeMs() >= fromMs - 1_000 && e.getTimeMs() <= toMs)
-            .toList());
+        around(fromMs, next == null ? fromMs + AFTER_MS : next.readyMs() + OUTCOMES_MS),
+        allDown ? voters : loss.down());
+  }
+
+  private List<RaftEvent> around(long fromMs, long toMs) {
+    return evidence.events().stream()
+        .filter(e -> e.getTimeMs() >= fromMs - 1_000 && e.getTimeMs() <= toMs)
+        .toList();
   }
 
   private static void noticed(
@@ -214,16 +269,28 @@ final class LeaderGaps {
                         first.getNodeId())));
   }
 
+  /** Returns the votes that decided an election, as the winner recorded them or else by time. */
+  private List<String> votes(Reign won) {
+    List<RaftEvent> ofTerm =
+        evidence.events().stream().filter(e -> e.getTerm() == won.term()).toList();
+    return ofTerm.stream()
+        .map(EventCodes::votes)
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElseGet(
+            () ->
+                ofTerm.stream()
+                    .filter(e -> e.getType() == RaftEventType.VOTED && e.getTimeMs() <= won.wonMs())
+                    .filter(e -> won.leader().equals(e.getPeerId()))
+                    .map(RaftEvent::getNodeId)
+                    .filter(voter -> !voter.equals(won.leader()))
+                    .distinct()
+                    .sorted()
+                    .toList());
+  }
+
   private void tookOver(Reign next, List<OutageSentence> story) {
-    List<String> voters =
-        evidence.events().stream()
-            .filter(e -> e.getType() == RaftEventType.VOTED && e.getTerm() == next.term())
-            .filter(e -> next.leader().equals(e.getPeerId()))
-            .map(RaftEvent::getNodeId)
-            .filter(voter -> !voter.equals(next.leader()))
-            .distinct()
-            .sorted()
-            .toList();
+    List<String> voters = votes(next);
     String votes =
         voters.isEmpty()
             ? ""

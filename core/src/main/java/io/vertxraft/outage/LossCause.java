@@ -21,6 +21,9 @@ record LossCause(OutageCause cause, String text, long sinceMs, String culprit) {
   /** The leader's event about its failure may precede its last message by up to this long. */
   private static final long BEFORE_MS = 1_000;
 
+  /** Events this soon after the silence began do not show that the member kept running. */
+  private static final long LAST_EVENTS_MS = 400;
+
   /**
    * Derives the cause from the events.
    *
@@ -35,9 +38,16 @@ record LossCause(OutageCause cause, String text, long sinceMs, String culprit) {
     if (told != null) {
       return told;
     }
+    List<RaftEvent> earlier = evidence.by(leader, Long.MIN_VALUE, silentMs);
+    if (!earlier.isEmpty() && earlier.get(earlier.size() - 1).getType() == RaftEventType.STOPPED) {
+      return new LossCause(OutageCause.CLOSED, "was closed", silentMs, leader);
+    }
     List<RaftEvent> after = evidence.by(leader, silentMs, Long.MAX_VALUE);
     if (!after.isEmpty()) {
-      if (after.get(0).getType() == RaftEventType.STARTED) {
+      // A member that dies moments after another one may still report the loss of that one.
+      RaftEvent start = Downtime.start(evidence, leader, silentMs, Long.MAX_VALUE);
+      if (start != null
+          && evidence.by(leader, silentMs + LAST_EVENTS_MS, start.getTimeMs() - 1).isEmpty()) {
         return new LossCause(OutageCause.ENDED, "was killed or crashed", silentMs, leader);
       }
       return new LossCause(

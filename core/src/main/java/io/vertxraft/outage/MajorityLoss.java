@@ -14,6 +14,9 @@ final class MajorityLoss {
 
   private MajorityLoss() {}
 
+  /** The cause of a quorum loss, and the voters that were missing. */
+  record Loss(LossCause cause, List<String> down) {}
+
   /**
    * Returns the cause of the quorum loss, or null if the leader stepped down for another reason.
    *
@@ -21,7 +24,7 @@ final class MajorityLoss {
    * @param untilMs when the next leader was ready
    * @param losses the other members' reports of losing the leader, by member
    */
-  static LossCause of(
+  static Loss of(
       Evidence evidence, String leader, long wonMs, long untilMs, Map<String, RaftEvent> losses) {
     RaftEvent stopped = null;
     for (RaftEvent event : evidence.by(leader, wonMs, untilMs)) {
@@ -45,15 +48,17 @@ final class MajorityLoss {
         : null;
   }
 
-  private static LossCause ofOthers(
+  private static Loss ofOthers(
       Evidence evidence, String leader, long sinceMs, long untilMs, Map<String, RaftEvent> losses) {
     List<String> gone = new ArrayList<>();
+    List<String> down = new ArrayList<>();
     LossCause first = null;
-    for (String member : evidence.members()) {
+    for (String member : evidence.votersAt(sinceMs).voters()) {
       if (member.equals(leader) || losses.containsKey(member)) {
         continue;
       }
       LossCause cause = LossCause.of(evidence, member, sinceMs, untilMs, losses.values());
+      down.add(member);
       gone.add(member + " " + cause.text());
       if (first == null || first.cause() == OutageCause.UNKNOWN) {
         first = new LossCause(cause.cause(), "", sinceMs, member);
@@ -61,7 +66,12 @@ final class MajorityLoss {
     }
     return first == null
         ? null
-        : new LossCause(
-            first.cause(), "lost its quorum: " + String.join("; ", gone), sinceMs, first.culprit());
+        : new Loss(
+            new LossCause(
+                first.cause(),
+                "lost its quorum: " + String.join("; ", gone),
+                sinceMs,
+                first.culprit()),
+            down);
   }
 }

@@ -3,6 +3,7 @@ package io.vertxraft.outage;
 import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftEventType;
 import io.vertxraft.RaftRole;
+import io.vertxraft.impl.event.EventCodes;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -36,6 +37,10 @@ final class MemberClocks {
   private static final class Election {
     private String winner;
     private long wonMs;
+
+    /** The votes that decided it; null if the winner did not record them. */
+    private List<String> votes;
+
     private final Map<String, Part> parts = new TreeMap<>();
 
     private Part part(String member) {
@@ -76,6 +81,7 @@ final class MemberClocks {
         Election election = elections.computeIfAbsent(event.getTerm(), term -> new Election());
         election.winner = event.getNodeId();
         election.wonMs = event.getTimeMs();
+        election.votes = EventCodes.votes(event);
       }
     }
     for (RaftEvent event : events) {
@@ -85,7 +91,9 @@ final class MemberClocks {
       }
       Part part = election.part(event.getNodeId());
       if (event.getType() == RaftEventType.VOTED && election.winner.equals(event.getPeerId())) {
-        part.votedMs = event.getTimeMs();
+        boolean isLate = election.votes != null && !election.votes.contains(event.getNodeId());
+        // A late vote usually misses the win by milliseconds, unless the member was paused.
+        part.votedMs = isLate && followsPause(event, events) ? 0 : event.getTimeMs();
       } else if (event.getType() == RaftEventType.LEADER_CHANGED
           && election.winner.equals(event.getLeaderId())
           && part.followedMs == 0) {
@@ -93,6 +101,13 @@ final class MemberClocks {
       }
     }
     return elections;
+  }
+
+  private static boolean followsPause(RaftEvent vote, Collection<RaftEvent> events) {
+    return events.stream()
+        .filter(event -> event.getType() == RaftEventType.PAUSED)
+        .filter(pause -> pause.getNodeId().equals(vote.getNodeId()))
+        .anyMatch(pause -> Math.abs(pause.getTimeMs() - vote.getTimeMs()) <= BEFORE_MS);
   }
 
   private void learn(Election election) {

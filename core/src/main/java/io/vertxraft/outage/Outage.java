@@ -23,6 +23,7 @@ import java.util.List;
  * @param commands the outcomes of commands during the outage
  * @param sentences the report's text, in order, starting with the headline
  * @param events the related events in causal order, with corrected times
+ * @param down the voters whose absence caused the outage
  */
 public record Outage(
     Kind kind,
@@ -35,7 +36,8 @@ public record Outage(
     long term,
     Commands commands,
     List<OutageSentence> sentences,
-    List<RaftEvent> events) {
+    List<RaftEvent> events,
+    List<String> down) {
   /** The {@link #toMs()} of an outage that has not ended. */
   public static final long ONGOING = -1;
 
@@ -63,6 +65,35 @@ public record Outage(
   public Outage {
     sentences = List.copyOf(sentences);
     events = List.copyOf(events);
+    down = List.copyOf(down);
+  }
+
+  /** Creates a report that names no absent voters. */
+  public Outage(
+      Kind kind,
+      long fromMs,
+      long toMs,
+      OutageCause cause,
+      String culprit,
+      String leaderId,
+      String newLeaderId,
+      long term,
+      Commands commands,
+      List<OutageSentence> sentences,
+      List<RaftEvent> events) {
+    this(
+        kind,
+        fromMs,
+        toMs,
+        cause,
+        culprit,
+        leaderId,
+        newLeaderId,
+        term,
+        commands,
+        sentences,
+        events,
+        List.of());
   }
 
   /** Returns an id that is the same in every member's reports, provided that their clocks agree. */
@@ -104,6 +135,7 @@ public record Outage(
         .put("durationMs", durationMs(nowMs))
         .put("cause", cause.name())
         .put("culprit", culprit)
+        .put("down", new JsonArray(down))
         .put("leaderId", leaderId)
         .put("newLeaderId", newLeaderId)
         .put("term", term)

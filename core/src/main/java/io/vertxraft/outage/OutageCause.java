@@ -17,5 +17,7 @@ public enum OutageCause {
   /** The member was running but partitioned from the others. */
   CUT_OFF,
   /** The events do not reveal the cause. */
-  UNKNOWN
+  UNKNOWN,
+  /** No node of the group was running. */
+  ALL_DOWN
 }

@@ -4,6 +4,8 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftEventType;
+import io.vertxraft.impl.event.EventCodes;
+import io.vertxraft.impl.quorum.VoterSets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -29,7 +31,7 @@ public final class OutageReports {
    *
    * @param events the events of all members, in any order; see {@link
    *     io.vertxraft.RaftNode#history()}
-   * @param members the ids of all members of the group
+   * @param members the ids of the voters; used only for periods whose events do not record them
    * @param reader the member whose clock the reports use; null for any
    * @param nowMs the current time by that clock
    */
@@ -50,11 +52,28 @@ public final class OutageReports {
       String reader,
       long nowMs,
       boolean leaderless) {
+    return of(events, members, reader, nowMs, leaderless, null);
+  }
+
+  /**
+   * Returns the outages for a reader that also knows which members are unavailable now, so that the
+   * report of an ongoing outage can name them at once.
+   *
+   * @param absent the ids of those members, or null to infer them from the events
+   */
+  public static List<Outage> of(
+      Collection<RaftEvent> events,
+      Collection<String> members,
+      String reader,
+      long nowMs,
+      boolean leaderless,
+      Collection<String> absent) {
     List<RaftEvent> told =
         events.stream()
             .filter(event -> event.getNodeId() != null && event.getType() != null)
             .toList();
-    Evidence evidence = new Evidence(MemberClocks.inOrder(told, reader), List.copyOf(members));
+    Evidence evidence =
+        new Evidence(MemberClocks.inOrder(told, reader), List.copyOf(members), nowMs, absent);
     List<Outage> outages = new ArrayList<>(LeaderGaps.of(evidence, leaderless));
     outages.addAll(SlowTimes.of(evidence, outages));
     outages.sort(Comparator.comparingLong(Outage::fromMs));
@@ -96,11 +115,13 @@ public final class OutageReports {
         outage.term(),
         outage.commands(),
         sentences,
-        outage.events());
+        outage.events(),
+        outage.down());
   }
 
-  /** The members and all their events, in causal order. */
-  record Evidence(List<RaftEvent> events, List<String> members) {
+  /** All events in causal order, and what the reader knows of the present. */
+  record Evidence(
+      List<RaftEvent> events, List<String> members, long nowMs, Collection<String> absent) {
     /** Returns the events of one type in an inclusive time range. */
     List<RaftEvent> of(RaftEventType type, long fromMs, long toMs) {
       return events.stream()
@@ -116,8 +137,18 @@ public final class OutageReports {
           .toList();
     }
 
-    int majority() {
-      return members.size() / 2 + 1;
+    /** Returns the voters at a time, according to the most advanced member that recorded them. */
+    VoterSets votersAt(long timeMs) {
+      List<List<String>> sets =
+          events.stream()
+              .filter(e -> e.getTimeMs() <= timeMs && !EventCodes.voters(e).isEmpty())
+              .max(
+                  Comparator.comparingLong(RaftEvent::getTerm)
+                      .thenComparingLong(RaftEvent::getCommitIndex)
+                      .thenComparingLong(RaftEvent::getTimeMs))
+              .map(EventCodes::voters)
+              .orElse(List.of(members));
+      return new VoterSets(sets, sets.get(sets.size() - 1));
     }
   }
 }

@@ -3,12 +3,23 @@ package io.vertxraft.outage;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.PauseReason;
 import io.vertxraft.RaftEvent;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 
 /** Formats numbers and causes for reports. */
 public final class Phrases {
+  private static final DateTimeFormatter CLOCK =
+      DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
+
   private Phrases() {}
+
+  /** Formats the time of day in UTC. */
+  static String clock(long timeMs) {
+    return CLOCK.format(Instant.ofEpochMilli(timeMs));
+  }
 
   /** Formats a duration, such as {@code 640 ms}, {@code 6.2 s}, {@code 4 min} or {@code 2 days}. */
   public static String duration(long ms) {

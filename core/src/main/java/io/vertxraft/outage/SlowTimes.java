@@ -5,6 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftEventType;
 import io.vertxraft.RaftStage;
+import io.vertxraft.impl.quorum.VoterSets;
 import io.vertxraft.outage.Outage.Commands;
 import io.vertxraft.outage.Outage.Kind;
 import io.vertxraft.outage.OutageReports.Evidence;
@@ -155,13 +156,14 @@ final class SlowTimes {
     }
     // The leader waits only for the fastest quorum, so followers matter only if too many are slow.
     List<Cause> ofOthers = new ArrayList<>();
-    for (String member : evidence.members()) {
+    VoterSets voters = evidence.votersAt(span.fromMs());
+    for (String member : voters.voters()) {
       Cause found = member.equals(leader) ? null : ofMember(member, span);
       if (found != null) {
         ofOthers.add(found);
       }
     }
-    int spare = evidence.members().size() - evidence.majority();
+    int spare = voters.tally(voters.voters()).spare();
     if (ofOthers.size() > spare) {
       return ofOthers.get(0);
     }

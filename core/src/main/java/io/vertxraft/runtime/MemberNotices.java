@@ -101,6 +101,8 @@ final class MemberNotices {
       if (changed.role() == RoleKind.CANDIDATE) {
         // Only an election that the previous leader initiates skips the pre-vote.
         event.setDetails(EventCodes.election(role == RoleKind.FOLLOWER));
+      } else if (changed.role() == RoleKind.LEADER) {
+        event.setDetails(EventCodes.victory(health.votes(changed.term())));
       }
       role = changed.role();
       events.publish(event.setTerm(changed.term()).setRole(StatusBuilder.role(changed.role())));

@@ -26,6 +26,7 @@ import io.vertxraft.protocol.SnapshotReply;
 import io.vertxraft.protocol.SnapshotRequest;
 import io.vertxraft.protocol.StatusReply;
 import io.vertxraft.protocol.StatusRequest;
+import io.vertxraft.protocol.VoteReply;
 import io.vertxraft.runtime.apply.Applier;
 import io.vertxraft.runtime.command.CommandEncoder;
 import io.vertxraft.runtime.command.ForwardReplies;
@@ -99,6 +100,9 @@ final class MessageReceiver {
   void receive(String from, Origin origin, Message message) {
     if (peers != null && handshake.admits(from, origin, message)) {
       health.heard(from, origin);
+      if (message instanceof VoteReply vote) {
+        health.voteReceived(from, vote);
+      }
       identity.heard(origin, message);
       dispatch(from, origin, message);
     }

@@ -23,6 +23,12 @@ public interface EventStore {
   /** Appends a record, best effort. Returns immediately and does not report failures. */
   void append(byte[] event);
 
-  /** Returns the stored records, oldest first. Never fails. */
+  /**
+   * Replaces the mark, a small record that a member rewrites every few seconds to show that it is
+   * running. Best effort, like {@link #append}. By default it is discarded.
+   */
+  default void mark(byte[] record) {}
+
+  /** Returns the stored records, oldest first, and then the mark. Never fails. */
   Future<List<byte[]>> read();
 }

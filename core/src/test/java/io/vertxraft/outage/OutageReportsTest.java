@@ -6,6 +6,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftEventType;
 import io.vertxraft.RaftRole;
+import io.vertxraft.impl.event.EventCodes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -136,6 +137,67 @@ class OutageReportsTest {
         .isEqualTo(
             "No writes for 22 s: n1, the leader of term 1, lost its quorum: n2 was killed"
                 + " or crashed; n3 was killed or crashed");
+  }
+
+  @Test
+  void aReportUsesTheMembershipOfItsTime() {
+    leads(10_000, "n1", 1, "n2", "n3");
+    events.forEach(event -> EventCodes.addVoters(event, MEMBERS, List.of()));
+    add(101_000, "n1", 1, RaftEventType.LEADER_CHANGED).setDurationMs(1_000);
+    add(120_000, "n2", 1, RaftEventType.STARTED);
+    add(121_000, "n3", 1, RaftEventType.STARTED);
+    leads(122_000, "n2", 2, "n1", "n3");
+    String text = reports().get(0).text();
+    List<String> later = List.of("n1", "n3", "n4");
+    EventCodes.addVoters(add(200_000, "n1", 2, RaftEventType.MEMBERSHIP_CHANGED), later, List.of());
+
+    Outage outage = OutageReports.of(events, later, "n1", START + 300_000).get(0);
+    assertThat(outage.text()).isEqualTo(text);
+    assertThat(outage.down()).containsExactly("n2", "n3");
+  }
+
+  @Test
+  void anOutageOfAllNodesIsDatedByTheirLastAliveTimes() {
+    leads(10_000, "n1", 1, "n2", "n3");
+    add(120_000, "n2", 1, RaftEventType.STARTED).setDurationMs(21_000);
+    add(121_000, "n1", 1, RaftEventType.STARTED).setDurationMs(22_500);
+    leads(122_000, "n2", 2, "n1");
+    assertThat(reports().get(0).cause())
+        .as("n3 may have kept running")
+        .isEqualTo(OutageCause.ENDED);
+
+    add(130_000, "n3", 1, RaftEventType.STARTED).setDurationMs(30_000);
+    assertThat(reports()).hasSize(1);
+    assertThat(reports().get(0).headline())
+        .isEqualTo("No writes for 22 s: all nodes were down from about 17:21:40 to 17:22:00 UTC");
+  }
+
+  @Test
+  void aSecondFailureThatPreventsTheElectionIsNamed() {
+    leads(10_000, "n3", 1, "n1", "n2");
+    loses(101_000, "n1", 1, "n3", 1_000);
+    Outage ongoing =
+        OutageReports.of(events, MEMBERS, "n1", START + 101_500, true, List.of("n2", "n3")).get(0);
+    assertThat(ongoing.down()).containsExactly("n3", "n2");
+
+    add(170_000, "n2", 1, RaftEventType.STARTED);
+    add(172_000, "n3", 1, RaftEventType.STARTED);
+    leads(173_000, "n1", 2, "n2");
+    assertThat(reports().get(0).headline())
+        .isEqualTo(
+            "No writes for 73 s: the quorum was lost: n3, the leader of term 1, was killed or"
+                + " crashed; n2 was killed or crashed");
+  }
+
+  @Test
+  void aVoteAfterTheWinIsNotNamed() {
+    fallsSilent();
+    leads(101_300, "n2", 2, "n1");
+    events.stream()
+        .filter(event -> event.getRole() == RaftRole.LEADER && event.getTerm() == 2)
+        .forEach(event -> event.setDetails(EventCodes.victory(List.of("n1"))));
+    add(104_000, "n3", 2, RaftEventType.VOTED).setPeerId("n2");
+    assertThat(reports().get(0).text()).contains("n2 won term 2 with the vote of n1.");
   }
 
   @Test

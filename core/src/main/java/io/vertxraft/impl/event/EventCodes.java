@@ -1,7 +1,11 @@
 package io.vertxraft.impl.event;
 
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftEvent;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -13,7 +17,50 @@ public final class EventCodes {
   private static final String PLANNED = "planned";
   private static final String CONNECTION_REFUSED = "connectionRefused";
 
+  private static final String VOTERS = "voters";
+  private static final String OUTGOING_VOTERS = "outgoingVoters";
+  private static final String VOTES = "votes";
+
   private EventCodes() {}
+
+  /** Adds the voters in force to an event's details. */
+  public static void addVoters(
+      RaftEvent event, Collection<String> voters, Collection<String> outgoing) {
+    JsonObject details = event.getDetails() == null ? new JsonObject() : event.getDetails();
+    details.put(VOTERS, new JsonArray(List.copyOf(voters)));
+    if (!outgoing.isEmpty()) {
+      details.put(OUTGOING_VOTERS, new JsonArray(List.copyOf(outgoing)));
+    }
+    event.setDetails(details);
+  }
+
+  /** Returns the voter sets that an event records, the outgoing one first; empty if none. */
+  public static List<List<String>> voters(RaftEvent event) {
+    List<List<String>> sets = new ArrayList<>();
+    for (String key : List.of(OUTGOING_VOTERS, VOTERS)) {
+      List<String> ids = ids(event, key);
+      if (ids != null && !ids.isEmpty()) {
+        sets.add(ids);
+      }
+    }
+    return sets;
+  }
+
+  /** Returns the details of a won election: the other members whose votes decided it. */
+  public static JsonObject victory(Collection<String> votes) {
+    return new JsonObject().put(VOTES, new JsonArray(List.copyOf(votes)));
+  }
+
+  /** Returns the votes that a winner's event records, or null if it records none. */
+  public static List<String> votes(RaftEvent event) {
+    return ids(event, VOTES);
+  }
+
+  private static List<String> ids(RaftEvent event, String key) {
+    return code(event, key) instanceof JsonArray ids
+        ? ids.stream().map(String::valueOf).toList()
+        : null;
+  }
 
   /** Returns the details of a change to the candidate role. */
   public static JsonObject election(boolean planned) {

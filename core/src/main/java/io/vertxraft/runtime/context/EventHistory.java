@@ -33,6 +33,7 @@ public final class EventHistory {
           RaftEventType.SNAPSHOT_DOWNLOADING,
           RaftEventType.LOG_COMPACTED);
 
+  private static final String ALIVE_MS = "aliveMs";
   private static final int EVENTS_MAX = 2_000;
   private static final int RECENT_MAX = 40;
   private static final int CAUSE_CHARS_MAX = 300;
@@ -51,6 +52,14 @@ public final class EventHistory {
   /** Events by the id of the member that published them, and by number. */
   private final Map<String, TreeMap<Long, RaftEvent>> events = new TreeMap<>();
 
+  private boolean loaded;
+
+  /** When the member was last known to be running before its start; 0 if unknown. */
+  private long aliveMs;
+
+  /** The start, while it waits for the stored events to reveal the downtime. */
+  private RaftEvent start;
+
   private int count;
   private long lastNumber;
 
@@ -63,11 +72,33 @@ public final class EventHistory {
   private void takeStored(List<byte[]> records) {
     for (byte[] record : records) {
       try {
-        take(new JsonObject(Buffer.buffer(record)), false);
+        JsonObject json = new JsonObject(Buffer.buffer(record));
+        if (json.getValue(ALIVE_MS) instanceof Number markedMs) {
+          aliveMs = markedMs.longValue();
+        } else {
+          take(json, false);
+        }
       } catch (DecodeException e) {
         LOG.log(Logger.Level.DEBUG, "an event in the storage of {0} cannot be read", nodeId);
       }
     }
+    loaded = true;
+    if (start != null) {
+      storeStart();
+    }
+  }
+
+  private void storeStart() {
+    Map.Entry<Long, RaftEvent> last = events.get(nodeId).lowerEntry(start.getNumber());
+    long lastMs = Math.max(aliveMs, last == null ? 0 : last.getValue().getTimeMs());
+    start.setDurationMs(lastMs == 0 ? 0 : Math.max(0, start.getTimeMs() - lastMs));
+    store.append(start.toJson().toBuffer().getBytes());
+    start = null;
+  }
+
+  /** Persists the time at which the member is running. */
+  void markAlive(long timeMs) {
+    store.mark(new JsonObject().put(ALIVE_MS, timeMs).toBuffer().getBytes());
   }
 
   /** Numbers a local event, and records it unless it is routine. */
@@ -75,6 +106,14 @@ public final class EventHistory {
     lastNumber = Math.max(lastNumber + 1, event.getTimeMs() * NUMBERS_PER_MS);
     event.setNumber(lastNumber);
     if (LEFT_OUT.contains(event.getType())) {
+      return;
+    }
+    if (event.getType() == RaftEventType.STARTED) {
+      start = new RaftEvent(event.toJson());
+      put(start);
+      if (loaded) {
+        storeStart();
+      }
       return;
     }
     String cause = event.getCause();
@@ -133,6 +172,10 @@ public final class EventHistory {
   /** Returns this member's latest events for its peers, oldest first. */
   public JsonArray recent() {
     JsonArray recent = new JsonArray();
+    if (start != null) {
+      // Peers keep the first version of an event, so wait until the start is complete.
+      return recent;
+    }
     TreeMap<Long, RaftEvent> own = events.getOrDefault(nodeId, new TreeMap<>());
     own.descendingMap().values().stream()
         .limit(RECENT_MAX)

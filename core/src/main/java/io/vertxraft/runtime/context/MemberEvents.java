@@ -4,6 +4,7 @@ import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftEventType;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.impl.event.EventCodes;
 import io.vertxraft.spi.RaftScheduler;
 
 /** Publishes a member's events, each with the member's current term, role and leader. */
@@ -38,8 +39,18 @@ public final class MemberEvents {
   }
 
   public void publish(RaftEvent event) {
+    if (event.getType() == RaftEventType.LEADER_CHANGED
+        || event.getType() == RaftEventType.MEMBERSHIP_CHANGED) {
+      // Outage reports need the membership of the time, not that of the reader.
+      EventCodes.addVoters(event, core.configuration().voters(), core.configuration().outgoing());
+    }
     history.add(event);
     hub.publish(event);
+  }
+
+  /** Records that the member is running, so that it can tell its downtime after a crash. */
+  public void markAlive() {
+    history.markAlive(scheduler.wallMillis());
   }
 
   public RaftEvent event(RaftEventType type, String peer, String cause) {

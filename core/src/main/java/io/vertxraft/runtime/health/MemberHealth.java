@@ -6,7 +6,9 @@ import io.vertxraft.RaftStatus;
 import io.vertxraft.StateMachine;
 import io.vertxraft.consensus.PeerTroubles;
 import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.consensus.RoleKind;
 import io.vertxraft.protocol.Origin;
+import io.vertxraft.protocol.VoteReply;
 import io.vertxraft.runtime.command.PendingProposals;
 import io.vertxraft.runtime.context.MemberEvents;
 import io.vertxraft.runtime.context.StageMeter;
@@ -16,6 +18,8 @@ import io.vertxraft.spi.RaftScheduler;
 import io.vertxraft.spi.Room;
 import io.vertxraft.spi.Transport;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
 /** The entry point to a member's health monitoring. Confined to the node's context. */
@@ -30,6 +34,8 @@ public final class MemberHealth {
   private final MemberMonitor monitor;
   private final MemberVitals vitals;
   private final LeaderLoss leaderLoss;
+  private final Set<String> votes = new TreeSet<>();
+  private long votesTerm;
 
   public MemberHealth(
       RaftOptions options,
@@ -81,6 +87,22 @@ public final class MemberHealth {
   /** Records an admitted message from a peer. */
   public void heard(String from, Origin origin) {
     monitor.heard(from, origin);
+  }
+
+  /** Records a vote before the consensus core counts it. Votes after the win are ignored. */
+  public void voteReceived(String from, VoteReply reply) {
+    if (reply.granted() && reply.term() == core.term() && core.roleKind() == RoleKind.CANDIDATE) {
+      if (votesTerm != reply.term()) {
+        votes.clear();
+        votesTerm = reply.term();
+      }
+      votes.add(from);
+    }
+  }
+
+  /** Returns the other members whose votes this member received as a candidate in a term. */
+  public List<String> votes(long term) {
+    return term == votesTerm ? List.copyOf(votes) : List.of();
   }
 
   /** Returns the ids of non-members that have recently sent messages. */

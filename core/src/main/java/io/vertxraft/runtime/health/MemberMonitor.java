@@ -156,22 +156,22 @@ final class MemberMonitor {
   }
 
   /**
-   * Returns the milliseconds since this member was last in contact with a majority, counting
-   * itself, or -1 if it never was.
+   * Returns the milliseconds since this member was last in contact with a quorum, counting itself,
+   * or -1 if it never was.
    */
   long majorityHeardAgeMs() {
     long now = scheduler.nanoTime();
-    List<Long> ages = new ArrayList<>();
-    int members = members().size();
-    for (Member member : members()) {
-      long ageMs =
-          member.getNodeId().equals(core.nodeId())
-              ? 0
-              : contacts.heardAgeMs(member.getNodeId(), now);
-      ages.add(ageMs < 0 ? Long.MAX_VALUE : ageMs);
+    if (core.configuration().voters().isEmpty()) {
+      return 0;
     }
-    ages.sort(null);
-    long ageMs = members == 0 ? 0 : ages.get(members / 2);
+    // Negated, because the quorum's value is the largest that a majority has reached.
+    long ageMs =
+        -Quorum.reachedValue(
+            core.configuration(),
+            id -> {
+              long heardMs = id.equals(core.nodeId()) ? 0 : contacts.heardAgeMs(id, now);
+              return heardMs < 0 ? -Long.MAX_VALUE : -heardMs;
+            });
     return ageMs == Long.MAX_VALUE ? -1 : ageMs;
   }
 
@@ -243,7 +243,7 @@ final class MemberMonitor {
       if (id.equals(core.nodeId())
           || contacts.hasHeard(id, HEARD_TIMEOUTS * electionTimeoutNanos(), now)) {
         heard.add(member);
-      } else {
+      } else if (core.configuration().isVoter(id)) {
         String trouble = contacts.trouble(id);
         silent.add(trouble == null ? id : id + " (" + trouble + ")");
       }
@@ -275,7 +275,7 @@ final class MemberMonitor {
       return format(
           "no contact with %s, and an election needs a majority of %d members; %s %s",
           String.join(", ", silent),
-          members().size(),
+          configuration.voters().size(),
           "start them or check their connectivity to",
           core.nodeId());
     }

@@ -38,6 +38,9 @@ final class MemberVitals implements StageMeter.PaceListener {
 
   private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  /** The last-alive time is persisted at every so many checks. */
+  private static final int LOOKS_PER_MARK = 2;
+
   private final RaftScheduler scheduler;
   private final MemberEvents events;
 
@@ -47,6 +50,7 @@ final class MemberVitals implements StageMeter.PaceListener {
   private final List<Pause> gathered = new ArrayList<>();
   private List<MemberHealth.Stage> stages = List.of();
   private RaftScheduler.Timer timer;
+  private long looks;
   private long toldAt;
   private boolean told;
 
@@ -80,6 +84,9 @@ final class MemberVitals implements StageMeter.PaceListener {
 
   private void look() {
     long now = scheduler.nanoTime();
+    if (++looks % LOOKS_PER_MARK == 0) {
+      events.markAlive();
+    }
     stages.forEach(stage -> stage.look(now, this));
     if (!gathered.isEmpty() && now - toldAt >= GATHER_NANOS) {
       tellPauses(now);

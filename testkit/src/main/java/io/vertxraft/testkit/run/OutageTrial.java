@@ -2,11 +2,14 @@ package io.vertxraft.testkit.run;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.Member;
+import io.vertxraft.MembershipChange;
 import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.outage.Outage;
 import io.vertxraft.outage.OutageCause;
 import io.vertxraft.outage.OutageReports;
+import io.vertxraft.outage.OutageSentence;
 import io.vertxraft.testkit.sim.NodeClock;
 import io.vertxraft.testkit.sim.SimMachine;
 import io.vertxraft.testkit.sim.SimRandom;
@@ -17,8 +20,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Tests outage reports: injects one fault into a simulated group, lets the members exchange their
- * events, and compares their reports with the fault. The same seed reproduces the same trial.
+ * Tests outage reports: injects a fault into a simulated group, which may have a learner or a
+ * pending membership change and may grow afterwards, lets the members exchange their events, and
+ * compares their reports with the fault. The same seed reproduces the same trial.
  */
 public final class OutageTrial {
   /** The injected fault. */
@@ -56,7 +60,11 @@ public final class OutageTrial {
     /** A follower's disk stalls. */
     STALL_FOLLOWER(null),
     /** No fault. */
-    NOTHING(null);
+    NOTHING(null),
+    /** The leader is killed, with so many followers that the rest cannot elect another. */
+    KILL_LEADER_AND_FOLLOWERS(OutageCause.ENDED),
+    /** All nodes are killed. */
+    KILL_ALL(OutageCause.ALL_DOWN);
 
     private final OutageCause cause;
 
@@ -64,9 +72,25 @@ public final class OutageTrial {
       this.cause = cause;
     }
 
+    private boolean losesQuorum() {
+      return this == KILL_MAJORITY || this == KILL_LEADER_AND_FOLLOWERS || this == KILL_ALL;
+    }
+
     private boolean isSlowness() {
       return this == STUTTER || this == SLOW_DISK;
     }
+  }
+
+  /** The role of the node beyond the initial members. */
+  public enum Setting {
+    /** It is never started. */
+    FIXED,
+    /** It is a learner. */
+    LEARNER,
+    /** It is being added, but is never started. */
+    PENDING_CHANGE,
+    /** It is added after the fault, before the reports are read. */
+    ADDED_LATER
   }
 
   /** The accuracy of the reports. */
@@ -121,28 +145,44 @@ public final class OutageTrial {
   /** A leader with a stalled disk keeps committing for a while on its followers' writes. */
   private static final long STALL_ERROR_MS_MAX = 1_500;
 
+  /** Members persist their last-alive time every two seconds. */
+  private static final long ALIVE_ERROR_MS_MAX = 2_200;
+
   private final long seed;
   private final SimCluster cluster;
   private final SimRandom random;
   private final Deed deed;
+  private final Setting setting;
+  private final List<SimNode> voters;
+  private final SimNode extra;
   private SimNode victim;
   private final Set<String> struck = new TreeSet<>();
   private long struckMs;
   private long servedMs;
   private final List<RaftEvent> events = new ArrayList<>();
 
-  private OutageTrial(long seed) {
+  private OutageTrial(long seed, Deed deed, Setting setting) {
     this.seed = seed;
-    // Mostly three members.
+    // Mostly three voters.
     int size = seed % 4 == 3 ? 5 : 3;
-    this.cluster = new SimCluster(seed, size, new RaftOptions());
+    this.cluster = new SimCluster(seed, size + 1, size, new RaftOptions());
+    this.voters = cluster.nodes().subList(0, size);
+    this.extra = cluster.nodes().get(size);
     this.random = cluster.world().loop().random("outage");
-    this.deed = Deed.values()[(int) random.below(Deed.values().length)];
+    this.deed = deed == null ? Deed.values()[(int) random.below(Deed.values().length)] : deed;
+    this.setting =
+        setting == null ? Setting.values()[(int) random.below(Setting.values().length)] : setting;
   }
 
-  /** Runs the trial for a seed. */
+  /** Runs the trial for a seed, which chooses the fault and the setting. */
   public static Verdict run(long seed) {
-    return new OutageTrial(seed).run();
+    return new OutageTrial(seed, null, null).run();
+  }
+
+  /** Runs a trial with the given fault and setting. */
+  public static Verdict run(long seed, Deed deed, Setting setting) {
+    return new OutageTrial(seed, Objects.requireNonNull(deed), Objects.requireNonNull(setting))
+        .run();
   }
 
   private Verdict run() {
@@ -150,13 +190,17 @@ public final class OutageTrial {
     for (SimNode node : cluster.nodes().subList(1, cluster.nodes().size())) {
       node.machine().clock().jumpWall(random.below(4_000) - 2_000);
     }
-    cluster.bootAll();
+    voters.forEach(cluster::boot);
+    cluster.serveFrom(voters.stream().map(SimNode::nodeId).toList());
+    if (setting == Setting.LEARNER || setting == Setting.PENDING_CHANGE) {
+      addExtra();
+    }
     cluster.clients().start(30);
     cluster.run(SETTLE_MS + random.below(3_000));
     SimNode leader = cluster.leader();
     victim = leader;
     if (deed.name().endsWith("FOLLOWER")) {
-      List<SimNode> followers = new ArrayList<>(cluster.nodes());
+      List<SimNode> followers = new ArrayList<>(voters);
       followers.remove(leader);
       victim = followers.get((int) random.below(followers.size()));
     }
@@ -168,7 +212,30 @@ public final class OutageTrial {
     watch(term, ms);
     mend();
     cluster.run(REST_MS);
+    if (setting == Setting.ADDED_LATER) {
+      addExtra();
+    }
     return judge();
+  }
+
+  private void addExtra() {
+    if (setting != Setting.PENDING_CHANGE) {
+      cluster.boot(extra);
+    }
+    cluster.runUntil(this::isServing, REST_MS);
+    Member member = new Member(extra.nodeId(), "sim", cluster.nodes().size());
+    MembershipChange change = new MembershipChange();
+    cluster
+        .leader()
+        .runtime()
+        .changeMembership(
+            setting == Setting.LEARNER ? change.addLearner(member) : change.add(member));
+    cluster.run(2_000);
+  }
+
+  private boolean isServing() {
+    SimNode leader = cluster.leader();
+    return leader != null && leader.runtime().core().isReady();
   }
 
   private void strike(SimNode node, long ms) {
@@ -186,15 +253,27 @@ public final class OutageTrial {
       case HAND_OVER -> node.runtime().transferLeadership();
       case KILL_MAJORITY -> {
         struck.clear();
-        int left = cluster.nodes().size() / 2;
-        for (SimNode follower : cluster.nodes()) {
-          if (follower != node && struck.size() < cluster.nodes().size() - left) {
-            follower.machine().kill();
-            struck.add(follower.nodeId());
-          }
-        }
+        killFollowers(node);
+      }
+      case KILL_LEADER_AND_FOLLOWERS -> {
+        machine.kill();
+        killFollowers(node);
+      }
+      case KILL_ALL -> {
+        cluster.nodes().stream().filter(SimNode::isRunning).forEach(one -> one.machine().kill());
+        voters.forEach(voter -> struck.add(voter.nodeId()));
       }
       case STUTTER, NOTHING -> {}
+    }
+  }
+
+  /** Kills followers until a majority of the voters is down. */
+  private void killFollowers(SimNode leader) {
+    for (SimNode follower : voters) {
+      if (follower != leader && struck.size() <= voters.size() / 2) {
+        follower.machine().kill();
+        struck.add(follower.nodeId());
+      }
     }
   }
 
@@ -218,12 +297,14 @@ public final class OutageTrial {
     cluster.network().healAll();
     victim.machine().disk().latencyFactor(1);
     victim.machine().disk().freeSpace();
-    cluster.nodes().forEach(cluster::restart);
+    voters.forEach(cluster::restart);
+    if (setting == Setting.LEARNER) {
+      cluster.restart(extra);
+    }
     // A leader that lost its majority can only serve again now.
-    for (int i = 0; deed == Deed.KILL_MAJORITY && servedMs == 0 && i < 1_000; i++) {
+    for (int i = 0; deed.losesQuorum() && servedMs == 0 && i < 1_000; i++) {
       cluster.run(10);
-      SimNode leader = cluster.leader();
-      if (leader != null && leader.runtime().core().isReady()) {
+      if (isServing()) {
         servedMs = cluster.world().loop().nowNanos() / NANOS_PER_MS;
       }
     }
@@ -274,9 +355,23 @@ public final class OutageTrial {
       return verdict(Judgement.WRONG, "the cause is " + deed.cause, reports);
     }
     if (report.kind() == Outage.Kind.NO_LEADER) {
+      if (!struck.containsAll(report.down()) || report.headline().contains(extra.nodeId())) {
+        return verdict(Judgement.INNOCENT_BLAMED, "only " + struck + " were down", reports);
+      }
+      if (!report.down().containsAll(struck)) {
+        return verdict(Judgement.WRONG, struck + " were down", reports);
+      }
+      if (deed == Deed.FREEZE && namesVoteOf(victim, report)) {
+        return verdict(Judgement.WRONG, "the paused leader did not vote in time", reports);
+      }
       long from = report.fromMs() - NodeClock.WALL_START_MS - struckMs;
       long to = report.toMs() - NodeClock.WALL_START_MS - servedMs;
-      long errorMax = deed == Deed.STALL_DISK ? STALL_ERROR_MS_MAX : TIME_ERROR_MS_MAX;
+      long errorMax =
+          switch (deed) {
+            case STALL_DISK -> STALL_ERROR_MS_MAX;
+            case KILL_ALL -> ALIVE_ERROR_MS_MAX;
+            default -> TIME_ERROR_MS_MAX;
+          };
       if (Math.abs(from) > errorMax || Math.abs(to) > TIME_ERROR_MS_MAX) {
         return verdict(
             Judgement.WRONG,
@@ -287,6 +382,12 @@ public final class OutageTrial {
     return verdict(Judgement.RIGHT, "as it was", reports);
   }
 
+  private static boolean namesVoteOf(SimNode node, Outage report) {
+    return report.sentences().stream()
+        .map(OutageSentence::text)
+        .anyMatch(text -> text.matches(".* with the votes? of .*" + node.nodeId() + ".*"));
+  }
+
   private Verdict verdict(Judgement judgement, String why, List<Outage> reports) {
     return new Verdict(
         seed,
@@ -294,7 +395,7 @@ public final class OutageTrial {
         Objects.toString(victim.nodeId()),
         Math.max(0, servedMs - struckMs),
         judgement,
-        why,
+        why + " (" + setting + ")",
         reports,
         List.copyOf(events));
   }

@@ -23,7 +23,7 @@ import java.util.zip.CRC32C;
 /**
  * Stores a member's event history in two alternating files: when one is full, the older one is
  * overwritten. Each has a header (magic and version, then a generation number) and records (length,
- * CRC32C, bytes).
+ * CRC32C, bytes). A third file of the same format holds the mark.
  *
  * <p>Nothing is synced, so events survive a process crash, but a power failure may lose the newest.
  * One background thread serves all groups of the process. Events are dropped if writing fails, disk
@@ -57,6 +57,7 @@ public final class EventFiles implements EventStore {
 
   private final Path directory;
   private final List<Path> files;
+  private final Path markFile;
   private final int fileBytesMax;
   private final Executor context;
   private final BooleanSupplier isDiskSpaceLow;
@@ -85,6 +86,7 @@ public final class EventFiles implements EventStore {
   EventFiles(Path home, int group, int bytesMax, Executor context, BooleanSupplier isDiskSpaceLow) {
     this.directory = home.resolve("events");
     this.files = List.of(directory.resolve(group + ".a"), directory.resolve(group + ".b"));
+    this.markFile = directory.resolve(group + ".mark");
     this.fileBytesMax = bytesMax / 2;
     this.context = context;
     this.isDiskSpaceLow = isDiskSpaceLow;
@@ -102,6 +104,34 @@ public final class EventFiles implements EventStore {
       LOG.log(
           System.Logger.Level.DEBUG,
           "the disk is too slow for the event history: dropping an event");
+    }
+  }
+
+  @Override
+  public void mark(byte[] record) {
+    // The marks of many groups must not crowd events out of the queue.
+    if (isDiskSpaceLow.getAsBoolean() || WRITER.getQueue().size() > WAITING_MAX / 2) {
+      return;
+    }
+    try {
+      WRITER.execute(() -> writeMark(record));
+    } catch (RejectedExecutionException e) {
+      leftOut(e);
+    }
+  }
+
+  /** Overwrites in place, because a crash after a truncation would leave no mark. */
+  private void writeMark(byte[] record) {
+    ByteBuffer bytes = ByteBuffer.allocate(HEADER_BYTES + RECORD_HEADER_BYTES + record.length);
+    bytes.putInt(MAGIC_AND_VERSION).putLong(1);
+    bytes.putInt(record.length).putInt(checksum(record)).put(record).flip();
+    try (FileChannel channel =
+        FileChannel.open(markFile, StandardOpenOption.WRITE, StandardOpenOption.CREATE)) {
+      while (bytes.hasRemaining()) {
+        channel.write(bytes);
+      }
+    } catch (IOException e) {
+      leftOut(e);
     }
   }
 
@@ -127,6 +157,7 @@ public final class EventFiles implements EventStore {
       Content b = content(files.get(1));
       all.addAll((a.turn() < b.turn() ? a : b).events());
       all.addAll((a.turn() < b.turn() ? b : a).events());
+      all.addAll(content(markFile).events());
     } catch (IOException | RuntimeException e) {
       leftOut(e);
     }

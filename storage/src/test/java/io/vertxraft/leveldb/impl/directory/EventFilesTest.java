@@ -47,6 +47,16 @@ class EventFilesTest {
   }
 
   @Test
+  void onlyTheLatestMarkIsKept() throws Exception {
+    EventFiles files = open();
+    files.append(event("one"));
+    files.mark(event("a long mark"));
+    files.mark(event("mark"));
+    files.append(event("two"));
+    assertThat(read(open())).containsExactly("one", "two", "mark");
+  }
+
+  @Test
   void theOldestGoWhenThereIsNoMoreRoomForThem() throws Exception {
     EventFiles files = open();
     for (int i = 1_000; i < 1_500; i++) {

@@ -11,6 +11,7 @@ import io.vertxraft.RaftNode;
 import io.vertxraft.console.ClusterView;
 import io.vertxraft.console.MemberReport;
 import io.vertxraft.console.impl.text.Words;
+import io.vertxraft.impl.quorum.MemberVerdict;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.outage.Outage;
 import io.vertxraft.outage.OutageReports;
@@ -80,6 +81,11 @@ public final class OutageLog {
     asking = true;
     List<String> members = frame.view().voters();
     boolean leaderless = isLeaderless(frame);
+    List<String> absent =
+        frame.overview().verdict().members().stream()
+            .filter(member -> member.condition().isAbsent())
+            .map(MemberVerdict::nodeId)
+            .toList();
     Promise<List<Outage>> promise = Promise.promise();
     node.history()
         .onComplete(
@@ -89,7 +95,12 @@ public final class OutageLog {
                 List<RaftEvent> events = done.result();
                 reports =
                     OutageReports.of(
-                        events, members, node.nodeId(), System.currentTimeMillis(), leaderless);
+                        events,
+                        members,
+                        node.nodeId(),
+                        System.currentTimeMillis(),
+                        leaderless,
+                        absent);
               }
               promise.complete(reports);
             });
