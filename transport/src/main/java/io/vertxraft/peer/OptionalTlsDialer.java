@@ -8,7 +8,22 @@ import io.vertx.core.Future;
  * Tries TLS, and then plain text if the peer was reached but TLS failed. Every attempt starts with
  * TLS, because the peer may have been restarted with it.
  */
-record OptionalTlsDialer(Dialer tls, Dialer plain) implements Dialer {
+final class OptionalTlsDialer implements Dialer {
+  /**
+   * After this many timeouts or broken handshakes in a row, TLS counts as unavailable. A single one
+   * may come from a peer that is starting, and plain text would stay for as long as the connection.
+   */
+  private static final int TRANSIENT_FAILURES_MAX = 3;
+
+  private final Dialer tls;
+  private final Dialer plain;
+  private int failures;
+
+  OptionalTlsDialer(Dialer tls, Dialer plain) {
+    this.tls = tls;
+    this.plain = plain;
+  }
+
   @Override
   public void dial(FrameReader reader, Listener listener) {
     tls.dial(
@@ -24,9 +39,11 @@ record OptionalTlsDialer(Dialer tls, Dialer plain) implements Dialer {
 
           @Override
           public void ended(String reason, Ending ending) {
-            if (wasOpen || !mayConcernTls(ending)) {
+            failures = wasOpen || !mayConcernTls(ending) ? 0 : failures + 1;
+            if (failures == 0 || (ending.mayPass() && failures < TRANSIENT_FAILURES_MAX)) {
               listener.ended(reason, ending);
             } else {
+              failures = 0;
               plain.dial(reader, new Fallback(listener, reason, ending));
             }
           }
