@@ -375,7 +375,18 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
 
   @Override
   public Future<Void> setReadOnly(boolean readOnly) {
-    return calls.proposals().offer(Envelope.readOnly(readOnly), 0, 0).mapEmpty();
+    // Submitted like a command, so that it keeps its place among the caller's commands.
+    return calls
+        .proposals()
+        .offer(Envelope.readOnly(readOnly), 0, 0)
+        .recover(
+            failure ->
+                onContext(
+                    () ->
+                        life.takesPart()
+                            ? member().replicas().explain(failure, "read-only mode")
+                            : Future.failedFuture(failure)))
+        .mapEmpty();
   }
 
   @Override

@@ -151,8 +151,11 @@ public final class ReplicaChecks {
     return proposals.offer(check.toEntry(), 0, 0).map(reply -> reply.getLong(0));
   }
 
-  /** A leader of an earlier release refuses a check as a malformed request. */
-  private Future<Long> explain(Throwable failure) {
+  /**
+   * Replaces a failure if the leader runs a release that lacks {@code feature}, and has therefore
+   * refused the request as malformed. Such a release reports no replica verdict.
+   */
+  public <T> Future<T> explain(Throwable failure, String feature) {
     String leader = core.leaderId();
     if (stopped || leader == null || core.isLeader()) {
       return Future.failedFuture(failure);
@@ -160,7 +163,7 @@ public final class ReplicaChecks {
     Rejected tooOld =
         new Rejected(
             Rejected.Reason.VERSION_UNSUPPORTED,
-            format("the leader %s runs a release without replica checks: upgrade it first", leader),
+            format("the leader %s runs a release without %s: upgrade it first", leader, feature),
             leader);
     return reports
         .of(leader)
@@ -243,7 +246,7 @@ public final class ReplicaChecks {
   /** Runs a check now, and returns each member's result. */
   public Future<List<ReplicaResult>> check() {
     return append(ReplicaCheckEntry.PLAIN)
-        .recover(this::explain)
+        .recover(failure -> explain(failure, "replica checks"))
         .compose(index -> reports.collect(index, all -> false).map(all -> results(all, index)));
   }
 
