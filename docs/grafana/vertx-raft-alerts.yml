@@ -27,24 +27,57 @@ groups:
         annotations:
           summary: "{{ $labels.node }} has data of a second group named {{ $labels.group }}"
           description: "It acknowledges nothing and keeps its data. Its log names the remedy."
+      - alert: RaftGroupAbsent
+        expr: max by (cluster, group) (max_over_time(raft_term[1h])) unless max by (cluster, group) (raft_term)
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "No member of {{ $labels.group }} reports metrics"
+          description: "All members are down, or Prometheus cannot reach them."
+      - alert: RaftMetricsAbsent
+        expr: absent_over_time(raft_term[1h])
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "No Raft group has reported metrics for an hour"
+          description: "All members are down, or Prometheus does not scrape them."
+      - alert: RaftQuorumNotInSync
+        expr: min by (cluster, group) (raft_fault_tolerance < 0)
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.group }} has a leader, but no quorum that is in sync"
+          description: "Too many voters are down, far behind or unable to store entries. 'raftctl status' names them."
       - alert: RaftNoFailureLeft
-        expr: |
-          count by (cluster, group) (raft_leader_known == 1)
-            <= floor(max by (cluster, group) (raft_members) / 2) + 1
-          and max by (cluster, group) (raft_members) > 2
+        expr: max by (cluster, group) (raft_voters_up and raft_fault_tolerance == 0 and raft_voters_target > 2)
         for: 2m
         labels: {severity: critical}
         annotations:
           summary: "One more failure loses the quorum of {{ $labels.group }}"
-          description: "Only {{ $value }} members are active, the minimum for a quorum. Restore the missing members."
+          description: "Only {{ $value }} voters count, the minimum for a quorum. Restore the missing voters."
       - alert: RaftMemberMissing
         expr: |
-          count by (cluster, group) (raft_term) < max by (cluster, group) (raft_members)
+          count by (cluster, group) (raft_node_state{state=~"RUNNING|FAILED"} == 1)
+            < max by (cluster, group) (raft_members and raft_leader_known == 1)
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "A member of {{ $labels.group }} is missing"
           description: "Metrics come from {{ $value }} members only. One is down, or Prometheus cannot reach it."
+      - alert: RaftResourceHigh
+        expr: raft_resource_used_ratio >= 0.8 < 0.9
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} uses {{ $value | humanizePercentage }} of its {{ $labels.resource }}"
+          description: "Raise the limit or reduce the usage before it runs out."
+      - alert: RaftResourceCritical
+        expr: raft_resource_used_ratio >= 0.9
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.node }} uses {{ $value | humanizePercentage }} of its {{ $labels.resource }}"
+          description: "Raise the limit or reduce the usage before it runs out."
       - alert: RaftMemberStuck
         expr: raft_status_age_seconds > 30
         labels: {severity: critical}
@@ -52,10 +85,10 @@ groups:
           summary: "{{ $labels.node }} of {{ $labels.group }} has not updated its status for {{ $value | humanizeDuration }}"
           description: "Its process is running, but its event loop is blocked. Take a thread dump before restarting it."
       - alert: RaftLeaderUnsteady
-        expr: max by (cluster, group) (raft_term) - min by (cluster, group) (min_over_time(raft_term[10m])) > 5
+        expr: max by (cluster, group) (changes(raft_term[10m])) > 5
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.group }} had {{ $value }} elections within ten minutes"
+          summary: "{{ $labels.group }} had at least {{ $value }} elections within ten minutes"
           description: "Writes stall during each election. Check for process pauses, slow disks and packet loss."
       - alert: RaftMemberPaused
         expr: raft_paused_seconds > 2

@@ -3,21 +3,33 @@ rule_files:
   - ../../../../docs/grafana/vertx-raft-alerts.yml
 evaluation_interval: 5s
 tests:
-  - name: a group in good health rings nothing
-    interval: 5s
+  - name: a healthy group fires nothing
+    interval: 1m
     input_series:
-      - {series: 'raft_leader_known{cluster="shop", group="orders", node="n1"}', values: '1x200'}
-      - {series: 'raft_leader_known{cluster="shop", group="orders", node="n2"}', values: '1x200'}
-      - {series: 'raft_leader_known{cluster="shop", group="orders", node="n3"}', values: '1x200'}
-      - {series: 'raft_members{cluster="shop", group="orders", node="n1"}', values: '3x200'}
-      - {series: 'raft_term{cluster="shop", group="orders", node="n1"}', values: '7x200'}
-      - {series: 'raft_term{cluster="shop", group="orders", node="n2"}', values: '7x200'}
-      - {series: 'raft_term{cluster="shop", group="orders", node="n3"}', values: '7x200'}
+      - {series: 'raft_node_state{cluster="shop", group="orders", node="n1", state="RUNNING"}', values: '1x20'}
+      - {series: 'raft_leader_known{cluster="shop", group="orders", node="n1"}', values: '1x20'}
+      - {series: 'raft_members{cluster="shop", group="orders", node="n1"}', values: '3x20'}
+      - {series: 'raft_term{cluster="shop", group="orders", node="n1"}', values: '7x20'}
+      - {series: 'raft_node_state{cluster="shop", group="orders", node="n2", state="RUNNING"}', values: '1x20'}
+      - {series: 'raft_leader_known{cluster="shop", group="orders", node="n2"}', values: '1x20'}
+      - {series: 'raft_members{cluster="shop", group="orders", node="n2"}', values: '3x20'}
+      - {series: 'raft_term{cluster="shop", group="orders", node="n2"}', values: '7x20'}
+      - {series: 'raft_node_state{cluster="shop", group="orders", node="n3", state="RUNNING"}', values: '1x20'}
+      - {series: 'raft_leader_known{cluster="shop", group="orders", node="n3"}', values: '1x20'}
+      - {series: 'raft_members{cluster="shop", group="orders", node="n3"}', values: '3x20'}
+      - {series: 'raft_term{cluster="shop", group="orders", node="n3"}', values: '7x20'}
+      - {series: 'raft_voters_up{cluster="shop", group="orders", node="n1"}', values: '3x20'}
+      - {series: 'raft_fault_tolerance{cluster="shop", group="orders", node="n1"}', values: '1+0x20'}
+      - {series: 'raft_voters_target{cluster="shop", group="orders", node="n1"}', values: '3x20'}
+      - {series: 'raft_fault_tolerance{cluster="shop", group="orders", node="n2"}', values: 'NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN'}
     alert_rule_test:
       - {eval_time: 15m, alertname: RaftNoLeader}
       - {eval_time: 15m, alertname: RaftNoFailureLeft}
       - {eval_time: 15m, alertname: RaftMemberMissing}
       - {eval_time: 15m, alertname: RaftLeaderUnsteady}
+      - {eval_time: 15m, alertname: RaftGroupAbsent}
+      - {eval_time: 15m, alertname: RaftMetricsAbsent}
+      - {eval_time: 15m, alertname: RaftQuorumNotInSync}
 
   - name: an election of two seconds rings nothing, half a minute without a leader does
     interval: 1s
@@ -34,43 +46,186 @@ tests:
               summary: "orders has no leader: writes are unavailable"
               description: "No member of shop/orders knows a leader. The console's banner shows the cause."
 
-  - name: a member that is down is missing, and the next failure would be one too many
-    interval: 5s
+  - name: three voters and two learners, with one voter down
+    interval: 1m
     input_series:
-      - {series: 'raft_leader_known{cluster="shop", group="orders", node="n1"}', values: '1x100'}
-      - {series: 'raft_leader_known{cluster="shop", group="orders", node="n2"}', values: '1x100'}
-      - {series: 'raft_members{cluster="shop", group="orders", node="n1"}', values: '3x100'}
-      - {series: 'raft_term{cluster="shop", group="orders", node="n1"}', values: '7x100'}
-      - {series: 'raft_term{cluster="shop", group="orders", node="n2"}', values: '7x100'}
+      - {series: 'raft_node_state{cluster="shop", group="orders", node="n1", state="RUNNING"}', values: '1x20'}
+      - {series: 'raft_leader_known{cluster="shop", group="orders", node="n1"}', values: '1x20'}
+      - {series: 'raft_members{cluster="shop", group="orders", node="n1"}', values: '5x20'}
+      - {series: 'raft_term{cluster="shop", group="orders", node="n1"}', values: '7x20'}
+      - {series: 'raft_node_state{cluster="shop", group="orders", node="n2", state="RUNNING"}', values: '1x20'}
+      - {series: 'raft_leader_known{cluster="shop", group="orders", node="n2"}', values: '1x20'}
+      - {series: 'raft_members{cluster="shop", group="orders", node="n2"}', values: '5x20'}
+      - {series: 'raft_term{cluster="shop", group="orders", node="n2"}', values: '7x20'}
+      - {series: 'raft_node_state{cluster="shop", group="orders", node="r1", state="RUNNING"}', values: '1x20'}
+      - {series: 'raft_leader_known{cluster="shop", group="orders", node="r1"}', values: '1x20'}
+      - {series: 'raft_members{cluster="shop", group="orders", node="r1"}', values: '5x20'}
+      - {series: 'raft_term{cluster="shop", group="orders", node="r1"}', values: '7x20'}
+      - {series: 'raft_node_state{cluster="shop", group="orders", node="r2", state="RUNNING"}', values: '1x20'}
+      - {series: 'raft_leader_known{cluster="shop", group="orders", node="r2"}', values: '1x20'}
+      - {series: 'raft_members{cluster="shop", group="orders", node="r2"}', values: '5x20'}
+      - {series: 'raft_term{cluster="shop", group="orders", node="r2"}', values: '7x20'}
+      - {series: 'raft_voters_up{cluster="shop", group="orders", node="n1"}', values: '2x20'}
+      - {series: 'raft_fault_tolerance{cluster="shop", group="orders", node="n1"}', values: '0+0x20'}
+      - {series: 'raft_voters_target{cluster="shop", group="orders", node="n1"}', values: '3x20'}
+      - {series: 'raft_fault_tolerance{cluster="shop", group="orders", node="n2"}', values: 'NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN'}
     alert_rule_test:
-      - eval_time: 6m
+      - eval_time: 15m
+        alertname: RaftMemberMissing
+        exp_alerts:
+          - exp_labels: {cluster: shop, group: orders, severity: warning}
+            exp_annotations:
+              summary: "A member of orders is missing"
+              description: "Metrics come from 4 members only. One is down, or Prometheus cannot reach it."
+      - eval_time: 15m
+        alertname: RaftNoFailureLeft
+        exp_alerts:
+          - exp_labels: {cluster: shop, group: orders, severity: critical}
+            exp_annotations:
+              summary: "One more failure loses the quorum of orders"
+              description: "Only 2 voters count, the minimum for a quorum. Restore the missing voters."
+
+  - name: two learners that are down do not threaten the quorum
+    interval: 1m
+    input_series:
+      - {series: 'raft_node_state{cluster="shop", group="orders", node="n1", state="RUNNING"}', values: '1x20'}
+      - {series: 'raft_leader_known{cluster="shop", group="orders", node="n1"}', values: '1x20'}
+      - {series: 'raft_members{cluster="shop", group="orders", node="n1"}', values: '5x20'}
+      - {series: 'raft_term{cluster="shop", group="orders", node="n1"}', values: '7x20'}
+      - {series: 'raft_node_state{cluster="shop", group="orders", node="n2", state="RUNNING"}', values: '1x20'}
+      - {series: 'raft_leader_known{cluster="shop", group="orders", node="n2"}', values: '1x20'}
+      - {series: 'raft_members{cluster="shop", group="orders", node="n2"}', values: '5x20'}
+      - {series: 'raft_term{cluster="shop", group="orders", node="n2"}', values: '7x20'}
+      - {series: 'raft_node_state{cluster="shop", group="orders", node="n3", state="RUNNING"}', values: '1x20'}
+      - {series: 'raft_leader_known{cluster="shop", group="orders", node="n3"}', values: '1x20'}
+      - {series: 'raft_members{cluster="shop", group="orders", node="n3"}', values: '5x20'}
+      - {series: 'raft_term{cluster="shop", group="orders", node="n3"}', values: '7x20'}
+      - {series: 'raft_voters_up{cluster="shop", group="orders", node="n1"}', values: '3x20'}
+      - {series: 'raft_fault_tolerance{cluster="shop", group="orders", node="n1"}', values: '1+0x20'}
+      - {series: 'raft_voters_target{cluster="shop", group="orders", node="n1"}', values: '3x20'}
+      - {series: 'raft_fault_tolerance{cluster="shop", group="orders", node="n2"}', values: 'NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN'}
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: RaftMemberMissing
+        exp_alerts:
+          - exp_labels: {cluster: shop, group: orders, severity: warning}
+            exp_annotations:
+              summary: "A member of orders is missing"
+              description: "Metrics come from 3 members only. One is down, or Prometheus cannot reach it."
+      - {eval_time: 15m, alertname: RaftNoFailureLeft}
+
+  - name: waiting and removed nodes neither hide a missing member nor count as elections
+    interval: 1m
+    input_series:
+      - {series: 'raft_node_state{cluster="shop", group="orders", node="n1", state="RUNNING"}', values: '1x20'}
+      - {series: 'raft_leader_known{cluster="shop", group="orders", node="n1"}', values: '1x20'}
+      - {series: 'raft_members{cluster="shop", group="orders", node="n1"}', values: '3x20'}
+      - {series: 'raft_term{cluster="shop", group="orders", node="n1"}', values: '7x20'}
+      - {series: 'raft_node_state{cluster="shop", group="orders", node="n2", state="RUNNING"}', values: '1x20'}
+      - {series: 'raft_leader_known{cluster="shop", group="orders", node="n2"}', values: '1x20'}
+      - {series: 'raft_members{cluster="shop", group="orders", node="n2"}', values: '3x20'}
+      - {series: 'raft_term{cluster="shop", group="orders", node="n2"}', values: '7x20'}
+      - {series: 'raft_node_state{cluster="shop", group="orders", node="n4", state="WAITING"}', values: '1x20'}
+      - {series: 'raft_leader_known{cluster="shop", group="orders", node="n4"}', values: '0x20'}
+      - {series: 'raft_members{cluster="shop", group="orders", node="n4"}', values: '3x20'}
+      - {series: 'raft_term{cluster="shop", group="orders", node="n4"}', values: '0x20'}
+      - {series: 'raft_node_state{cluster="shop", group="orders", node="n5", state="REMOVED"}', values: '1x20'}
+      - {series: 'raft_leader_known{cluster="shop", group="orders", node="n5"}', values: '0x20'}
+      - {series: 'raft_members{cluster="shop", group="orders", node="n5"}', values: '5x20'}
+      - {series: 'raft_term{cluster="shop", group="orders", node="n5"}', values: '1x20'}
+    alert_rule_test:
+      - eval_time: 15m
         alertname: RaftMemberMissing
         exp_alerts:
           - exp_labels: {cluster: shop, group: orders, severity: warning}
             exp_annotations:
               summary: "A member of orders is missing"
               description: "Metrics come from 2 members only. One is down, or Prometheus cannot reach it."
-      - eval_time: 6m
-        alertname: RaftNoFailureLeft
+      - {eval_time: 15m, alertname: RaftLeaderUnsteady}
+
+  - name: a single voter never had a failure to spare
+    interval: 1m
+    input_series:
+      - {series: 'raft_voters_up{cluster="shop", group="orders", node="n1"}', values: '1x20'}
+      - {series: 'raft_fault_tolerance{cluster="shop", group="orders", node="n1"}', values: '0+0x20'}
+      - {series: 'raft_voters_target{cluster="shop", group="orders", node="n1"}', values: '1x20'}
+      - {series: 'raft_fault_tolerance{cluster="shop", group="orders", node="n2"}', values: 'NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN'}
+    alert_rule_test:
+      - {eval_time: 15m, alertname: RaftNoFailureLeft}
+
+  - name: a leader whose followers have full disks
+    interval: 1m
+    input_series:
+      - {series: 'raft_voters_up{cluster="shop", group="orders", node="n1"}', values: '1x20'}
+      - {series: 'raft_fault_tolerance{cluster="shop", group="orders", node="n1"}', values: '-1+0x20'}
+      - {series: 'raft_voters_target{cluster="shop", group="orders", node="n1"}', values: '3x20'}
+      - {series: 'raft_fault_tolerance{cluster="shop", group="orders", node="n2"}', values: 'NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN'}
+    alert_rule_test:
+      - {eval_time: 15m, alertname: RaftNoFailureLeft}
+      - eval_time: 15m
+        alertname: RaftQuorumNotInSync
         exp_alerts:
           - exp_labels: {cluster: shop, group: orders, severity: critical}
             exp_annotations:
-              summary: "One more failure loses the quorum of orders"
-              description: "Only 2 members are active, the minimum for a quorum. Restore the missing members."
+              summary: "orders has a leader, but no quorum that is in sync"
+              description: "Too many voters are down, far behind or unable to store entries. 'raftctl status' names them."
 
-  - name: a leader that changes each minute is unsteady, one change is not
+  - name: all members disappear
     interval: 1m
     input_series:
-      - {series: 'raft_term{cluster="shop", group="orders", node="n1"}', values: '1+1x20'}
-      - {series: 'raft_term{cluster="shop", group="stock", node="n1"}', values: '1x5 2x20'}
+      - {series: 'raft_term{cluster="shop", group="orders", node="n1"}', values: '7x5 stale'}
+    alert_rule_test:
+      - {eval_time: 5m, alertname: RaftGroupAbsent}
+      - eval_time: 8m
+        alertname: RaftGroupAbsent
+        exp_alerts:
+          - exp_labels: {cluster: shop, group: orders, severity: critical}
+            exp_annotations:
+              summary: "No member of orders reports metrics"
+              description: "All members are down, or Prometheus cannot reach them."
+      - eval_time: 75m
+        alertname: RaftMetricsAbsent
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: "No Raft group has reported metrics for an hour"
+              description: "All members are down, or Prometheus does not scrape them."
+
+  - name: frequent elections fire, and a member that catches up on its term does not
+    interval: 1m
+    input_series:
+      - {series: 'raft_term{cluster="shop", group="orders", node="n1"}', values: '1x6 2+1x7 9x5'}
+      - {series: 'raft_term{cluster="shop", group="stock", node="n1"}', values: '0x7 3 40x10'}
     alert_rule_test:
       - eval_time: 15m
         alertname: RaftLeaderUnsteady
         exp_alerts:
           - exp_labels: {cluster: shop, group: orders, severity: warning}
             exp_annotations:
-              summary: "orders had 10 elections within ten minutes"
+              summary: "orders had at least 8 elections within ten minutes"
               description: "Writes stall during each election. Check for process pauses, slow disks and packet loss."
+
+  - name: a resource raises one alert, by its level
+    interval: 1m
+    input_series:
+      - {series: 'raft_resource_used_ratio{cluster="shop", group="orders", node="n1", resource="heap"}', values: '0.85x20'}
+      - {series: 'raft_resource_used_ratio{cluster="shop", group="orders", node="n2", resource="disk"}', values: '0.95x20'}
+      - {series: 'raft_resource_used_ratio{cluster="shop", group="orders", node="n3", resource="disk"}', values: '0.79x20'}
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: RaftResourceHigh
+        exp_alerts:
+          - exp_labels: {cluster: shop, group: orders, node: n1, resource: heap, severity: warning}
+            exp_annotations:
+              summary: "n1 uses 85% of its heap"
+              description: "Raise the limit or reduce the usage before it runs out."
+      - eval_time: 15m
+        alertname: RaftResourceCritical
+        exp_alerts:
+          - exp_labels: {cluster: shop, group: orders, node: n2, resource: disk, severity: critical}
+            exp_annotations:
+              summary: "n2 uses 95% of its disk"
+              description: "Raise the limit or reduce the usage before it runs out."
 
   - name: repeated pauses raise the alert, one long GC pause does not
     interval: 10s

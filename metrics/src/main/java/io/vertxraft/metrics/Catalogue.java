@@ -9,13 +9,17 @@ import io.vertxraft.FollowerStatus;
 import io.vertxraft.LatencyStatus;
 import io.vertxraft.NodeState;
 import io.vertxraft.PeerContact;
+import io.vertxraft.ProcessStatus;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.SnapshotStatus;
 import io.vertxraft.StageStatus;
+import io.vertxraft.impl.quorum.MemberCondition;
+import io.vertxraft.impl.quorum.QuorumVerdict;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 
 /** The metric definitions, grouped by source. */
@@ -54,6 +58,16 @@ final class Catalogue {
               "raft.members",
               "Number of members in the group",
               status -> status.getMembers().size()),
+          gauge(
+              "raft.read.only",
+              "1 while the group is in read-only mode, else 0",
+              status -> flag(status.isReadOnly())),
+          gauge(
+              "raft.membership.changing",
+              "1 during a membership change, else 0",
+              status ->
+                  flag(
+                      status.getConfiguration() != null && status.getConfiguration().isChanging())),
           gauge(
               "raft.node.failed",
               "1 if this member's storage or state machine has failed, else 0",
@@ -118,6 +132,35 @@ final class Catalogue {
               "raft.elections.started",
               "Elections started by this member, excluding pre-votes",
               RaftStatus::getElectionsStarted));
+
+  /** Metrics of the group's quorum. */
+  static final List<Metric<QuorumVerdict>> QUORUM =
+      List.of(
+          gauge(
+              "raft.voters",
+              "Voters in the configuration in force",
+              verdict -> verdict.voters().voters().size()),
+          gauge(
+              "raft.voters.target",
+              "Voters once pending changes and recoveries have finished",
+              verdict -> verdict.voters().target().size()),
+          gauge("raft.learners", "Members that do not vote", verdict -> verdict.learners().size()),
+          gauge(
+              "raft.voters.up",
+              "On a leader: voters that count for the quorum now",
+              verdict -> onLeader(verdict, verdict.counted().size())),
+          gauge(
+              "raft.fault.tolerance",
+              "On a leader: how many more voters may fail; negative if no quorum is in sync",
+              verdict -> onLeader(verdict, verdict.tally().spare())));
+
+  /** The used share of each limited resource, by tag value. */
+  static final Map<String, ToDoubleFunction<ProcessStatus>> RESOURCES =
+      Map.of(
+          "heap",
+              p -> ratio(Math.min(p.getHeapLiveBytes(), p.getHeapUsedBytes()), p.getHeapMaxBytes()),
+          "disk", p -> 1 - ratio(p.getDiskFreeBytes(), p.getDiskTotalBytes()),
+          "descriptors", p -> ratio(p.getOpenFiles(), p.getOpenFilesMax()));
 
   /** Metrics of the member's snapshots. */
   static final List<Metric<SnapshotStatus>> SNAPSHOTS =
@@ -239,6 +282,40 @@ final class Catalogue {
               peer -> peer.ofFollower(f -> flag(f.getSnapshotIndex() > 0))));
 
   private Catalogue() {}
+
+  private static double onLeader(QuorumVerdict verdict, int value) {
+    return verdict.leader().isPresent() ? value : Double.NaN;
+  }
+
+  private static double ratio(long part, long whole) {
+    return part < 0 || whole <= 0 ? Double.NaN : (double) part / whole;
+  }
+
+  /** Returns the gauge for whether a member votes. */
+  static Metric<QuorumVerdict> voter(String nodeId) {
+    return gauge(
+        "raft.voter",
+        "1 if this node is a voter, else 0",
+        verdict ->
+            flag(
+                verdict.voters().voters().contains(nodeId)
+                    && verdict.state() != QuorumVerdict.State.REMOVED));
+  }
+
+  /** Returns the gauge for a follower's condition. */
+  static Metric<QuorumVerdict> followerUp(String nodeId) {
+    return gauge(
+        "raft.follower.up",
+        "On a leader: 1 if the follower is reachable, in sync and can store entries, else 0",
+        verdict ->
+            onLeader(
+                verdict,
+                flag(
+                    verdict
+                        .member(nodeId)
+                        .filter(m -> m.condition() == MemberCondition.UP)
+                        .isPresent())));
+  }
 
   /** Returns the gauge for a latency quantile, which is NaN if no batch completed recently. */
   static Metric<StageStatus> latency(ToLongFunction<LatencyStatus> quantile) {

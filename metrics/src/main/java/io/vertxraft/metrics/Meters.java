@@ -9,6 +9,7 @@ import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.vertxraft.Member;
+import io.vertxraft.NodeState;
 import io.vertxraft.RaftEventType;
 import io.vertxraft.RaftRole;
 import io.vertxraft.RaftStage;
@@ -55,6 +56,7 @@ final class Meters {
     }
     Catalogue.MEMBER.forEach(metric -> add(ofMember, metric, tags, Function.identity()));
     Catalogue.SNAPSHOTS.forEach(metric -> add(ofMember, metric, tags, RaftStatus::getSnapshots));
+    registerQuorumAndResources();
     for (RaftStage stage : RaftStage.values()) {
       Tags of = tags.and("stage", stage.name());
       Catalogue.STAGE.forEach(metric -> add(ofMember, metric, of, status -> of(status, stage)));
@@ -116,6 +118,27 @@ final class Meters {
             .register(registry));
   }
 
+  private void registerQuorumAndResources() {
+    Catalogue.QUORUM.forEach(metric -> addOfSample(ofMember, metric, tags, Sample::verdict));
+    addOfSample(ofMember, Catalogue.voter(sample.newest().getNodeId()), tags, Sample::verdict);
+    for (NodeState state : NodeState.values()) {
+      oneOf(
+          "raft.node.state",
+          "1 for this node's lifecycle state, 0 for the others",
+          "state",
+          state.name(),
+          status -> status.getState() == state);
+    }
+    Catalogue.RESOURCES.forEach(
+        (resource, used) ->
+            add(
+                ofMember,
+                Metric.gauge(
+                    "raft.resource.used.ratio", "Used share of the resource, 0 to 1", used),
+                tags.and("resource", resource),
+                RaftStatus::getProcess));
+  }
+
   void count(RaftEventType type) {
     Counter counter = events.get(type);
     if (counter != null) {
@@ -157,13 +180,19 @@ final class Meters {
     Tags of = tags.and("peer", peer);
     Catalogue.PEER.forEach(
         metric -> add(meters, metric, of, status -> new Catalogue.Peer(status, peer)));
+    addOfSample(meters, Catalogue.followerUp(peer), of, Sample::verdict);
     return meters;
   }
 
   private <T> void add(
       List<Meter> meters, Metric<T> metric, Tags of, Function<RaftStatus, T> measured) {
+    addOfSample(meters, metric, of, now -> measured.apply(now.newest()));
+  }
+
+  private <T> void addOfSample(
+      List<Meter> meters, Metric<T> metric, Tags of, Function<Sample, T> measured) {
     java.util.function.ToDoubleFunction<Sample> value =
-        now -> metric.value().applyAsDouble(measured.apply(now.newest()));
+        now -> metric.value().applyAsDouble(measured.apply(now));
     meters.add(
         switch (metric.kind()) {
           case GAUGE ->

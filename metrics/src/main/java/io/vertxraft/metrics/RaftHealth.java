@@ -14,6 +14,7 @@ import io.vertxraft.RaftRole;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.ReplicaVerdict;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /**
  * Liveness and readiness procedures for {@code vertx-health-check}.
@@ -137,6 +138,14 @@ public final class RaftHealth {
           || RaftAlarm.SECOND_GROUP.equals(alarm.getCode())) {
         return "is not ready: " + alarm.getText();
       }
+    }
+    String errors =
+        status.getContacts().stream()
+            .filter(contact -> contact.getTrouble() != null)
+            .map(contact -> format("%s (%s)", contact.getNodeId(), contact.getTrouble()))
+            .collect(Collectors.joining(", "));
+    if (!errors.isEmpty()) {
+      return "has no leader: it cannot reach " + errors;
     }
     if (status.getRoleCause() == null) {
       return "has no leader: it has just started";

@@ -45,7 +45,7 @@ public final class RaftMetrics {
       Vertx vertx, RaftNode node, RaftStatus first, MeterRegistry registry, long intervalMs) {
     this.vertx = vertx;
     this.node = node;
-    this.sample = new Sample(first);
+    this.sample = new Sample(first, new QuorumWatch(node));
     this.meters = new Meters(registry, sample);
     meters.register();
     meters.follow(first);

@@ -7,6 +7,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.json.JsonArray;
 import io.vertx.ext.healthchecks.Status;
 import io.vertxraft.NodeState;
+import io.vertxraft.PeerContact;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftRole;
@@ -103,6 +104,18 @@ class RaftHealthTest {
             true,
             false,
             "n2 has no leader: no leader was heard for 1.2 s"),
+        Arguments.of(
+            "a restarted one whose connections fail",
+            Scripted.follower()
+                .setLeaderId(null)
+                .setRecovering(true)
+                .setCommitIndex(0)
+                .setAppliedIndex(0)
+                .setContacts(
+                    List.of(new PeerContact().setNodeId("n1").setTrouble("it requires TLS"))),
+            true,
+            false,
+            "n2 has no leader: it cannot reach n1 (it requires TLS)"),
         Arguments.of(
             "one that has just begun to listen",
             Scripted.follower().setLeaderId(null),

@@ -109,6 +109,32 @@ class RaftMetricsTest {
   }
 
   @Test
+  void fault_tolerance_counts_voters_only() throws Exception {
+    RaftMetrics metrics = bind();
+    assertThat(registry.scrape())
+        .contains("raft_voters" + TAGS + " 3.0", "raft_voters_up" + TAGS + " 2.0")
+        .contains("raft_fault_tolerance" + TAGS + " 0.0", "raft_voter" + TAGS + " 1.0");
+
+    member.status = Scripted.leader().setLearners(List.of("n3"));
+    get(metrics.refresh());
+    assertThat(registry.scrape())
+        .contains("raft_voters" + TAGS + " 2.0", "raft_learners" + TAGS + " 1.0");
+
+    member.status = Scripted.follower().setNodeId("n1").setLeaderId("n2");
+    get(metrics.refresh());
+    assertThat(registry.scrape()).contains("raft_fault_tolerance" + TAGS + " NaN");
+  }
+
+  @Test
+  void a_follower_with_a_full_disk_does_not_count() throws Exception {
+    member.peers.put("n2", Scripted.follower().setStorageShortage("1 MiB is left"));
+    get(bind().refresh());
+
+    assertThat(registry.scrape())
+        .contains("raft_voters_up" + TAGS + " 1.0", "raft_fault_tolerance" + TAGS + " -1.0");
+  }
+
+  @Test
   void one_report_is_enough_for_a_whole_scrape() throws Exception {
     RaftMetrics metrics = bind();
     int before = member.questions.get();

@@ -19,11 +19,14 @@ import io.vertxraft.SnapshotStatus;
 import io.vertxraft.StageStatus;
 import java.lang.reflect.Proxy;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A member whose report and events a test writes by hand; it does nothing else. */
 final class Scripted {
   final AtomicInteger questions = new AtomicInteger();
+  final Map<String, RaftStatus> peers = new ConcurrentHashMap<>();
   volatile RaftStatus status;
   private volatile Handler<RaftEvent> observer;
   private volatile Handler<Void> whenClosed = closed -> {};
@@ -116,6 +119,10 @@ final class Scripted {
             case "status" -> {
               questions.incrementAndGet();
               return Future.succeededFuture(status);
+            }
+            case "memberStatus" -> {
+              RaftStatus peer = peers.get((String) arguments[0]);
+              return peer == null ? Future.failedFuture("no answer") : Future.succeededFuture(peer);
             }
             case "events" -> {
               return events();

@@ -56,6 +56,38 @@ class ConsoleHistoryTest {
   }
 
   @Test
+  void aTimeBeforeTheHistoryIsNoLongerRecorded() {
+    server = ConsoleServer.healthy(fast().setRecordAlways(true));
+    ConsoleServer.until(() -> overview().getLong("firstMs") != null);
+    String at = "/raft/api/v1/history?at=";
+
+    assertThat(server.get(at + 5).json().getBoolean("recorded")).isFalse();
+    assertThat(server.get(at + overview().getLong("firstMs")).json().getBoolean("recorded"))
+        .isTrue();
+  }
+
+  @Test
+  void seriesAreSelectedByRangeAndName() {
+    server = ConsoleServer.healthy(fast().setRecordAlways(true));
+    String path = "/raft/api/v1/series?range=24h&names=votersUp";
+    ConsoleServer.until(() -> server.get(path).json().getJsonArray("series").size() == 1);
+
+    assertThat(server.get(path).json().getJsonArray("series").getJsonObject(0).getJsonArray("max"))
+        .contains(3.0);
+    assertThat(server.get("/raft/api/v1/series?range=2d").status()).isEqualTo(400);
+  }
+
+  @Test
+  void safeToStopAnswersWithItsStatusCode() {
+    server = ConsoleServer.healthy(fast());
+    String path = "/raft/api/v1/safe-to-stop";
+    ConsoleServer.until(() -> server.get(path).status() == 200);
+
+    assertThat(server.get(path + "?nodes=n1,n3").status()).isEqualTo(409);
+    assertThat(server.get(path + "?nodes=n9").status()).isEqualTo(400);
+  }
+
+  @Test
   void anOutageIsSeenAgainWithItsCauseAfterItIsOver() throws Exception {
     server = ConsoleServer.healthy(fast());
     EventReader reader = server.stream("", null);

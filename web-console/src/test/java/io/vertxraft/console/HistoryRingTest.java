@@ -7,6 +7,8 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftRole;
 import io.vertxraft.console.impl.cluster.ClusterFrame;
 import io.vertxraft.console.impl.cluster.HistoryRing;
+import io.vertxraft.outage.Outage;
+import io.vertxraft.outage.OutageCause;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -131,6 +133,33 @@ class HistoryRingTest {
             Reports.leader("n2", 7),
             Reports.follower("n3", "n2", 7)),
         timeMs);
+  }
+
+  @Test
+  void framesAroundAnOutageOutliveTheOthers() {
+    HistoryRing kept = new HistoryRing(60_000, 1 << 20);
+    kept.keepAround(
+        List.of(
+            new Outage(
+                Outage.Kind.NO_LEADER,
+                100_000,
+                104_000,
+                OutageCause.UNKNOWN,
+                null,
+                "n1",
+                "n2",
+                8,
+                Outage.Commands.NONE,
+                List.of(),
+                List.of())));
+    for (long ms = 0; ms <= 400_000; ms += 4_000) {
+      kept.add(leaderless(ms));
+    }
+
+    assertThat(kept.at(101_000).timeMs()).isEqualTo(100_000);
+    assertThat(kept.after(kept.at(112_000))).isEqualTo(340_000);
+    assertThat(kept.at(200_000).timeMs()).isEqualTo(340_000);
+    kept.close();
   }
 
   private static ClusterFrame leaderless(long timeMs) {

@@ -8,6 +8,7 @@ import io.vertxraft.RaftStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Collects one round of status reports, for callers that do not sample continuously. */
 public final class StatusPoll {
@@ -21,6 +22,20 @@ public final class StatusPoll {
    * @param timeoutMs how long to wait for each response
    */
   public static Future<List<Observation>> of(RaftNode node, RaftStatus own, long timeoutMs) {
+    return peers(node, own, timeoutMs)
+        .compose(
+            peers ->
+                node.status()
+                    .timeout(timeoutMs, TimeUnit.MILLISECONDS)
+                    .otherwise(own)
+                    .map(
+                        newest ->
+                            Stream.concat(Stream.of(Observation.of(newest)), peers.stream())
+                                .toList()));
+  }
+
+  /** Polls the peers only. Never fails. */
+  public static Future<List<Observation>> peers(RaftNode node, RaftStatus own, long timeoutMs) {
     List<Future<Observation>> peers = new ArrayList<>();
     for (Member member : own.getMembers()) {
       String id = member.getNodeId();
@@ -32,14 +47,7 @@ public final class StatusPoll {
       }
     }
     Future<?> all = peers.isEmpty() ? Future.succeededFuture() : Future.join(peers);
-    return all.compose(done -> node.status().timeout(timeoutMs, TimeUnit.MILLISECONDS))
-        .otherwise(own)
-        .map(
-            newest -> {
-              List<Observation> observations = new ArrayList<>(List.of(Observation.of(newest)));
-              peers.forEach(peer -> observations.add(peer.result()));
-              return observations;
-            });
+    return all.map(done -> peers.stream().map(Future::result).toList());
   }
 
   private static Future<Observation> ask(RaftNode node, String id, long timeoutMs) {
