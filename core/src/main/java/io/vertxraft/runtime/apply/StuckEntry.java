@@ -17,10 +17,25 @@ import java.util.List;
  * @param detail the location, cause and remedy, for operators
  */
 public record StuckEntry(long index, long term, long bytes, String detail) {
+  /** Bounds the search in a chain of causes, which may have a cycle. */
+  private static final int CAUSES_MAX = 16;
+
   /** Identifies the command that failed in a non-empty batch. */
   static StuckEntry in(List<Command> batch, Throwable cause, String groupId) {
     Command first = batch.get(0);
     Command last = batch.get(batch.size() - 1);
+    OutOfMemoryError exhausted = outOfMemory(cause);
+    if (exhausted != null) {
+      // No entry is named, because the command is not at fault and must not be skipped.
+      return new StuckEntry(
+          0,
+          0,
+          0,
+          format(
+              "the process ran out of memory (%s) while the state machine of group '%s' applied log"
+                  + " index %d to %d: restart this member with more memory (-Xmx)",
+              exhausted.getMessage(), groupId, first.index(), last.index()));
+    }
     Command command = first.index() == last.index() ? first : null;
     Throwable why = cause;
     if (cause instanceof CommandFailedException failed) {
@@ -64,5 +79,16 @@ public record StuckEntry(long index, long term, long bytes, String detail) {
                 + " %d, %d bytes): %s; fix the state machine and restart this member, or have all"
                 + " members skip the command: raftctl log skip, or RaftNode.skipEntry(%2$d, %3$d)",
             groupId, command.index(), command.term(), command.payloadBytes(), reason));
+  }
+
+  private static OutOfMemoryError outOfMemory(Throwable failure) {
+    Throwable cause = failure;
+    for (int depth = 0; cause != null && depth < CAUSES_MAX; depth++) {
+      if (cause instanceof OutOfMemoryError exhausted) {
+        return exhausted;
+      }
+      cause = cause.getCause();
+    }
+    return null;
   }
 }
