@@ -132,7 +132,7 @@ final class KvSnapshotLoad {
           String.format(Locale.ROOT, "the key '%s' comes after '%s'", key, lastKey));
     }
     int valueAt = keyEnd + 20;
-    byte[] value = rest.getBytes(valueAt, valueAt + rest.getInt(keyEnd + 16));
+    Buffer value = rest.slice(valueAt, valueAt + rest.getInt(keyEnd + 16));
     Entry entry = Entry.of(key, value, rest.getLong(keyEnd), rest.getLong(keyEnd + 8));
     state = state.with(key, null, entry);
     lastKey = key;

@@ -95,8 +95,8 @@ final class KvSnapshotSave {
         .appendBytes(key.utf8())
         .appendLong(entry.index())
         .appendLong(entry.term())
-        .appendInt(entry.value().length)
-        .appendBytes(entry.value());
+        .appendInt(entry.length());
+    entry.appendTo(slice);
   }
 
   /** Releases the state immediately, and the rest in the next turn. */

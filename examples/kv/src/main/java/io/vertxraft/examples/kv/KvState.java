@@ -1,5 +1,6 @@
 package io.vertxraft.examples.kv;
 
+import io.vertx.core.buffer.Buffer;
 import java.util.zip.CRC32C;
 import org.pcollections.TreePMap;
 
@@ -18,22 +19,63 @@ record KvState(TreePMap<KvKey, Entry> entries, long bytes, long checksum) {
   /**
    * A value, and the log index and term of the write that gave it. Never modified.
    *
+   * <p>A long value is stored in chunks. G1 gives an array of half a region or more whole regions
+   * of its own, so a single array could take twice its accounted size.
+   *
+   * @param head the first chunk
+   * @param tail the other chunks
    * @param hash covers the key and the other components; kept so that a value is hashed only once
    */
-  record Entry(byte[] value, long index, long term, long hash) {
+  record Entry(byte[] head, byte[][] tail, long index, long term, long hash) {
+    /** A small fraction of the smallest G1 region, so that little of each region stays unused. */
+    static final int CHUNK_BYTES = 16 * 1024;
+
+    private static final byte[][] NO_CHUNKS = {};
+
     /**
-     * Creates an entry. Members of different releases compare the hash, so changing its definition
-     * requires a new application version.
+     * Creates an entry with a copy of the value. Members of different releases compare the hash, so
+     * changing its definition requires a new application version.
      */
-    static Entry of(KvKey key, byte[] value, long index, long term) {
-      long content = (crc32c(key.utf8()) << Integer.SIZE) | crc32c(value);
-      return new Entry(value, index, term, mix(mix(mix(content) + index) + term));
+    static Entry of(KvKey key, Buffer value, long index, long term) {
+      CRC32C keyCrc = new CRC32C();
+      keyCrc.update(key.utf8());
+      CRC32C valueCrc = new CRC32C();
+      byte[] head = chunk(value, 0, valueCrc);
+      int more = Math.max(0, value.length() - 1) / CHUNK_BYTES;
+      byte[][] tail = more == 0 ? NO_CHUNKS : new byte[more][];
+      for (int i = 0; i < more; i++) {
+        tail[i] = chunk(value, i + 1, valueCrc);
+      }
+      long content = (keyCrc.getValue() << Integer.SIZE) | valueCrc.getValue();
+      return new Entry(head, tail, index, term, mix(mix(mix(content) + index) + term));
     }
 
-    private static long crc32c(byte[] bytes) {
-      CRC32C crc = new CRC32C();
-      crc.update(bytes, 0, bytes.length);
-      return crc.getValue();
+    private static byte[] chunk(Buffer value, int number, CRC32C crc) {
+      int from = number * CHUNK_BYTES;
+      byte[] chunk = value.getBytes(from, Math.min(value.length(), from + CHUNK_BYTES));
+      crc.update(chunk);
+      return chunk;
+    }
+
+    /** Returns the length of the value. */
+    int length() {
+      return tail.length == 0
+          ? head.length
+          : tail.length * CHUNK_BYTES + tail[tail.length - 1].length;
+    }
+
+    /** Appends the value to a buffer, and returns that. */
+    Buffer appendTo(Buffer buffer) {
+      buffer.appendBytes(head);
+      for (byte[] chunk : tail) {
+        buffer.appendBytes(chunk);
+      }
+      return buffer;
+    }
+
+    /** Returns a copy of the value. */
+    Buffer value() {
+      return appendTo(Buffer.buffer(length()));
     }
 
     /** The SplitMix64 finalizer. Without it, two keys that swap values would keep the sum. */
@@ -69,6 +111,6 @@ record KvState(TreePMap<KvKey, Entry> entries, long bytes, long checksum) {
   static long size(KvKey key, Entry entry) {
     return entry == null
         ? 0
-        : (long) key.bytes() + entry.value.length + KvStateMachine.ENTRY_OVERHEAD_BYTES;
+        : (long) key.bytes() + entry.length() + KvStateMachine.ENTRY_OVERHEAD_BYTES;
   }
 }

@@ -117,7 +117,7 @@ public final class KvStateMachine implements StateMachine {
     if (!put.condition().holds(indexOf(current))) {
       return refusal(Status.PRECONDITION_FAILED, current);
     }
-    Entry next = Entry.of(put.key(), put.value().getBytes(), index, term);
+    Entry next = Entry.of(put.key(), put.value(), index, term);
     KvState after = state.with(put.key(), current, next);
     // A write that shrinks the map is accepted even above the limit.
     if (after.bytes() > put.storeBytesMax() && after.bytes() > state.bytes()) {
@@ -143,7 +143,7 @@ public final class KvStateMachine implements StateMachine {
     Entry entry = state.get(key);
     return entry == null
         ? KvReply.of(Status.NOT_FOUND, 0, 0)
-        : KvReply.value(entry.index(), entry.term(), Buffer.buffer(entry.value()));
+        : KvReply.value(entry.index(), entry.term(), entry.value());
   }
 
   private KvReply list(KvQuery.List list) {
@@ -159,7 +159,7 @@ public final class KvStateMachine implements StateMachine {
         return KvReply.listing(keys, true);
       }
       Entry stored = entry.getValue();
-      keys.add(new KeyInfo(entry.getKey(), stored.index(), stored.value().length));
+      keys.add(new KeyInfo(entry.getKey(), stored.index(), stored.length()));
     }
     return KvReply.listing(keys, false);
   }

@@ -3,15 +3,19 @@ package io.vertxraft.examples.kv;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.core.buffer.Buffer;
 import io.vertxraft.examples.kv.KvState.Entry;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class KvChecksumTest {
   private static KvState put(KvState state, String name, String value, long index, long term) {
     KvKey key = KvKey.of(name);
-    return state.with(key, state.get(key), Entry.of(key, value.getBytes(UTF_8), index, term));
+    return state.with(key, state.get(key), Entry.of(key, Buffer.buffer(value), index, term));
   }
 
   @Test
@@ -33,7 +37,7 @@ class KvChecksumTest {
           put(
               rebuilt,
               entry.getKey().toString(),
-              new String(stored.value(), UTF_8),
+              stored.value().toString(UTF_8),
               stored.index(),
               stored.term());
     }
@@ -56,6 +60,28 @@ class KvChecksumTest {
             put(put(KvState.EMPTY, "b", "x", 2, 1), "a", "y", 1, 1));
 
     assertThat(states).extracting(KvState::checksum).doesNotHaveDuplicates();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 16_383, 16_384, 16_385, 32_768, 1 << 20})
+  void a_value_is_stored_in_small_chunks_without_changing_its_content_or_size(int length) {
+    byte[] value = new byte[length];
+    new Random(length).nextBytes(value);
+    KvKey key = KvKey.of("key");
+
+    Entry entry = Entry.of(key, Buffer.buffer(value), 17, 3);
+
+    assertThat(entry.value().getBytes()).isEqualTo(value);
+    assertThat(KvState.size(key, entry)).isEqualTo(3 + length + 128);
+    assertThat(entry.head().length).isLessThanOrEqualTo(Entry.CHUNK_BYTES);
+    assertThat(Arrays.asList(entry.tail())).allMatch(chunk -> chunk.length <= Entry.CHUNK_BYTES);
+  }
+
+  /** The expected value was computed over the value as one array. */
+  @Test
+  void chunks_do_not_change_the_definition() {
+    assertThat(put(KvState.EMPTY, "key", "0123456789".repeat(5_000), 17, 3).checksum())
+        .isEqualTo(0x39593a799de0c162L);
   }
 
   /** Members of different releases compare this value during a rolling upgrade. */
