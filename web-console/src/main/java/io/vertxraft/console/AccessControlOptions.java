@@ -18,8 +18,8 @@ public class AccessControlOptions {
 
   private static final OptionTable TABLE = OptionTable.of(AccessControlOptions.class);
 
-  private static final OptionReader READER =
-      OptionReader.of(AccessControlOptions.class, json -> new AccessControlOptions(json).toJson());
+  /** Strict, because a misspelled key would otherwise turn authentication off. */
+  private static final OptionReader READER = OptionReader.strict(AccessControlOptions.class);
 
   private String credentialsFile;
   private List<String> trustedProxies = new ArrayList<>();

@@ -170,6 +170,10 @@ final class ConsoleServer implements AutoCloseable {
     if (lastEventId != null) {
       options.putHeader("Last-Event-ID", lastEventId);
     }
+    return stream(options);
+  }
+
+  EventReader stream(RequestOptions options) {
     return onClientContext(() -> EventReader.open(client, options));
   }
 

@@ -9,6 +9,8 @@ import io.vertx.core.Vertx;
 import io.vertxraft.Member;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.examples.kv.Http.Answer;
+import io.vertxraft.server.impl.config.HttpOptions;
+import io.vertxraft.server.impl.config.ServerOptions;
 import io.vertxraft.server.impl.http.HttpSecurity;
 import io.vertxraft.server.impl.http.HttpVerticle;
 import java.io.IOException;
@@ -36,7 +38,7 @@ abstract class HttpStory {
   Http http;
 
   @BeforeEach
-  void serve() {
+  void serve() throws IOException {
     vertx = Vertx.vertx();
     RaftOptions raft =
         new RaftOptions().setNodeId("n1").addMember(new Member("n1", "127.0.0.1", 1));
@@ -53,15 +55,24 @@ abstract class HttpStory {
             0,
             false,
             List.of("shop.example"));
+    ServerOptions open = options.shared();
+    ServerOptions shared =
+        new ServerOptions(
+            raft, directory, open.storageEngine(), open.peers(), adjusted(open.http()), 0, 1);
     verticle =
         new HttpVerticle(
-            options.shared(),
+            shared,
             options.application(),
-            await(HttpSecurity.open(vertx, options.shared().http())),
+            await(HttpSecurity.open(vertx, shared.http())),
             node,
             new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
     await(vertx.deployVerticle(verticle));
     http = new Http(verticle.port());
+  }
+
+  /** Lets a test change the options of the HTTP port. */
+  HttpOptions adjusted(HttpOptions open) throws IOException {
+    return open;
   }
 
   @AfterEach

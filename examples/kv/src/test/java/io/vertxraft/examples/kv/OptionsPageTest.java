@@ -8,6 +8,7 @@ import io.vertxraft.RaftOptions;
 import io.vertxraft.SessionOptions;
 import io.vertxraft.SessionTableOptions;
 import io.vertxraft.SnapshotOptions;
+import io.vertxraft.console.AccessControlOptions;
 import io.vertxraft.console.RaftConsoleOptions;
 import io.vertxraft.grpc.ClientLimits;
 import io.vertxraft.grpc.GrpcClientChannelOptions;
@@ -49,6 +50,7 @@ class OptionsPageTest {
         GrpcClientChannelOptions.class,
         LevelDbOptions.class,
         RaftConsoleOptions.class,
+        AccessControlOptions.class,
         RaftMetricsOptions.class
       })
   void the_page_has_every_option_with_its_default_range_and_help(Class<?> options)

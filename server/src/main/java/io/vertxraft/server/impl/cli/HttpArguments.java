@@ -31,6 +31,7 @@ final class HttpArguments {
   private static final String PROXIES = "--trusted-proxies";
   private static final String USER_HEADER = "--proxy-user-header";
   private static final String ALLOWED_HOSTS = "--allowed-hosts";
+  private static final String CONSOLE_URL = "--console-url";
 
   private HttpArguments() {}
 
@@ -56,6 +57,18 @@ final class HttpArguments {
         "<file>",
         false,
         "The PEM CA of the client certificates that --credentials lists. Default: none.");
+    addNames(spec);
+  }
+
+  /** Adds the options for proxies and for the names under which the port is reached. */
+  private static void addNames(CommandSpec spec) {
+    add(
+        spec,
+        CONSOLE_URL,
+        "<url>",
+        false,
+        "The URL under which the other members' consoles link to this one. Default: from --http, or"
+            + " with a wildcard address from this member's host in --members.");
     add(
         spec,
         PROXIES,
@@ -96,13 +109,25 @@ final class HttpArguments {
         address.host(),
         address.port(),
         (int) Setting.HTTP_CONNECTIONS_MAX.flag().valueIn(given),
-        HttpOptions.DEFAULT_IDLE_TIMEOUT_MS,
         allowedHosts(given.text(ALLOWED_HOSTS, "")),
         given.has(CERT)
             ? new HttpOptions.Tls(file(given, CERT), file(given, KEY), file(given, CLIENT_CA))
             : null,
         access(given),
-        Setting.ADMIN_ACTIONS.flag().valueIn(given) == 1);
+        Setting.ADMIN_ACTIONS.flag().valueIn(given) == 1,
+        consoleUrl(given));
+  }
+
+  private static String consoleUrl(GivenOptions given) {
+    if (!given.has(CONSOLE_URL)) {
+      return null;
+    }
+    String url = given.text(CONSOLE_URL, "").strip();
+    if (!url.matches("https?://[^\\s@?#]{1,200}")) {
+      throw new IllegalArgumentException(
+          format("%s is '%s'; expected a URL such as https://n1.example/raft/", CONSOLE_URL, url));
+    }
+    return url.endsWith("/") ? url : url + "/";
   }
 
   private static void requireWith(GivenOptions given, String option, String needed) {
@@ -155,10 +180,10 @@ final class HttpArguments {
     if (!given.has(CREDENTIALS) || !options.peers().isServeClients()) {
       return;
     }
-    if (!given.has(PeerArguments.TLS_CA)) {
+    if (!given.has(PeerArguments.TLS_CA) || options.peers().isTlsOptional()) {
       throw new IllegalArgumentException(
           "--serve-clients without TLS would let anyone bypass --credentials through the peer port:"
-              + " set --tls-cert, --tls-key and --tls-ca, or --serve-clients=false");
+              + " set --tls-cert, --tls-key and --tls-ca without --tls-optional, or --serve-clients=false");
     }
     if (given.has(CLIENT_CA)
         && !Collections.disjoint(keys(given, CLIENT_CA), keys(given, PeerArguments.TLS_CA))) {

@@ -28,7 +28,7 @@ public final class ServerHelp {
     SECURITY(
         "HTTPS, credentials and proxies",
         "--credentials|--http-tls-.*|--http-client-ca|--trusted-proxies|--proxy-user-header"
-            + "|--allowed-hosts|--admin-actions"),
+            + "|--allowed-hosts|--admin-actions|--console-url"),
     /** Also has the options that match no topic, which are the program's own. */
     CLIENTS(
         "Clients and their limits",

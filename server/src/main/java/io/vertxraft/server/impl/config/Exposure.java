@@ -34,6 +34,10 @@ public final class Exposure {
       warnings.add(
           "The peer port has no TLS: anyone who can reach it can act as a member, without"
               + " credentials. Set --tls-cert, --tls-key and --tls-ca.");
+    } else if (!isLoopback(options.peerBindHost()) && options.peers().isTlsOptional()) {
+      warnings.add(
+          "The peer port accepts plain text: anyone who can reach it can act as a member, without"
+              + " credentials. Remove --tls-optional once all members use TLS.");
     }
     return List.copyOf(warnings);
   }

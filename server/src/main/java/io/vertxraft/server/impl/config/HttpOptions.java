@@ -11,28 +11,25 @@ import java.util.List;
  * @param port the port; 0 for any free one
  * @param connectionsMax the maximum number of connections; health checks, metrics and the console
  *     have an additional reserve
- * @param idleTimeoutMs how long a connection may make no progress while no request is pending
  * @param allowedHosts accepted {@code Host} header values, in addition to loopback names; if empty,
  *     any name is accepted on a non-loopback address
  * @param tls the files for HTTPS; null for plain text
  * @param access the credentials and trusted proxies
  * @param adminActions whether the console's actions, backups and {@code /admin/snapshot} exist
+ * @param consoleUrl where operators reach the console; null to derive it from the addresses
  */
 public record HttpOptions(
     String host,
     int port,
     int connectionsMax,
-    long idleTimeoutMs,
     List<String> allowedHosts,
     Tls tls,
     AccessControlOptions access,
-    boolean adminActions) {
+    boolean adminActions,
+    String consoleUrl) {
 
   /** Default {@link #connectionsMax()}: {@value}. */
   public static final int DEFAULT_CONNECTIONS_MAX = 1_024;
-
-  /** Default {@link #idleTimeoutMs()}: {@value}. */
-  public static final long DEFAULT_IDLE_TIMEOUT_MS = 60_000;
 
   /**
    * Files in PEM form.
@@ -47,14 +44,7 @@ public record HttpOptions(
   public static HttpOptions open(
       String host, int port, int connectionsMax, List<String> allowedHosts) {
     return new HttpOptions(
-        host,
-        port,
-        connectionsMax,
-        DEFAULT_IDLE_TIMEOUT_MS,
-        allowedHosts,
-        null,
-        new AccessControlOptions(),
-        true);
+        host, port, connectionsMax, allowedHosts, null, new AccessControlOptions(), true, null);
   }
 
   /** Returns host and port in URL form. */

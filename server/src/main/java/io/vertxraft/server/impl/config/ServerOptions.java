@@ -5,6 +5,7 @@ import io.vertxraft.RaftOptions;
 import io.vertxraft.grpc.GrpcTransportOptions;
 import io.vertxraft.leveldb.StorageEngine;
 import io.vertxraft.spi.PeerResolver;
+import java.net.InetAddress;
 import java.nio.file.Path;
 
 /**
@@ -51,6 +52,16 @@ public record ServerOptions(
   /** Returns the host on which the peer port listens. */
   public String peerBindHost() {
     return peers.getBindHost() == null ? self().getHost() : peers.getBindHost();
+  }
+
+  /** Returns the URL of this member's console, given the port on which HTTP listens. */
+  public String consoleUrl(int httpPort) {
+    if (http.consoleUrl() != null) {
+      return http.consoleUrl();
+    }
+    InetAddress literal = Exposure.literal(http.host());
+    boolean isWildcard = literal != null && literal.isAnyLocalAddress();
+    return http.url(isWildcard ? self().getHost() : http.host(), httpPort) + "/raft/";
   }
 
   /** Returns the file of the console's audit log. */

@@ -18,6 +18,7 @@ import io.vertx.core.net.SocketAddress;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertxraft.RaftNode;
+import io.vertxraft.RaftStatus;
 import io.vertxraft.console.AccessRole;
 import io.vertxraft.console.RaftConsole;
 import io.vertxraft.console.RaftConsoleBuilder;
@@ -100,8 +101,7 @@ public final class HttpVerticle extends VerticleBase {
             .invalidRequestHandler(this::invalid)
             .requestHandler(checked(routes()));
     vertx.setPeriodic(LOOK_INTERVAL_MS, id -> limit.look());
-    vertx.setPeriodic(
-        http.idleTimeoutMs() / IdleConnections.CHECKS_PER_TIMEOUT, id -> idle.check());
+    vertx.setPeriodic(IdleConnections.CHECK_INTERVAL_MS, id -> idle.check());
     // Each scrape takes its own sample, so the timer is not needed.
     return RaftMetrics.bind(vertx, node, registry, new RaftMetricsOptions().setSampleIntervalMs(0))
         .compose(
@@ -112,11 +112,21 @@ public final class HttpVerticle extends VerticleBase {
         .compose(started -> blocking.run(() -> OwnHost.listenable(http.host())))
         .compose(host -> server.listen(http.port(), host))
         .recover(cause -> Future.failedFuture(new ListenException(http.address(), cause)))
+        .onSuccess(listening -> advertise())
         .compose(
             listening ->
                 security.certificate() == null
                     ? Future.succeededFuture()
                     : security.certificate().attach(listening));
+  }
+
+  /** Publishes the console's URL and the exposed ports in the status, which all members see. */
+  private void advertise() {
+    node.advertise(RaftStatus.CONSOLE_URL, options.consoleUrl(port()));
+    List<String> warnings = Exposure.warnings(options);
+    if (!warnings.isEmpty()) {
+      node.advertise(RaftStatus.WARNING, String.join(" ", warnings));
+    }
   }
 
   /**
@@ -205,21 +215,15 @@ public final class HttpVerticle extends VerticleBase {
         RaftConsole.builder(vertx, node)
             .options(new RaftConsoleOptions().setAllowedHosts(options.http().allowedHosts()))
             .accessControl(security.access())
-            .auditFile(options.auditFile())
-            .securityWarnings(this::warnings);
+            .auditFile(options.auditFile());
+    if (security.certificate() != null) {
+      builder.securityWarnings(security.certificate()::warnings);
+    }
     if (services.adminActions()) {
       builder.enableActions(security.access());
     }
     application.extendConsole(builder, services);
     return builder.build();
-  }
-
-  private List<String> warnings() {
-    List<String> all = new ArrayList<>(Exposure.warnings(options));
-    if (security.certificate() != null) {
-      all.addAll(security.certificate().warnings());
-    }
-    return all;
   }
 
   private void addFallbacks(Router router) {

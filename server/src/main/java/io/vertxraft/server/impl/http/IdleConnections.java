@@ -13,7 +13,10 @@ import java.util.Map;
  * a connection whose client is waiting for the server. Confined to the HTTP context.
  */
 final class IdleConnections {
-  /** Call {@link #check} this many times per idle timeout. */
+  /** How often {@link #check} must be called. */
+  static final long CHECK_INTERVAL_MS = 10_000;
+
+  /** Gives an idle timeout of one minute. */
   static final int CHECKS_PER_TIMEOUT = 6;
 
   private final Map<HttpConnection, Activity> connections = new HashMap<>();

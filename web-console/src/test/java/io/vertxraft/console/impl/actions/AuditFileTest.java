@@ -1,0 +1,43 @@
+package io.vertxraft.console.impl.actions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class AuditFileTest {
+  @TempDir Path directory;
+
+  private static List<String> line(int sequence, int chars) {
+    return List.of(JsonObject.of("sequence", sequence, "text", "x".repeat(chars)).encode());
+  }
+
+  @Test
+  void twoBoundedFilesKeepTheNewestEntries() throws IOException {
+    AuditFile file = new AuditFile(directory.resolve("audit"));
+    for (int sequence = 1; sequence <= 7; sequence++) {
+      file.append(line(sequence, AuditFile.BYTES_MAX / 4));
+    }
+
+    assertThat(directory.toFile().listFiles())
+        .hasSize(2)
+        .allMatch(kept -> kept.length() <= AuditFile.BYTES_MAX);
+    assertThat(file.readNewest(10)).map(e -> e.getInteger("sequence")).containsExactly(4, 5, 6, 7);
+    assertThat(file.readNewest(2)).map(e -> e.getInteger("sequence")).containsExactly(6, 7);
+  }
+
+  @Test
+  void aTornLineCostsNoOtherEntry() throws IOException {
+    Path path = Files.writeString(directory.resolve("audit"), "{\"sequence\":1}\n[]\n{\"seque");
+    AuditFile file = new AuditFile(path);
+
+    file.append(line(2, 1));
+
+    assertThat(file.readNewest(10)).map(e -> e.getInteger("sequence")).containsExactly(1, 2);
+  }
+}
