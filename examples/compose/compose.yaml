@@ -1,4 +1,5 @@
-# Three members of the key-value server. As written, this file never creates a group: README.md shows the first start.
+# Three members of the key-value server. As written, this file never creates a group: README.md shows the first start,
+# and how to generate the secrets.
 name: raft-kv
 
 x-member: &member
@@ -8,6 +9,7 @@ x-member: &member
   command:
     - java
     - -Xmx512m
+    - -XX:+ExitOnOutOfMemoryError
     - -jar
     - /opt/raft-kv.jar
     - --members=n1=n1:7101,n2=n2:7101,n3=n3:7101
@@ -15,39 +17,58 @@ x-member: &member
     - --bind=0.0.0.0
     - --http=0.0.0.0:8101
     - --data=/data/raft
+    - --tls-cert=/run/secrets/member.crt
+    - --tls-key=/run/secrets/member.key
+    - --tls-ca=/run/secrets/ca.crt
+    - --http-tls-cert=/run/secrets/https.crt
+    - --http-tls-key=/run/secrets/https.key
+    - --credentials=/run/secrets/credentials
   read_only: true
   restart: unless-stopped
   stop_grace_period: 30s
   healthcheck:
-    # Needs no curl in the image.
-    test:
-      - CMD
-      - bash
-      - -c
-      - exec 3<>/dev/tcp/127.0.0.1/8101 && printf 'GET /health HTTP/1.0\r\nHost:localhost\r\n\r\n' >&3 && head -n 1 <&3 | grep -q ' 200 '
+    test: [CMD, curl, -fsS, --cacert, /run/secrets/ca.crt, "https://127.0.0.1:8101/health"]
     interval: 5s
     timeout: 3s
     start_period: 60s
 
-# There is no access control, so the ports are published on the host's loopback address only.
+# The ports are published on the host's loopback address. For another address, add its name to the HTTPS certificate.
 services:
   n1:
     <<: *member
     environment: {RAFT_KV_ID: n1}
     ports: ["127.0.0.1:8101:8101"]
     volumes: ["n1:/data"]
+    secrets:
+      [ca.crt, https.crt, https.key, credentials, {source: n1.crt, target: member.crt}, {source: n1.key, target: member.key}]
   n2:
     <<: *member
     environment: {RAFT_KV_ID: n2}
     ports: ["127.0.0.1:8102:8101"]
     volumes: ["n2:/data"]
+    secrets:
+      [ca.crt, https.crt, https.key, credentials, {source: n2.crt, target: member.crt}, {source: n2.key, target: member.key}]
   n3:
     <<: *member
     environment: {RAFT_KV_ID: n3}
     ports: ["127.0.0.1:8103:8101"]
     volumes: ["n3:/data"]
+    secrets:
+      [ca.crt, https.crt, https.key, credentials, {source: n3.crt, target: member.crt}, {source: n3.key, target: member.key}]
 
 volumes:
   n1:
   n2:
   n3:
+
+secrets:
+  ca.crt: {file: secrets/server/ca.crt}
+  https.crt: {file: secrets/server/https.crt}
+  https.key: {file: secrets/server/https.key}
+  credentials: {file: secrets/server/credentials}
+  n1.crt: {file: secrets/server/n1.crt}
+  n1.key: {file: secrets/server/n1.key}
+  n2.crt: {file: secrets/server/n2.crt}
+  n2.key: {file: secrets/server/n2.key}
+  n3.crt: {file: secrets/server/n3.crt}
+  n3.key: {file: secrets/server/n3.key}

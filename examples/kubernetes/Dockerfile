@@ -4,6 +4,8 @@
 #   docker build -f examples/kubernetes/Dockerfile -t raft-kv:1 .
 # The native LevelDB library needs glibc. On Alpine, the server uses the Java engine instead.
 FROM eclipse-temurin:21-jre
+# For the health check of the Compose example.
+RUN apt-get update && apt-get install -y --no-install-recommends curl && rm -rf /var/lib/apt/lists/*
 # A new Docker volume inherits the owner of its mount point.
 RUN install -d -o 10001 /data
 COPY examples/kv/target/raft-kv.jar cli/target/raftctl.jar /opt/

@@ -1,5 +1,5 @@
 # Three members of the key-value server, all with the same options. As written, this file never creates a group:
-# README.md shows the first start.
+# README.md shows the first start, and how to create the Secret "kv".
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -29,7 +29,7 @@ metadata:
 spec:
   selector: {app: kv}
   ports:
-    - {name: http, port: 80, targetPort: http}
+    - {name: https, port: 443, targetPort: http}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -58,6 +58,7 @@ spec:
       terminationGracePeriodSeconds: 30
       # Service environment variables could be mistaken for options.
       enableServiceLinks: false
+      automountServiceAccountToken: false
       securityContext: {runAsNonRoot: true, runAsUser: 10001, fsGroup: 10001}
       topologySpreadConstraints:
         - maxSkew: 1
@@ -68,7 +69,7 @@ spec:
       containers:
         - name: kv
           image: raft-kv:1
-          command: [java, -Xms512m, -Xmx512m, -XX:+AlwaysPreTouch, -jar, /opt/raft-kv.jar]
+          command: [java, -Xms512m, -Xmx512m, -XX:+AlwaysPreTouch, -XX:+ExitOnOutOfMemoryError, -jar, /opt/raft-kv.jar]
           args:
             - --id=$(POD_NAME)
             - --members=kv-0,kv-1,kv-2
@@ -78,6 +79,12 @@ spec:
             - --http=0.0.0.0:8101
             - --data=/data/raft
             - --stop-delay-ms=5s
+            - --tls-cert=/secrets/$(POD_NAME).crt
+            - --tls-key=/secrets/$(POD_NAME).key
+            - --tls-ca=/secrets/ca.crt
+            - --http-tls-cert=/secrets/https.crt
+            - --http-tls-key=/secrets/https.key
+            - --credentials=/secrets/credentials
           env:
             - name: POD_NAME
               valueFrom:
@@ -85,23 +92,23 @@ spec:
             - name: BOOTSTRAP
               valueFrom:
                 configMapKeyRef: {name: kv, key: bootstrap}
-            - {name: RAFTCTL_URL, value: "http://127.0.0.1:8101/raft/"}
+            - {name: RAFTCTL_URL, value: "https://127.0.0.1:8101/raft/"}
           ports:
             - {name: raft, containerPort: 7101}
             - {name: http, containerPort: 8101}
-          # A large data directory can take long to open.
+          # A large data directory can take long to open. The limit, 600 s, is the default of --start-timeout-s.
           startupProbe:
-            httpGet: {path: /health/live, port: http}
+            httpGet: {path: /health/live, port: http, scheme: HTTPS}
             periodSeconds: 5
             failureThreshold: 120
           # Fails only if a restart is required; a member without a leader is still live.
           livenessProbe:
-            httpGet: {path: /health/live, port: http}
+            httpGet: {path: /health/live, port: http, scheme: HTTPS}
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
           readinessProbe:
-            httpGet: {path: /health, port: http}
+            httpGet: {path: /health, port: http, scheme: HTTPS}
             periodSeconds: 2
             timeoutSeconds: 3
           resources:
@@ -109,6 +116,11 @@ spec:
             limits: {memory: 1280Mi}
           volumeMounts:
             - {name: data, mountPath: /data}
+            # Without subPath, so that a changed Secret reaches running pods.
+            - {name: secrets, mountPath: /secrets, readOnly: true}
+      volumes:
+        - name: secrets
+          secret: {secretName: kv, defaultMode: 0440}
   volumeClaimTemplates:
     - metadata:
         name: data

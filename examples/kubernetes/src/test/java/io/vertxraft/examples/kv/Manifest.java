@@ -15,6 +15,9 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /** What stands in {@code raft-kv.yaml}. */
 final class Manifest {
+  /** Where a pod finds the files of the Secret. */
+  static final String SECRETS = "/secrets";
+
   private static final Path FILE = Path.of("raft-kv.yaml");
   private static final Pattern SED = Pattern.compile("sed 's/(.+)/(.+)/'");
 
@@ -67,11 +70,12 @@ final class Manifest {
         .getJsonObject(0);
   }
 
-  /** The arguments that a pod's process gets. */
-  List<String> arguments(String pod) {
+  /** The arguments that a pod's process gets, with the Secret's files in a local directory. */
+  List<String> arguments(String pod, Path secrets) {
     return container().getJsonArray("args").stream()
         .map(argument -> argument.toString().replace("$(POD_NAME)", pod))
         .map(argument -> argument.replace("$(BOOTSTRAP)", configured("BOOTSTRAP")))
+        .map(argument -> argument.replace("=" + SECRETS + "/", "=" + secrets + "/"))
         .toList();
   }
 

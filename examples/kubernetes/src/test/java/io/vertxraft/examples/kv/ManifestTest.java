@@ -11,15 +11,18 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The manifest says what the server understands, and its parts fit together. */
 class ManifestTest {
   private final Manifest manifest;
+  @TempDir Path secrets;
 
   ManifestTest() throws IOException {
     manifest = Manifest.read();
@@ -29,13 +32,14 @@ class ManifestTest {
     return options(manifest, pod);
   }
 
-  private static ServerOptions options(Manifest manifest, String pod) {
+  private ServerOptions options(Manifest manifest, String pod) {
+    Secrets.createPlaceholders(secrets, Path.of("README.md"));
     AtomicReference<ServerOptions> started = new AtomicReference<>();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     int code =
         ServerMain.run(
             new KvProgram(),
-            manifest.arguments(pod).toArray(String[]::new),
+            manifest.arguments(pod, secrets).toArray(String[]::new),
             Map.of(),
             new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8),
             new PrintStream(err, true, StandardCharsets.UTF_8),
@@ -108,6 +112,34 @@ class ManifestTest {
   }
 
   @Test
+  void both_ports_are_protected_by_files_of_a_secret_that_the_user_creates() throws IOException {
+    JsonObject mount = manifest.container().getJsonArray("volumeMounts").getJsonObject(1);
+    JsonObject volume =
+        manifest
+            .statefulSet()
+            .getJsonObject("template")
+            .getJsonObject("spec")
+            .getJsonArray("volumes")
+            .getJsonObject(0);
+    String name = volume.getJsonObject("secret").getString("secretName");
+
+    Secrets.assertProtected(options("kv-4"));
+    assertThat(mount.getString("mountPath")).isEqualTo(Manifest.SECRETS);
+    assertThat(mount.getString("name")).isEqualTo(volume.getString("name"));
+    assertThat(Files.readString(Path.of("README.md")))
+        .contains("kubectl create secret generic " + name + " --from-file=secrets/server");
+    assertThat(Files.readString(Path.of("raft-kv.yaml"))).doesNotContain("kind: Secret");
+  }
+
+  @Test
+  void the_startup_probe_waits_as_long_as_the_server() {
+    JsonObject probe = manifest.container().getJsonObject("startupProbe");
+
+    assertThat(probe.getLong("periodSeconds") * probe.getLong("failureThreshold"))
+        .isEqualTo(options("kv-0").startTimeoutSeconds());
+  }
+
+  @Test
   void a_pod_has_the_time_to_stop_in_good_order() {
     int graceSeconds =
         manifest
@@ -134,6 +166,7 @@ class ManifestTest {
   private static String path(JsonObject container, String probe) {
     JsonObject request = container.getJsonObject(probe).getJsonObject("httpGet");
     assertThat(request.getString("port")).isEqualTo("http");
+    assertThat(request.getString("scheme")).isEqualTo("HTTPS");
     return request.getString("path");
   }
 }

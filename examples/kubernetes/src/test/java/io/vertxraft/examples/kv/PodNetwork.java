@@ -33,6 +33,7 @@ final class PodNetwork {
   private Manifest manifest;
   private final Path directory;
   private final Path hosts;
+  private final Path secrets;
   private final String prefix = "raft" + ProcessHandle.current().pid() + "-";
   private final String hub = prefix + "hub";
   private final Map<String, Pod> pods = new TreeMap<>();
@@ -48,10 +49,13 @@ final class PodNetwork {
    * A network without pods.
    *
    * @param directory takes volumes and what processes print
+   * @param secrets the output of {@code create-secrets.sh}
    */
-  PodNetwork(Manifest manifest, Path directory) throws IOException, InterruptedException {
+  PodNetwork(Manifest manifest, Path directory, Path secrets)
+      throws IOException, InterruptedException {
     this.manifest = manifest;
     this.directory = directory;
+    this.secrets = secrets;
     this.hosts = Files.createFile(directory.resolve("hosts"));
     run("ip", "netns", "add", hub);
     run("ip", "-n", hub, "link", "add", "br0", "type", "bridge");
@@ -63,7 +67,7 @@ final class PodNetwork {
   static void assumePossible() throws IOException, InterruptedException {
     assume(System.getProperty("os.name").equals("Linux"), "this is not Linux");
     assume(run("id", "-u").equals("0"), "this is not root");
-    for (String command : List.of("ip", "nsenter", "unshare", "curl")) {
+    for (String command : List.of("ip", "nsenter", "unshare", "curl", "openssl")) {
       boolean isThere =
           Launcher.of("sh", "-c", "command -v " + command).run(TIMEOUT).exitCode() == 0;
       assume(isThere, command + " is not installed");
@@ -133,7 +137,7 @@ final class PodNetwork {
             hosts.toString(),
             "--net=/run/netns/" + namespace));
     command.addAll(java("-Xmx128m", SERVER));
-    for (String argument : manifest.arguments(pod)) {
+    for (String argument : manifest.arguments(pod, secrets.resolve("server"))) {
       command.add(argument.replace("=/data/", "=" + volume(pod) + "/"));
     }
     return command;
@@ -196,36 +200,54 @@ final class PodNetwork {
     return all;
   }
 
-  private String url(String pod) {
-    return String.format(Locale.ROOT, "http://%s:%d", pods.get(pod).address, HTTP_PORT);
+  private String token(String role) throws IOException {
+    return Files.readString(secrets.resolve("tokens").resolve(role)).strip();
   }
 
-  /** Asks a member; status 0 if it does not answer. */
+  private String authority() {
+    return secrets.resolve("server/ca.crt").toString();
+  }
+
+  /** Asks a member without credentials, as a probe does; status 0 if it does not answer. */
   Answer get(String pod, String path) throws IOException, InterruptedException {
     return call(pod, path);
   }
 
+  /** Reads a key through a member. */
+  Answer read(String pod, String key) throws IOException, InterruptedException {
+    return call(pod, "/kv/" + key, "--oauth2-bearer", token("read"));
+  }
+
   /** Writes a key through a member. */
   Answer put(String pod, String key, String value) throws IOException, InterruptedException {
-    return call(pod, "/kv/" + key, "-X", "PUT", "--data-binary", value);
+    return call(
+        pod, "/kv/" + key, "-X", "PUT", "--data-binary", value, "--oauth2-bearer", token("write"));
   }
 
   private Answer call(String pod, String path, String... more)
       throws IOException, InterruptedException {
-    List<String> curl =
-        new ArrayList<>(List.of("curl", "-s", "-m", "15", "-w", "\n%{http_code}", url(pod) + path));
+    List<String> curl = new ArrayList<>(List.of("curl", "-s", "-m", "15", "-w", "\n%{http_code}"));
+    String service = "kv-http:" + HTTP_PORT;
+    curl.addAll(
+        List.of("--cacert", authority(), "--resolve", service + ":" + pods.get(pod).address));
+    curl.add("https://" + service + path);
     curl.addAll(List.of(more));
     String said = Launcher.of(inside(curl)).run(TIMEOUT).output();
     int line = said.lastIndexOf('\n');
     return new Answer(Integer.parseInt(said.substring(line + 1)), said.substring(0, line));
   }
 
-  /** Runs raftctl at a member's console; gives the exit code and what it prints. */
+  /** Runs raftctl in a pod, as the README does; gives the exit code and what it prints. */
   Answer raftctl(String pod, String... arguments) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(java("-Xmx64m", RAFTCTL));
+    List<String> command = new ArrayList<>(List.of("nsenter", "--net=/run/netns/" + prefix + pod));
+    command.addAll(java("-Xmx64m", RAFTCTL));
     command.addAll(List.of(arguments));
-    command.add("--url=" + url(pod) + "/raft/");
-    Launcher.Result result = Launcher.of(inside(command)).run(TIMEOUT.multipliedBy(3));
+    command.addAll(
+        List.of("--url=https://127.0.0.1:" + HTTP_PORT + "/raft/", "--cacert", authority()));
+    Launcher.Result result =
+        Launcher.of(command)
+            .environment(Map.of("RAFTCTL_TOKEN", token("admin")))
+            .run(TIMEOUT.multipliedBy(3));
     return new Answer(result.exitCode(), result.output());
   }
 

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,13 +20,21 @@ class RootPodsTest {
   private static final List<String> FOUNDERS = List.of("kv-0", "kv-1", "kv-2");
   private static final long BOOTSTRAP_SECONDS = 8;
 
+  @TempDir static Path secrets;
   @TempDir Path directory;
   private PodNetwork network;
 
+  @BeforeAll
+  static void createSecrets() throws Exception {
+    PodNetwork.assumePossible();
+    Secrets.create(secrets, Path.of("README.md"));
+    assertThat(secrets.resolve("server").toFile().list())
+        .containsExactlyInAnyOrderElementsOf(Secrets.serverFiles(Path.of("README.md")));
+  }
+
   @BeforeEach
   void start() throws Exception {
-    PodNetwork.assumePossible();
-    network = new PodNetwork(Manifest.forFirstStart(), directory);
+    network = new PodNetwork(Manifest.forFirstStart(), directory, secrets);
   }
 
   @AfterEach
@@ -44,7 +53,7 @@ class RootPodsTest {
   }
 
   private void awaitRead(String pod, String key) throws IOException, InterruptedException {
-    Answer read = network.await(200, () -> network.get(pod, "/kv/" + key));
+    Answer read = network.await(200, () -> network.read(pod, key));
     assertThat(read.text()).isEqualTo("of " + key);
   }
 
@@ -59,6 +68,8 @@ class RootPodsTest {
     network.start("kv-2");
     awaitReady("kv-2");
     awaitWrite("kv-2", "three");
+    assertThat(network.get("kv-2", "/kv/three").status()).isEqualTo(401);
+    assertThat(network.get("kv-2", "/raft/api/v1/state").status()).isEqualTo(401);
     network.apply(Manifest.read());
 
     for (String later : List.of("kv-3", "kv-4")) {
