@@ -18,6 +18,7 @@ class GuideCodeTest {
     "apply.md, OrderService",
     "apply.md, Stock",
     "leading.md, Billing",
+    "security.md, ProtectedRoutes",
     "sessions.md, Locks",
     "snapshots.md, Deposit",
     "snapshots.md, Balances",
