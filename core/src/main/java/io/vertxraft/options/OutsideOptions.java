@@ -31,7 +31,7 @@ public final class OutsideOptions {
   private static final Pattern FLAG = Pattern.compile("--[a-z][a-z0-9-]*");
 
   /** Keys that are comments or editor metadata, such as {@code $schema}. */
-  private static final Pattern REMARK = Pattern.compile("(?:[_$#]|//).*");
+  static final Pattern REMARK = Pattern.compile("(?:[_$#]|//).*");
 
   private final String prefix;
   private final Map<String, Given> given = new TreeMap<>();
@@ -77,6 +77,38 @@ public final class OutsideOptions {
     }
     options.readEnvironment(environment, names);
     return options;
+  }
+
+  /**
+   * Reads the options of a library, which has no command line, and whose options may be nested.
+   * System properties override environment variables, which override the file. With the name {@code
+   * vertx.raft}, the option {@code raft.groupId} is the property {@code vertx.raft.raft.groupId}
+   * and the variable {@code VERTX_RAFT_RAFT_GROUP_ID}.
+   *
+   * @param type the option class
+   * @param name the prefix of the properties and the variables
+   * @param fileProperty the property that names a file, in the file system or on the class path
+   * @param resource the file on the class path that is read otherwise, if it exists
+   * @return the normalized JSON, or null if there is no file and no property or variable is set
+   * @throws IllegalArgumentException with the source, the problem and the remedy
+   */
+  public static JsonObject readNested(
+      Class<?> type,
+      String name,
+      String fileProperty,
+      String resource,
+      Map<String, String> environment,
+      Map<String, String> properties,
+      ClassLoader loader) {
+    NestedOptions options = new NestedOptions(type);
+    String prefix = variable("", name.replace('.', '-')) + "_";
+    String fileVariable = variable("", fileProperty.replace('.', '-'));
+    String file = properties.getOrDefault(fileProperty, environment.get(fileVariable));
+    boolean isNamed = file != null && !file.isBlank();
+    options.readFile(isNamed ? file.strip() : resource, isNamed ? fileProperty : null, loader);
+    options.readSettings("environment variable", prefix, environment, fileVariable);
+    options.readSettings("system property", name + ".", properties, fileProperty);
+    return options.result();
   }
 
   private static String file(List<String> line, String defaultFile) {
@@ -175,10 +207,7 @@ public final class OutsideOptions {
 
   private static List<ConfigEntry> parse(Path file, Predicate<String> isOption) {
     try {
-      String text = TextFile.read(file);
-      return JsonConfig.isJson(text)
-          ? JsonConfig.parse(text)
-          : PropertiesConfig.parse(text, isOption);
+      return parse(TextFile.read(file), isOption);
     } catch (IOException e) {
       throw wrong(
           file,
@@ -187,6 +216,12 @@ public final class OutsideOptions {
     } catch (IllegalArgumentException e) {
       throw wrong(file, e.getMessage(), e);
     }
+  }
+
+  static List<ConfigEntry> parse(String text, Predicate<String> isOption) throws IOException {
+    return JsonConfig.isJson(text)
+        ? JsonConfig.parse(text)
+        : PropertiesConfig.parse(text, isOption);
   }
 
   /** Flattens a value to strings: {@code {"n1": 2}} becomes {@code n1=2}. */

@@ -276,10 +276,11 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
           scheduler,
           Future.succeededFuture(
               ClientReply.refused(
-                  format(
-                      "the client has used another group '%s' (identity %s), this one has identity %s:"
-                          + " correct the client's list of members",
-                      options.getGroupId(), Origin.text(request.group()), Origin.text(group)))));
+                      format(
+                          "the client has used another group '%s' (identity %s), this one has identity %s:"
+                              + " correct the client's list of members",
+                          options.getGroupId(), Origin.text(request.group()), Origin.text(group)))
+                  .ofGroup(group)));
     }
     return clientRequests
         .execute(request)
