@@ -30,6 +30,7 @@
     <module>server</module>
     <module>app</module>
     <module>app-testkit</module>
+    <module>coordination</module>
     <module>cli</module>
     <module>module-path</module>
   </modules>
@@ -51,6 +52,7 @@
     <picocli.version>4.7.7</picocli.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <pcollections.version>4.0.2</pcollections.version>
+    <cron-utils.version>9.2.1</cron-utils.version>
     <junit.version>5.13.4</junit.version>
     <assertj.version>3.27.6</assertj.version>
     <archunit.version>1.4.1</archunit.version>
@@ -167,6 +169,11 @@
       </dependency>
       <dependency>
         <groupId>io.vertxraft</groupId>
+        <artifactId>vertx-raft-coordination</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertxraft</groupId>
         <artifactId>vertx-raft-testkit</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -215,6 +222,11 @@
         <groupId>org.pcollections</groupId>
         <artifactId>pcollections</artifactId>
         <version>${pcollections.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.cronutils</groupId>
+        <artifactId>cron-utils</artifactId>
+        <version>${cron-utils.version}</version>
       </dependency>
       <dependency>
         <groupId>org.assertj</groupId>

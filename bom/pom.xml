@@ -64,6 +64,11 @@
       </dependency>
       <dependency>
         <groupId>io.vertxraft</groupId>
+        <artifactId>vertx-raft-coordination</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertxraft</groupId>
         <artifactId>vertx-raft-testkit</artifactId>
         <version>${project.version}</version>
       </dependency>

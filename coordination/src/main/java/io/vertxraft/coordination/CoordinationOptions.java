@@ -1,0 +1,464 @@
+package io.vertxraft.coordination;
+
+import static io.vertxraft.impl.text.Text.format;
+import static java.util.Objects.requireNonNull;
+
+import io.vertx.codegen.annotations.DataObject;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.Member;
+import io.vertxraft.RaftOptions;
+import io.vertxraft.coordination.impl.client.CoordinationClient;
+import io.vertxraft.coordination.impl.codec.Op;
+import io.vertxraft.coordination.impl.host.Voter;
+import io.vertxraft.grpc.GrpcClientChannelOptions;
+import io.vertxraft.grpc.GrpcTransportOptions;
+import io.vertxraft.leveldb.LevelDbOptions;
+import io.vertxraft.options.NumericOption;
+import io.vertxraft.options.OptionReader;
+import io.vertxraft.options.OptionTable;
+import io.vertxraft.options.OutsideOptions;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+
+/** The options of {@link Coordination} and of the cluster manager. Durations are milliseconds. */
+@DataObject
+public class CoordinationOptions {
+  /** The file on the class path that {@link #load()} reads: {@value}. */
+  public static final String CONFIG_RESOURCE = "vertx-raft-cluster.json";
+
+  /** The system property that names another file: {@value}. */
+  public static final String CONFIG_PROPERTY = "vertx.raft.cluster.config";
+
+  /** Default {@link #getClusterName()}: {@value}. */
+  public static final String DEFAULT_CLUSTER_NAME = "default";
+
+  /** Default {@link #getSessionTimeoutMs()}: {@value}. */
+  public static final long DEFAULT_SESSION_TIMEOUT_MS = 10_000;
+
+  /** Default {@link #getCallTimeoutMs()}: {@value}. */
+  public static final long DEFAULT_CALL_TIMEOUT_MS = 30_000;
+
+  /** Default {@link #getJoinTimeoutMs()}: {@value}. */
+  public static final long DEFAULT_JOIN_TIMEOUT_MS = 60_000;
+
+  /** Default {@link #getLeaveTimeoutMs()}: {@value}. */
+  public static final long DEFAULT_LEAVE_TIMEOUT_MS = 10_000;
+
+  private static final long DAY_MS = 86_400_000;
+  private static final OptionTable TABLE = OptionTable.of(CoordinationOptions.class);
+  private static final OptionReader READER = OptionReader.strict(CoordinationOptions.class);
+
+  private List<Member> members = new ArrayList<>();
+  private String clusterName = DEFAULT_CLUSTER_NAME;
+  private String nodeName;
+
+  @NumericOption(min = 100, max = DAY_MS)
+  private long sessionTimeoutMs = DEFAULT_SESSION_TIMEOUT_MS;
+
+  @NumericOption(max = DAY_MS)
+  private long keepAliveIntervalMs;
+
+  @NumericOption(max = DAY_MS)
+  private long stopTimeoutMs;
+
+  @NumericOption(min = 1, max = DAY_MS)
+  private long callTimeoutMs = DEFAULT_CALL_TIMEOUT_MS;
+
+  @NumericOption(min = 1, max = DAY_MS)
+  private long joinTimeoutMs = DEFAULT_JOIN_TIMEOUT_MS;
+
+  @NumericOption(min = 1, max = DAY_MS)
+  private long leaveTimeoutMs = DEFAULT_LEAVE_TIMEOUT_MS;
+
+  private String voterId;
+  private String directory;
+  private List<String> serializableClasses = new ArrayList<>();
+  private RaftOptions raft = new RaftOptions();
+  private GrpcTransportOptions transport = new GrpcTransportOptions();
+  private LevelDbOptions storage = new LevelDbOptions();
+  private GrpcClientChannelOptions client = new GrpcClientChannelOptions();
+
+  /** Creates options with the defaults. The members must be set. */
+  public CoordinationOptions() {}
+
+  /** Copies options. */
+  public CoordinationOptions(CoordinationOptions other) {
+    members = new ArrayList<>(other.members);
+    clusterName = other.clusterName;
+    nodeName = other.nodeName;
+    sessionTimeoutMs = other.sessionTimeoutMs;
+    keepAliveIntervalMs = other.keepAliveIntervalMs;
+    stopTimeoutMs = other.stopTimeoutMs;
+    callTimeoutMs = other.callTimeoutMs;
+    joinTimeoutMs = other.joinTimeoutMs;
+    leaveTimeoutMs = other.leaveTimeoutMs;
+    voterId = other.voterId;
+    directory = other.directory;
+    serializableClasses = new ArrayList<>(other.serializableClasses);
+    raft = new RaftOptions(other.raft);
+    transport = new GrpcTransportOptions(other.transport);
+    storage = new LevelDbOptions(other.storage);
+    client = new GrpcClientChannelOptions(other.client);
+  }
+
+  /**
+   * Reads options from JSON; absent properties keep their defaults.
+   *
+   * @throws IllegalArgumentException for an unknown key or a value that cannot be read
+   */
+  public CoordinationOptions(JsonObject typed) {
+    JsonObject json = READER.read(typed);
+    JsonArray listed = json.getJsonArray("members", new JsonArray());
+    for (int i = 0; i < listed.size(); i++) {
+      members.add(new Member(listed.getJsonObject(i)));
+    }
+    json.getJsonArray("serializableClasses", new JsonArray())
+        .forEach(name -> serializableClasses.add(name.toString()));
+    clusterName = json.getString("clusterName", clusterName);
+    nodeName = json.getString("nodeName", nodeName);
+    sessionTimeoutMs = json.getLong("sessionTimeoutMs", sessionTimeoutMs);
+    keepAliveIntervalMs = json.getLong("keepAliveIntervalMs", keepAliveIntervalMs);
+    stopTimeoutMs = json.getLong("stopTimeoutMs", stopTimeoutMs);
+    callTimeoutMs = json.getLong("callTimeoutMs", callTimeoutMs);
+    joinTimeoutMs = json.getLong("joinTimeoutMs", joinTimeoutMs);
+    leaveTimeoutMs = json.getLong("leaveTimeoutMs", leaveTimeoutMs);
+    voterId = json.getString("voterId", voterId);
+    directory = json.getString("directory", directory);
+    raft = new RaftOptions(json.getJsonObject("raft", new JsonObject()));
+    transport = new GrpcTransportOptions(json.getJsonObject("transport", new JsonObject()));
+    storage = new LevelDbOptions(json.getJsonObject("storage", new JsonObject()));
+    client = new GrpcClientChannelOptions(json.getJsonObject("client", new JsonObject()));
+  }
+
+  /**
+   * Reads the options from outside the code. System properties ({@code vertx.raft.members})
+   * override environment variables ({@code VERTX_RAFT_MEMBERS}), which override the file that
+   * {@value #CONFIG_PROPERTY} names, or else {@value #CONFIG_RESOURCE} on the class path.
+   *
+   * @return the options, not yet validated; empty if there is no such file, variable or property
+   * @throws IllegalArgumentException with the source, the problem and the remedy
+   */
+  public static Optional<CoordinationOptions> load() {
+    Properties system = System.getProperties();
+    Map<String, String> properties = new HashMap<>();
+    system.stringPropertyNames().forEach(key -> properties.put(key, system.getProperty(key, "")));
+    ClassLoader loader = Thread.currentThread().getContextClassLoader();
+    return load(
+        System.getenv(),
+        properties,
+        loader == null ? CoordinationOptions.class.getClassLoader() : loader);
+  }
+
+  static Optional<CoordinationOptions> load(
+      Map<String, String> environment, Map<String, String> properties, ClassLoader loader) {
+    JsonObject json =
+        OutsideOptions.readNested(
+            CoordinationOptions.class,
+            "vertx.raft",
+            CONFIG_PROPERTY,
+            CONFIG_RESOURCE,
+            environment,
+            properties,
+            loader);
+    return Optional.ofNullable(json).map(CoordinationOptions::new);
+  }
+
+  /** Returns the JSON form, including the passwords of key stores. */
+  public JsonObject toJson() {
+    return toJsonWithoutNested()
+        .put("raft", raft.toJson())
+        .put("transport", transport.toJson())
+        .put("storage", storage.toJson())
+        .put("client", client.toJson());
+  }
+
+  private JsonObject toJsonWithoutNested() {
+    JsonArray listed = new JsonArray();
+    members.forEach(member -> listed.add(member.toJson()));
+    return new JsonObject()
+        .put("members", listed)
+        .put("serializableClasses", new JsonArray(new ArrayList<>(serializableClasses)))
+        .put("clusterName", clusterName)
+        .put("nodeName", nodeName)
+        .put("sessionTimeoutMs", sessionTimeoutMs)
+        .put("keepAliveIntervalMs", keepAliveIntervalMs)
+        .put("stopTimeoutMs", stopTimeoutMs)
+        .put("callTimeoutMs", callTimeoutMs)
+        .put("joinTimeoutMs", joinTimeoutMs)
+        .put("leaveTimeoutMs", leaveTimeoutMs)
+        .put("voterId", voterId)
+        .put("directory", directory);
+  }
+
+  /**
+   * Checks every option and how they fit together.
+   *
+   * @return this
+   * @throws IllegalArgumentException with the option, its value and the remedy
+   */
+  public CoordinationOptions validate() {
+    if (members.isEmpty()) {
+      throw new IllegalArgumentException(
+          "no members: name the voters in the options or in " + CONFIG_RESOURCE);
+    }
+    if (clusterName == null || clusterName.isBlank()) {
+      throw new IllegalArgumentException("clusterName is empty: set a name, or keep the default");
+    }
+    try {
+      new Op.Hello(clusterName, "", nodeName == null ? "" : nodeName, false).check();
+    } catch (CoordinationException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
+    TABLE.validate(this);
+    requireShare("keepAliveIntervalMs", keepAliveIntervalMs, 3, "a third");
+    requireShare("stopTimeoutMs", stopTimeoutMs, 2, "half");
+    if (voterId != null) {
+      validateVoter();
+    } else if (directory != null) {
+      throw new IllegalArgumentException(
+          "directory is set, but voterId is not: name the voter that this process hosts");
+    }
+    Voter.channelOptions(this).validate();
+    return this;
+  }
+
+  private void requireShare(String name, long value, int parts, String share) {
+    if (value > sessionTimeoutMs / parts) {
+      throw new IllegalArgumentException(
+          format(
+              "%s is %d, but may be at most %d: %s of sessionTimeoutMs",
+              name, value, sessionTimeoutMs / parts, share));
+    }
+  }
+
+  private void validateVoter() {
+    List<String> ids = members.stream().map(Member::getNodeId).toList();
+    if (!ids.contains(voterId) && raft.getAddress() == null && raft.getAddressPattern() == null) {
+      throw new IllegalArgumentException(
+          format(
+              "voter '%s' is not one of the members %s: correct it, or set raft.address to join",
+              voterId, String.join(", ", ids)));
+    }
+    if ((directory == null || directory.isBlank()) && storage.getDirectory() == null) {
+      throw new IllegalArgumentException(
+          format(
+              "voter '%s' needs a directory: one that forgets its vote breaks the group", voterId));
+    }
+    String tooShort = CoordinationClient.whyTooShort(sessionTimeoutMs, raft.getElectionTimeoutMs());
+    if (tooShort != null) {
+      throw new IllegalArgumentException(tooShort);
+    }
+    if (transport.isTls() && !transport.isTlsOptional() && !client.isTls()) {
+      throw new IllegalArgumentException(
+          "transport uses TLS, but client does not: give client the trustOptions and a"
+              + " certificate that names no voter");
+    }
+    Voter.raftOptions(this).validate();
+    Voter.transportOptions(transport, raft).validate();
+    Voter.storageOptions(this).validate();
+  }
+
+  /** Adds one of the {@linkplain #getMembers() members}. */
+  public CoordinationOptions addMember(Member member) {
+    members.add(requireNonNull(member, "member"));
+    return this;
+  }
+
+  /** Returns the initial voters; for a client, the addresses at which it finds the group. */
+  public List<Member> getMembers() {
+    return members;
+  }
+
+  /** Sets {@link #getMembers()}. */
+  public CoordinationOptions setMembers(List<Member> members) {
+    this.members = new ArrayList<>(members);
+    return this;
+  }
+
+  /** Returns the namespace, so that several clusters can share one group. */
+  public String getClusterName() {
+    return clusterName;
+  }
+
+  /** Sets {@link #getClusterName()}. */
+  public CoordinationOptions setClusterName(String clusterName) {
+    this.clusterName = clusterName;
+    return this;
+  }
+
+  /** Returns the name shown in the console and in messages; null means the host's name. */
+  public String getNodeName() {
+    return nodeName;
+  }
+
+  /** Sets {@link #getNodeName()}. */
+  public CoordinationOptions setNodeName(String nodeName) {
+    this.nodeName = nodeName;
+    return this;
+  }
+
+  /** Returns how long a silent node keeps what it holds; at least three election timeouts. */
+  public long getSessionTimeoutMs() {
+    return sessionTimeoutMs;
+  }
+
+  /** Sets {@link #getSessionTimeoutMs()}. */
+  public CoordinationOptions setSessionTimeoutMs(long sessionTimeoutMs) {
+    this.sessionTimeoutMs = sessionTimeoutMs;
+    return this;
+  }
+
+  /**
+   * Returns the time between keep-alives: at most a third of the session timeout; 0 means a sixth.
+   */
+  public long getKeepAliveIntervalMs() {
+    return keepAliveIntervalMs;
+  }
+
+  /** Sets {@link #getKeepAliveIntervalMs()}. */
+  public CoordinationOptions setKeepAliveIntervalMs(long keepAliveIntervalMs) {
+    this.keepAliveIntervalMs = keepAliveIntervalMs;
+    return this;
+  }
+
+  /**
+   * Returns the time that a singleton or leader has to stop before its successor may start: at most
+   * half the session timeout; 0 means 30 percent.
+   */
+  public long getStopTimeoutMs() {
+    return stopTimeoutMs;
+  }
+
+  /** Sets {@link #getStopTimeoutMs()}. */
+  public CoordinationOptions setStopTimeoutMs(long stopTimeoutMs) {
+    this.stopTimeoutMs = stopTimeoutMs;
+    return this;
+  }
+
+  /** Returns the timeout of a call on a map or counter, including all retries. */
+  public long getCallTimeoutMs() {
+    return callTimeoutMs;
+  }
+
+  /** Sets {@link #getCallTimeoutMs()}. */
+  public CoordinationOptions setCallTimeoutMs(long callTimeoutMs) {
+    this.callTimeoutMs = callTimeoutMs;
+    return this;
+  }
+
+  /** Returns the longest wait for the group at the start. */
+  public long getJoinTimeoutMs() {
+    return joinTimeoutMs;
+  }
+
+  /** Sets {@link #getJoinTimeoutMs()}. */
+  public CoordinationOptions setJoinTimeoutMs(long joinTimeoutMs) {
+    this.joinTimeoutMs = joinTimeoutMs;
+    return this;
+  }
+
+  /** Returns the longest wait for the group when closing. */
+  public long getLeaveTimeoutMs() {
+    return leaveTimeoutMs;
+  }
+
+  /** Sets {@link #getLeaveTimeoutMs()}. */
+  public CoordinationOptions setLeaveTimeoutMs(long leaveTimeoutMs) {
+    this.leaveTimeoutMs = leaveTimeoutMs;
+    return this;
+  }
+
+  /** Returns the id of the voter that this process hosts, or null for a client only. */
+  public String getVoterId() {
+    return voterId;
+  }
+
+  /** Sets {@link #getVoterId()}. */
+  public CoordinationOptions setVoterId(String voterId) {
+    this.voterId = voterId;
+    return this;
+  }
+
+  /** Returns the voter's data directory. */
+  public String getDirectory() {
+    return directory;
+  }
+
+  /** Sets {@link #getDirectory()}. */
+  public CoordinationOptions setDirectory(String directory) {
+    this.directory = directory;
+    return this;
+  }
+
+  /**
+   * Returns the Java classes that the cluster manager may deserialize from an {@code AsyncMap}, in
+   * addition to those that the event bus allows.
+   */
+  public List<String> getSerializableClasses() {
+    return serializableClasses;
+  }
+
+  /** Sets {@link #getSerializableClasses()}. */
+  public CoordinationOptions setSerializableClasses(List<String> serializableClasses) {
+    this.serializableClasses = new ArrayList<>(serializableClasses);
+    return this;
+  }
+
+  /**
+   * Returns the voter's options, without its id and the members. Clients use their {@code
+   * clusterId} and {@code groupId} too.
+   */
+  public RaftOptions getRaft() {
+    return raft;
+  }
+
+  /** Sets {@link #getRaft()}. */
+  public CoordinationOptions setRaft(RaftOptions raft) {
+    this.raft = requireNonNull(raft, "raft");
+    return this;
+  }
+
+  /** Returns the options of the voter's transport, including its TLS. */
+  public GrpcTransportOptions getTransport() {
+    return transport;
+  }
+
+  /** Sets {@link #getTransport()}. */
+  public CoordinationOptions setTransport(GrpcTransportOptions transport) {
+    this.transport = requireNonNull(transport, "transport");
+    return this;
+  }
+
+  /** Returns the options of the voter's storage. */
+  public LevelDbOptions getStorage() {
+    return storage;
+  }
+
+  /** Sets {@link #getStorage()}. */
+  public CoordinationOptions setStorage(LevelDbOptions storage) {
+    this.storage = requireNonNull(storage, "storage");
+    return this;
+  }
+
+  /** Returns the options of the connections to the voters, including their TLS. */
+  public GrpcClientChannelOptions getClient() {
+    return client;
+  }
+
+  /** Sets {@link #getClient()}. */
+  public CoordinationOptions setClient(GrpcClientChannelOptions client) {
+    this.client = requireNonNull(client, "client");
+    return this;
+  }
+
+  /** Returns the options as JSON, without the nested ones, which may contain passwords. */
+  @Override
+  public String toString() {
+    return toJsonWithoutNested().encode();
+  }
+}

@@ -1,0 +1,291 @@
+package io.vertxraft.coordination.impl.api;
+
+import static io.vertxraft.impl.text.Text.format;
+import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import io.vertx.core.Deployable;
+import io.vertx.core.DeploymentOptions;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertxraft.Codec;
+import io.vertxraft.Consistency;
+import io.vertxraft.RaftNode;
+import io.vertxraft.coordination.Coordination;
+import io.vertxraft.coordination.CoordinationCounter;
+import io.vertxraft.coordination.CoordinationException;
+import io.vertxraft.coordination.CoordinationException.Reason;
+import io.vertxraft.coordination.CoordinationLock;
+import io.vertxraft.coordination.CoordinationMap;
+import io.vertxraft.coordination.CoordinationOptions;
+import io.vertxraft.coordination.Election;
+import io.vertxraft.coordination.LockOptions;
+import io.vertxraft.coordination.ScheduledJob;
+import io.vertxraft.coordination.Singleton;
+import io.vertxraft.coordination.impl.client.CoordinationClient;
+import io.vertxraft.coordination.impl.codec.LockKind;
+import io.vertxraft.coordination.impl.codec.Op;
+import io.vertxraft.coordination.impl.codec.Page;
+import io.vertxraft.coordination.impl.codec.Query;
+import io.vertxraft.coordination.impl.codec.Reply;
+import io.vertxraft.coordination.impl.host.Callers;
+import io.vertxraft.coordination.impl.host.CoordinationHost;
+import io.vertxraft.impl.context.CallerFutures;
+import io.vertxraft.impl.context.CloseHook;
+import io.vertxraft.impl.context.Contexts;
+import io.vertxraft.logging.Logs;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** The primitives of one {@link CoordinationHost}, for one application Vert.x. */
+public final class CoordinationImpl implements Coordination {
+  private static final System.Logger LOG = Logs.of(Coordination.class);
+  private static final Map<Vertx, Coordination> OF_MANAGERS = new ConcurrentHashMap<>();
+  private static final long UNDEPLOY_POLL_MS = 10;
+
+  /** How long {@code withLock} delays its result for the release to be acknowledged. */
+  private static final long RELEASE_WAIT_MS = 1_000;
+
+  private final Vertx vertx;
+  private final CoordinationHost host;
+  private final boolean ownsHost;
+
+  private CoordinationImpl(Vertx vertx, CoordinationHost host, boolean ownsHost) {
+    this.vertx = vertx;
+    this.host = host;
+    this.ownsHost = ownsHost;
+  }
+
+  /** Creates and starts an instance; {@code options} is null for development mode. */
+  public static Coordination create(Vertx vertx, CoordinationOptions options) {
+    return owning(requireNonNull(vertx, "vertx"), CoordinationHost.create(options, false));
+  }
+
+  /** Starts a host, and closes it with the calling verticle or else with Vert.x. */
+  public static Coordination owning(Vertx vertx, CoordinationHost host) {
+    CoordinationImpl coordination = new CoordinationImpl(vertx, host, true);
+    if (Callers.isVerticle()) {
+      CloseHook.addToCallingVerticle(host::close, host.closed());
+    } else {
+      coordination.closeWithVertx();
+    }
+    host.start()
+        .onFailure(
+            cause -> {
+              if (!(cause instanceof CoordinationException failure
+                  && failure.reason() == Reason.CLOSED
+                  && failure.getCause() == null)) {
+                LOG.log(
+                    System.Logger.Level.ERROR,
+                    "coordination is not available: " + cause.getMessage());
+              }
+            });
+    return coordination;
+  }
+
+  /**
+   * Makes a cluster manager's host the result of {@link Coordination#of} until it is closed. When
+   * Vert.x closes, its singletons and jobs stop first; the manager closes the host.
+   */
+  public static void attach(Vertx vertx, CoordinationHost host) {
+    CoordinationImpl coordination = new CoordinationImpl(vertx, host, false);
+    OF_MANAGERS.put(vertx, coordination);
+    host.closed().onComplete(done -> OF_MANAGERS.remove(vertx, coordination));
+    coordination.closeWithVertx();
+  }
+
+  /** See {@link Coordination#of}. */
+  public static Coordination of(Vertx vertx) {
+    Coordination coordination = OF_MANAGERS.get(vertx);
+    if (coordination == null) {
+      throw new IllegalStateException(
+          "this Vert.x is not clustered with a RaftClusterManager: use Coordination.create");
+    }
+    return coordination;
+  }
+
+  /** Vert.x runs its close hooks before it stops the verticles, which may still use the session. */
+  private void closeWithVertx() {
+    Promise<Void> proceed = Promise.promise();
+    host.closed().onComplete(done -> proceed.tryComplete());
+    Runnable hook =
+        () ->
+            host.run(CoordinationClient::closeActivities)
+                .onComplete(
+                    done -> {
+                      if (ownsHost && vertx.deploymentIDs().isEmpty()) {
+                        host.close();
+                        return;
+                      }
+                      if (ownsHost) {
+                        Thread closer = new Thread(this::closeAfterVerticles, "vertx-raft-leave");
+                        // Keeps the JVM alive until the session is closed.
+                        closer.setDaemon(false);
+                        closer.start();
+                      }
+                      proceed.tryComplete();
+                    });
+    CloseHook.add(Contexts.newEventLoop(vertx), hook, proceed.future());
+  }
+
+  private void closeAfterVerticles() {
+    long deadline = System.nanoTime() + MILLISECONDS.toNanos(host.options().getLeaveTimeoutMs());
+    try {
+      while (!vertx.deploymentIDs().isEmpty() && System.nanoTime() - deadline < 0) {
+        MILLISECONDS.sleep(UNDEPLOY_POLL_MS);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    host.close().toCompletionStage().toCompletableFuture().join();
+  }
+
+  Vertx vertx() {
+    return vertx;
+  }
+
+  CoordinationHost host() {
+    return host;
+  }
+
+  String cluster() {
+    return host.options().getClusterName();
+  }
+
+  /**
+   * Runs an action that must not be refused for overload, and completes on the caller's context.
+   */
+  <T> Future<T> run(Function<CoordinationClient, Future<T>> action) {
+    return Callers.bind(vertx, host.run(action));
+  }
+
+  Future<Reply> submit(Op op, long bytes) {
+    return host.call(vertx, bytes, client -> client.submit(op));
+  }
+
+  /** Reads all pages of a query; {@code check} throws if its arguments are invalid. */
+  <T> Future<Page<T>> read(Query<T> query, long bytes, Runnable check) {
+    return host.call(
+        vertx,
+        bytes,
+        client -> {
+          check.run();
+          return client.readAll(Consistency.LINEARIZABLE, query);
+        });
+  }
+
+  @Override
+  public String nodeId() {
+    return host.nodeId();
+  }
+
+  @Override
+  public Future<Void> whenReady() {
+    return run(CoordinationClient::whenReady);
+  }
+
+  @Override
+  public Future<RaftNode> voter() {
+    return Callers.bind(vertx, host.voter());
+  }
+
+  @Override
+  public Future<CoordinationLock> lock(String name, long timeoutMs) {
+    return acquire(name, timeoutMs, 0).map(lock -> lock);
+  }
+
+  @Override
+  public Future<CoordinationLock> lock(String name, LockOptions options) {
+    return acquire(name, options.getTimeoutMs(), options.getLockDelayMs()).map(lock -> lock);
+  }
+
+  private Future<LockImpl> acquire(String name, long timeoutMs, long lockDelayMs) {
+    requireNonNull(name, "name");
+    return host.call(
+        vertx,
+        name.length(),
+        client -> {
+          if (timeoutMs < 0) {
+            throw new CoordinationException(
+                Reason.INVALID, format("timeoutMs is %d; expected 0 or more", timeoutMs));
+          }
+          return client
+              .lock(LockKind.LOCK, name, timeoutMs, lockDelayMs)
+              .result()
+              .map(grant -> new LockImpl(this, name, grant));
+        });
+  }
+
+  @Override
+  public <T> Future<T> withLock(
+      String name, long timeoutMs, Function<CoordinationLock, Future<T>> action) {
+    return withLock(name, new LockOptions().setTimeoutMs(timeoutMs), action);
+  }
+
+  @Override
+  public <T> Future<T> withLock(
+      String name, LockOptions options, Function<CoordinationLock, Future<T>> action) {
+    requireNonNull(action, "action");
+    Promise<T> result = Callers.promise(vertx.getOrCreateContext());
+    acquire(name, options.getTimeoutMs(), options.getLockDelayMs())
+        .compose(
+            lock ->
+                Callers.guarded(() -> action.apply(lock))
+                    .eventually(() -> lock.release(RELEASE_WAIT_MS).otherwiseEmpty()))
+        .onComplete(result);
+    return result.future();
+  }
+
+  @Override
+  public Election election(String name) {
+    return new ElectionImpl(this, requireNonNull(name, "name"));
+  }
+
+  @Override
+  public Future<Singleton> singleton(
+      String name, Supplier<? extends Deployable> verticle, DeploymentOptions options) {
+    SingletonImpl singleton =
+        new SingletonImpl(
+            this,
+            requireNonNull(name, "name"),
+            requireNonNull(verticle, "verticle"),
+            new DeploymentOptions(options));
+    return singleton.offer().map(singleton);
+  }
+
+  @Override
+  public Future<Singleton> singleton(String name, Supplier<? extends Deployable> verticle) {
+    return singleton(name, verticle, new DeploymentOptions());
+  }
+
+  @Override
+  public CoordinationCounter counter(String name) {
+    return new CounterImpl(this, requireNonNull(name, "name"));
+  }
+
+  @Override
+  public <K, V> CoordinationMap<K, V> map(String name, Codec<K> keyCodec, Codec<V> valueCodec) {
+    return new MapImpl<>(
+        this,
+        requireNonNull(name, "name"),
+        requireNonNull(keyCodec, "keyCodec"),
+        requireNonNull(valueCodec, "valueCodec"));
+  }
+
+  @Override
+  public ScheduledJob job(String name) {
+    return new JobImpl(this, requireNonNull(name, "name"));
+  }
+
+  @Override
+  public Future<Void> close() {
+    if (host.closed().isComplete()) {
+      // Not bound to a context, because Vert.x may be closed too.
+      return CallerFutures.bind(host.closed());
+    }
+    return Callers.bind(vertx, ownsHost ? host.close() : Future.succeededFuture());
+  }
+}

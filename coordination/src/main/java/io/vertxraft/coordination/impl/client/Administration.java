@@ -1,0 +1,100 @@
+package io.vertxraft.coordination.impl.client;
+
+import io.vertx.core.Future;
+import io.vertxraft.Consistency;
+import io.vertxraft.RaftClient;
+import io.vertxraft.RaftCommands;
+import io.vertxraft.RaftNode;
+import io.vertxraft.coordination.CoordinationException;
+import io.vertxraft.coordination.impl.codec.Bytes;
+import io.vertxraft.coordination.impl.codec.Limits;
+import io.vertxraft.coordination.impl.codec.LockKind;
+import io.vertxraft.coordination.impl.codec.Op;
+import io.vertxraft.coordination.impl.codec.Page;
+import io.vertxraft.coordination.impl.codec.Protocol;
+import io.vertxraft.coordination.impl.codec.Query;
+import io.vertxraft.coordination.impl.codec.Reply;
+import io.vertxraft.coordination.impl.codec.Views;
+import java.util.List;
+
+/**
+ * An operator's view of a group, through a {@link RaftNode} or a {@link RaftClient}. It needs no
+ * hello, and is thread-safe. Refusals fail with a {@link CoordinationException}.
+ */
+public final class Administration {
+  private final RaftCommands group;
+
+  public Administration(RaftCommands group) {
+    this.group = group;
+  }
+
+  /**
+   * The result of {@link #release}.
+   *
+   * @param holder the lock as it was found; null if it was free
+   * @param status REVOKING if the holder has been asked to release it, OK if a lock delay was
+   *     ended, UNMET if it was free or has changed hands meanwhile; null for a dry run
+   */
+  public record Released(Views.Holder holder, Reply.Status status) {}
+
+  /** Reads the page at a cursor, or the first page if that is null. */
+  public <T> Future<Page<T>> read(Consistency consistency, Query<T> query, Bytes cursor) {
+    return group.read(consistency, query.encode(cursor)).map(bytes -> Page.decode(query, bytes));
+  }
+
+  /** Reads all pages; see {@link Page#all}. */
+  public <T> Future<Page<T>> readAll(Consistency consistency, Query<T> query) {
+    return Page.all(cursor -> read(consistency, query, cursor));
+  }
+
+  public Future<Views.Summary> summary() {
+    return read(Consistency.LINEARIZABLE, new Query.Summary(), null).map(Page::first);
+  }
+
+  /**
+   * Revokes the current grant of a lock. A holder that is connected releases it within a round
+   * trip, a singleton or leader after it has stopped, and an unreachable holder with its session.
+   */
+  public Future<Released> release(String cluster, LockKind kind, String name, boolean dryRun) {
+    return readAll(Consistency.LINEARIZABLE, new Query.Holders(cluster, name))
+        .compose(
+            page -> {
+              Views.Holder holder =
+                  page.items().stream().filter(one -> one.kind() == kind).findAny().orElse(null);
+              if (dryRun || holder == null) {
+                return Future.succeededFuture(
+                    new Released(holder, dryRun ? null : Reply.Status.UNMET));
+              }
+              return apply(new Op.Release(cluster, kind, name, holder.token()))
+                  .map(reply -> new Released(holder, reply.status()));
+            });
+  }
+
+  /** Changes the limits, of which 0 keeps the current value, and returns those now in force. */
+  public Future<Limits> setLimits(long stateBytesMax, long waitersMax) {
+    return apply(new Op.SetLimits(new Limits(stateBytesMax, waitersMax)))
+        .compose(done -> summary())
+        .map(Views.Summary::limits);
+  }
+
+  /** Raises the revision by an amount, and returns the new one. */
+  public Future<Long> bumpRevision(long amount) {
+    return apply(new Op.BumpRevision(amount)).map(Reply::value);
+  }
+
+  /** Deletes a job's history; see {@link Op.ForgetJob}. */
+  public Future<Reply.Status> forgetJob(String cluster, String job) {
+    return apply(new Op.ForgetJob(cluster, job)).map(Reply::status);
+  }
+
+  private Future<Reply> apply(Op.Administrative op) {
+    return group
+        .apply(Protocol.encode(List.of(op)))
+        .map(answer -> Protocol.decodeReplies(answer).get(0))
+        .compose(
+            reply ->
+                reply.refusal() == null
+                    ? Future.succeededFuture(reply)
+                    : Future.failedFuture(reply.refusal()));
+  }
+}

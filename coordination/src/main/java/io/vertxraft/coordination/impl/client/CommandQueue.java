@@ -1,0 +1,317 @@
+package io.vertxraft.coordination.impl.client;
+
+import static io.vertxraft.impl.text.Text.format;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
+import io.vertxraft.CommandRefusedException;
+import io.vertxraft.CommandStream;
+import io.vertxraft.CommandStreamException;
+import io.vertxraft.CommandStreamOptions;
+import io.vertxraft.RaftException;
+import io.vertxraft.RaftSession;
+import io.vertxraft.coordination.CoordinationException;
+import io.vertxraft.coordination.CoordinationException.Reason;
+import io.vertxraft.coordination.impl.codec.Op;
+import io.vertxraft.coordination.impl.codec.Out;
+import io.vertxraft.coordination.impl.codec.Protocol;
+import io.vertxraft.coordination.impl.codec.Reply;
+import io.vertxraft.spi.RaftScheduler;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Sends operations through the session's ordered command stream, batching those that are waiting.
+ *
+ * <p>{@link Op.Data} operations time out, and move to the next session if they were certainly not
+ * applied. All others belong to the current session, and are retried until it ends.
+ */
+final class CommandQueue {
+  private static final int BATCHES_IN_FLIGHT_MAX = 16;
+  private static final int BATCH_BYTES = 256 * 1024;
+
+  /** A submitted operation. */
+  static final class Call {
+    private final Op op;
+    private final long deadlineNanos;
+    private final Promise<Reply> reply = Promise.promise();
+    private boolean sent;
+
+    private Call(Op op, long deadlineNanos) {
+      this.op = op;
+      this.deadlineNanos = deadlineNanos;
+    }
+
+    /** Returns the reply; a refusal is a failure. */
+    Future<Reply> reply() {
+      return reply.future();
+    }
+
+    private boolean isDone() {
+      return reply.future().isComplete();
+    }
+
+    private boolean isData() {
+      return op instanceof Op.Data;
+    }
+
+    /** Takes the call back, and returns true, if it has not been sent. */
+    boolean withdraw() {
+      return !sent && reply.tryFail(new CoordinationException(Reason.UNAVAILABLE, "withdrawn"));
+    }
+  }
+
+  /** The stream of one session. */
+  private static final class Lane {
+    final ArrayDeque<List<Call>> inFlight = new ArrayDeque<>();
+    CommandStream stream;
+  }
+
+  private final RaftScheduler scheduler;
+  private final long timeoutMs;
+  private final Consumer<Throwable> broken;
+  private final ArrayDeque<Call> waiting = new ArrayDeque<>();
+  private Lane lane;
+
+  /** The stream of the previous session, while its last outcomes may still arrive. */
+  private Lane draining;
+
+  private Promise<Void> idle;
+  private boolean flushScheduled;
+  private CoordinationException closed;
+
+  /** Creates a queue that calls {@code broken} when its session can no longer be used. */
+  CommandQueue(RaftScheduler scheduler, long timeoutMs, Consumer<Throwable> broken) {
+    this.scheduler = scheduler;
+    this.timeoutMs = timeoutMs;
+    this.broken = broken;
+  }
+
+  Call submit(Op op) {
+    Call call = new Call(op, scheduler.nanoTime() + MILLISECONDS.toNanos(timeoutMs));
+    try {
+      op.check();
+    } catch (CoordinationException e) {
+      call.reply.fail(e);
+      return call;
+    }
+    if (closed != null) {
+      call.reply.fail(closed);
+    } else if (lane == null && !call.isData()) {
+      call.reply.fail(sessionLost());
+    } else {
+      waiting.add(call);
+      requestFlush();
+    }
+    return call;
+  }
+
+  /** Starts to use a session, and returns the reply to its hello. */
+  Future<Reply> attach(RaftSession session, Op.Hello hello) {
+    settle(draining, null);
+    Lane next = new Lane();
+    next.stream =
+        session
+            .commandStream(new CommandStreamOptions().setBytesMax(Integer.MAX_VALUE))
+            .exceptionHandler(cause -> failed(next, cause))
+            .handler(reply -> answered(next, reply));
+    lane = next;
+    Call call = new Call(hello, 0);
+    waiting.addFirst(call);
+    requestFlush();
+    return call.reply();
+  }
+
+  /** Stops using the session, and fails the calls that belong to it. */
+  void detach() {
+    if (lane == null) {
+      return;
+    }
+    draining = lane;
+    lane = null;
+    List<Call> lost = new ArrayList<>();
+    draining.inFlight.forEach(lost::addAll);
+    lost.addAll(waiting);
+    lost.removeIf(Call::isData);
+    waiting.removeIf(call -> !call.isData());
+    lost.forEach(call -> call.reply.tryFail(sessionLost()));
+    completeIdle();
+  }
+
+  private void requestFlush() {
+    if (!flushScheduled && !waiting.isEmpty()) {
+      flushScheduled = true;
+      scheduler.execute(this::flush);
+    }
+  }
+
+  private void flush() {
+    flushScheduled = false;
+    while (lane != null && !waiting.isEmpty() && lane.inFlight.size() < BATCHES_IN_FLIGHT_MAX) {
+      Out out = new Out().u8(Protocol.VERSION);
+      List<Call> batch = new ArrayList<>();
+      int values = 0;
+      while (!waiting.isEmpty()
+          && batch.size() < Protocol.BATCH_OPS_MAX
+          && values < Protocol.BATCH_VALUES_MAX
+          && out.length() < BATCH_BYTES) {
+        Call call = waiting.poll();
+        if (!call.isDone()) {
+          call.sent = true;
+          call.op.write(out);
+          values += call.op.returnsValue() ? 1 : 0;
+          batch.add(call);
+        }
+      }
+      if (!batch.isEmpty()) {
+        lane.inFlight.add(batch);
+        lane.stream.write(out.toBuffer());
+      }
+    }
+    completeIdle();
+  }
+
+  private void answered(Lane from, Buffer answer) {
+    List<Call> batch = from.inFlight.peek();
+    if (batch == null) {
+      return;
+    }
+    List<Reply> replies;
+    try {
+      replies = decode(answer, batch.size());
+    } catch (CommandRefusedException | IllegalArgumentException e) {
+      failed(from, e);
+      return;
+    }
+    from.inFlight.poll();
+    CoordinationException superseded = null;
+    for (int i = 0; i < batch.size(); i++) {
+      CoordinationException refusal = replies.get(i).refusal();
+      if (refusal == null) {
+        batch.get(i).reply.tryComplete(replies.get(i));
+      } else {
+        batch.get(i).reply.tryFail(refusal);
+        superseded = refusal.reason() == Reason.SESSION_LOST ? refusal : superseded;
+      }
+    }
+    if (superseded != null && from == lane) {
+      broken.accept(superseded);
+    }
+    requestFlush();
+    completeIdle();
+  }
+
+  private static List<Reply> decode(Buffer answer, int expected) {
+    CommandRefusedException refusal = CommandRefusedException.in(answer);
+    if (refusal != null) {
+      throw refusal;
+    }
+    List<Reply> replies = Protocol.decodeReplies(answer);
+    if (replies.size() != expected) {
+      throw new IllegalArgumentException(
+          format("%d replies arrived for %d operations", replies.size(), expected));
+    }
+    return replies;
+  }
+
+  private void failed(Lane from, Throwable failure) {
+    Throwable cause = failure instanceof CommandStreamException ? failure.getCause() : failure;
+    if (from == lane) {
+      broken.accept(cause);
+    }
+    settle(from, cause);
+  }
+
+  /** Decides the calls that a finished session has left unanswered. */
+  private void settle(Lane finished, Throwable cause) {
+    if (finished == null || finished != draining) {
+      return;
+    }
+    draining = null;
+    finished.stream.close();
+    List<Call> calls = new ArrayList<>();
+    finished.inFlight.forEach(calls::addAll);
+    finished.inFlight.clear();
+    // The stream is ordered: if its first command was not applied, no later one was.
+    boolean unapplied =
+        cause instanceof RaftException.Rejected rejected
+            && rejected.reason() == RaftException.Rejected.Reason.SESSION_EXPIRED;
+    if (unapplied && closed == null) {
+      Collections.reverse(calls);
+      calls.removeIf(Call::isDone);
+      for (Call call : calls) {
+        call.sent = false;
+        waiting.addFirst(call);
+      }
+    } else {
+      String why = cause == null ? "the session has ended" : cause.getMessage();
+      calls.forEach(call -> call.reply.tryFail(unknown(why)));
+    }
+  }
+
+  /** Fails the calls that have timed out, and drops those that were withdrawn. */
+  void expire(String problem) {
+    long now = scheduler.nanoTime();
+    List<Call> late = new ArrayList<>();
+    Consumer<Call> check =
+        call -> {
+          if (call.isData() && now - call.deadlineNanos >= 0 && !call.isDone()) {
+            late.add(call);
+          }
+        };
+    for (Lane each : Arrays.asList(draining, lane)) {
+      if (each != null) {
+        each.inFlight.forEach(batch -> batch.forEach(check));
+      }
+    }
+    waiting.forEach(check);
+    for (Call call : late) {
+      String why = format("no answer within %d ms: %s", timeoutMs, problem);
+      call.reply.tryFail(
+          call.sent ? unknown(why) : new CoordinationException(Reason.UNAVAILABLE, why));
+    }
+    waiting.removeIf(Call::isDone);
+  }
+
+  /** Completes when everything submitted has been answered, or there is no session. */
+  Future<Void> idle() {
+    if (idle == null) {
+      idle = Promise.promise();
+    }
+    Future<Void> future = idle.future();
+    completeIdle();
+    return future;
+  }
+
+  private void completeIdle() {
+    if (idle != null && (lane == null || (waiting.isEmpty() && lane.inFlight.isEmpty()))) {
+      Promise<Void> done = idle;
+      idle = null;
+      done.complete();
+    }
+  }
+
+  void close(CoordinationException why) {
+    closed = why;
+    detach();
+    settle(draining, why);
+    for (Call call = waiting.poll(); call != null; call = waiting.poll()) {
+      call.reply.tryFail(why);
+    }
+  }
+
+  private static CoordinationException unknown(String why) {
+    return new CoordinationException(
+        Reason.OUTCOME_UNKNOWN, "the write may or may not be applied; read to find out: " + why);
+  }
+
+  private static CoordinationException sessionLost() {
+    return new CoordinationException(Reason.SESSION_LOST, "the session has ended");
+  }
+}

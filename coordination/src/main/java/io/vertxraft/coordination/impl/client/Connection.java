@@ -1,0 +1,111 @@
+package io.vertxraft.coordination.impl.client;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import io.vertx.core.Future;
+import io.vertxraft.RaftClient;
+import io.vertxraft.RaftException;
+import io.vertxraft.client.NetworkClient;
+import io.vertxraft.spi.ClientChannel;
+import io.vertxraft.spi.ClientReply;
+import io.vertxraft.spi.ClientRequest;
+import io.vertxraft.spi.PeerAddress;
+import io.vertxraft.spi.RaftScheduler;
+import java.util.List;
+
+/**
+ * A Raft client, which is pinned to the first group that serves it, and what its channel has seen:
+ * the last problem, and whether another group has taken the place of the pinned one.
+ */
+final class Connection implements ClientChannel {
+  private static final String READ_ONLY = RaftException.Rejected.Reason.READ_ONLY.name();
+
+  private final RaftScheduler scheduler;
+  private final ClientChannel channel;
+  private final NetworkClient client;
+  private String problem;
+  private boolean foreign;
+  private long foreignSinceNanos;
+
+  Connection(RaftScheduler scheduler, ClientSettings settings, ClientChannel channel) {
+    this.scheduler = scheduler;
+    this.channel = channel;
+    this.client = new NetworkClient(scheduler, settings.forClient(), this);
+  }
+
+  RaftClient client() {
+    return client;
+  }
+
+  /** Returns why the last request was not served, or null if it was. */
+  String problem() {
+    return problem;
+  }
+
+  /** Returns whether for this long another group has answered, and the pinned one has not. */
+  boolean isReplaced(long forMs) {
+    return foreign && scheduler.nanoTime() - foreignSinceNanos >= MILLISECONDS.toNanos(forMs);
+  }
+
+  /** Ends all calls and sessions locally, without waiting for the group. */
+  Future<Void> abandon() {
+    return client.abandon();
+  }
+
+  @Override
+  public Future<ClientReply> send(String nodeId, ClientRequest request, long timeoutMs) {
+    return channel
+        .send(nodeId, request, timeoutMs)
+        .transform(
+            answer -> {
+              if (answer.failed()) {
+                problem = answer.cause().getMessage();
+                return Future.failedFuture(answer.cause());
+              }
+              return Future.succeededFuture(observe(request, answer.result()));
+            });
+  }
+
+  private ClientReply observe(ClientRequest request, ClientReply reply) {
+    boolean isServed = reply.outcome() == ClientReply.Outcome.OK;
+    if (request.kind() != ClientRequest.Kind.MEMBERS) {
+      problem = isServed ? null : reply.message();
+    }
+    if (request.group() != 0 && reply.group() != 0) {
+      if (reply.group() != request.group() && !foreign) {
+        foreign = true;
+        foreignSinceNanos = scheduler.nanoTime();
+      } else if (reply.group() == request.group()) {
+        foreign = false;
+      }
+    }
+    if (isServed || !READ_ONLY.equals(reply.reason())) {
+      return reply;
+    }
+    // A final rejection would break the command stream, and cost the session all its locks.
+    return new ClientReply(
+        reply.outcome(),
+        RaftException.Rejected.Reason.OVERLOADED.name(),
+        reply.message(),
+        reply.leaderId(),
+        reply.term(),
+        reply.index(),
+        reply.body(),
+        reply.group());
+  }
+
+  @Override
+  public boolean discoversMembers() {
+    return channel.discoversMembers();
+  }
+
+  @Override
+  public void updateMembers(long group, List<PeerAddress> members) {
+    channel.updateMembers(group, members);
+  }
+
+  @Override
+  public Future<Void> close() {
+    return channel.close();
+  }
+}

@@ -1,0 +1,129 @@
+package io.vertxraft.coordination.impl.client;
+
+import io.vertxraft.Consistency;
+import io.vertxraft.coordination.CoordinationException;
+import io.vertxraft.coordination.impl.codec.Event;
+import io.vertxraft.coordination.impl.codec.LockKind;
+import io.vertxraft.coordination.impl.codec.Op;
+import io.vertxraft.coordination.impl.codec.Query;
+import io.vertxraft.coordination.impl.codec.Views;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** The lock requests of a client, from their submission until their release. */
+final class Locks implements ClientListener {
+  private static final long RETRY_MS = 500;
+
+  private final CoordinationClient client;
+  private final Map<Long, LockRequest> requests = new LinkedHashMap<>();
+  private long lastRequest;
+
+  /** Identifies the latest resync, so that only its query is retried. */
+  private long resyncs;
+
+  private boolean hasUndelivered;
+
+  Locks(CoordinationClient client) {
+    this.client = client;
+  }
+
+  LockRequest request(LockKind kind, String name, long timeoutMs, long lockDelayMs) {
+    Op.Lock op = new Op.Lock(kind, name, ++lastRequest, timeoutMs > 0, lockDelayMs);
+    LockRequest request = new LockRequest(this, client, op);
+    try {
+      op.check();
+      client.requireOpen();
+    } catch (CoordinationException e) {
+      request.abandon(e);
+      return request;
+    }
+    requests.put(op.request(), request);
+    request.start(timeoutMs);
+    return request;
+  }
+
+  void forget(long request) {
+    requests.remove(request);
+  }
+
+  /** Notes that a grant has arrived while the session was not trusted. */
+  void deliverLater() {
+    hasUndelivered = true;
+  }
+
+  /** Delivers grants that arrived during a suspension, even one too brief to be noticed. */
+  void tick() {
+    if (hasUndelivered && !client.isSuspended()) {
+      hasUndelivered = false;
+      forEach(LockRequest::deliver);
+    }
+  }
+
+  void abandonAll(Throwable why) {
+    forEach(request -> request.abandon(why));
+  }
+
+  private void forEach(Consumer<LockRequest> action) {
+    List.copyOf(requests.values()).forEach(action);
+  }
+
+  @Override
+  public void sessionStarted() {
+    forEach(LockRequest::send);
+  }
+
+  @Override
+  public void suspended() {
+    forEach(LockRequest::suspended);
+  }
+
+  @Override
+  public void resumed() {
+    tick();
+  }
+
+  @Override
+  public void sessionLost() {
+    resyncs++;
+    forEach(LockRequest::sessionLost);
+  }
+
+  @Override
+  public void event(Event event) {
+    if (event instanceof Event.Granted granted) {
+      granted(granted.grant());
+    }
+  }
+
+  private void granted(Views.Grant grant) {
+    LockRequest request = requests.get(grant.request());
+    if (request != null) {
+      request.granted(grant.token(), grant.revoking());
+    }
+  }
+
+  @Override
+  public void resync(long revision) {
+    readGrants(++resyncs);
+  }
+
+  /** Finds the grants and revocations that the feed has skipped. */
+  private void readGrants(long resync) {
+    if (resync != resyncs || requests.isEmpty()) {
+      return;
+    }
+    client
+        .readAll(Consistency.LINEARIZABLE, new Query.Grants(client.sessionId()))
+        .onComplete(
+            page -> {
+              for (Views.Grant grant : page.items()) {
+                if (resync == resyncs) {
+                  granted(grant);
+                }
+              }
+            },
+            cause -> client.after(RETRY_MS, () -> readGrants(resync)));
+  }
+}

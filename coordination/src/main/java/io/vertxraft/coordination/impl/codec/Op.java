@@ -1,0 +1,319 @@
+package io.vertxraft.coordination.impl.codec;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertxraft.coordination.CoordinationException;
+import io.vertxraft.coordination.CoordinationException.Reason;
+import java.util.List;
+
+/**
+ * An operation that changes the state. Except for {@link Hello} and the {@link Administrative}
+ * ones, it needs a session that has sent {@link Hello}, and acts in that session's cluster.
+ */
+public sealed interface Op {
+  /** Writes the kind and the fields. */
+  void write(Out out);
+
+  /**
+   * Checks the sizes and ranges of the fields, on the client and again on the voters.
+   *
+   * @throws CoordinationException naming the field, its value and the limit
+   */
+  default void check() {}
+
+  /** Returns whether the reply may contain the value of an entry. */
+  default boolean returnsValue() {
+    return false;
+  }
+
+  /** An operation on shared data, which has the same meaning in any session of the cluster. */
+  sealed interface Data extends Op {}
+
+  /** An operator's command, which needs no session. */
+  sealed interface Administrative extends Op {}
+
+  static Op read(In in) {
+    int kind = in.u8();
+    return switch (kind) {
+      case 1 -> new Hello(in.text(), in.text(), in.text(), in.flag());
+      case 2 ->
+          new Lock(in.constant(LockKind.values()), in.text(), in.number(), in.flag(), in.number());
+      case 3 -> new Cancel(in.number());
+      case 4 -> new Unlock(in.number());
+      case 5 -> new Add(in.text(), in.number());
+      case 6 -> new CompareAndSet(in.text(), in.number(), in.number());
+      case 7 ->
+          new Put(in.text(), in.bytes(), in.bytes(), in.number(), Condition.read(in), in.flag());
+      case 8 -> new Remove(in.text(), in.bytes(), Condition.read(in), in.flag());
+      case 9 -> new Clear(in.text());
+      case 10 -> new NodeInfo(in.bytes());
+      case 11 -> new Register(Registration.readAll(in));
+      case 12 -> new Unregister(Registration.readAll(in));
+      case 13 -> new Claim(in.text(), in.upTo(Long.MAX_VALUE), in.flag(), in.flag());
+      case 14 -> new Done(in.text(), in.number());
+      case 15 -> new Release(in.text(), in.constant(LockKind.values()), in.text(), in.number());
+      case 16 -> new SetLimits(Limits.read(in));
+      case 17 -> new BumpRevision(in.number());
+      case 18 -> new ForgetJob(in.text(), in.text());
+      default -> throw in.malformed("unknown operation " + kind);
+    };
+  }
+
+  /**
+   * Starts a session, and ends an older one of the same node. Replies OK with the revision.
+   *
+   * @param clustered whether the node is a member of a Vert.x cluster; only those cause events
+   */
+  record Hello(String cluster, String nodeId, String nodeName, boolean clustered) implements Op {
+    @Override
+    public void write(Out out) {
+      out.u8(1).text(cluster).text(nodeId).text(nodeName).flag(clustered);
+    }
+
+    @Override
+    public void check() {
+      Protocol.checkName("clusterName", cluster);
+      Protocol.checkName("node id", nodeId);
+      Protocol.checkName("nodeName", nodeName);
+    }
+  }
+
+  /**
+   * Requests a lock. Replies GRANTED with the token, QUEUED, or BUSY if it may not wait.
+   *
+   * @param request identifies the request within its session
+   */
+  record Lock(LockKind kind, String name, long request, boolean waits, long lockDelayMs)
+      implements Op {
+    @Override
+    public void write(Out out) {
+      out.u8(2).constant(kind).text(name).number(request).flag(waits).number(lockDelayMs);
+    }
+
+    @Override
+    public void check() {
+      Protocol.checkName(kind.word() + " name", name);
+      Protocol.checkDuration("lockDelayMs", lockDelayMs);
+    }
+  }
+
+  /** Leaves a lock's queue. Replies OK, or GRANTED with the token if the grant came first. */
+  record Cancel(long request) implements Op {
+    @Override
+    public void write(Out out) {
+      out.u8(3).number(request);
+    }
+  }
+
+  /** Frees a grant or a place in a queue. Replies OK, or UNMET if the request has neither. */
+  record Unlock(long request) implements Op {
+    @Override
+    public void write(Out out) {
+      out.u8(4).number(request);
+    }
+  }
+
+  /** Adds to a counter. Replies OK with the new and the previous value. */
+  record Add(String name, long delta) implements Data {
+    @Override
+    public void write(Out out) {
+      out.u8(5).text(name).number(delta);
+    }
+
+    @Override
+    public void check() {
+      Protocol.checkName("counter name", name);
+    }
+  }
+
+  /** Sets a counter that has the expected value. Replies OK or UNMET, with both values. */
+  record CompareAndSet(String name, long expected, long value) implements Data {
+    @Override
+    public void write(Out out) {
+      out.u8(6).text(name).number(expected).number(value);
+    }
+
+    @Override
+    public void check() {
+      Protocol.checkName("counter name", name);
+    }
+  }
+
+  /**
+   * Writes an entry. Replies OK with the new version, or UNMET; both with the previous version (0
+   * for none), and with the previous value if {@code returnsValue}.
+   *
+   * @param ttlMs 0 for an entry that does not expire
+   */
+  record Put(
+      String map, Bytes key, Bytes value, long ttlMs, Condition condition, boolean returnsValue)
+      implements Data {
+    @Override
+    public void write(Out out) {
+      condition.write(out.u8(7).text(map).bytes(key).bytes(value).number(ttlMs));
+      out.flag(returnsValue);
+    }
+
+    @Override
+    public void check() {
+      Protocol.checkKey(map, key);
+      Protocol.checkValue(map, key, value);
+      Protocol.checkValue(map, key, condition.value());
+      Protocol.checkDuration("ttlMs", ttlMs);
+    }
+  }
+
+  /** Removes an entry. Replies like {@link Put}; UNMET also if there is no entry. */
+  record Remove(String map, Bytes key, Condition condition, boolean returnsValue) implements Data {
+    @Override
+    public void write(Out out) {
+      condition.write(out.u8(8).text(map).bytes(key));
+      out.flag(returnsValue);
+    }
+
+    @Override
+    public void check() {
+      Protocol.checkKey(map, key);
+      Protocol.checkValue(map, key, condition.value());
+    }
+  }
+
+  /** Removes all entries of a map. Replies OK with their number. */
+  record Clear(String map) implements Data {
+    @Override
+    public void write(Out out) {
+      out.u8(9).text(map);
+    }
+
+    @Override
+    public void check() {
+      Protocol.checkName("map name", map);
+    }
+  }
+
+  /** Sets the opaque description of the session's node. Replies OK with the revision. */
+  record NodeInfo(Bytes info) implements Op {
+    @Override
+    public void write(Out out) {
+      out.u8(10).bytes(info);
+    }
+
+    @Override
+    public void check() {
+      if (info.length() > Protocol.NODE_INFO_BYTES_MAX) {
+        throw Protocol.tooLarge(
+            format(
+                "node info of %d bytes exceeds %d", info.length(), Protocol.NODE_INFO_BYTES_MAX));
+      }
+    }
+  }
+
+  /** Adds consumers of the session's node, all or none. Replies OK with the revision. */
+  record Register(List<Registration> registrations) implements Op {
+    @Override
+    public void write(Out out) {
+      out.u8(11).list(registrations, Registration::write);
+    }
+
+    @Override
+    public void check() {
+      checkAll(registrations);
+    }
+  }
+
+  /** Removes consumers of the session's node. Replies OK with the revision. */
+  record Unregister(List<Registration> registrations) implements Op {
+    @Override
+    public void write(Out out) {
+      out.u8(12).list(registrations, Registration::write);
+    }
+
+    @Override
+    public void check() {
+      checkAll(registrations);
+    }
+  }
+
+  private static void checkAll(List<Registration> registrations) {
+    if (registrations.size() > Protocol.REGISTRATIONS_MAX) {
+      throw Protocol.tooLarge(
+          format("%d registrations exceed %d", registrations.size(), Protocol.REGISTRATIONS_MAX));
+    }
+    registrations.forEach(registration -> Protocol.checkName("address", registration.address()));
+  }
+
+  /**
+   * Claims the run of a job that is due at a wall-clock time. Replies GRANTED with the token, BUSY
+   * while a run is in progress, or UNMET if this run or a later one is done.
+   *
+   * @param catchUp whether the run was due before the node scheduled the job. A job that the group
+   *     does not know yet then starts after that time
+   */
+  record Claim(String job, long dueMs, boolean atMostOnce, boolean catchUp) implements Op {
+    @Override
+    public void write(Out out) {
+      out.u8(13).text(job).number(dueMs).flag(atMostOnce).flag(catchUp);
+    }
+
+    @Override
+    public void check() {
+      Protocol.checkName("job name", job);
+    }
+  }
+
+  /** Completes the run with this token. Replies OK, or UNMET if the session does not have it. */
+  record Done(String job, long token) implements Op {
+    @Override
+    public void write(Out out) {
+      out.u8(14).text(job).number(token);
+    }
+  }
+
+  /**
+   * Revokes a lock. Replies REVOKING with the token: the lock passes on when its holder
+   * acknowledges or its session ends. Replies OK if it ends a lock delay, and UNMET otherwise.
+   *
+   * @param token the grant to revoke, or 0 for any
+   */
+  record Release(String cluster, LockKind kind, String name, long token) implements Administrative {
+    @Override
+    public void write(Out out) {
+      out.u8(15).text(cluster).constant(kind).text(name).number(token);
+    }
+  }
+
+  /** Changes the limits; a field of 0 keeps its value. Replies OK with the revision. */
+  record SetLimits(Limits limits) implements Administrative {
+    @Override
+    public void write(Out out) {
+      limits.write(out.u8(16));
+    }
+
+    @Override
+    public void check() {
+      if (limits.stateBytesMax() < 0 || limits.waitersMax() < 0) {
+        throw new CoordinationException(
+            Reason.INVALID,
+            format(
+                "stateBytesMax is %d and waitersMax is %d; neither may be negative",
+                limits.stateBytesMax(), limits.waitersMax()));
+      }
+    }
+  }
+
+  /** Raises the revision by an amount. Replies OK with the new revision. */
+  record BumpRevision(long amount) implements Administrative {
+    @Override
+    public void write(Out out) {
+      out.u8(17).number(amount);
+    }
+  }
+
+  /** Deletes the history of a job. Replies OK, BUSY during a run, or UNMET if there is none. */
+  record ForgetJob(String cluster, String job) implements Administrative {
+    @Override
+    public void write(Out out) {
+      out.u8(18).text(cluster).text(job);
+    }
+  }
+}

@@ -1,0 +1,179 @@
+package io.vertxraft.coordination.impl.codec;
+
+/** The items that queries return. Fields named {@code sinceMs} are in log time. */
+public final class Views {
+  private Views() {}
+
+  /**
+   * An entry of a map.
+   *
+   * @param value empty if only keys were requested
+   */
+  public record Entry(Bytes key, Bytes value, long version) {
+    public void write(Out out) {
+      out.bytes(key).bytes(value).number(version);
+    }
+
+    static Entry read(In in) {
+      return new Entry(in.bytes(), in.bytes(), in.number());
+    }
+  }
+
+  /**
+   * A node with a session.
+   *
+   * @param info what {@link Op.NodeInfo} has set, or null
+   * @param revision the revision at which the session started
+   */
+  public record Node(
+      String cluster,
+      String nodeId,
+      String nodeName,
+      long sessionId,
+      boolean clustered,
+      Bytes info,
+      long revision,
+      long sinceMs) {
+    public void write(Out out) {
+      out.text(cluster).text(nodeId).text(nodeName).number(sessionId).flag(clustered);
+      out.optionalBytes(info).number(revision).number(sinceMs);
+    }
+
+    static Node read(In in) {
+      return new Node(
+          in.text(),
+          in.text(),
+          in.text(),
+          in.number(),
+          in.flag(),
+          in.optionalBytes(),
+          in.number(),
+          in.number());
+    }
+  }
+
+  /** A consumer of an event bus address. */
+  public record Subscriber(String nodeId, long seq) {
+    public void write(Out out) {
+      out.text(nodeId).number(seq);
+    }
+
+    static Subscriber read(In in) {
+      return new Subscriber(in.text(), in.number());
+    }
+  }
+
+  /**
+   * A lock that is not free.
+   *
+   * @param nodeId null during a lock delay, like {@code nodeName}
+   * @param revoking whether an operator has asked the holder to release it
+   */
+  public record Holder(
+      String cluster,
+      LockKind kind,
+      String name,
+      String nodeId,
+      String nodeName,
+      long token,
+      long sinceMs,
+      long waiting,
+      boolean revoking) {
+    public void write(Out out) {
+      out.text(cluster).constant(kind).text(name).optionalText(nodeId).optionalText(nodeName);
+      out.number(token).number(sinceMs).number(waiting).flag(revoking);
+    }
+
+    static Holder read(In in) {
+      return new Holder(
+          in.text(),
+          in.constant(LockKind.values()),
+          in.text(),
+          in.optionalText(),
+          in.optionalText(),
+          in.number(),
+          in.number(),
+          in.number(),
+          in.flag());
+    }
+  }
+
+  /** The size of a map that is not empty; {@code bytes} counts keys and values. */
+  public record MapSize(String cluster, String name, long entries, long bytes) {
+    public void write(Out out) {
+      out.text(cluster).text(name).number(entries).number(bytes);
+    }
+
+    static MapSize read(In in) {
+      return new MapSize(in.text(), in.text(), in.number(), in.number());
+    }
+  }
+
+  /**
+   * A job.
+   *
+   * @param doneMs the wall-clock time up to which no run is owed
+   * @param claimedMs the wall-clock due time of the last claimed run, or 0
+   * @param nodeId the node that is running it, or null, like {@code nodeName}
+   */
+  public record Job(
+      String cluster,
+      String name,
+      long doneMs,
+      long claimedMs,
+      String nodeId,
+      String nodeName,
+      long token,
+      long sinceMs) {
+    public void write(Out out) {
+      out.text(cluster).text(name).number(doneMs).number(claimedMs);
+      out.optionalText(nodeId).optionalText(nodeName).number(token).number(sinceMs);
+    }
+
+    static Job read(In in) {
+      return new Job(
+          in.text(),
+          in.text(),
+          in.number(),
+          in.number(),
+          in.optionalText(),
+          in.optionalText(),
+          in.number(),
+          in.number());
+    }
+  }
+
+  /** A lock that a session holds. */
+  public record Grant(long request, long token, boolean revoking) {
+    public void write(Out out) {
+      out.number(request).number(token).flag(revoking);
+    }
+
+    static Grant read(In in) {
+      return new Grant(in.number(), in.number(), in.flag());
+    }
+  }
+
+  /**
+   * The totals of the state.
+   *
+   * @param electionTimeoutMs the setting of the voter that answered
+   */
+  public record Summary(
+      long revision,
+      long stateBytes,
+      long records,
+      long nodes,
+      Limits limits,
+      long electionTimeoutMs) {
+    public void write(Out out) {
+      limits.write(out.number(revision).number(stateBytes).number(records).number(nodes));
+      out.number(electionTimeoutMs);
+    }
+
+    static Summary read(In in) {
+      return new Summary(
+          in.number(), in.number(), in.number(), in.number(), Limits.read(in), in.number());
+    }
+  }
+}

@@ -1,0 +1,55 @@
+package io.vertxraft.coordination.impl.host;
+
+import static java.util.Objects.requireNonNull;
+
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.ContextInternal;
+import io.vertxraft.impl.context.CallerFutures;
+import java.util.concurrent.Callable;
+import java.util.concurrent.RejectedExecutionException;
+
+/** Runs application code, and completes the application's futures, on its own contexts. */
+public final class Callers {
+  private Callers() {}
+
+  /** Returns a promise whose listeners run on a context. */
+  public static <T> Promise<T> promise(Context context) {
+    return ((ContextInternal) context).promise();
+  }
+
+  /** Returns the outcome of a future on the caller's context, or on a new one of {@code vertx}. */
+  public static <T> Future<T> bind(Vertx vertx, Future<T> future) {
+    Promise<T> bound = promise(vertx.getOrCreateContext());
+    future.onComplete((result, cause) -> CallerFutures.complete(bound, result, cause));
+    return bound.future();
+  }
+
+  /** Runs an action on a context. The result is bound to no context, and fails if it throws. */
+  public static <T> Future<Void> run(Context context, Callable<Future<T>> action) {
+    Promise<Void> done = Promise.promise();
+    try {
+      context.runOnContext(ignored -> guarded(action).<Void>mapEmpty().onComplete(done));
+    } catch (RejectedExecutionException e) {
+      done.fail(e);
+    }
+    return done.future();
+  }
+
+  /** Calls application code, and turns what it throws into a failed future. */
+  public static <T> Future<T> guarded(Callable<Future<T>> action) {
+    try {
+      return requireNonNull(action.call(), "the handler returned null instead of a future");
+    } catch (Throwable t) {
+      return Future.failedFuture(t);
+    }
+  }
+
+  /** Returns whether the caller is a verticle. */
+  public static boolean isVerticle() {
+    ContextInternal current = ContextInternal.current();
+    return current != null && current.isDeployment();
+  }
+}

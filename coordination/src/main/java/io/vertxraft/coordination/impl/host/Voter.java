@@ -1,0 +1,135 @@
+package io.vertxraft.coordination.impl.host;
+
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertxraft.OverflowPolicy;
+import io.vertxraft.RaftNode;
+import io.vertxraft.RaftOptions;
+import io.vertxraft.StateMachine;
+import io.vertxraft.coordination.Coordination;
+import io.vertxraft.coordination.CoordinationOptions;
+import io.vertxraft.coordination.impl.state.CoordinationStateMachine;
+import io.vertxraft.grpc.ClientLimits;
+import io.vertxraft.grpc.GrpcClientChannelOptions;
+import io.vertxraft.grpc.GrpcTransport;
+import io.vertxraft.grpc.GrpcTransportOptions;
+import io.vertxraft.impl.context.Contexts;
+import io.vertxraft.leveldb.LevelDbOptions;
+import io.vertxraft.leveldb.LevelDbStorage;
+import io.vertxraft.logging.Logs;
+import io.vertxraft.spi.RaftStorage;
+import io.vertxraft.spi.Transport;
+
+/** A voter inside an application's process, and the options that every voter needs. */
+public final class Voter {
+  private static final System.Logger LOG = Logs.of(Coordination.class);
+  private static final int EVENT_LOOPS = 2;
+
+  private final Vertx vertx = PrivateVertx.create(EVENT_LOOPS);
+  private final Context context = Contexts.newEventLoop(vertx);
+  private final Promise<RaftNode> started = Promise.promise();
+  private RaftStorage storage;
+  private Transport transport;
+  private RaftNode node;
+
+  /** Starts the voter that validated options name, on threads of its own. */
+  Voter(CoordinationOptions options) {
+    context.runOnContext(
+        ignored ->
+            Future.succeededFuture(options)
+                .compose(this::start)
+                .map(done -> node)
+                .onComplete(started));
+  }
+
+  private Future<Void> start(CoordinationOptions options) {
+    RaftOptions raft = raftOptions(options);
+    storage = LevelDbStorage.create(storageOptions(options));
+    transport = GrpcTransport.create(vertx, transportOptions(options.getTransport(), raft));
+    node = RaftNode.create(vertx, raft, stateMachine(raft), storage, transport);
+    return node.start();
+  }
+
+  /** Creates the state machine for one life of a voter. */
+  public static StateMachine stateMachine(RaftOptions options) {
+    return new CoordinationStateMachine(options.getElectionTimeoutMs());
+  }
+
+  /** Returns a copy with what every voter needs: a full session table must not end a session. */
+  public static RaftOptions raftOptions(RaftOptions options) {
+    RaftOptions copy = new RaftOptions(options);
+    copy.getSessions().setOverflowPolicy(OverflowPolicy.REJECT);
+    return copy;
+  }
+
+  /** Returns the options of the voter that the coordination options name. */
+  public static RaftOptions raftOptions(CoordinationOptions options) {
+    return raftOptions(options.getRaft())
+        .setNodeId(options.getVoterId())
+        .setMembers(options.getMembers());
+  }
+
+  /** Returns a copy that serves clients, by default as many as there may be sessions. */
+  public static GrpcTransportOptions transportOptions(
+      GrpcTransportOptions options, RaftOptions raft) {
+    GrpcTransportOptions copy = new GrpcTransportOptions(options).setServeClients(true);
+    ClientLimits limits = new ClientLimits(copy.getClientLimits());
+    if (limits.getStreamsMax() == ClientLimits.DEFAULT_STREAMS_MAX) {
+      limits.setStreamsMax(limits.getStreamsMax() + raft.getSessions().getCountMax());
+    }
+    return copy.setClientLimits(limits);
+  }
+
+  /** Returns the storage options with the voter's directory. */
+  public static LevelDbOptions storageOptions(CoordinationOptions options) {
+    LevelDbOptions copy = new LevelDbOptions(options.getStorage());
+    return options.getDirectory() == null ? copy : copy.setDirectory(options.getDirectory());
+  }
+
+  /**
+   * Returns the channel options, with the members and the group's ids unless they have their own.
+   */
+  public static GrpcClientChannelOptions channelOptions(CoordinationOptions options) {
+    GrpcClientChannelOptions copy = new GrpcClientChannelOptions(options.getClient());
+    if (copy.getMembers().isEmpty()) {
+      copy.setMembers(options.getMembers());
+    }
+    if (RaftOptions.DEFAULT_CLUSTER_ID.equals(copy.getClusterId())) {
+      copy.setClusterId(options.getRaft().getClusterId());
+    }
+    if (RaftOptions.DEFAULT_GROUP_ID.equals(copy.getGroupId())) {
+      copy.setGroupId(options.getRaft().getGroupId());
+    }
+    return copy;
+  }
+
+  /** Completes when the node runs, possibly before the group has a leader. */
+  Future<RaftNode> started() {
+    return started.future();
+  }
+
+  /** Stops the node, which first transfers its leadership, and then its threads. Never fails. */
+  Future<Void> close() {
+    Promise<Void> closed = Promise.promise();
+    context.runOnContext(
+        ignored ->
+            Future.<Void>succeededFuture()
+                .eventually(() -> node == null ? Future.succeededFuture() : node.close())
+                .eventually(() -> transport == null ? Future.succeededFuture() : transport.close())
+                .transform(done -> storage == null ? Future.succeededFuture() : storage.close())
+                .onComplete(
+                    done -> {
+                      if (done.failed()) {
+                        LOG.log(
+                            System.Logger.Level.WARNING,
+                            "the voter's storage was not closed cleanly",
+                            done.cause());
+                      }
+                      vertx.close();
+                      closed.complete();
+                    }));
+    return closed.future();
+  }
+}

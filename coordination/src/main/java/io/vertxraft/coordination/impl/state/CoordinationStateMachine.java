@@ -1,0 +1,178 @@
+package io.vertxraft.coordination.impl.state;
+
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertxraft.ChangeBuffer;
+import io.vertxraft.Changes;
+import io.vertxraft.Command;
+import io.vertxraft.CommandFailedException;
+import io.vertxraft.CommandRefusedException;
+import io.vertxraft.CommandValidator;
+import io.vertxraft.SnapshotReader;
+import io.vertxraft.SnapshotWriter;
+import io.vertxraft.StateMachine;
+import io.vertxraft.coordination.CoordinationException.Reason;
+import io.vertxraft.coordination.impl.codec.Event;
+import io.vertxraft.coordination.impl.codec.In;
+import io.vertxraft.coordination.impl.codec.Op;
+import io.vertxraft.coordination.impl.codec.Out;
+import io.vertxraft.coordination.impl.codec.Protocol;
+import io.vertxraft.coordination.impl.codec.Query;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The state machine of a coordination voter. One instance serves one life of one node. */
+public final class CoordinationStateMachine implements StateMachine {
+  private static final long EVENT_BYTES_MAX = 8L * 1024 * 1024;
+
+  /** What a buffered event costs on the heap beyond its encoding. */
+  private static final int EVENT_OVERHEAD_BYTES = 192;
+
+  private record Buffered(String cluster, Event event) {}
+
+  private final long electionTimeoutMs;
+  private final ChangeBuffer<Buffered> events;
+  private Store store;
+  private Operations operations;
+  private long index;
+
+  /** Creates an empty state; clients check their session timeout against the election timeout. */
+  public CoordinationStateMachine(long electionTimeoutMs) {
+    this(electionTimeoutMs, EVENT_BYTES_MAX);
+  }
+
+  /** Creates an empty state that keeps this many bytes of the newest events for feeds. */
+  public CoordinationStateMachine(long electionTimeoutMs, long eventBytesMax) {
+    this.electionTimeoutMs = electionTimeoutMs;
+    this.events = new ChangeBuffer<>(eventBytesMax);
+    use(new Store());
+  }
+
+  private void use(Store newStore) {
+    store = newStore;
+    operations = new Operations(newStore, this::publish);
+  }
+
+  private void publish(String cluster, Event event) {
+    events.add(index, new Buffered(cluster, event), encode(event).length() + EVENT_OVERHEAD_BYTES);
+  }
+
+  private static Out encode(Event event) {
+    Out out = new Out();
+    event.write(out);
+    return out;
+  }
+
+  @Override
+  public Future<List<Buffer>> apply(List<Command> batch) {
+    List<Buffer> replies = new ArrayList<>(batch.size());
+    for (Command command : batch) {
+      index = command.index();
+      operations.advance(command.timeMs());
+      if (command.isSessionEnd()) {
+        operations.endSession(command.sessionId());
+      }
+      replies.add(command.isNotification() ? null : execute(command));
+    }
+    return Future.succeededFuture(replies);
+  }
+
+  private Buffer execute(Command command) {
+    List<Op> ops;
+    try {
+      ops = Protocol.decode(command.payload());
+    } catch (IllegalArgumentException e) {
+      if (command.isValidated()) {
+        // The leader could decode it, so other voters apply it: skipping it would diverge.
+        throw new CommandFailedException(command, e);
+      }
+      return new CommandRefusedException(Reason.INVALID.name(), e.getMessage()).toReply();
+    }
+    Out out = new Out();
+    for (Op op : ops) {
+      operations.apply(command.sessionId(), op).write(out);
+    }
+    return out.toBuffer();
+  }
+
+  @Override
+  public Future<Buffer> query(Buffer query) {
+    try {
+      return Future.succeededFuture(new Queries(store, electionTimeoutMs).answer(query));
+    } catch (IllegalArgumentException e) {
+      return Future.failedFuture(e);
+    }
+  }
+
+  @Override
+  public Changes changes(Buffer query, long fromIndex, int bytesMax) {
+    if (!(Query.read(new In(query)) instanceof Query.Feed feed)) {
+      throw new IllegalArgumentException("only a feed query can be watched");
+    }
+    return events.changes(
+        fromIndex,
+        bytesMax,
+        buffered ->
+            feed.wants(buffered.event) && buffered.cluster.equals(feed.cluster())
+                ? encode(buffered.event).toBuffer()
+                : null);
+  }
+
+  @Override
+  public Future<Void> saveSnapshot(SnapshotWriter writer) {
+    return SnapshotFormat.save(store.image(), writer);
+  }
+
+  @Override
+  public Future<Void> loadSnapshot(SnapshotReader reader) {
+    return SnapshotFormat.load(reader)
+        .map(
+            loaded -> {
+              use(loaded);
+              events.reset(reader.lastIndex());
+              return null;
+            });
+  }
+
+  /** Returns the bytes that a snapshot of the current state would have. For tests. */
+  public Buffer snapshotBytes() {
+    Buffer file = Buffer.buffer();
+    SnapshotFormat.chunks(store.image()).forEachRemaining(file::appendBuffer);
+    return file;
+  }
+
+  /** Creates a state machine from {@link #snapshotBytes()}. For tests. */
+  public static CoordinationStateMachine restore(Buffer snapshot, long electionTimeoutMs) {
+    SnapshotFormat.Parser parser = new SnapshotFormat.Parser();
+    parser.accept(snapshot);
+    CoordinationStateMachine restored = new CoordinationStateMachine(electionTimeoutMs);
+    restored.use(parser.end());
+    return restored;
+  }
+
+  @Override
+  public long wakeAtMs() {
+    Store.Due due = store.nextDue();
+    return due == null ? Long.MAX_VALUE : due.timeMs();
+  }
+
+  @Override
+  public boolean wantsSessionEnds() {
+    return true;
+  }
+
+  @Override
+  public int applicationVersion() {
+    return Protocol.APPLICATION_VERSION;
+  }
+
+  @Override
+  public CommandValidator commandValidator() {
+    return Protocol::validate;
+  }
+
+  @Override
+  public Future<Long> stateChecksum() {
+    return Future.succeededFuture(store.checksum());
+  }
+}

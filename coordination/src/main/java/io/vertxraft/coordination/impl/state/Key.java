@@ -1,0 +1,70 @@
+package io.vertxraft.coordination.impl.state;
+
+import io.vertxraft.coordination.impl.codec.Bytes;
+import io.vertxraft.coordination.impl.codec.In;
+import io.vertxraft.coordination.impl.codec.LockKind;
+import io.vertxraft.coordination.impl.codec.Out;
+
+/**
+ * The position of a record. Records sort by cluster, table, name and {@code sub}, which is a map
+ * key, a lock's kind, a place in a queue or a consumer.
+ */
+record Key(String cluster, Table table, String name, Bytes sub) implements Comparable<Key> {
+  /** The kinds of record. The order is part of the snapshot format. */
+  enum Table {
+    NODE,
+    SUBSCRIBER,
+    LOCK,
+    WAITER,
+    COUNTER,
+    MAP,
+    ENTRY,
+    JOB
+  }
+
+  static Key of(String cluster, Table table, String name) {
+    return new Key(cluster, table, name, Bytes.EMPTY);
+  }
+
+  static Key ofLock(String cluster, LockKind kind, String name) {
+    return new Key(cluster, Table.LOCK, name, new Out().constant(kind).toBytes());
+  }
+
+  /** Returns the kind of a lock or a waiter. */
+  LockKind lockKind() {
+    return new In(sub).constant(LockKind.values());
+  }
+
+  /** Returns the key of the waiter that joined this lock's queue at a revision. */
+  Key waiter(long revision) {
+    return new Key(cluster, Table.WAITER, name, new Out().raw(sub).fixed(revision).toBytes());
+  }
+
+  /** Returns whether this key is in the range of keys whose {@code sub} extends that of another. */
+  boolean isBelow(Key prefix) {
+    return table == prefix.table
+        && name.equals(prefix.name)
+        && cluster.equals(prefix.cluster)
+        && sub.startsWith(prefix.sub);
+  }
+
+  @Override
+  public int compareTo(Key other) {
+    int order = cluster.compareTo(other.cluster);
+    if (order == 0) {
+      order = table.compareTo(other.table);
+    }
+    if (order == 0) {
+      order = name.compareTo(other.name);
+    }
+    return order == 0 ? sub.compareTo(other.sub) : order;
+  }
+
+  Out write(Out out) {
+    return out.text(cluster).constant(table).text(name).bytes(sub);
+  }
+
+  static Key read(In in) {
+    return new Key(in.text(), in.constant(Table.values()), in.text(), in.bytes());
+  }
+}

@@ -1,0 +1,203 @@
+package io.vertxraft.coordination.impl.state;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertxraft.coordination.CoordinationException;
+import io.vertxraft.coordination.CoordinationException.Reason;
+import io.vertxraft.coordination.impl.codec.Limits;
+import io.vertxraft.coordination.impl.codec.Out;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.pcollections.TreePMap;
+
+/**
+ * The whole replicated state: a few numbers and one persistent sorted map of records. Every change
+ * goes through {@link #put} and {@link #remove}, which maintain the size, the checksum and the
+ * indexes by session and by due time.
+ */
+final class Store {
+  /** What a record costs on the heap beyond its encoding. Part of the replicated behaviour. */
+  static final int RECORD_OVERHEAD_BYTES = 256;
+
+  /** An item with its share of the checksum and the size. */
+  record Stored(Item item, long hash, int bytes) {}
+
+  /** An immutable copy of the state. */
+  record Image(long revision, long timeMs, Limits limits, TreePMap<Key, Stored> records) {}
+
+  /** What a session owns. */
+  static final class Session {
+    final long id;
+    final TreeMap<Long, Key> requests = new TreeMap<>();
+
+    /** Its consumers and running jobs. */
+    final TreeSet<Key> others = new TreeSet<>();
+
+    Key node;
+
+    private Session(long id) {
+      this.id = id;
+    }
+
+    String cluster() {
+      return node.cluster();
+    }
+
+    String nodeId() {
+      return node.name();
+    }
+  }
+
+  /** When a record expires. */
+  record Due(long timeMs, long revision, Key key) {}
+
+  long revision;
+  long timeMs;
+  Limits limits = Limits.DEFAULT;
+
+  private final Map<Long, Session> sessions = new HashMap<>();
+  private final TreeSet<Due> timers =
+      new TreeSet<>(Comparator.comparingLong(Due::timeMs).thenComparingLong(Due::revision));
+  private TreePMap<Key, Stored> records = TreePMap.empty();
+  private long bytes;
+  private long hashes;
+
+  long nextRevision() {
+    return ++revision;
+  }
+
+  long bytes() {
+    return bytes;
+  }
+
+  int size() {
+    return records.size();
+  }
+
+  int sessionCount() {
+    return sessions.size();
+  }
+
+  long checksum() {
+    Out header = new Out().number(revision).number(timeMs);
+    limits.write(header);
+    return hashes + header.hash();
+  }
+
+  Image image() {
+    return new Image(revision, timeMs, limits, records);
+  }
+
+  /** Returns a session that has sent its hello and has not ended, or null. */
+  Session session(long id) {
+    return sessions.get(id);
+  }
+
+  /** Returns the record that expires next, or null. */
+  Due nextDue() {
+    return timers.isEmpty() ? null : timers.first();
+  }
+
+  /** Returns the item with a key, or null. */
+  <T extends Item> T get(Key key, Class<T> type) {
+    Stored stored = records.get(key);
+    return stored == null ? null : type.cast(stored.item);
+  }
+
+  /** Returns the first key that is not less than {@code key}, or null. */
+  Key ceiling(Key key) {
+    return records.ceilingKey(key);
+  }
+
+  /** Returns the first key that is greater than {@code key}, or null. */
+  Key higher(Key key) {
+    return records.higherKey(key);
+  }
+
+  /** Returns the first key {@linkplain Key#isBelow below} a prefix, or null. */
+  Key firstBelow(Key prefix) {
+    Key first = ceiling(prefix);
+    return first != null && first.isBelow(prefix) ? first : null;
+  }
+
+  /** Refuses an operation that would grow the state beyond its limit. */
+  void requireCapacity(long growthBytes) {
+    if (growthBytes > 0 && bytes + growthBytes > limits.stateBytesMax()) {
+      throw new CoordinationException(
+          Reason.STATE_FULL,
+          format(
+              "the group holds stateBytesMax = %d bytes: remove entries, or raise it",
+              limits.stateBytesMax()));
+    }
+  }
+
+  /** Returns about how much a new record with this key adds to the size, without its value. */
+  static long cost(Key key) {
+    return key.write(new Out()).length() + (long) RECORD_OVERHEAD_BYTES;
+  }
+
+  static Out encode(Key key, Item item) {
+    Out out = key.write(new Out());
+    item.write(out);
+    return out;
+  }
+
+  void put(Key key, Item item) {
+    Stored old = records.get(key);
+    if (old != null) {
+      unindex(key, old);
+    }
+    Out encoded = encode(key, item);
+    Stored stored = new Stored(item, encoded.hash(), encoded.length() + RECORD_OVERHEAD_BYTES);
+    records = records.plus(key, stored);
+    hashes += stored.hash;
+    bytes += stored.bytes;
+    if (item.dueMs() != Item.NEVER) {
+      timers.add(new Due(item.dueMs(), item.revision(), key));
+    }
+    if (item instanceof Item.Node) {
+      sessions.computeIfAbsent(item.sessionId(), Session::new).node = key;
+    } else if (item.sessionId() != 0) {
+      Session session = sessions.get(item.sessionId());
+      if (item instanceof Item.Request request) {
+        session.requests.put(request.request(), key);
+      } else {
+        session.others.add(key);
+      }
+    }
+  }
+
+  /** Removes a record, and returns whether it existed. A node goes after all that it owns. */
+  boolean remove(Key key) {
+    Stored old = records.get(key);
+    if (old == null) {
+      return false;
+    }
+    unindex(key, old);
+    records = records.minus(key);
+    if (old.item instanceof Item.Node) {
+      sessions.remove(old.item.sessionId());
+    }
+    return true;
+  }
+
+  private void unindex(Key key, Stored old) {
+    hashes -= old.hash;
+    bytes -= old.bytes;
+    Item item = old.item;
+    if (item.dueMs() != Item.NEVER) {
+      timers.remove(new Due(item.dueMs(), item.revision(), key));
+    }
+    if (item.sessionId() != 0) {
+      Session session = sessions.get(item.sessionId());
+      if (item instanceof Item.Request request) {
+        session.requests.remove(request.request());
+      } else {
+        session.others.remove(key);
+      }
+    }
+  }
+}

@@ -1,0 +1,128 @@
+package io.vertxraft.coordination;
+
+import static io.vertxraft.coordination.Await.failure;
+import static io.vertxraft.coordination.Await.result;
+import static io.vertxraft.coordination.Await.until;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertxraft.Codec;
+import io.vertxraft.Member;
+import io.vertxraft.coordination.CoordinationException.Reason;
+import io.vertxraft.coordination.impl.codec.Protocol;
+import io.vertxraft.testkit.FreePorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Voters on disk inside the process, reached over gRPC on loopback. */
+class EmbeddedVotersTest {
+  private final Vertx vertx = Vertx.vertx();
+  @TempDir Path directory;
+
+  @AfterEach
+  void close() {
+    result(vertx.close());
+  }
+
+  private static CoordinationOptions group(int voters) {
+    CoordinationOptions options = new CoordinationOptions().setSessionTimeoutMs(60_000);
+    for (int i = 1; i <= voters; i++) {
+      options.addMember(new Member("n" + i, "127.0.0.1", FreePorts.next()));
+    }
+    options.getStorage().setFreeSpaceBytesMin(0);
+    return options;
+  }
+
+  private Coordination voter(CoordinationOptions group, String id) {
+    return Coordination.create(
+        vertx,
+        new CoordinationOptions(group)
+            .setVoterId(id)
+            .setNodeName(id)
+            .setDirectory(directory.resolve(id).toString()));
+  }
+
+  @Test
+  void aLockSurvivesTheLeadersExitAndThenPassesToTheWaiter() {
+    CoordinationOptions group = group(3);
+    List<Coordination> voters = List.of(voter(group, "n1"), voter(group, "n2"), voter(group, "n3"));
+    Coordination holder = Coordination.create(vertx, group);
+    Coordination waiter = Coordination.create(vertx, group);
+    CoordinationLock lock = result(holder.lock("invoice", 60_000));
+    Future<CoordinationLock> next = waiter.lock("invoice", 60_000);
+    List<String> seen = new CopyOnWriteArrayList<>();
+    waiter.map("m", Codec.string(), Codec.string()).watch().handler(item -> seen.add(item.value()));
+    assertThat(result(holder.voter())).isNull();
+
+    String leader = result(result(voters.get(0).voter()).status()).getLeaderId();
+    result(voters.get(leader == null ? 0 : Integer.parseInt(leader.substring(1)) - 1).close());
+    result(holder.map("m", Codec.string(), Codec.string()).put("k", "after"));
+
+    until(() -> seen.contains("after"));
+    assertThat(lock.isValid()).isTrue();
+    assertThat(next.isComplete()).isFalse();
+    result(holder.close());
+    assertThat(lock.isValid()).isFalse();
+    assertThat(result(next).fencingToken()).isGreaterThan(lock.fencingToken());
+    result(waiter.close());
+    // The last voters may lose their quorum before they have closed their own sessions.
+    voters.forEach(voter -> voter.close());
+  }
+
+  @Test
+  void dataAndTokensSurviveARestartFromASnapshot() {
+    CoordinationOptions group = group(1);
+    Coordination first = voter(group, "n1");
+    CoordinationMap<String, String> map = first.map("m", Codec.string(), Codec.string());
+    result(map.put("large", "x".repeat(Protocol.VALUE_BYTES_MAX)));
+    result(first.counter("c").addAndGet(7));
+    long token = result(first.lock("l", 60_000)).fencingToken();
+    result(result(first.voter()).snapshot());
+    result(map.put("late", "y"));
+    result(first.close());
+
+    Coordination second = voter(group, "n1");
+
+    assertThat(result(second.map("m", Codec.string(), Codec.string()).entries()))
+        .containsOnlyKeys("large", "late");
+    assertThat(result(second.counter("c").get())).isEqualTo(7);
+    assertThat(result(second.lock("l", 60_000)).fencingToken()).isGreaterThan(token);
+  }
+
+  @Test
+  void aVoterThatCannotStartFailsEveryCall() throws IOException {
+    Files.writeString(directory.resolve("n1"), "a file, not a directory");
+
+    Coordination coordination = voter(group(1), "n1");
+
+    assertThat(failure(coordination.whenReady(), Reason.CLOSED))
+        .startsWith("voter 'n1' cannot start: ");
+    assertThat(failure(coordination.counter("c").get(), Reason.CLOSED)).contains("cannot start");
+  }
+
+  @Test
+  void unreachableVotersAreNamedAndPendingCallsAreLimited() {
+    CoordinationOptions group = group(2).setJoinTimeoutMs(2_000).setCallTimeoutMs(600_000);
+    Coordination client = Coordination.create(vertx, group);
+
+    until(() -> failure(client.whenReady(), Reason.UNAVAILABLE).contains("refused"));
+    CoordinationCounter counter = client.counter("c");
+    Future<Long> first = counter.incrementAndGet();
+    for (int i = 1; i < 100_000; i++) {
+      counter.incrementAndGet();
+    }
+
+    assertThat(failure(counter.get(), Reason.OVERLOADED))
+        .isEqualTo("100000 calls wait for the group; try again later");
+    result(client.close());
+    failure(first, Reason.CLOSED);
+    failure(counter.get(), Reason.CLOSED);
+  }
+}
