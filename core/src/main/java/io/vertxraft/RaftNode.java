@@ -171,14 +171,24 @@ public interface RaftNode extends RaftCommands {
 
   /**
    * Starts an election now. On the leader it transfers the leadership to the best successor. On a
-   * member that knows no leader it starts a pre-vote without waiting for the election timeout or
-   * for members of higher priority. It never breaks a lease.
+   * follower it asks the leader to transfer the leadership to this member. On a member that knows
+   * no leader it starts a pre-vote without waiting for the election timeout or for members of
+   * higher priority. It never breaks a lease.
    *
    * @return completes when a leader is elected; fails with {@link RaftException.Rejected}
    */
   default Future<Void> triggerElection() {
     return Future.failedFuture(
         new UnsupportedOperationException("this node cannot trigger elections"));
+  }
+
+  /**
+   * Returns a handle that administers a member of the group, which may be this one. For example,
+   * {@code admin(leaderId).transferLeadership("n3")} works on a follower.
+   */
+  @GenIgnore(GenIgnore.PERMITTED_TYPE)
+  default MemberAdmin admin(String nodeId) {
+    throw new UnsupportedOperationException("this node cannot administer other members");
   }
 
   /** Returns a copy of the options in force, including {@linkplain #reconfigure changes}. */
@@ -231,6 +241,32 @@ public interface RaftNode extends RaftCommands {
    *     the node is not running
    */
   Future<SnapshotResult> snapshot();
+
+  /**
+   * Streams a backup of this member's state while the group keeps serving. The backup contains
+   * every write that any member acknowledged before this call. May be called on any member, which
+   * takes a snapshot unless its newest one is recent enough. At most four backups are open at a
+   * time.
+   *
+   * @return the stream, once the snapshot is durable and verified; read it to its end or
+   *     {@linkplain Backup#close() close} it. Fails like a linearizable {@link #read} or like
+   *     {@link #snapshot()}, and with {@link UnsupportedOperationException} if the state machine or
+   *     the storage does not support snapshots. It is always safe to retry
+   */
+  @GenIgnore(GenIgnore.PERMITTED_TYPE)
+  default Future<Backup> backup() {
+    return backup(Consistency.LINEARIZABLE);
+  }
+
+  /**
+   * Like {@link #backup()}, but with {@link Consistency#LOCAL} it needs no quorum and contains only
+   * what this member has applied. All other levels are treated as linearizable.
+   */
+  @GenIgnore(GenIgnore.PERMITTED_TYPE)
+  default Future<Backup> backup(Consistency consistency) {
+    return Future.failedFuture(
+        new UnsupportedOperationException("this node does not support backups"));
+  }
 
   /**
    * Compares the members' replies, and their {@linkplain StateMachine#stateChecksum() states}, at

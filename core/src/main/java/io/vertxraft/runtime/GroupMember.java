@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.Backup;
 import io.vertxraft.Member;
 import io.vertxraft.NodeState;
 import io.vertxraft.RaftEvent;
@@ -52,6 +53,7 @@ import io.vertxraft.spi.RaftScheduler;
 import io.vertxraft.spi.Room;
 import io.vertxraft.spi.Transport;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -255,7 +257,7 @@ final class GroupMember {
     router.start(endpoint, peers.calls());
     notices.start(peers.calls());
     turns.start(peers);
-    receiver.start(peers);
+    receiver.start(peers, calls.admin());
     replicas.start(peers.calls());
     identity.start(endpoint);
     calls.memberPolls().attach(core);
@@ -445,12 +447,20 @@ final class GroupMember {
     return snapshots.save();
   }
 
+  Future<Backup> backup(Executor reader) {
+    return snapshots.backup(reader);
+  }
+
   Future<Void> transferLeadership(String target) {
     return transfers.begin(target);
   }
 
   Future<Void> triggerElection() {
-    return new ElectionCalls(parts, transfers).trigger();
+    return new ElectionCalls(parts, transfers, peers.calls()).trigger();
+  }
+
+  Future<JsonObject> administer(String peer, JsonObject request) {
+    return AdminRequests.send(parts, peers.calls(), peer, request);
   }
 
   /** Applies options that have changed at runtime. */

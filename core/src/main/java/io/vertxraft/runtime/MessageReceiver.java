@@ -40,6 +40,7 @@ import io.vertxraft.runtime.identity.StartupHandshake;
 import io.vertxraft.runtime.membership.ChangeOutcomes;
 import io.vertxraft.runtime.snapshot.SnapshotExecutor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -67,6 +68,8 @@ final class MessageReceiver {
   /** Null until the member starts. */
   private PeerServices peers;
 
+  private Function<byte[], Future<Buffer>> admin;
+
   /**
    * Creates the receiver for one run of the member.
    *
@@ -92,7 +95,9 @@ final class MessageReceiver {
     this.encoder = new CommandEncoder(parts.options());
   }
 
-  void start(PeerServices newPeers) {
+  /** Starts dispatching; {@code newAdmin} executes the payloads of {@link AdminRequests}. */
+  void start(PeerServices newPeers, Function<byte[], Future<Buffer>> newAdmin) {
+    admin = newAdmin;
     peers = newPeers;
   }
 
@@ -192,7 +197,7 @@ final class MessageReceiver {
       parts.probe().reached(Mark.FORWARD_REPEATED);
       return;
     }
-    if (handshake.mayHaveLed(request.term())) {
+    if (!AdminRequests.isAdmin(request) && handshake.mayHaveLed(request.term())) {
       return;
     }
     if (!parts.core().takesCommandsOf(from, origin)) {
@@ -235,6 +240,9 @@ final class MessageReceiver {
     try {
       if (request.type() == EntryType.CONFIGURATION) {
         return peers.membership().passedOn(request.command());
+      }
+      if (AdminRequests.isAdmin(request)) {
+        return admin.apply(request.command());
       }
       if (isSkip(request)) {
         Envelope decision = Envelope.ofPayload(request.command());

@@ -1,5 +1,7 @@
 package io.vertxraft.runtime;
 
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
 import io.vertxraft.RaftException;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftOptions;
@@ -19,6 +21,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Holds a node's pending commands, reads, feeds, sessions and subscribers. It exists before the
@@ -32,6 +35,7 @@ final class NodeCalls {
   private final EventHub events = new EventHub();
   private final Readiness readiness = new Readiness();
   private final OpenQuestions questions = new OpenQuestions();
+  private Function<byte[], Future<Buffer>> admin;
 
   /** The sessions that are open in this process; confined to the node's context. */
   private final Set<ClientSession> sessions = new LinkedHashSet<>();
@@ -78,6 +82,15 @@ final class NodeCalls {
 
   EventHub events() {
     return events;
+  }
+
+  /** Returns the handler of the administrative requests of peers. */
+  Function<byte[], Future<Buffer>> admin() {
+    return admin;
+  }
+
+  void admin(Function<byte[], Future<Buffer>> handler) {
+    admin = handler;
   }
 
   Readiness readiness() {

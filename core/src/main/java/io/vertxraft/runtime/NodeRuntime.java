@@ -10,6 +10,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.streams.ReadStream;
 import io.vertxraft.ApplyOptions;
+import io.vertxraft.Backup;
 import io.vertxraft.Command;
 import io.vertxraft.CommandFate;
 import io.vertxraft.CommandStream;
@@ -19,6 +20,7 @@ import io.vertxraft.LeaderLease;
 import io.vertxraft.LeaderTask;
 import io.vertxraft.LogRecord;
 import io.vertxraft.Member;
+import io.vertxraft.MemberAdmin;
 import io.vertxraft.Membership;
 import io.vertxraft.MembershipChange;
 import io.vertxraft.MembershipReport;
@@ -51,6 +53,7 @@ import io.vertxraft.protocol.Envelope;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.runtime.apply.ChangeFeed;
 import io.vertxraft.runtime.apply.LogRecords;
+import io.vertxraft.runtime.apply.Read;
 import io.vertxraft.runtime.apply.StuckEntry;
 import io.vertxraft.runtime.command.CommandStreamImpl;
 import io.vertxraft.runtime.context.CurrentMembers;
@@ -120,6 +123,7 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
             probe,
             calls,
             this::serve);
+    calls.admin(payload -> AdminRequests.answer(this, payload));
     requireValidVersion(stateMachine);
     calls
         .proposals()
@@ -349,6 +353,27 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
   }
 
   @Override
+  public MemberAdmin admin(String nodeId) {
+    Objects.requireNonNull(nodeId, "nodeId");
+    return new AdminRequests(
+        request ->
+            whileTakingPart(
+                () -> {
+                  if (nodeId.equals(nodeId())) {
+                    return AdminRequests.execute(this, request);
+                  }
+                  return isMember(nodeId)
+                      ? member().administer(nodeId, request)
+                      : Future.failedFuture(notMember(nodeId));
+                }));
+  }
+
+  private IllegalArgumentException notMember(String nodeId) {
+    return new IllegalArgumentException(
+        format("'%s' is not a member of group '%s'", nodeId, options.getGroupId()));
+  }
+
+  @Override
   public Future<Void> triggerElection() {
     return whileRunning(Rejected.Reason.SHUTTING_DOWN, () -> member().triggerElection());
   }
@@ -393,6 +418,18 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
   @Override
   public Future<SnapshotResult> snapshot() {
     return whileRunning(Rejected.Reason.SHUTTING_DOWN, () -> member().snapshot());
+  }
+
+  @Override
+  public Future<Backup> backup(Consistency consistency) {
+    Executor reader = callerContext();
+    // Resolving a log position waits until a ReadIndex is applied, and needs no query.
+    Future<?> current =
+        consistency.getLevel() == Consistency.Level.LOCAL
+            ? CallerFutures.bind(scheduler, Future.succeededFuture())
+            : calls.reads().offer(new Read.Place(1, 1));
+    return current.compose(
+        applied -> whileRunning(Rejected.Reason.SHUTTING_DOWN, () -> member().backup(reader)));
   }
 
   @Override
@@ -460,9 +497,7 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
     return onContext(
         () ->
             !isMember(nodeId)
-                ? Future.failedFuture(
-                    new IllegalArgumentException(
-                        format("'%s' is not a member of group '%s'", nodeId, options.getGroupId())))
+                ? Future.failedFuture(notMember(nodeId))
                 : life.state() == NodeState.RUNNING
                     ? member().askStatus(nodeId)
                     : Future.failedFuture(

@@ -41,6 +41,14 @@ final class RuntimeOptions {
     set(options, changes);
   }
 
+  /** Returns the current values, in the form that {@link #change} accepts. */
+  static JsonObject of(RaftOptions options) {
+    JsonObject all = options.getSnapshots().toJson();
+    JsonObject snapshots = new JsonObject();
+    SNAPSHOT_SETTERS.keySet().forEach(name -> snapshots.put(name, all.getValue(name)));
+    return new JsonObject().put(TIMEOUT, options.getElectionTimeoutMs()).put(SNAPSHOTS, snapshots);
+  }
+
   private static RaftOptions set(RaftOptions options, JsonObject changes) {
     for (String name : changes.fieldNames()) {
       if (!List.of(TIMEOUT, SNAPSHOTS).contains(name)) {

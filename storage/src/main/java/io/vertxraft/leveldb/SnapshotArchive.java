@@ -86,6 +86,16 @@ public final class SnapshotArchive {
     return read(archive, NOWHERE);
   }
 
+  /**
+   * Verifies an archive like {@link #verify(Path)}, from a stream that it reads to the end and
+   * closes.
+   *
+   * @param name identifies the archive in error messages
+   */
+  public static SnapshotManifest verify(InputStream archive, String name) throws IOException {
+    return read(archive, name, NOWHERE);
+  }
+
   static SnapshotManifest read(Path archive, Sink sink) throws IOException {
     try (InputStream in = Files.newInputStream(archive)) {
       return read(in, archive.toString(), sink);
@@ -94,7 +104,8 @@ public final class SnapshotArchive {
 
   /** Reads an archive. */
   static SnapshotManifest read(InputStream in, String name, Sink sink) throws IOException {
-    try (ZipInputStream zip = new ZipInputStream(new BufferedInputStream(in, PIECE_BYTES))) {
+    ArchiveEnd end = new ArchiveEnd(in);
+    try (ZipInputStream zip = new ZipInputStream(new BufferedInputStream(end, PIECE_BYTES))) {
       requireEntry(zip, name, SnapshotPaths.MANIFEST);
       SnapshotManifest manifest = manifest(zip, name);
       FileNames names = new FileNames();
@@ -107,6 +118,9 @@ public final class SnapshotArchive {
       ZipEntry extra = zip.getNextEntry();
       if (extra != null) {
         throw damaged(name, "it has an entry that its manifest does not list", null);
+      }
+      if (!end.isComplete()) {
+        throw damaged(name, "it is truncated, or has bytes after its end", null);
       }
       return manifest;
     } catch (ZipException | EOFException | IllegalArgumentException e) {

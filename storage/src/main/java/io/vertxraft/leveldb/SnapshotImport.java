@@ -112,12 +112,13 @@ public final class SnapshotImport {
         cause);
   }
 
+  /** The root of a new file system counts as empty. */
   private static void requireEmpty(Path home) throws IOException {
     if (!Presence.exists(home)) {
       return;
     }
     try (Stream<Path> children = Files.list(home)) {
-      Path child = children.findFirst().orElse(null);
+      Path child = children.filter(path -> !path.endsWith("lost+found")).findFirst().orElse(null);
       if (child != null) {
         throw new IllegalArgumentException(
             format(

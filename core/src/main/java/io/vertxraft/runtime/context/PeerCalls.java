@@ -23,6 +23,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.LongFunction;
@@ -53,6 +55,10 @@ public final class PeerCalls {
   private String leader;
   private final Map<Long, Call> calls = new LinkedHashMap<>();
   private final Map<String, Map<Long, Long>> seen = new LinkedHashMap<>();
+
+  /** The calls that a leader change does not affect, although their reply is a forward reply. */
+  private final Set<Long> administrative = new TreeSet<>();
+
   private long nextId;
 
   /**
@@ -90,6 +96,19 @@ public final class PeerCalls {
     long pauseNanos = TimeUnit.MILLISECONDS.toNanos(timeoutMs) / REPEATS;
     repeat(peer, new StatusRequest(nextId), answer, pauseNanos);
     return within(timeoutMs, peer, answer).map(StatusReply.class::cast);
+  }
+
+  /** Sends an administrative request once, and fails with {@link Unknown} after the timeout. */
+  public Future<ForwardReply> administer(String peer, long term, byte[] payload, long timeoutMs) {
+    Future<PeerRpc> answer =
+        ask(
+            peer,
+            ForwardReply.class,
+            id -> new ForwardRequest(id, term, EntryType.ENVELOPE, payload));
+    long id = nextId;
+    administrative.add(id);
+    answer.onComplete(done -> administrative.remove(id));
+    return within(timeoutMs, peer, answer).map(ForwardReply.class::cast);
   }
 
   private void repeat(String peer, StatusRequest question, Future<?> answer, long pauseNanos) {
@@ -216,7 +235,7 @@ public final class PeerCalls {
         (id, call) -> {
           boolean isForLeader =
               call.answer() != StatusReply.class && call.answer() != IntroductionReply.class;
-          if (isForLeader && !call.peer().equals(newLeader)) {
+          if (isForLeader && !call.peer().equals(newLeader) && !administrative.contains(id)) {
             (call.answer() == ForwardReply.class ? late : lost).add(id);
           }
         });

@@ -12,7 +12,7 @@ import java.util.HexFormat;
 
 /**
  * One sequential read of a snapshot file. The data is hashed as it is read, so a file that is read
- * to its end is verified against the manifest. Confined to the state machine's context.
+ * to its end is verified against the manifest. Confined to its reader's context.
  */
 final class CheckedFile {
   private final SnapshotFile file;

@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertx.core.VertxException;
+import io.vertxraft.Backup;
 import io.vertxraft.RaftEventType;
 import io.vertxraft.RaftException;
 import io.vertxraft.SnapshotActivity;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.Executor;
 
 /**
  * Coordinates a member's snapshot operations, one at a time: saving its own state, downloading a
@@ -42,6 +44,7 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
   private final List<String> foundAtStart;
   private final SaveRequests requests = new SaveRequests();
   private final SnapshotReport report;
+  private final Backups backups;
   private SnapshotServer server;
   private SnapshotSave save;
   private long loadingSince;
@@ -74,6 +77,7 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
         new SnapshotCatalog(parts.storage().snapshots(), options.getKept(), unreadable.keySet());
     this.report = new SnapshotReport(parts, applier, catalog);
     this.foundAtStart = List.copyOf(unreadable.values());
+    this.backups = new Backups(parts, catalog, this::saveForBackup, this::foundUnreadable);
     this.compactor = new LogCompactor(parts, catalog, applier);
     this.installer = new SnapshotInstaller(parts, catalog, this);
     this.triggers =
@@ -122,6 +126,7 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
    */
   public void stop(Throwable cause) {
     stopped = true;
+    backups.stop(cause);
     triggers.stop();
     compactor.stop();
     if (server != null) {
@@ -160,6 +165,30 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     }
     Future<SnapshotResult> result = requests.add();
     begin("requested", false);
+    return result;
+  }
+
+  /**
+   * Opens a backup of at least the state that is applied now.
+   *
+   * @param reader the context on which the stream's handlers run
+   */
+  public Future<Backup> backup(Executor reader) {
+    return backups.open(applier.appliedIndex(), reader);
+  }
+
+  /** Like {@link #save}, but ignores {@code entriesMin}. */
+  private Future<SnapshotResult> saveForBackup() {
+    SnapshotOutcome obstacle = obstacle(false);
+    boolean tooFew =
+        obstacle == SnapshotOutcome.SKIPPED_NOTHING_NEW
+            && parts.core().log().contains(applier.appliedIndex());
+    if (obstacle != null && !tooFew) {
+      return Future.succeededFuture(
+          new SnapshotResult().setOutcome(obstacle).setDetail(detail(obstacle)));
+    }
+    Future<SnapshotResult> result = requests.add();
+    begin("backup", false);
     return result;
   }
 
@@ -227,23 +256,25 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
   }
 
   private SnapshotResult skipped(SnapshotOutcome outcome) {
-    String detail =
-        switch (outcome) {
-          case SKIPPED_UNSUPPORTED -> unsupported;
-          case SKIPPED_LOADING -> "a snapshot is being loaded";
-          case SKIPPED_INSTALLING ->
-              installer.download() == null
-                  ? "the state is being repaired"
-                  : "a snapshot is being fetched from " + installer.download().source();
-          case SKIPPED_SAVING -> "one is being saved: " + save.why();
-          case SKIPPED_NO_ROOM -> parts.storage().room().reason();
-          case SKIPPED_NOTHING_NEW ->
-              format(
-                  "only %d entries were applied since the latest snapshot, snapshots.entriesMin = %d",
-                  Math.max(0, entriesSinceNewest()), options.getEntriesMin());
-          case TAKEN -> null;
-        };
-    return report.skipped(outcome, detail);
+    return report.skipped(outcome, detail(outcome));
+  }
+
+  private String detail(SnapshotOutcome outcome) {
+    return switch (outcome) {
+      case SKIPPED_UNSUPPORTED -> unsupported;
+      case SKIPPED_LOADING -> "a snapshot is being loaded";
+      case SKIPPED_INSTALLING ->
+          installer.download() == null
+              ? "the state is being repaired"
+              : "a snapshot is being fetched from " + installer.download().source();
+      case SKIPPED_SAVING -> "one is being saved: " + save.why();
+      case SKIPPED_NO_ROOM -> parts.storage().room().reason();
+      case SKIPPED_NOTHING_NEW ->
+          format(
+              "only %d entries were applied since the latest snapshot, snapshots.entriesMin = %d",
+              Math.max(0, entriesSinceNewest()), options.getEntriesMin());
+      case TAKEN -> null;
+    };
   }
 
   @Override

@@ -22,6 +22,7 @@ import io.vertxraft.CommandStreamOptions;
 import io.vertxraft.Consistency;
 import io.vertxraft.LeaderTask;
 import io.vertxraft.Member;
+import io.vertxraft.MemberAdmin;
 import io.vertxraft.RaftClient;
 import io.vertxraft.RaftCommands;
 import io.vertxraft.RaftNode;
@@ -156,6 +157,7 @@ class CallerContextTest {
     RaftSession session = get(node.session());
     api.put(node, RaftNode.class);
     api.put(node.whileLeader(term -> context -> Future.succeededFuture()), LeaderTask.class);
+    api.put(node.admin("n1"), MemberAdmin.class);
     api.put(client, RaftClient.class);
     api.put(session, RaftSession.class);
     api.put(get(client.session(new SessionOptions())), RaftSession.class);
@@ -200,7 +202,9 @@ class CallerContextTest {
     assertThat(reachable)
         .filteredOn(
             type ->
-                Arrays.stream(type.getMethods()).anyMatch(m -> m.getReturnType() == Future.class))
+                Arrays.stream(type.getMethods())
+                    .filter(m -> !INHERITED.contains(m.getName()))
+                    .anyMatch(m -> m.getReturnType() == Future.class))
         .contains(RaftSession.class)
         .allMatch(type -> api.values().stream().anyMatch(type::isAssignableFrom));
   }

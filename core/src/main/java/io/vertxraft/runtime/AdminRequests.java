@@ -1,0 +1,159 @@
+package io.vertxraft.runtime;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.Future;
+import io.vertx.core.VertxException;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.MemberAdmin;
+import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.RaftException.Unknown;
+import io.vertxraft.RaftNode;
+import io.vertxraft.protocol.EntryType;
+import io.vertxraft.protocol.ForwardReply;
+import io.vertxraft.protocol.ForwardRequest;
+import io.vertxraft.runtime.command.ForwardReplies;
+import io.vertxraft.runtime.context.GuardedCalls;
+import io.vertxraft.runtime.context.MemberContext;
+import io.vertxraft.runtime.context.PeerCalls;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.function.Function;
+
+/**
+ * Encodes, sends and executes the calls of {@link MemberAdmin}.
+ *
+ * <p>A call is a JSON object in a {@link ForwardRequest} of type envelope, whose receiver already
+ * drops duplicates. The payload begins with a tag that is no envelope version, so an earlier
+ * release answers with a fatal outcome and appends nothing.
+ */
+final class AdminRequests implements MemberAdmin {
+  private static final byte TAG = 'A';
+  private static final int BYTES_MAX = 16 * 1024;
+  private static final String CALL = "call";
+  private static final String TRANSFER = "transfer";
+  private static final String ELECTION = "election";
+  private static final String RECONFIGURE = "reconfigure";
+  private static final String SETTINGS = "settings";
+
+  private final Function<JsonObject, Future<JsonObject>> member;
+
+  /** Creates a handle whose requests {@code member} delivers. */
+  AdminRequests(Function<JsonObject, Future<JsonObject>> member) {
+    this.member = member;
+  }
+
+  @Override
+  public Future<Void> transferLeadership(String targetId) {
+    return member.apply(transfer(Objects.requireNonNull(targetId, "targetId"))).mapEmpty();
+  }
+
+  @Override
+  public Future<Void> transferLeadership() {
+    return member.apply(transfer(null)).mapEmpty();
+  }
+
+  @Override
+  public Future<Void> triggerElection() {
+    return member.apply(JsonObject.of(CALL, ELECTION)).mapEmpty();
+  }
+
+  @Override
+  public Future<Void> reconfigure(JsonObject changes) {
+    return member.apply(JsonObject.of(CALL, RECONFIGURE, "changes", changes.copy())).mapEmpty();
+  }
+
+  @Override
+  public Future<JsonObject> settings() {
+    return member.apply(JsonObject.of(CALL, SETTINGS));
+  }
+
+  /** Returns the request to transfer leadership; a null target is the best candidate. */
+  static JsonObject transfer(String targetId) {
+    return new JsonObject().put(CALL, TRANSFER).put("target", targetId);
+  }
+
+  /** Sends a request to a peer. Call it on the node's context. */
+  static Future<JsonObject> send(
+      MemberContext parts, PeerCalls calls, String peer, JsonObject request) {
+    // A read is answered at once, so an unreachable member is reported early.
+    long timeoutMs =
+        SETTINGS.equals(request.getString(CALL))
+            ? parts.options().getElectionTimeoutMs()
+            : parts.options().getApplyTimeoutMs();
+    byte[] payload = Buffer.buffer().appendByte(TAG).appendBuffer(request.toBuffer()).getBytes();
+    return calls
+        .administer(peer, parts.core().term(), payload, timeoutMs)
+        .compose(reply -> result(peer, reply));
+  }
+
+  private static Future<JsonObject> result(String peer, ForwardReply reply) {
+    if (reply.outcome() == ForwardReply.Outcome.FATAL) {
+      return Future.failedFuture(unsupported(peer));
+    } else if (reply.outcome() != ForwardReply.Outcome.APPLIED) {
+      return Future.failedFuture(ForwardReplies.failureOf(peer, reply));
+    }
+    JsonObject answer = new JsonObject(Buffer.buffer(reply.reply()));
+    if (answer.containsKey("result")) {
+      return Future.succeededFuture(answer.getJsonObject("result"));
+    }
+    String message = peer + ": " + answer.getString("error");
+    return Future.failedFuture(
+        answer.getBoolean("invalid", false)
+            ? new IllegalArgumentException(message)
+            : new VertxException(message, true));
+  }
+
+  private static Rejected unsupported(String nodeId) {
+    return new Rejected(
+        Rejected.Reason.VERSION_UNSUPPORTED,
+        format(
+            "%s runs a release that does not accept this request from another member: upgrade it, or"
+                + " use its own console",
+            nodeId),
+        null);
+  }
+
+  static boolean isAdmin(ForwardRequest request) {
+    return request.type() == EntryType.ENVELOPE
+        && request.command().length > 0
+        && request.command()[0] == TAG;
+  }
+
+  /** Executes a peer's request. Fails only with {@link Rejected} or {@link Unknown}. */
+  static Future<Buffer> answer(RaftNode node, byte[] payload) {
+    return GuardedCalls.guarded(() -> execute(node, decode(payload)))
+        .map(result -> new JsonObject().put("result", result))
+        .recover(
+            cause ->
+                cause instanceof Rejected || cause instanceof Unknown
+                    ? Future.failedFuture(cause)
+                    : Future.succeededFuture(
+                        new JsonObject()
+                            .put("error", cause.getMessage())
+                            .put("invalid", cause instanceof IllegalArgumentException)))
+        .map(JsonObject::toBuffer);
+  }
+
+  private static JsonObject decode(byte[] payload) {
+    if (payload.length > BYTES_MAX) {
+      throw new IllegalArgumentException(
+          format("the request has %d bytes; the limit is %d", payload.length, BYTES_MAX));
+    }
+    return new JsonObject(Buffer.buffer(Arrays.copyOfRange(payload, 1, payload.length)));
+  }
+
+  /** Executes a request on this member; the result is null for calls that have none. */
+  static Future<JsonObject> execute(RaftNode node, JsonObject request) {
+    String target = request.getString("target");
+    return switch (String.valueOf(request.getString(CALL))) {
+      case TRANSFER ->
+          (target == null ? node.transferLeadership() : node.transferLeadership(target)).mapEmpty();
+      case ELECTION -> node.triggerElection().mapEmpty();
+      case RECONFIGURE -> node.reconfigure(request.getJsonObject("changes")).mapEmpty();
+      case SETTINGS -> Future.succeededFuture(RuntimeOptions.of(node.options()));
+      default -> Future.failedFuture(unsupported(node.nodeId()));
+    };
+  }
+}
