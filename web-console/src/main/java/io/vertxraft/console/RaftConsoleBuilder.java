@@ -38,6 +38,7 @@ public final class RaftConsoleBuilder {
   private AccessControl access;
   private Path auditFile;
   private Supplier<List<String>> warnings = List::of;
+  private boolean backups;
 
   RaftConsoleBuilder(Vertx vertx, RaftNode node, Supplier<? extends Collection<RaftNode>> groups) {
     this.vertx = vertx;
@@ -89,6 +90,16 @@ public final class RaftConsoleBuilder {
    */
   public RaftConsoleBuilder enableActions(ActionAuthorizer authorizer) {
     this.authorizer = Objects.requireNonNull(authorizer, "authorizer");
+    return this;
+  }
+
+  /**
+   * Lets callers download {@linkplain RaftNode#backup() backups}, which contain all of the group's
+   * data. Each request is authorized and audited as the action {@code backup}. Has no effect
+   * without {@link #enableActions}.
+   */
+  public RaftConsoleBuilder enableBackups() {
+    this.backups = true;
     return this;
   }
 
@@ -190,6 +201,8 @@ public final class RaftConsoleBuilder {
     List<ConsoleAction> actions = new ArrayList<>();
     if (authorizer != null) {
       actions.addAll(RaftActions.all());
+      // The executor keeps the last action of each name.
+      actions.addAll(RaftActions.replaceable());
       actions.addAll(added.values());
       actions.addAll(tableActions.values());
     }
@@ -198,6 +211,7 @@ public final class RaftConsoleBuilder {
             options,
             authorizer,
             List.copyOf(actions),
+            backups && authorizer != null,
             decoder,
             Map.copyOf(settings),
             List.copyOf(tables.values()),

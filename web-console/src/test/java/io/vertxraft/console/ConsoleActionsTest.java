@@ -102,6 +102,9 @@ class ConsoleActionsTest {
             "cancel-members raft",
             "check-replicas raft",
             "repair-replica raft",
+            "read-only raft",
+            "election raft",
+            "settings raft",
             "unplug demo");
     JsonObject target =
         capabilities
@@ -223,17 +226,15 @@ class ConsoleActionsTest {
   }
 
   @Test
-  void onlyTheLeadersConsoleHandsOverAndTheOthersSayWhichThatIs() {
+  void aFollowersConsoleForwardsATransferToTheLeader() {
     for (String action : List.of("transfer", "step-down")) {
       JsonObject parameters =
           action.equals("transfer") ? new JsonObject().put("target", "n3") : new JsonObject();
       ConsoleServer.Answer answer = act(action, parameters);
-      assertThat(answer.status()).isEqualTo(409);
-      assertThat(answer.json().getString("leaderId")).isEqualTo("n2");
-      assertThat(answer.json().getString("error"))
-          .isEqualTo("n1 is not the leader, n2 is: use the console of n2");
-      assertThat(answer.json().getString("outcome")).isEqualTo("REFUSED");
+      assertThat(answer.json().getString("outcome")).isEqualTo("DONE");
     }
+    assertThat(server.node.forwarded)
+        .containsExactly("n2 transferLeadership [n3]", "n2 transferLeadership null");
     assertThat(server.node.transfers).hasValue(0);
     assertThat(audit()).hasSize(2);
   }
@@ -451,8 +452,8 @@ class ConsoleActionsTest {
     assertThat(unknown.json().getString("error"))
         .isEqualTo(
             "there is no action 'explode'; the actions are transfer, step-down, snapshot,"
-                + " skip-entry, members, cancel-members, check-replicas, repair-replica and"
-                + " unplug");
+                + " skip-entry, members, cancel-members, check-replicas, repair-replica,"
+                + " read-only, election, settings and unplug");
     ConsoleServer.Answer wrong = server.send(HttpMethod.GET, "/raft/api/v1/actions/transfer");
     assertThat(wrong.status()).isEqualTo(405);
     assertThat(wrong.header("Allow")).isEqualTo("POST");

@@ -9,6 +9,7 @@ import io.vertxraft.CommandFate;
 import io.vertxraft.Consistency;
 import io.vertxraft.LeaderLease;
 import io.vertxraft.LogRecord;
+import io.vertxraft.MemberAdmin;
 import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftException;
 import io.vertxraft.RaftNode;
@@ -18,9 +19,12 @@ import io.vertxraft.SessionOptions;
 import io.vertxraft.SnapshotResult;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
+import java.lang.reflect.Proxy;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -30,6 +34,7 @@ import java.util.function.Supplier;
 final class ScriptedNode implements RaftNode {
   final EventSink sink = new EventSink();
   final AtomicInteger questions = new AtomicInteger();
+  final List<String> forwarded = new CopyOnWriteArrayList<>();
   private final String nodeId;
   private final Map<String, Supplier<Future<RaftStatus>>> answers = new ConcurrentHashMap<>();
 
@@ -107,6 +112,18 @@ final class ScriptedNode implements RaftNode {
   @Override
   public Future<Void> transferLeadership() {
     return transferLeadership(null);
+  }
+
+  @Override
+  public MemberAdmin admin(String member) {
+    return (MemberAdmin)
+        Proxy.newProxyInstance(
+            MemberAdmin.class.getClassLoader(),
+            new Class<?>[] {MemberAdmin.class},
+            (proxy, method, arguments) -> {
+              forwarded.add(member + " " + method.getName() + " " + Arrays.toString(arguments));
+              return Future.succeededFuture();
+            });
   }
 
   @Override

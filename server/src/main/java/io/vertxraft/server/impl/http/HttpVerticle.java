@@ -220,7 +220,7 @@ public final class HttpVerticle extends VerticleBase {
       builder.securityWarnings(security.certificate()::warnings);
     }
     if (services.adminActions()) {
-      builder.enableActions(security.access());
+      builder.enableActions(security.access()).enableBackups();
     }
     application.extendConsole(builder, services);
     return builder.build();

@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertxraft.Member;
+import io.vertxraft.Membership;
 import io.vertxraft.MembershipChange;
 import io.vertxraft.MembershipPhase;
 import io.vertxraft.MembershipReport;
@@ -11,10 +12,13 @@ import io.vertxraft.console.ActionCall;
 import io.vertxraft.console.ActionEffect;
 import io.vertxraft.console.ActionParameter;
 import io.vertxraft.console.ConsoleAction;
+import io.vertxraft.console.impl.text.Words;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The actions that change the membership. */
 final class MembershipActions {
@@ -117,7 +121,13 @@ final class MembershipActions {
       MembershipPhase now = phases.get(0);
       MembershipPhase after = phases.get(phases.size() - 1);
       return new ActionEffect(
-          String.join("; ", phases.stream().map(Change::words).toList()),
+          format(
+              "Voters: %d → %d (%s). Fault tolerance: %s → %s.",
+              now.getVoters().size(),
+              after.getVoters().size(),
+              String.join(", ", after.getVoters()),
+              tolerance(now),
+              tolerance(after)),
           now.getVoters().size(),
           after.getVoters().size(),
           now.getVoters().size() / 2 + 1,
@@ -128,26 +138,64 @@ final class MembershipActions {
           null);
     }
 
-    private static String words(MembershipPhase phase) {
-      String who = String.join(", ", phase.getVoters());
-      String beside =
-          phase.getOutgoing().isEmpty()
-              ? ""
-              : format(" (joint consensus with %s)", String.join(", ", phase.getOutgoing()));
-      return format(
-          "%s: voters %s%s, fault tolerance %s", phase.getName(), who, beside, phase.getMayFail());
+    private static String tolerance(MembershipPhase phase) {
+      return phase.isAble() ? String.valueOf(phase.getMayFail()) : "no quorum";
     }
 
     @Override
     public Future<String> run(ActionCall call) {
       MembershipChange change = change(call);
       return call.node()
-          .changeMembership(change)
-          .map(
-              report ->
-                  report.isChanged()
-                      ? "the members are as requested; removed nodes can be stopped"
-                      : "nothing changed: " + whyUnchanged(change));
+          .membership()
+          .compose(
+              before ->
+                  call.node()
+                      .changeMembership(change)
+                      .map(
+                          report ->
+                              report.isChanged()
+                                  ? told(before, change)
+                                  : "nothing changed: " + whyUnchanged(change)));
+    }
+
+    /** Describes a completed change, such as "Added n4. Removed n3; it can be shut down." */
+    private static String told(Membership before, MembershipChange change) {
+      List<String> voters = ids(before.getVoters());
+      List<String> learners = ids(before.getLearners());
+      List<String> wantedVoters = ids(change.getVoters());
+      List<String> wantedLearners = ids(change.getLearners());
+      List<String> all = Stream.concat(voters.stream(), learners.stream()).toList();
+      List<String> removed =
+          all.stream()
+              .filter(id -> change.isComplete() || change.getRemoved().contains(id))
+              .filter(id -> !wantedVoters.contains(id) && !wantedLearners.contains(id))
+              .toList();
+      List<String> sentences = new ArrayList<>();
+      add(sentences, "Added %s.", wantedVoters.stream().filter(id -> !all.contains(id)));
+      add(
+          sentences,
+          "Added %s as learner.",
+          wantedLearners.stream().filter(id -> !all.contains(id)));
+      add(sentences, "Promoted %s.", wantedVoters.stream().filter(learners::contains));
+      add(sentences, "Demoted %s.", wantedLearners.stream().filter(voters::contains));
+      add(
+          sentences,
+          removed.size() == 1
+              ? "Removed %s; it can be shut down."
+              : "Removed %s; they can be shut down.",
+          removed.stream());
+      return sentences.isEmpty() ? "The change is complete." : String.join(" ", sentences);
+    }
+
+    private static void add(List<String> sentences, String pattern, Stream<String> members) {
+      List<String> ids = members.toList();
+      if (!ids.isEmpty()) {
+        sentences.add(String.format(Locale.ROOT, pattern, Words.list(ids)));
+      }
+    }
+
+    private static List<String> ids(List<Member> members) {
+      return members.stream().map(Member::getNodeId).toList();
     }
 
     /** Names the ids that were to be removed, because they may be mistyped. */

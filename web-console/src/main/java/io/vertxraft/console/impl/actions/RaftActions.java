@@ -37,19 +37,23 @@ public final class RaftActions {
     return all;
   }
 
-  /** Refuses the action unless the serving member is the leader. */
-  private static ActionEffect onlyLeader(ActionCall call, ActionEffect effect) {
-    String self = call.view().seenFrom();
-    if (self.equals(call.leaderId())) {
-      return effect;
-    }
+  /**
+   * Returns the actions that an application's action of the same name replaces, because it may have
+   * used the name first.
+   */
+  public static List<ConsoleAction> replaceable() {
+    return RuntimeActions.all();
+  }
+
+  /** Refuses the action while no leader is known. */
+  static ActionEffect needsLeader(ActionCall call, ActionEffect effect) {
     return call.leaderId() == null
         ? effect.refused("no leader is known; one must be elected first")
-        : effect.onlyAt(
-            call.leaderId(),
-            format(
-                "%s is not the leader, %s is: use the console of %s",
-                self, call.leaderId(), call.leaderId()));
+        : effect;
+  }
+
+  private static boolean leads(ActionCall call) {
+    return call.node().nodeId().equals(call.leaderId());
   }
 
   private static Future<String> whoLeads(RaftNode node, String text) {
@@ -102,7 +106,7 @@ public final class RaftActions {
       if (target.equals(call.leaderId())) {
         return Future.succeededFuture(effect.refused(target + " is already the leader"));
       }
-      ActionEffect here = onlyLeader(call, effect);
+      ActionEffect here = needsLeader(call, effect);
       String unfit = here.refusal() == null ? whyUnfit(call, target) : null;
       return Future.succeededFuture(unfit == null ? here : here.refused(unfit));
     }
@@ -129,9 +133,11 @@ public final class RaftActions {
     @Override
     public Future<String> run(ActionCall call) {
       String target = call.text("target");
-      return call.node()
-          .transferLeadership(target)
-          .compose(v -> whoLeads(call.node(), target + " leads"));
+      Future<Void> transferred =
+          leads(call)
+              ? call.node().transferLeadership(target)
+              : call.node().admin(call.leaderId()).transferLeadership(target);
+      return transferred.compose(v -> whoLeads(call.node(), target + " leads"));
     }
   }
 
@@ -167,7 +173,7 @@ public final class RaftActions {
     public Future<ActionEffect> effect(ActionCall call) {
       String from = call.leaderId() == null ? "nobody" : call.leaderId();
       ActionEffect effect =
-          onlyLeader(
+          needsLeader(
               call,
               ActionEffect.of(
                   call.view(), "the best candidate takes over from " + from, Set.of(), PAUSE));
@@ -186,9 +192,11 @@ public final class RaftActions {
 
     @Override
     public Future<String> run(ActionCall call) {
-      return call.node()
-          .transferLeadership()
-          .compose(v -> whoLeads(call.node(), "another member leads"));
+      Future<Void> transferred =
+          leads(call)
+              ? call.node().transferLeadership()
+              : call.node().admin(call.leaderId()).transferLeadership();
+      return transferred.compose(v -> whoLeads(call.node(), "another member leads"));
     }
   }
 

@@ -45,16 +45,14 @@ final class ActionRoutes {
     this.authorizer = authorizer;
   }
 
-  /** Handles a POST. */
+  /** Receives a request that is well-formed and authorized. */
+  private interface Authorized {
+    void handle(JsonObject parameters, String who, boolean dryRun);
+  }
+
+  /** Handles a POST for an action. */
   void handle(RoutingContext request) {
-    String foreign = whyForeign(request.request());
-    if (foreign != null) {
-      Responses.error(request, 403, foreign);
-      return;
-    }
-    String type = request.request().getHeader("Content-Type");
-    if (type == null || !type.toLowerCase(Locale.ROOT).matches("application/json\\s*(;.*)?")) {
-      Responses.error(request, 415, "send JSON with 'Content-Type: application/json'");
+    if (!admits(request)) {
       return;
     }
     String name = request.pathParam("name");
@@ -68,8 +66,47 @@ final class ActionRoutes {
               Words.plain(name), Words.list(executor.names())));
       return;
     }
+    read(
+        request,
+        name,
+        (parameters, who, dryRun) -> perform(request, action, parameters, who, dryRun));
+  }
+
+  /** Handles a POST for a backup. */
+  void handleBackup(RoutingContext request) {
+    if (!admits(request)) {
+      return;
+    }
+    read(
+        request,
+        BackupRoute.ACTION,
+        (parameters, who, dryRun) -> {
+          if (dryRun) {
+            Responses.badRequest(request, new WrongParameter("dryRun", "a backup has no dry run"));
+          } else {
+            new BackupRoute(console, request, parameters, who).respond();
+          }
+        });
+  }
+
+  /** Checks the headers, and responds if they are not acceptable. */
+  private static boolean admits(RoutingContext request) {
+    String foreign = whyForeign(request.request());
+    if (foreign != null) {
+      Responses.error(request, 403, foreign);
+      return false;
+    }
+    String type = request.request().getHeader("Content-Type");
+    if (type == null || !type.toLowerCase(Locale.ROOT).matches("application/json\\s*(;.*)?")) {
+      Responses.error(request, 415, "send JSON with 'Content-Type: application/json'");
+      return false;
+    }
+    return true;
+  }
+
+  private void read(RoutingContext request, String action, Authorized next) {
     RequestBodies.read(request, BODY_BYTES_MAX)
-        .onSuccess(body -> parsed(request, action, body))
+        .onSuccess(body -> parsed(request, action, body, next))
         .onFailure(
             cause -> {
               int status = cause instanceof RequestBodies.TooLarge ? 413 : 400;
@@ -106,7 +143,7 @@ final class ActionRoutes {
     return CrossSite.whyForeign(request);
   }
 
-  private void parsed(RoutingContext request, ConsoleAction action, Buffer body) {
+  private void parsed(RoutingContext request, String action, Buffer body, Authorized next) {
     JsonObject parameters;
     try {
       parameters = new JsonObject(body);
@@ -125,24 +162,28 @@ final class ActionRoutes {
     }
     Context own = request.vertx().getOrCreateContext();
     Future.succeededFuture()
-        .compose(v -> authorizer.authorize(request, action.name()))
+        .compose(v -> authorizer.authorize(request, action))
         .onComplete(
             done ->
                 own.runOnContext(
                     v -> {
                       if (done.succeeded()) {
-                        perform(request, action, parameters, done.result(), "true".equals(dryRun));
+                        String who = done.result();
+                        next.handle(
+                            parameters,
+                            who == null || who.isBlank() ? "unknown" : who,
+                            "true".equals(dryRun));
                       } else {
                         deny(request, action, done.cause());
                       }
                     }));
   }
 
-  private void deny(RoutingContext request, ConsoleAction action, Throwable cause) {
+  private void deny(RoutingContext request, String action, Throwable cause) {
     String why = cause.getMessage() == null ? "access denied" : Words.plain(cause.getMessage());
     String who = console.setup().security().caller(request).toString();
-    console.onFrame(request, frame -> executor.denied(action.name(), who, why, frame));
-    Responses.error(request, 403, format("%s is not allowed: %s", action.name(), why));
+    console.onFrame(request, frame -> executor.denied(action, who, why, frame));
+    Responses.error(request, 403, format("%s is not allowed: %s", action, why));
   }
 
   private void perform(
@@ -152,10 +193,9 @@ final class ActionRoutes {
       String who,
       boolean dryRun) {
     Context own = request.vertx().getOrCreateContext();
-    String name = who == null || who.isBlank() ? "unknown" : who;
     long waitMs = waitMs(request.request());
     Function<ClusterFrame, ActionExecutor.Request> asking =
-        frame -> new ActionExecutor.Request(action, parameters, name, dryRun, waitMs, frame);
+        frame -> new ActionExecutor.Request(action, parameters, who, dryRun, waitMs, frame);
     Consumer<ActionExecutor.Request> performer =
         asked ->
             Future.succeededFuture()

@@ -11,6 +11,7 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.console.WhatIf;
+import io.vertxraft.console.impl.actions.MemberSettings;
 import io.vertxraft.console.impl.text.WrongParameter;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -51,6 +52,7 @@ final class ConsoleRoutes {
     get(API + "safe-to-stop", this::safeToStop);
     get(API + "series", history::series);
     get(API + "members", this::members);
+    get(API + "settings", this::settings);
     get(API + "log", new LogRoutes(console)::handle);
     TableRoutes tables = new TableRoutes(console);
     get(API + "tables", tables::list);
@@ -60,6 +62,10 @@ final class ConsoleRoutes {
       ActionRoutes actions =
           new ActionRoutes(console, console.actions(), console.setup().authorizer());
       get(API + "runs/:id", actions::handleRun);
+      if (console.setup().backups()) {
+        router.route(HttpMethod.POST, API + "backup").handler(actions::handleBackup);
+        router.route(API + "backup").handler(request -> Pages.notAllowed(request, "POST"));
+      }
       router.route(HttpMethod.POST, API + "actions/:name").handler(actions::handle);
       router.route(API + "actions/:name").handler(request -> Pages.notAllowed(request, "POST"));
     }
@@ -78,7 +84,7 @@ final class ConsoleRoutes {
     return router;
   }
 
-  static JsonArray endpoints(boolean actions) {
+  static JsonArray endpoints(boolean actions, boolean backups) {
     JsonArray endpoints =
         JsonArray.of(
             "state",
@@ -95,8 +101,12 @@ final class ConsoleRoutes {
             "safe-to-stop",
             "series",
             "members",
+            "settings",
             "log",
             "tables");
+    if (backups) {
+      endpoints.add("backup");
+    }
     return actions ? endpoints.add("actions").add("runs").add("audit") : endpoints;
   }
 
@@ -200,6 +210,13 @@ final class ConsoleRoutes {
   private JsonObject capabilities(RoutingContext request, RaftStatus own) {
     return RoleGuard.restrict(console.capabilities(own), console.setup().security().caller(request))
         .put("access", console.access(request));
+  }
+
+  private void settings(RoutingContext request) {
+    Future.succeededFuture()
+        .compose(v -> MemberSettings.read(console.node()))
+        .onSuccess(settings -> Responses.json(request, 200, settings))
+        .onFailure(cause -> Responses.error(request, 503, String.valueOf(cause.getMessage())));
   }
 
   private void members(RoutingContext request) {

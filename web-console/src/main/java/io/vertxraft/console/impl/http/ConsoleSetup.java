@@ -15,6 +15,7 @@ import java.util.function.Supplier;
  * @param options limits and intervals
  * @param authorizer authorizes actions, or null if they are disabled
  * @param actions all actions, including the built-in ones
+ * @param backups whether backups can be downloaded
  * @param decoder decodes payloads, or null if they are hidden
  * @param settings the application's settings for bundles, by name
  * @param tables the application's tables
@@ -25,6 +26,7 @@ public record ConsoleSetup(
     RaftConsoleOptions options,
     ActionAuthorizer authorizer,
     List<ConsoleAction> actions,
+    boolean backups,
     EntryDecoder decoder,
     Map<String, Supplier<JsonObject>> settings,
     List<AppTable> tables,
@@ -33,7 +35,7 @@ public record ConsoleSetup(
 
   static ConsoleSetup of(RaftConsoleOptions options) {
     return new ConsoleSetup(
-        options, null, List.of(), null, Map.of(), List.of(), ConsoleSecurity.NONE, null);
+        options, null, List.of(), false, null, Map.of(), List.of(), ConsoleSecurity.NONE, null);
   }
 
   /** Returns a copy for one group of a multi-group console. */
@@ -42,6 +44,7 @@ public record ConsoleSetup(
         options,
         authorizer,
         actions,
+        backups,
         decoder,
         settings,
         tables,

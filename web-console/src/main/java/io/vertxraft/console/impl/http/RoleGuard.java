@@ -46,7 +46,12 @@ final class RoleGuard {
     if (access == null) {
       return;
     }
-    router.post(API + "actions/:name").handler(request -> auditDenial(request, console));
+    router
+        .post(API + "actions/:name")
+        .handler(request -> auditDenial(request, console, request.pathParam("name")));
+    router
+        .post(API + "backup")
+        .handler(request -> auditDenial(request, console, BackupRoute.ACTION));
     router.route().handler(request -> access.require(roleOfMethod(request)).handle(request));
     ENDPOINTS.forEach((name, role) -> router.route(API + name + "*").handler(access.require(role)));
     if (access.isEnabled()) {
@@ -61,12 +66,12 @@ final class RoleGuard {
   }
 
   /** Audits only known users, so that strangers cannot push entries out of the log. */
-  private static void auditDenial(RoutingContext request, ConsoleImpl console) {
+  private static void auditDenial(RoutingContext request, ConsoleImpl console, String action) {
     Caller caller = console.setup().security().caller(request);
-    String action = request.pathParam("name");
+
     if (caller.role() != null
         && !caller.has(AccessRole.ADMIN)
-        && console.actions().find(action) != null) {
+        && (action.equals(BackupRoute.ACTION) || console.actions().find(action) != null)) {
       String why = Denial.of(request.request(), caller, AccessRole.ADMIN).message();
       console.onFrame(
           request, frame -> console.actions().denied(action, caller.toString(), why, frame));

@@ -1,0 +1,231 @@
+package io.vertxraft.console.impl.actions;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.RaftStatus;
+import io.vertxraft.console.ActionCall;
+import io.vertxraft.console.ActionEffect;
+import io.vertxraft.console.ActionParameter;
+import io.vertxraft.console.ConsoleAction;
+import io.vertxraft.console.MemberReport;
+import io.vertxraft.console.impl.text.Words;
+import java.util.List;
+import java.util.Set;
+
+/** The actions for read-only mode, elections and runtime settings. */
+final class RuntimeActions {
+  private RuntimeActions() {}
+
+  static List<ConsoleAction> all() {
+    return List.of(new ReadOnly(), new Election(), new Settings());
+  }
+
+  private static ActionParameter optionalMember(String title, String description) {
+    return new ActionParameter(
+        "member", title, ActionParameter.Type.MEMBER, false, List.of(), null, description);
+  }
+
+  /** Switches read-only mode. */
+  private static final class ReadOnly implements ConsoleAction {
+    @Override
+    public String name() {
+      return "read-only";
+    }
+
+    @Override
+    public String kind() {
+      return RaftActions.KIND;
+    }
+
+    @Override
+    public String title() {
+      return "Read-only mode";
+    }
+
+    @Override
+    public String description() {
+      return "Makes all members reject writes, or accept them again. The mode survives restarts.";
+    }
+
+    @Override
+    public List<ActionParameter> parameters() {
+      return List.of(
+          new ActionParameter(
+              "enabled",
+              "Reject writes",
+              ActionParameter.Type.FLAG,
+              true,
+              List.of(),
+              null,
+              "true turns read-only mode on, and false turns it off"));
+    }
+
+    @Override
+    public Future<ActionEffect> effect(ActionCall call) {
+      String does =
+          isOn(call)
+              ? "all members reject writes and keep serving reads"
+              : "all members accept writes";
+      return Future.succeededFuture(
+          RaftActions.needsLeader(call, ActionEffect.of(call.view(), does, Set.of(), null)));
+    }
+
+    private static boolean isOn(ActionCall call) {
+      return call.parameters().getBoolean("enabled");
+    }
+
+    @Override
+    public Future<String> run(ActionCall call) {
+      return call.node()
+          .setReadOnly(isOn(call))
+          .map(
+              isOn(call)
+                  ? "read-only mode is on: writes are rejected"
+                  : "read-only mode is off: writes are accepted");
+    }
+  }
+
+  /** Triggers an election. */
+  private static final class Election implements ConsoleAction {
+    @Override
+    public String name() {
+      return "election";
+    }
+
+    @Override
+    public String kind() {
+      return RaftActions.KIND;
+    }
+
+    @Override
+    public String title() {
+      return "Trigger election";
+    }
+
+    @Override
+    public String description() {
+      return "A member starts an election now. A working leader yields first, so leases stay safe.";
+    }
+
+    @Override
+    public String changes() {
+      return "leader";
+    }
+
+    @Override
+    public List<ActionParameter> parameters() {
+      return List.of(
+          optionalMember(
+              "Candidate", "the candidate; by default the member that serves this console"));
+    }
+
+    private static String candidate(ActionCall call) {
+      return call.text("member") == null ? call.node().nodeId() : call.text("member");
+    }
+
+    @Override
+    public Future<ActionEffect> effect(ActionCall call) {
+      String candidate = candidate(call);
+      String does =
+          candidate.equals(call.leaderId())
+              ? "the best candidate takes over from " + candidate
+              : candidate + " starts an election";
+      return Future.succeededFuture(
+          ActionEffect.of(call.view(), does, Set.of(), "writes wait until a leader is elected"));
+    }
+
+    @Override
+    public Future<String> run(ActionCall call) {
+      String candidate = candidate(call);
+      return call.node()
+          .admin(candidate)
+          .triggerElection()
+          .compose(
+              elected ->
+                  call.node()
+                      .memberStatus(candidate)
+                      .map(Election::told)
+                      .otherwise("a leader was elected"));
+    }
+
+    private static String told(RaftStatus status) {
+      return status.getLeaderId() == null
+          ? "a leader was elected"
+          : format("%s leads term %d", status.getLeaderId(), status.getTerm());
+    }
+  }
+
+  /** Changes settings of one member or of all. */
+  private static final class Settings implements ReportingAction {
+    @Override
+    public String name() {
+      return "settings";
+    }
+
+    @Override
+    public String kind() {
+      return RaftActions.KIND;
+    }
+
+    @Override
+    public String title() {
+      return "Change settings";
+    }
+
+    @Override
+    public String description() {
+      return "Changes the election timeout or snapshot settings of running members, until they restart.";
+    }
+
+    @Override
+    public List<ActionParameter> parameters() {
+      return List.of(
+          new ActionParameter(
+              "set",
+              "Settings",
+              ActionParameter.Type.TEXT,
+              true,
+              List.of(),
+              null,
+              "comma-separated name=value, such as electionTimeoutMs=2000, snapshots.intervalMs=600000"),
+          optionalMember("Member", "the only member to change; by default all"));
+    }
+
+    private static List<String> members(ActionCall call) {
+      return call.text("member") == null
+          ? call.view().members().stream().map(MemberReport::nodeId).toList()
+          : List.of(call.text("member"));
+    }
+
+    @Override
+    public Future<ActionEffect> effect(ActionCall call) {
+      ActionEffect effect =
+          ActionEffect.of(
+              call.view(),
+              format(
+                  "%s on %s until restart",
+                  Words.plain(call.text("set")), Words.list(members(call))),
+              Set.of(),
+              null);
+      return Future.succeededFuture()
+          .compose(v -> MemberSettings.check(call.node(), MemberSettings.parse(call.text("set"))))
+          .map(effect)
+          .otherwise(cause -> effect.refused(cause.getMessage()));
+    }
+
+    @Override
+    public Future<Report> report(ActionCall call) {
+      List<String> members = members(call);
+      JsonObject changed = new JsonObject();
+      members.forEach(id -> changed.put(id, JsonObject.of("changed", true)));
+      String text =
+          format(
+              "set %s on %s; put it into the configuration to keep it after a restart",
+              Words.plain(call.text("set")), Words.list(members));
+      return MemberSettings.change(call.node(), members, MemberSettings.parse(call.text("set")))
+          .map(new Report(text, JsonObject.of("members", changed)));
+    }
+  }
+}

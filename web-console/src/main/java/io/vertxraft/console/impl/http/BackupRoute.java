@@ -1,0 +1,102 @@
+package io.vertxraft.console.impl.http;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
+import io.vertxraft.Backup;
+import io.vertxraft.Consistency;
+import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.console.impl.actions.AuditLog;
+import io.vertxraft.console.impl.text.Words;
+import io.vertxraft.console.impl.text.WrongParameter;
+import java.util.Set;
+
+/**
+ * Answers one authorized request for a backup, and audits it. Confined to the request's context.
+ */
+final class BackupRoute {
+  static final String ACTION = "backup";
+  private static final String LOCAL = "local";
+
+  private final ConsoleImpl console;
+  private final RoutingContext request;
+  private final JsonObject parameters;
+  private final String who;
+  private final long beganNanos = System.nanoTime();
+
+  BackupRoute(ConsoleImpl console, RoutingContext request, JsonObject parameters, String who) {
+    this.console = console;
+    this.request = request;
+    this.parameters = parameters;
+    this.who = who;
+  }
+
+  void respond() {
+    if (!Set.of(LOCAL).containsAll(parameters.fieldNames())
+        || !(parameters.getValue(LOCAL, false) instanceof Boolean local)) {
+      Responses.badRequest(
+          request,
+          new WrongParameter(LOCAL, "the only parameter of a backup is local: true or false"));
+      return;
+    }
+    console
+        .node()
+        .backup(local ? Consistency.LOCAL : Consistency.LINEARIZABLE)
+        .onSuccess(this::send)
+        .onFailure(this::refuse);
+  }
+
+  private void send(Backup backup) {
+    HttpServerResponse response = request.response();
+    String what =
+        format("a backup at log index %d, %s", backup.lastIndex(), Words.bytes(backup.bytes()));
+    if (response.closed()) {
+      backup.close();
+      audit("FAILED", "the client left before " + what + ", was ready");
+      return;
+    }
+    request.addEndHandler(ended -> backup.close());
+    response
+        .setChunked(true)
+        .putHeader("Content-Type", "application/zip")
+        .putHeader(
+            "Content-Disposition",
+            format("attachment; filename=\"raft-backup-%d.zip\"", backup.lastIndex()));
+    backup
+        .pipe()
+        .endOnFailure(false)
+        .to(response)
+        .onSuccess(sent -> audit("DONE", "sent " + what))
+        .onFailure(
+            cause -> {
+              backup.close();
+              // Without its last chunk, no HTTP client takes the response for complete.
+              response.reset();
+              audit("FAILED", format("%s, was not sent completely: %s", what, cause.getMessage()));
+            });
+  }
+
+  /** Responds with 503 if another member, or a later attempt, may succeed. */
+  private void refuse(Throwable cause) {
+    String why = String.valueOf(cause.getMessage());
+    int status = cause instanceof UnsupportedOperationException ? 409 : 500;
+    if (cause instanceof Rejected rejected) {
+      status = 503;
+      if (rejected.reason() == Rejected.Reason.NOT_LEADER) {
+        why += "; without a quorum, only a local backup is possible (raftctl backup --local)";
+      }
+    }
+    audit(status == 500 ? "FAILED" : "REFUSED", why);
+    Responses.error(request, status, why);
+  }
+
+  private void audit(String outcome, String text) {
+    long durationMs = (System.nanoTime() - beganNanos) / 1_000_000;
+    AuditLog.Entry entry =
+        new AuditLog.Entry(who, ACTION, parameters, "", outcome, text, durationMs);
+    console.onFrame(
+        request, frame -> console.audit().add(frame.groupId(), console.node().nodeId(), entry));
+  }
+}
