@@ -3,22 +3,9 @@ package io.vertxraft.cli;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.cli.impl.ExitCodes;
-import io.vertxraft.cli.impl.certs.CertsCommand;
-import io.vertxraft.cli.impl.cluster.BundleCommand;
-import io.vertxraft.cli.impl.cluster.EntriesCommand;
-import io.vertxraft.cli.impl.cluster.ExplainCommand;
-import io.vertxraft.cli.impl.cluster.GroupsCommand;
-import io.vertxraft.cli.impl.cluster.MembersCommand;
-import io.vertxraft.cli.impl.cluster.OutagesCommand;
-import io.vertxraft.cli.impl.cluster.ReplicasCommand;
-import io.vertxraft.cli.impl.cluster.StatusCommand;
-import io.vertxraft.cli.impl.cluster.TransferCommand;
-import io.vertxraft.cli.impl.cluster.WatchCommand;
-import io.vertxraft.cli.impl.cluster.WhatIfCommand;
-import io.vertxraft.cli.impl.cluster.WhyCommand;
 import io.vertxraft.cli.impl.http.ConsoleException;
 import io.vertxraft.cli.impl.output.FailureText;
-import io.vertxraft.cli.impl.storage.StorageCommand;
+import io.vertxraft.cli.impl.output.StandardStreams;
 import io.vertxraft.options.OptionText;
 import io.vertxraft.options.OutsideOptions;
 import java.io.PrintWriter;
@@ -42,25 +29,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
 @Command(
     name = "raftctl",
     description = "Inspects and manages Raft groups and their storage.",
-    subcommands = {
-      StatusCommand.class,
-      WatchCommand.class,
-      ExplainCommand.class,
-      WhyCommand.class,
-      OutagesCommand.class,
-      GroupsCommand.class,
-      MembersCommand.class,
-      TransferCommand.class,
-      SnapshotCommand.class,
-      ReplicasCommand.class,
-      EntriesCommand.class,
-      WhatIfCommand.class,
-      BundleCommand.class,
-      StorageCommand.class,
-      CertsCommand.class,
-      CompletionCommand.class,
-      CommandLine.HelpCommand.class
-    },
     footer = {
       "",
       "Any option can also be set in the environment (--timeout as RAFTCTL_TIMEOUT) or in the",
@@ -74,9 +42,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
       "0:success",
       "1:data is corrupt, or a group is degraded",
       "2:invalid usage, or the command failed",
-      "3:a group has no leader",
+      "3:a group has no leader, or it is not safe to stop a member",
       "4:refused by the console: unauthorized, not enabled, or not possible now",
-      "5:the console is unreachable"
+      "5:the console is unreachable, or the outcome of an action is unknown"
     })
 public final class RaftCtl implements Runnable {
   /** The prefix of the environment variables. */
@@ -96,13 +64,13 @@ public final class RaftCtl implements Runnable {
 
   /** Runs a command and exits with its code. */
   public static void main(String[] args) {
-    if (ModuleLayer.boot().findModule("java.net.http").isEmpty()) {
-      System.err.println("raftctl: add the JDK module java.net.http to this Java runtime");
-      System.exit(ExitCodes.USAGE);
-    }
-    CommandLine raftctl = commandLine();
-    int code = prepare(raftctl, args, System.getenv());
-    System.exit(code == ExitCodes.OK ? raftctl.execute(args) : code);
+    System.exit(execute(commandLine(args), args, System.getenv()));
+  }
+
+  /** Runs a command and returns its exit code. */
+  static int execute(CommandLine raftctl, String[] args, Map<String, String> environment) {
+    int code = prepare(raftctl, args, environment);
+    return code == ExitCodes.OK ? raftctl.execute(args) : code;
   }
 
   /**
@@ -111,11 +79,9 @@ public final class RaftCtl implements Runnable {
    * @return {@link ExitCodes#OK}, or the exit code if the file cannot be read
    */
   static int prepare(CommandLine raftctl, String[] args, Map<String, String> environment) {
-    Set<String> flags = new TreeSet<>();
-    collect(raftctl, flags);
     OutsideOptions outside;
     try {
-      outside = OutsideOptions.read(PREFIX, environment, List.of(args), flags);
+      outside = outside(raftctl, args, environment);
     } catch (IllegalArgumentException e) {
       raftctl.getErr().println("raftctl: " + e.getMessage());
       return ExitCodes.USAGE;
@@ -124,6 +90,23 @@ public final class RaftCtl implements Runnable {
     raftctl.setDefaultValueProvider(argument -> value(argument, outside));
     explainFailures(raftctl, outside::origins);
     return ExitCodes.OK;
+  }
+
+  /** Consults the other commands only if a name is not an option of this one. */
+  private static OutsideOptions outside(
+      CommandLine raftctl, String[] args, Map<String, String> environment) {
+    Set<String> flags = new TreeSet<>();
+    collect(raftctl, flags);
+    try {
+      OutsideOptions outside = OutsideOptions.read(PREFIX, environment, List.of(args), flags);
+      if (outside.warnings().isEmpty()) {
+        return outside;
+      }
+    } catch (IllegalArgumentException e) {
+      // Thrown again below, unless another command has the option.
+    }
+    collect(commandLine(), flags);
+    return OutsideOptions.read(PREFIX, environment, List.of(args), flags);
   }
 
   private static void collect(CommandLine command, Set<String> flags) {
@@ -156,7 +139,25 @@ public final class RaftCtl implements Runnable {
 
   /** Returns the command line with all subcommands. */
   static CommandLine commandLine() {
-    CommandLine raftctl = new CommandLine(new RaftCtl());
+    return commandLine(new StandardStreams());
+  }
+
+  static CommandLine commandLine(StandardStreams streams) {
+    return commandLine(streams, Commands.NAMES);
+  }
+
+  /** Returns a command line that can run these arguments. Analyzing all commands is slow. */
+  static CommandLine commandLine(String[] args) {
+    return args.length > 0 && Commands.isSelfContained(args[0])
+        ? commandLine(new StandardStreams(), List.of(args[0]))
+        : commandLine();
+  }
+
+  private static CommandLine commandLine(StandardStreams streams, List<String> names) {
+    CommandLine raftctl = new CommandLine(new RaftCtl(), streams);
+    for (String name : names) {
+      raftctl.addSubcommand(name, Commands.type(name));
+    }
     explainFailures(raftctl, message -> "");
     return raftctl;
   }

@@ -34,8 +34,8 @@ class LiveCommandsTest extends LiveStory {
             NODE  ROLE      TERM  LEADER  COMMIT  APPLIED  LAST  STATE        LAG  CONTACT  SNAPSHOT  REPORT  VERSION  REPLICA
             n1    follower     7  n2        1000     1000  1000  healthy        0    30 ms       800  120 ms        0  -
             n2    leader       7  n2        1000     1000  1000  ready          -        -         -   80 ms        0  -
-            n3    follower     7  n2        1000      400  1000  unreachable  600     12 s       800    12 s        0  -
-            n4    unknown      -  -            -        -     -  unreachable    -        -         -   never        -  -
+            n3    -            -  -            -        -     -  unreachable  600     12 s         -    12 s        -  -
+            n4    -            -  -            -        -     -  unreachable    -        -         -   never        -  -
 
             WARNING   n3 is falling behind: 600 entries behind n2
             """
@@ -220,7 +220,7 @@ class LiveCommandsTest extends LiveStory {
     effect.put("refusal", "n3 lags");
     console.on("api/v1/actions/transfer?dryRun=true", answer);
     assertThat(raftctl("transfer", "--to", "n3", "--dry-run")).isEqualTo(ExitCodes.REFUSED);
-    assertThat(out()).contains("but it would be refused: n3 lags");
+    assertThat(out()).containsOnlyOnce("n3 lags").contains("would be refused: n3 lags");
   }
 
   @Test
@@ -269,7 +269,7 @@ class LiveCommandsTest extends LiveStory {
   void a_read_only_console_says_who_can_change_that() {
     console.on("api/v1/capabilities", actions(true));
     assertThat(raftctl("snapshot", "take")).isEqualTo(ExitCodes.REFUSED);
-    assertThat(err()).contains("is read-only", "the application must call enableActions");
+    assertThat(err()).contains("is read-only", "the application does not call enableActions");
 
     console.on("api/v1/capabilities", actions(false));
     assertThat(raftctl("snapshot", "take")).isEqualTo(ExitCodes.REFUSED);

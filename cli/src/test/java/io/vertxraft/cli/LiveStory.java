@@ -12,6 +12,7 @@ import picocli.CommandLine;
 /** What the stories of commands about running members share. */
 abstract class LiveStory {
   ScriptedConsole console;
+  final ScriptedStreams streams = new ScriptedStreams();
   private final StringWriter printed = new StringWriter();
   private final StringWriter complained = new StringWriter();
 
@@ -34,7 +35,7 @@ abstract class LiveStory {
     }
     printed.getBuffer().setLength(0);
     complained.getBuffer().setLength(0);
-    CommandLine commandLine = RaftCtl.commandLine();
+    CommandLine commandLine = RaftCtl.commandLine(streams);
     commandLine.setOut(new PrintWriter(printed, true));
     commandLine.setErr(new PrintWriter(complained, true));
     return commandLine.execute(all.toArray(String[]::new));

@@ -174,14 +174,14 @@ class ReachingTest extends LiveStory {
 
   @ParameterizedTest
   @CsvSource({
-    "401, 4, 'denied access (401): who are you. Pass credentials with --header'",
-    "403, 4, 'RAFTCTL_TOKEN; on loopback the host must be one the console allows'",
-    "503, 5, 'is unavailable: who are you. Check whether its member is closed or"
-        + " it has too many open streams'",
+    "401, 4, 'denied access (401): who are you. Pass credentials with --token-file'",
+    "403, 4, 'RAFTCTL_TOKEN, --cert or --header'",
+    "503, 5, 'is unavailable: who are you'",
     "502, 5, 'responded to ''state'' with HTTP 502: who are you'",
     "400, 2, 'who are you'"
   })
   void a_refusal_is_passed_on_with_what_to_do(int status, int exitCode, String words) {
+    console.on("api/v1/capabilities", new JsonObject().put("apiVersion", 1));
     console.on("api/v1/state", status, new JsonObject().put("error", "who are you"));
 
     assertThat(raftctl("status")).isEqualTo(exitCode);
@@ -247,7 +247,7 @@ class ReachingTest extends LiveStory {
 
   @ParameterizedTest
   @CsvSource({
-    "'localhost:8080', 'does not begin with http:// or https://'",
+    "'ftp://localhost:8080', 'does not begin with http:// or https://'",
     "'http://', 'is not a valid URL'",
     "'http:///raft/', 'has no host'",
     "'http://a:secret@h/raft/', 'the URL of h contains a user name'",
@@ -258,6 +258,37 @@ class ReachingTest extends LiveStory {
     assertThat(raftctl("status", "--url", url)).isEqualTo(ExitCodes.USAGE);
     assertThat(err()).contains(words);
     assertThat(err().lines().findFirst().orElseThrow()).doesNotContain("secret");
+  }
+
+  @Test
+  void the_scheme_and_the_mount_path_may_be_omitted() {
+    console.on("api/v1/capabilities", new JsonObject().put("apiVersion", 1));
+    console.on("api/v1/state", HEALTHY);
+
+    assertThat(raftctl("status", "--url", "127.0.0.1:" + console.port())).as(err()).isZero();
+    assertThat(raftctl("status", "--url", "http://127.0.0.1:" + console.port())).as(err()).isZero();
+  }
+
+  @Test
+  void the_error_of_another_application_is_not_shown() {
+    JsonObject error = new JsonObject().put("error", "key contains a '/'");
+    console.on("api/v1/state", 400, error).on("api/v1/capabilities", 400, error);
+
+    assertThat(raftctl("status")).isEqualTo(ExitCodes.UNREACHABLE);
+    assertThat(err()).contains("there is no Raft console").doesNotContain("key contains");
+  }
+
+  @Test
+  void a_token_is_read_from_a_file_and_never_printed(@TempDir Path directory) throws IOException {
+    console.on("api/v1/state", HEALTHY);
+    Path file = Files.writeString(directory.resolve("token"), "s3cret\r\n");
+
+    assertThat(raftctl("status", "--token-file", file.toString())).isZero();
+    assertThat(console.requests.get(0).header("Authorization")).isEqualTo("Bearer s3cret");
+
+    Files.writeString(file, "s3cret\nX-Other: 1");
+    assertThat(raftctl("status", "--token-file", file.toString())).isEqualTo(ExitCodes.USAGE);
+    assertThat(err()).contains("line break").doesNotContain("s3cret");
   }
 
   @Test

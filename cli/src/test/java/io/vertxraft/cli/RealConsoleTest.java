@@ -1,6 +1,7 @@
 package io.vertxraft.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -15,12 +16,21 @@ import io.vertxraft.RaftVerticle;
 import io.vertxraft.StateMachine;
 import io.vertxraft.cli.impl.ExitCodes;
 import io.vertxraft.console.RaftConsole;
+import io.vertxraft.leveldb.LevelDbOptions;
+import io.vertxraft.leveldb.LevelDbStorage;
+import io.vertxraft.leveldb.SnapshotArchive;
+import io.vertxraft.spi.StorageException;
 import io.vertxraft.testkit.LocalNetwork;
 import io.vertxraft.testkit.MemoryStorage;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +52,7 @@ class RealConsoleTest {
   private final Map<String, Remembered> states = new LinkedHashMap<>();
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
+  private final ScriptedStreams streams = new ScriptedStreams();
   private String root;
 
   private static <T> T get(Future<T> future) throws Exception {
@@ -70,6 +81,7 @@ class RealConsoleTest {
       RaftConsole console =
           RaftConsole.builder(vertx, verticle.node())
               .enableActions((request, action) -> Future.succeededFuture("ana"))
+              .enableBackups()
               .build();
       router.route("/" + id + "/*").subRouter(console.router());
     }
@@ -170,7 +182,7 @@ class RealConsoleTest {
     err.getBuffer().setLength(0);
     List<String> all = new ArrayList<>(List.of(arguments));
     all.addAll(List.of("--url", root + mount));
-    CommandLine commandLine = RaftCtl.commandLine();
+    CommandLine commandLine = RaftCtl.commandLine(streams);
     commandLine.setOut(new PrintWriter(out, true));
     commandLine.setErr(new PrintWriter(err, true));
     return commandLine.execute(all.toArray(String[]::new));
@@ -202,17 +214,14 @@ class RealConsoleTest {
     String target = follower();
 
     String other = IDS.stream().filter(id -> !List.of(before, target).contains(id)).findAny().get();
-    assertThat(raftctl(target, "transfer", "--to", other)).isEqualTo(ExitCodes.REFUSED);
-    assertThat(err.toString()).contains("use the console of the leader " + before + ";");
-
     assertThat(raftctl(before, "transfer", "--to", target, "--dry-run"))
         .as("%s%s", out, err)
         .isZero();
     assertThat(out.toString()).contains("would: " + target);
     assertThat(leader()).isEqualTo(before);
 
-    assertThat(raftctl(before, "transfer", "--to", target)).as("%s%s", out, err).isZero();
-    assertThat(out.toString()).contains(target);
+    assertThat(raftctl(other, "transfer", "--to", target)).as("%s%s", out, err).isZero();
+    assertThat(leader()).isEqualTo(target);
 
     assertThat(raftctl(before, "snapshot", "take")).as("%s%s", out, err).isZero();
     assertThat(get(nodes.get(before).status()).getSnapshots().getLastIndex()).isPositive();
@@ -221,6 +230,150 @@ class RealConsoleTest {
     assertThat(err.toString()).contains("n9");
     assertThat(raftctl("read-only", "snapshot", "take")).isEqualTo(ExitCodes.REFUSED);
     assertThat(err.toString()).contains("is read-only");
+  }
+
+  @Test
+  void an_operator_changes_the_mode_the_settings_and_the_leader_through_a_follower()
+      throws Exception {
+    String via = follower();
+
+    assertThat(raftctl(via, "read-only", "on")).as("%s", err).isZero();
+    assertThatThrownBy(() -> get(nodes.get(via).apply(Buffer.buffer("x"))))
+        .hasMessageContaining("read-only");
+    assertThat(raftctl(via, "read-only", "off")).as("%s", err).isZero();
+    get(nodes.get(via).apply(Buffer.buffer("x")));
+
+    assertThat(raftctl(via, "settings", "set", "electionTimeoutMs=3s")).as("%s", err).isZero();
+    assertThat(raftctl(via, "settings", "set", "snapshots.entries=7777", "--member", "n2"))
+        .as("%s", err)
+        .isZero();
+    for (String wrong : List.of("electionTimeoutMs=1", "snapshots.kept=9", "colour=red", "x")) {
+      assertThat(raftctl(via, "settings", "set", wrong, "--dry-run"))
+          .as(wrong)
+          .isEqualTo(ExitCodes.REFUSED);
+    }
+    assertThat(raftctl(via, "settings")).as("%s%s", out, err).isZero();
+    assertThat(out.toString())
+        .containsPattern("electionTimeoutMs +3000 +3000 +3000")
+        .containsPattern("snapshots.entries +(\\d+) +7777 +\\1\\s");
+
+    String candidate = follower();
+    assertThat(raftctl(leader(), "election", candidate)).as("%s", err).isZero();
+    assertThat(leader()).isEqualTo(candidate);
+  }
+
+  @Test
+  void a_terminal_asks_before_fault_tolerance_drops() throws Exception {
+    String leader = leader();
+    String victim = follower();
+    awaitOutput("Fault tolerance: 1 -> 0", leader, "members", "remove", victim, "--dry-run");
+    streams.terminal = true;
+
+    assertThat(raftctl(leader, "members", "remove", victim)).isEqualTo(ExitCodes.REFUSED);
+    assertThat(out.toString()).contains("Voters: 3 -> 2", "Continue? [y/N]");
+    assertThat(get(nodes.get(leader).membership()).getVoters()).hasSize(3);
+
+    streams.input = "y\n".getBytes(StandardCharsets.UTF_8);
+    assertThat(raftctl(leader, "members", "remove", victim)).as("%s", err).isZero();
+    assertThat(out.toString()).contains("Removed " + victim + "; it can be shut down.");
+  }
+
+  private int offline(String... arguments) {
+    out.getBuffer().setLength(0);
+    return RaftCtl.commandLine(streams)
+        .setOut(new PrintWriter(out, true))
+        .setErr(new PrintWriter(err, true))
+        .execute(arguments);
+  }
+
+  private int restore(Path file, Path directory, String clusterId) {
+    return offline(
+        "restore",
+        file.toString(),
+        directory.toString(),
+        "--cluster-id",
+        clusterId,
+        "--group-id",
+        "orders",
+        "--node-id",
+        "m1",
+        "--member",
+        "m1");
+  }
+
+  @Test
+  void a_backup_is_restored_as_a_new_group(@TempDir Path directory) throws Exception {
+    Path file = directory.resolve("backup.zip");
+    Path volume = Files.createDirectories(directory.resolve("volume/lost+found")).getParent();
+
+    assertThat(raftctl(follower(), "backup", file.toString())).as("%s", err).isZero();
+    assertThat(raftctl("n1", "backup", file.toString())).isEqualTo(ExitCodes.USAGE);
+    assertThat(raftctl("read-only", "backup", file + "2")).isEqualTo(ExitCodes.REFUSED);
+    assertThat(directory.toFile().list()).containsExactlyInAnyOrder("backup.zip", "volume");
+    assertThat(restore(file, volume, "shop")).isEqualTo(ExitCodes.USAGE);
+    assertThat(restore(file, volume, "shop2")).as("%s", err).isZero();
+
+    Remembered restored = new Remembered();
+    LevelDbStorage storage =
+        LevelDbStorage.create(new LevelDbOptions().setDirectory(volume.toString()));
+    RaftOptions options =
+        new RaftOptions()
+            .setClusterId("shop2")
+            .setGroupId("orders")
+            .setNodeId("m1")
+            .addMember(new Member("m1", "127.0.0.1", 7_000));
+    RaftNode node =
+        RaftNode.create(vertx, options, restored, storage, new LocalNetwork().transport());
+    try {
+      get(node.start());
+      get(node.whenReady());
+      assertThat(restored.commands).hasSize(10).endsWith("command 9");
+      assertThat(get(node.status()).getGroupIdentity())
+          .isNotEqualTo(get(nodes.get("n1").status()).getGroupIdentity());
+    } finally {
+      get(node.close());
+      get(storage.close());
+    }
+  }
+
+  @Test
+  void a_truncated_or_corrupt_backup_never_looks_good(@TempDir Path directory) throws Exception {
+    assertThat(raftctl("n1", "backup", "-")).as("%s", err).isZero();
+    assertThat(out.toString()).isEmpty();
+    byte[] whole = streams.written.toByteArray();
+    streams.input = whole;
+    assertThat(offline("backup", "verify", "-")).as("%s", out).isZero();
+
+    for (int length = 0; length < whole.length; length++) {
+      ByteArrayInputStream part = new ByteArrayInputStream(whole, 0, length);
+      assertThatThrownBy(() -> SnapshotArchive.verify(part, "part"))
+          .as("%d bytes", length)
+          .isInstanceOf(StorageException.class);
+    }
+    byte[] corrupt = whole.clone();
+    corrupt[new String(whole, StandardCharsets.ISO_8859_1).indexOf("command 5")] ^= 1;
+    streams.input = corrupt;
+    assertThat(offline("backup", "verify", "-")).isEqualTo(ExitCodes.UNHEALTHY);
+
+    assertThat(download(corrupt, whole.length, directory)).isEqualTo(ExitCodes.UNHEALTHY);
+    assertThat(download(Arrays.copyOf(whole, whole.length - 1), whole.length, directory))
+        .isEqualTo(ExitCodes.UNREACHABLE);
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  private int download(byte[] sent, int declared, Path directory) throws IOException {
+    try (ScriptedConsole faulty = new ScriptedConsole()) {
+      faulty.on(
+          "api/v1/backup",
+          exchange -> {
+            exchange.sendResponseHeaders(200, declared);
+            exchange.getResponseBody().write(sent);
+            exchange.getResponseBody().flush();
+            exchange.close();
+          });
+      return offline(
+          "backup", directory.resolve("b.zip").toString(), "--url", faulty.url(), "--timeout", "5");
+    }
   }
 
   /** Repeats a command until its output has a text, because the console samples the members. */
@@ -318,6 +471,8 @@ class RealConsoleTest {
 
   @Test
   void one_of_several_groups_is_found_by_its_name() {
+    awaitOutput("Healthy", "all", "status", "--group", "orders");
+    awaitOutput("healthy", "all", "groups");
     assertThat(raftctl("all", "groups")).as("%s%s", out, err).isZero();
     assertThat(out.toString()).contains("orders");
     assertThat(raftctl("all", "status", "--group", "orders")).as("%s%s", out, err).isZero();

@@ -95,6 +95,28 @@ class UsageTest {
   }
 
   @Test
+  void the_help_has_a_whole_sentence_for_each_command() {
+    RaftCtl.commandLine()
+        .getSubcommands()
+        .forEach(
+            (name, command) -> {
+              String first = command.getCommandSpec().usageMessage().description()[0];
+              assertThat(name.equals("help") || first.endsWith(".")).as(name).isTrue();
+            });
+  }
+
+  @Test
+  void a_command_that_is_loaded_alone_accepts_the_options_of_others_in_a_file() throws IOException {
+    environment.put("RAFTCTL_CONFIG", file("url: ftp://x\ncluster-id: shop").toString());
+    String[] args = {"status"};
+    CommandLine raftctl = RaftCtl.commandLine(args).setErr(new PrintWriter(err, true));
+
+    assertThat(raftctl.getSubcommands()).containsOnlyKeys("status");
+    assertThat(RaftCtl.execute(raftctl, args, environment)).isEqualTo(ExitCodes.USAGE);
+    assertThat(firstError()).contains("'ftp://x' does not begin with");
+  }
+
+  @Test
   void the_script_of_a_shell_knows_commands_and_options() {
     assertThat(run("completion")).isZero();
 

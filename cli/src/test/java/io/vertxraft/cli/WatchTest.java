@@ -48,7 +48,8 @@ class WatchTest extends LiveStory {
 
     assertThat(raftctl("watch", "--count", "4")).as(err()).isEqualTo(ExitCodes.OK);
 
-    List<String> lines = out().lines().map(line -> line.substring(14)).toList();
+    List<String> lines =
+        out().lines().map(line -> line.replaceFirst("^[0-9:.]{12} UTC\\S*  ", "")).toList();
     assertThat(lines)
         .containsExactly(
             "Healthy: n2 has led term 7 for 4 min",

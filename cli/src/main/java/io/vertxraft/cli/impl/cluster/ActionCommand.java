@@ -4,7 +4,10 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.cli.impl.ExitCodes;
 import io.vertxraft.cli.impl.http.ConnectionOptions;
 import io.vertxraft.cli.impl.http.ConsoleClient;
+import io.vertxraft.cli.impl.http.ConsoleException;
 import io.vertxraft.cli.impl.output.PlainText;
+import io.vertxraft.cli.impl.output.Progress;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Locale;
 import picocli.CommandLine.Option;
@@ -18,14 +21,34 @@ abstract class ActionCommand extends ConsoleCommand {
       description = "Show the effect, or why it would be refused, and change nothing.")
   private boolean dryRun;
 
+  @Option(
+      names = {"-y", "--yes"},
+      description = "Do not ask on a terminal before fault tolerance drops.")
+  private boolean yes;
+
   /** Returns the action's name in the console API. */
   abstract String action();
 
   abstract JsonObject parameters();
 
-  /** Returns the default of {@code --timeout}. */
-  int timeoutSeconds() {
-    return ACTION_SECONDS;
+  /** Returns the member whose console to prefer among several, or null for any. */
+  String preferredMember() {
+    return null;
+  }
+
+  /** Returns whether the action should run; may ask the user. */
+  boolean isConfirmed(ConsoleClient console, PrintWriter out) throws IOException {
+    return true;
+  }
+
+  /** Returns what the running action is waiting for, or null if that is unknown. */
+  String progress(ConsoleClient console) {
+    return null;
+  }
+
+  /** Determines the outcome of an action whose console was lost, or throws {@code lost}. */
+  JsonObject recover(ConsoleClient console, ConsoleException lost, Progress progress) {
+    throw lost;
   }
 
   /** Prints the response of a completed action. */
@@ -40,20 +63,42 @@ abstract class ActionCommand extends ConsoleCommand {
 
   @Override
   final ConsoleClient open(ConnectionOptions to) {
-    return to.open(timeoutSeconds());
+    return to.open(ACTION_SECONDS);
   }
 
   @Override
-  final int execute(ConsoleClient console, PrintWriter out) {
-    JsonObject answer =
-        console.act(
-            action(), parameters(), dryRun, effect -> err().println("in progress: " + effect));
+  final int execute(ConsoleClient console, PrintWriter out) throws IOException {
+    console.reselect(preferredMember());
+    if (!dryRun && !yes && !isConfirmed(console, out)) {
+      err().println("raftctl: cancelled; nothing was changed");
+      return ExitCodes.REFUSED;
+    }
+    JsonObject answer = run(console);
     if (json()) {
       print(answer, out);
     } else {
       print(answer, console, out);
     }
     return exitCode(answer);
+  }
+
+  private JsonObject run(ConsoleClient console) {
+    Progress progress = new Progress(err());
+    try {
+      return console.act(
+          action(),
+          parameters(),
+          dryRun,
+          running -> {
+            progress.begin(running.getString("text"));
+            progress.update(() -> progress(console));
+          });
+    } catch (ConsoleException e) {
+      if (!e.isOutcomeUnknown()) {
+        throw e;
+      }
+      return recover(console, e, progress);
+    }
   }
 
   private int exitCode(JsonObject answer) {
@@ -65,7 +110,7 @@ abstract class ActionCommand extends ConsoleCommand {
     };
   }
 
-  private static String refusal(JsonObject answer) {
+  static String refusal(JsonObject answer) {
     return answer.getJsonObject("effect", new JsonObject()).getString("refusal");
   }
 
@@ -74,10 +119,9 @@ abstract class ActionCommand extends ConsoleCommand {
     switch (answer.getString("outcome")) {
       case "DONE" -> printDone(answer, out);
       case "DRY_RUN" -> {
-        out.println("would: " + text);
-        if (refusal(answer) != null) {
-          out.println("but it would be refused: " + PlainText.text(refusal(answer)));
-        }
+        String refusal = refusal(answer);
+        out.println(
+            refusal == null ? "would: " + text : "would be refused: " + PlainText.text(refusal));
       }
       default -> {
         String error = answer.getString("error");

@@ -7,11 +7,11 @@ import io.vertxraft.cli.impl.ExitCodes;
 import io.vertxraft.cli.impl.http.ConnectionOptions;
 import io.vertxraft.cli.impl.http.ConsoleClient;
 import io.vertxraft.cli.impl.http.ConsoleException;
+import io.vertxraft.cli.impl.http.HttpExchange;
 import io.vertxraft.cli.impl.output.PlainText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
-import java.net.http.HttpHeaders;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,8 +49,8 @@ public final class BundleCommand extends ConsoleCommand {
 
   @Override
   int execute(ConsoleClient console, PrintWriter out) throws IOException {
-    ConsoleClient.Download bundle = console.download("diagnostics.zip");
-    Path target = file == null ? Path.of(offered(bundle.headers())) : file;
+    HttpExchange bundle = console.download("diagnostics.zip");
+    Path target = file == null ? Path.of(offered(bundle)) : file;
     long bytes;
     try (InputStream body = bundle.body()) {
       bytes = write(body, target, console);
@@ -84,8 +84,8 @@ public final class BundleCommand extends ConsoleCommand {
     }
   }
 
-  private static String offered(HttpHeaders headers) {
-    Matcher matcher = FILE_NAME.matcher(headers.firstValue("Content-Disposition").orElse(""));
+  private static String offered(HttpExchange response) {
+    Matcher matcher = FILE_NAME.matcher(response.header("Content-Disposition"));
     return matcher.find() && !matcher.group(1).startsWith(".")
         ? matcher.group(1)
         : "raft-diagnostics.zip";

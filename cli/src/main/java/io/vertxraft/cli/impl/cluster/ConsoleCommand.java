@@ -3,6 +3,7 @@ package io.vertxraft.cli.impl.cluster;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.cli.impl.http.ConnectionOptions;
 import io.vertxraft.cli.impl.http.ConsoleClient;
+import io.vertxraft.cli.impl.output.StandardStreams;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
@@ -37,6 +38,10 @@ abstract class ConsoleCommand implements Callable<Integer> {
 
   final PrintWriter err() {
     return spec.commandLine().getErr();
+  }
+
+  final StandardStreams streams() {
+    return StandardStreams.of(spec);
   }
 
   final ParameterException usageError(String message) {

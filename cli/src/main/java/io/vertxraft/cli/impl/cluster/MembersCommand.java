@@ -125,40 +125,6 @@ public final class MembersCommand implements Runnable {
     }
   }
 
-  /** Base class of the commands that change the membership. */
-  abstract static class Change extends ActionCommand {
-    @Option(
-        names = "--expected-version",
-        paramLabel = "N",
-        defaultValue = "-1",
-        description = "Refuse unless the membership has this version (default: any).")
-    private long expectedVersion;
-
-    @Option(
-        names = "--silence-limit",
-        paramLabel = "SECONDS",
-        defaultValue = "60",
-        description =
-            "Abort if a new member is unreachable or makes no progress for this long;"
-                + " 0: never (default: ${DEFAULT-VALUE}).")
-    private long silenceLimitSeconds;
-
-    @Override
-    final String action() {
-      return "members";
-    }
-
-    @Override
-    final JsonObject parameters() {
-      return change()
-          .put("expectedVersion", expectedVersion)
-          .put("silenceLimitMs", 1_000 * silenceLimitSeconds);
-    }
-
-    /** Returns the parameters that describe the change. */
-    abstract JsonObject change();
-  }
-
   /** Adds members. */
   @Command(
       name = "add",
@@ -167,7 +133,7 @@ public final class MembersCommand implements Runnable {
         "Start the new nodes first, each with its own --address."
       },
       mixinStandardHelpOptions = true)
-  static final class Add extends Change {
+  static final class Add extends MembershipChangeCommand {
     @Parameters(arity = "1..*", paramLabel = "ID=HOST:PORT", description = "The members to add.")
     private List<String> members;
 
@@ -187,7 +153,7 @@ public final class MembersCommand implements Runnable {
       name = "remove",
       description = "Removes members. Their processes can be stopped afterwards.",
       mixinStandardHelpOptions = true)
-  static final class Remove extends Change {
+  static final class Remove extends MembershipChangeCommand {
     @Parameters(arity = "1..*", paramLabel = "ID", description = "The members to remove.")
     private List<String> members;
 
@@ -204,7 +170,7 @@ public final class MembersCommand implements Runnable {
       name = "replace",
       description = "Replaces a member, which may be down, with a new one.",
       mixinStandardHelpOptions = true)
-  static final class Replace extends Change {
+  static final class Replace extends MembershipChangeCommand {
     @Parameters(index = "0", paramLabel = "ID", description = "The member to remove.")
     private String old;
 
@@ -224,7 +190,7 @@ public final class MembersCommand implements Runnable {
       name = "set",
       description = "Sets the complete membership, removing all members not listed.",
       mixinStandardHelpOptions = true)
-  static final class SetMembers extends Change {
+  static final class SetMembers extends MembershipChangeCommand {
     @Parameters(arity = "1..*", paramLabel = "ID=HOST:PORT", description = "The voters.")
     private List<String> members;
 

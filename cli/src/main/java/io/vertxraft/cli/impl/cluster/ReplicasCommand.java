@@ -120,7 +120,6 @@ public final class ReplicasCommand implements Runnable {
       },
       mixinStandardHelpOptions = true)
   static final class Repair extends ActionCommand {
-    private static final int REPAIR_SECONDS = 3_600;
 
     @Option(
         names = "--from",
@@ -132,7 +131,7 @@ public final class ReplicasCommand implements Runnable {
     @Option(
         names = "--member",
         paramLabel = "ID",
-        description = "The member to repair; refused if --url is the console of another one.")
+        description = "The member to repair; refused unless --url includes its console.")
     private String member;
 
     Repair() {}
@@ -148,8 +147,8 @@ public final class ReplicasCommand implements Runnable {
     }
 
     @Override
-    int timeoutSeconds() {
-      return REPAIR_SECONDS;
+    String preferredMember() {
+      return member;
     }
   }
 }

@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
     name = "transfer",
     description = {
       "Transfers leadership to another member.",
-      "Run it against the leader's console."
+      "Any member forwards the request to the leader."
     },
     mixinStandardHelpOptions = true)
 public final class TransferCommand extends ActionCommand {

@@ -119,7 +119,8 @@ public final class WatchCommand extends ConsoleCommand {
       }
       if (!isEnough()) {
         view.note(format("%s: reconnecting", trouble));
-        pause();
+        ConsoleClient.pause(reconnectMs);
+        console.reselect(null);
       }
     }
   }
@@ -199,15 +200,6 @@ public final class WatchCommand extends ConsoleCommand {
       bytes.close();
     } catch (IOException e) {
       err().println("raftctl: cannot close an idle stream: " + PlainText.text(e.getMessage()));
-    }
-  }
-
-  private void pause() {
-    try {
-      TimeUnit.MILLISECONDS.sleep(reconnectMs);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new ConsoleException(ExitCodes.UNREACHABLE, "interrupted", e);
     }
   }
 

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
     name = "what-if",
     description = {
       "Checks whether the group would keep its quorum without some members.",
-      "Changes nothing. Exit code: 0 if it would, 3 if it would not."
+      "Members that are down now count as down. Exit code: 0 if it would, otherwise 3."
     },
     mixinStandardHelpOptions = true)
 public final class WhatIfCommand extends ConsoleCommand {
@@ -39,23 +39,41 @@ public final class WhatIfCommand extends ConsoleCommand {
     if (json()) {
       print(answer, out);
     } else {
-      out.println(PlainText.text(answer.getString("text")));
-      Table table = new Table("CONFIGURATION", "VOTERS", "UP", ">MAJORITY", "QUORUM", ">TOLERATES");
-      for (JsonObject half : StatusText.objects(answer.getJsonArray("configurations"))) {
+      out.println(text(answer));
+      Table table = new Table("CONFIGURATION", "VOTERS", "UP", ">REQUIRED", "QUORUM", ">TOLERATES");
+      for (JsonObject half : StatusText.objects(current(answer).getJsonArray("configurations"))) {
+        long tolerance = half.getLong("faultTolerance", -1L);
         table.row(
             half.getString("name"),
             ids(half.getJsonArray("voters")),
             ids(half.getJsonArray("up")),
             half.getLong("majority"),
             half.getBoolean("hasMajority", false) ? "yes" : "no",
-            half.getLong("faultTolerance"));
+            tolerance < 0 ? null : tolerance);
       }
       if (!table.isEmpty()) {
         out.println();
         table.lines().forEach(out::println);
       }
     }
-    return answer.getBoolean("hasMajority", false) ? ExitCodes.OK : ExitCodes.NO_LEADER;
+    return isSafe(answer) ? ExitCodes.OK : ExitCodes.NO_LEADER;
+  }
+
+  /** An older console counts dead members as up, except in its part {@code now}. */
+  private static JsonObject current(JsonObject answer) {
+    return answer.containsKey("safe") ? answer : answer.getJsonObject("now", answer);
+  }
+
+  static boolean isSafe(JsonObject answer) {
+    return answer.getBoolean("safe", current(answer).getBoolean("hasMajority", false));
+  }
+
+  static String text(JsonObject answer) {
+    boolean misleads =
+        !answer.containsKey("safe") && !isSafe(answer) && answer.getBoolean("hasMajority", false);
+    return misleads
+        ? "Not safe: too few of the other voters are up and in sync."
+        : PlainText.text(answer.getString("text"));
   }
 
   private static String ids(JsonArray ids) {

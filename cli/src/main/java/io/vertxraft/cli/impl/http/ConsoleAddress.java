@@ -17,12 +17,13 @@ public record ConsoleAddress(URI base) {
   /**
    * Parses a URL with or without a trailing slash.
    *
+   * @param schemeDefault the scheme of a URL that has none
    * @throws IllegalArgumentException if the URL is invalid
    */
-  static ConsoleAddress parse(String text) {
+  static ConsoleAddress parse(String text, String schemeDefault) {
     URI uri;
     try {
-      uri = new URI(text.strip());
+      uri = new URI(text.contains("://") ? text.strip() : schemeDefault + "://" + text.strip());
     } catch (URISyntaxException e) {
       throw new IllegalArgumentException(
           format("'%s' is not a valid URL: use one like http://127.0.0.1:8080/raft/", text), e);
@@ -38,7 +39,9 @@ public record ConsoleAddress(URI base) {
     }
     if (uri.getRawUserInfo() != null) {
       throw new IllegalArgumentException(
-          format("the URL of %s contains a user name: pass credentials with --header", host(uri)));
+          format(
+              "the URL of %s contains a user name: pass credentials with --token-file or --header",
+              host(uri)));
     }
     if (uri.getRawQuery() != null || uri.getRawFragment() != null) {
       throw new IllegalArgumentException(
@@ -47,9 +50,26 @@ public record ConsoleAddress(URI base) {
     String path = uri.getRawPath();
     return new ConsoleAddress(
         URI.create(
-            format(
-                "%s://%s%s",
-                scheme, uri.getRawAuthority(), path.endsWith("/") ? path : path + "/")));
+            scheme + "://" + uri.getRawAuthority() + (path.endsWith("/") ? path : path + "/")));
+  }
+
+  boolean isSecure() {
+    return "https".equalsIgnoreCase(base.getScheme());
+  }
+
+  /** Returns whether the host is a loopback name or address, without resolving it. */
+  boolean isLoopback() {
+    String host = base.getHost();
+    return host.equalsIgnoreCase("localhost") || host.equals("[::1]") || host.matches("127[0-9.]+");
+  }
+
+  boolean hasPath() {
+    return !base.getRawPath().equals("/");
+  }
+
+  /** Returns the address with the mount path that the servers use. */
+  ConsoleAddress withDefaultPath() {
+    return new ConsoleAddress(base.resolve("/raft/"));
   }
 
   private static String host(URI uri) {

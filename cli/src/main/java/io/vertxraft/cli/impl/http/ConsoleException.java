@@ -7,6 +7,7 @@ public final class ConsoleException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   private final int exitCode;
+  private boolean outcomeUnknown;
 
   public ConsoleException(int exitCode, String message) {
     super(message);
@@ -24,6 +25,30 @@ public final class ConsoleException extends RuntimeException {
 
   static ConsoleException refused(String message) {
     return new ConsoleException(ExitCodes.REFUSED, message);
+  }
+
+  /** Returns whether an action may have run, and so must not be repeated. */
+  public boolean isOutcomeUnknown() {
+    return outcomeUnknown;
+  }
+
+  /** Returns this failure as that of an action that may have run. */
+  ConsoleException outcomeUnknown(String action) {
+    ConsoleException unknown =
+        new ConsoleException(
+            ExitCodes.UNREACHABLE,
+            "the outcome of "
+                + action
+                + " is unknown, so it was not repeated; check 'raftctl status' and the audit log. Cause: "
+                + getMessage(),
+            this);
+    unknown.outcomeUnknown = true;
+    return unknown;
+  }
+
+  /** Returns whether the request may be sent again, to any member. */
+  public boolean isRetriable() {
+    return exitCode == ExitCodes.UNREACHABLE && !outcomeUnknown;
   }
 
   public int exitCode() {

@@ -2,10 +2,14 @@ package io.vertxraft.cli.impl.output;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** Formats text and numbers for terminal output. */
 public final class PlainText {
   private static final List<String> BYTE_UNITS = List.of("B", "KiB", "MiB", "GiB", "TiB");
+
+  private static final Pattern CONTROL =
+      Pattern.compile("[\\p{Cntrl}\\u0080-\\u009f\\u2028\\u2029\\u202a-\\u202e]+");
 
   private PlainText() {}
 
@@ -14,10 +18,8 @@ public final class PlainText {
    * untrusted and could contain terminal escape sequences.
    */
   public static String text(Object text) {
-    return text == null
-        ? ""
-        : text.toString()
-            .replaceAll("[\\p{Cntrl}\\u0080-\\u009f\\u2028\\u2029\\u202a-\\u202e]+", " ");
+    // The arrow would print as a question mark in the POSIX locale.
+    return text == null ? "" : CONTROL.matcher(text.toString()).replaceAll(" ").replace("→", "->");
   }
 
   /** Formats a duration, such as {@code 640 ms} or {@code 6.2 s}; a dash if unknown. */

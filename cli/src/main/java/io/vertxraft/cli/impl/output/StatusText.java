@@ -7,18 +7,24 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftAlarm;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 
 /** Formats a console's status of a group as text. */
 public final class StatusText {
   private static final List<JsonObject> NONE = List.of();
 
   private final JsonObject state;
+  private final ShortIds ids;
 
   /** Wraps a response of the {@code state} endpoint, or an event of the stream. */
   public StatusText(JsonObject state) {
     this.state = state;
+    this.ids = new ShortIds(objects(state.getJsonArray("members")));
   }
 
   public JsonObject json() {
@@ -54,23 +60,65 @@ public final class StatusText {
     List<String> lines = new ArrayList<>();
     lines.add(headline());
     lines.add(whose() + effectiveVersion());
+    lines.addAll(notices());
     lines.add("");
     lines.addAll(members().lines());
     List<String> findings = new ArrayList<>();
-    for (JsonObject sentence : objects(state.getJsonArray("sentences"))) {
-      if (!"INFO".equals(sentence.getString("severity"))) {
-        findings.add(sentence(sentence));
-      }
-    }
-    for (JsonObject sentence : objects(state.getJsonArray("disagreements"))) {
-      findings.add(sentence(sentence));
+    for (JsonObject finding : findings()) {
+      findings.add(sentence(finding));
     }
     findings.addAll(expiries());
     if (!findings.isEmpty()) {
       lines.add("");
       lines.addAll(findings);
     }
+    lines.replaceAll(ids::shorten);
     return lines;
+  }
+
+  /** Returns the next step, the pending membership change, the mode and the security warnings. */
+  private Set<String> notices() {
+    Set<String> notices = new LinkedHashSet<>();
+    String nextStep = part("banner").getString("nextStep");
+    if (nextStep != null) {
+      notices.add("Next step: " + PlainText.text(nextStep));
+    }
+    if (part("change").getString("text") != null) {
+      notices.add(PlainText.text(part("change").getString("text")));
+    }
+    if (part("summary").getBoolean("readOnly", false)) {
+      notices.add("Read-only mode is on: writes are rejected until 'raftctl read-only off'.");
+    }
+    for (Object warning : part("access").getJsonArray("warnings", new JsonArray())) {
+      notices.add("WARNING: " + PlainText.text(warning));
+    }
+    return notices;
+  }
+
+  private JsonObject part(String key) {
+    JsonObject part = state.getJsonObject(key);
+    return part == null ? new JsonObject() : part;
+  }
+
+  /** Returns the alerts, which an older console does not merge across members. */
+  private List<JsonObject> findings() {
+    if (state.containsKey("alerts")) {
+      return objects(state.getJsonArray("alerts"));
+    }
+    List<JsonObject> findings = objects(state.getJsonArray("sentences"));
+    findings.removeIf(sentence -> "INFO".equals(sentence.getString("severity")));
+    findings.addAll(objects(state.getJsonArray("disagreements")));
+    return findings;
+  }
+
+  /** Returns the member's row of the console's node table; empty with an older console. */
+  private JsonObject node(String id) {
+    for (JsonObject node : objects(state.getJsonArray("nodes"))) {
+      if (Objects.equals(id, node.getString("nodeId"))) {
+        return node;
+      }
+    }
+    return new JsonObject();
   }
 
   /** Returns certificate expiry notes, which are informational but need action within weeks. */
@@ -169,34 +217,36 @@ public final class StatusText {
       String id = member.getString("nodeId");
       JsonObject report = member.getJsonObject("status");
       JsonObject follower = followers.getOrDefault(id, new JsonObject());
-      if (report == null) {
+      JsonObject node = node(id);
+      if (report == null || !member.getBoolean("fresh", true)) {
+        // A stale report says nothing about the present; in particular, not who leads.
         table.row(
-            id,
-            "unknown",
+            ids.shorten(id),
             null,
             null,
             null,
             null,
             null,
-            "unreachable",
+            null,
+            node.getString("conditionText", "unreachable").toLowerCase(Locale.ROOT),
             lag(follower),
             PlainText.duration(follower.getNumber("lastContactAgeMs")),
             null,
-            "never",
+            report == null ? "never" : PlainText.duration(member.getNumber("ageMs")),
             null,
             null);
         continue;
       }
       boolean leads = "LEADER".equals(report.getString("role"));
       table.row(
-          id,
-          PlainText.name(report.getString("role")),
+          ids.shorten(id),
+          PlainText.name(node.getString("role", report.getString("role"))),
           report.getLong("term"),
-          report.getString("leaderId"),
+          ids.shorten(report.getString("leaderId")),
           report.getLong("commitIndex"),
           report.getLong("appliedIndex"),
           report.getLong("lastIndex"),
-          condition(member, report, follower),
+          condition(report, follower),
           leads ? null : lag(follower),
           leads ? null : PlainText.duration(follower.getNumber("lastContactAgeMs")),
           report.getJsonObject("snapshots", new JsonObject()).getLong("lastIndex"),
@@ -207,14 +257,12 @@ public final class StatusText {
     return table;
   }
 
-  private static String condition(JsonObject member, JsonObject report, JsonObject follower) {
+  private static String condition(JsonObject report, JsonObject follower) {
     String life = report.getString("state");
     if (life != null && !life.equals("RUNNING")) {
       return PlainText.name(life);
     }
-    if (!member.getBoolean("fresh", true)) {
-      return "unreachable";
-    }
+
     if (report.getBoolean("isolated", false)) {
       return "isolated";
     }

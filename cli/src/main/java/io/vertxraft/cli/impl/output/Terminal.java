@@ -28,6 +28,11 @@ public final class Terminal {
         && !"dumb".equals(System.getenv("TERM"));
   }
 
+  /** Returns whether standard input and output are both terminals. */
+  static boolean isInteractive() {
+    return "yes".equals(run("test -t 0 && test -t 1 && echo yes >&2", true));
+  }
+
   /** Returns the current size, refreshed periodically because the window can be resized. */
   public Size size() {
     long now = System.nanoTime();

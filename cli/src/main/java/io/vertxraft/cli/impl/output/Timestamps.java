@@ -2,10 +2,12 @@ package io.vertxraft.cli.impl.output;
 
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/** Formats timestamps in the local time zone. */
+/** Formats timestamps in the local time zone, with their offset from UTC. */
 public final class Timestamps {
   private static final DateTimeFormatter CLOCK =
       DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT);
@@ -17,10 +19,16 @@ public final class Timestamps {
 
   /** Returns the date and time. */
   public static String moment(long ms) {
-    return MOMENT.format(Instant.ofEpochMilli(ms).atZone(ZoneId.systemDefault()));
+    return format(MOMENT, ms);
   }
 
   static String clock(long ms) {
-    return CLOCK.format(Instant.ofEpochMilli(ms).atZone(ZoneId.systemDefault()));
+    return format(CLOCK, ms);
+  }
+
+  private static String format(DateTimeFormatter formatter, long ms) {
+    ZonedDateTime time = Instant.ofEpochMilli(ms).atZone(ZoneId.systemDefault());
+    ZoneOffset offset = time.getOffset();
+    return formatter.format(time) + (offset.equals(ZoneOffset.UTC) ? " UTC" : " UTC" + offset);
   }
 }

@@ -35,14 +35,15 @@ import picocli.CommandLine.Spec;
       "--bootstrap never. Use a new cluster id, so that members of the old group cannot connect."
     },
     mixinStandardHelpOptions = true)
-public final class SnapshotImportCommand implements Callable<Integer> {
-  @Parameters(index = "0", paramLabel = "FILE", description = "A file written by 'export'.")
+public class SnapshotImportCommand implements Callable<Integer> {
+  @Parameters(index = "0", paramLabel = "FILE", description = "A backup or an exported snapshot.")
   private Path archive;
 
   @Parameters(
       index = "1",
       paramLabel = "DIR",
-      description = "The new member's storage directory, which must be empty or absent.")
+      description =
+          "The new member's storage directory, which must be absent, or empty except for lost+found.")
   private Path directory;
 
   @Option(
@@ -76,13 +77,17 @@ public final class SnapshotImportCommand implements Callable<Integer> {
 
   SnapshotImportCommand() {}
 
+  /** Checks the new member's identity before anything is written. */
+  void check(Path file, GroupIdentity owner) throws IOException {}
+
   @Override
-  public Integer call() throws IOException {
+  public final Integer call() throws IOException {
     if (!Files.isRegularFile(archive)) {
       throw new ParameterException(
           spec.commandLine(),
           format(
-              "'%s' is not a file: specify a file written by 'raftctl snapshot export'", archive));
+              "'%s' is not a file: specify a file written by 'raftctl backup' or 'raftctl snapshot export'",
+              archive));
     }
     requireId("--cluster-id", clusterId);
     requireId("--group-id", groupId);
@@ -100,6 +105,7 @@ public final class SnapshotImportCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     try {
       GroupIdentity owner = new GroupIdentity(clusterId, groupId, nodeId);
+      check(archive, owner);
       SnapshotManifest manifest =
           SnapshotImport.run(archive, directory, owner, voters, engine.value());
       out.println(

@@ -1,0 +1,323 @@
+package io.vertxraft.cli.impl.http;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.cli.impl.ExitCodes;
+import io.vertxraft.cli.impl.output.PlainText;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.ConnectException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.TreeMap;
+import javax.net.ssl.SSLException;
+
+/** One console that the user has named. Sends requests to it, and explains their failures. */
+final class Endpoint {
+  private static final int BODY_BYTES_MAX = 64 * 1024 * 1024;
+  private static final String CAPABILITIES = "capabilities";
+
+  private final Map<String, String> headers;
+  private final ClientTls tls;
+  private final String wantedGroup;
+  private ConsoleAddress address;
+  private boolean resolved;
+
+  /** Whether the address is that of one group in a multi-group console. */
+  private boolean inGroup;
+
+  /**
+   * A request.
+   *
+   * @param route the path below {@code api/v1/}
+   * @param body the body of a POST, or null for a GET
+   * @param action the action that the request starts, or null if it is safe to repeat
+   */
+  record Request(
+      String route,
+      Map<String, String> query,
+      Map<String, String> headers,
+      JsonObject body,
+      String action) {
+    static Request get(String route, Map<String, String> query) {
+      return new Request(route, query, Map.of(), null, null);
+    }
+  }
+
+  /**
+   * A complete response.
+   *
+   * @param body null unless it is a JSON object
+   */
+  record Reply(int status, JsonObject body, String location) {
+    boolean isOk() {
+      return status == 200 && body != null;
+    }
+
+    boolean has(String key) {
+      return body != null && body.containsKey(key);
+    }
+  }
+
+  /**
+   * Creates an endpoint without contacting it.
+   *
+   * @param headers sent with every request
+   * @param tls null for plain HTTP
+   * @param wantedGroup the value of {@code --group}, or null
+   */
+  Endpoint(ConsoleAddress address, Map<String, String> headers, ClientTls tls, String wantedGroup) {
+    this.address = address;
+    this.headers = headers;
+    this.tls = tls;
+    this.wantedGroup = wantedGroup;
+  }
+
+  ConsoleAddress address() {
+    return address;
+  }
+
+  /** Sends a request and returns its response, whatever the status. */
+  Reply call(Request request, int seconds) {
+    resolve(seconds);
+    return fetch(address, request, seconds);
+  }
+
+  /** Sends a request and returns a response with status 200, whose body is not yet read. */
+  HttpExchange stream(Request request, int seconds) {
+    resolve(seconds);
+    HttpExchange exchange = send(address, request, seconds);
+    if (exchange.status() == 200) {
+      return exchange;
+    }
+    throw trouble(request.route(), read(exchange, request, seconds), seconds);
+  }
+
+  /** Completes the address with the default mount path and the group, where they are needed. */
+  private void resolve(int seconds) {
+    if (resolved) {
+      return;
+    }
+    Request capabilities = Request.get(CAPABILITIES, Map.of());
+    if (!address.hasPath()) {
+      ConsoleAddress usual = address.withDefaultPath();
+      if (!fetch(address, capabilities, seconds).has("apiVersion")
+          && fetch(usual, capabilities, seconds).status() != 404) {
+        address = usual;
+      }
+    }
+    if (wantedGroup != null) {
+      JsonObject console = capabilities(seconds);
+      String only = console.getString("groupId");
+      if ("groups".equals(console.getString("kind"))) {
+        address = address.group(wantedGroup);
+        inGroup = true;
+      } else if (only != null && !only.equals(wantedGroup)) {
+        throw new ConsoleException(
+            ExitCodes.USAGE,
+            format(
+                "the console at %s serves group '%s', not '%s': omit --group, or use the --url of another console",
+                address, PlainText.text(only), PlainText.text(wantedGroup)));
+      }
+    }
+    resolved = true;
+  }
+
+  private JsonObject capabilities(int seconds) {
+    Reply reply = fetch(address, Request.get(CAPABILITIES, Map.of()), seconds);
+    if (!reply.isOk()) {
+      throw trouble(CAPABILITIES, reply, seconds);
+    }
+    return reply.body();
+  }
+
+  private Reply fetch(ConsoleAddress at, Request request, int seconds) {
+    return read(send(at, request, seconds), request, seconds);
+  }
+
+  private HttpExchange send(ConsoleAddress at, Request request, int seconds) {
+    Map<String, String> all = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    all.put("User-Agent", "raftctl");
+    all.putAll(headers);
+    all.putAll(request.headers());
+    byte[] body = null;
+    if (request.body() != null) {
+      all.put("Content-Type", "application/json");
+      all.put("X-Raft-Console", "1");
+      body = request.body().encode().getBytes(StandardCharsets.UTF_8);
+    }
+    HttpExchange exchange = new HttpExchange(1_000L * seconds);
+    try {
+      exchange.send(at.endpoint(request.route(), request.query()), tls, all, body);
+      return exchange;
+    } catch (IOException e) {
+      exchange.close();
+      throw failed(request, exchange, e, seconds);
+    }
+  }
+
+  private Reply read(HttpExchange exchange, Request request, int seconds) {
+    try (exchange;
+        InputStream body = exchange.body()) {
+      String text = new String(body.readNBytes(BODY_BYTES_MAX), StandardCharsets.UTF_8);
+      return new Reply(exchange.status(), json(text), exchange.header("Location"));
+    } catch (IOException e) {
+      throw failed(request, exchange, e, seconds);
+    }
+  }
+
+  private static JsonObject json(String text) {
+    try {
+      return text.stripLeading().startsWith("{") ? new JsonObject(text) : null;
+    } catch (DecodeException e) {
+      return null;
+    }
+  }
+
+  // --- explanations -----------------------------------------------------------------------------
+
+  private ConsoleException failed(
+      Request request, HttpExchange exchange, IOException cause, int seconds) {
+    ConsoleException failure =
+        new ConsoleException(ExitCodes.UNREACHABLE, explain(cause, seconds), cause);
+    return request.action() != null && exchange.wasSent()
+        ? failure.outcomeUnknown(request.action())
+        : failure;
+  }
+
+  String late(int seconds) {
+    return format(
+        "%s sent no complete response within %d s: check the member, or raise --timeout",
+        address, seconds);
+  }
+
+  private String explain(IOException cause, int seconds) {
+    String why = PlainText.text(cause.getMessage());
+    if (cause instanceof SocketTimeoutException) {
+      return late(seconds);
+    } else if (cause instanceof UnknownHostException) {
+      return format("cannot resolve the host of %s: check --url or RAFTCTL_URL", address);
+    } else if (cause instanceof ConnectException) {
+      return format(
+          "cannot connect to %s: connection refused at %s. Check that the member is running, and that"
+              + " --url or RAFTCTL_URL is the address of its console",
+          address, address.host());
+    } else if (cause instanceof SSLException) {
+      return format(
+          "TLS with %s failed (%s): check the trusted certificates (--cacert FILE) and the client"
+              + " certificate (--cert, --key), or use http:// if the console has no TLS",
+          address.host(), why);
+    }
+    return format(
+        "the connection to %s failed: %s. Check the port, and whether it uses http or https",
+        address, why);
+  }
+
+  /** Returns the exception for a response that is not the expected one. */
+  ConsoleException trouble(String route, Reply reply, int seconds) {
+    int status = reply.status();
+    String error = reply.has("error") ? PlainText.text(reply.body().getValue("error")) : null;
+    String said = error == null ? "" : ": " + error;
+    return switch (status) {
+      case 301, 302, 303, 307, 308 ->
+          ConsoleException.refused(
+              format(
+                  "%s redirects to '%s', possibly a login page: pass credentials with --token-file or"
+                      + " --header, or the new address with --url",
+                  address, PlainText.text(reply.location())));
+      case 401, 403 ->
+          ConsoleException.refused(
+              format(
+                  "%s denied access (%d)%s. Pass credentials with --token-file, RAFTCTL_TOKEN, --cert or --header",
+                  address, status, said));
+      case 404 -> missing(route, said, seconds);
+      case 200 -> noConsole();
+      case 410 ->
+          new ConsoleException(
+              ExitCodes.USAGE,
+              format(
+                  "%s has compacted these entries%s: use --from %d",
+                  address,
+                  said,
+                  reply.body() == null ? 1 : reply.body().getLong("firstIndex", 1L)));
+      case 429 -> ConsoleException.refused(format("%s is busy%s", address, said));
+      case 503 -> ConsoleException.unreachable(format("%s is unavailable%s", address, said));
+      default -> {
+        if ((status == 400 || status == 405) && !isConsole(route, reply, seconds)) {
+          yield noConsole();
+        }
+        yield status >= 400 && status < 500 && error != null
+            ? new ConsoleException(status == 409 ? ExitCodes.REFUSED : ExitCodes.USAGE, error)
+            : ConsoleException.unreachable(
+                format("%s responded to '%s' with HTTP %d%s", address, route, status, said));
+      }
+    };
+  }
+
+  /** Another application may reject the request too, with an error that would mislead. */
+  private boolean isConsole(String route, Reply rejection, int seconds) {
+    return rejection.has("parameter")
+        || (!route.equals(CAPABILITIES)
+            && fetch(address, Request.get(CAPABILITIES, Map.of()), seconds).isOk());
+  }
+
+  /** Diagnoses a 404: a multi-group console, an older console, or not a console at all. */
+  private ConsoleException missing(String route, String said, int seconds) {
+    if (route.startsWith("runs/")) {
+      return new ConsoleException(ExitCodes.USAGE, address + " has no result" + said);
+    }
+    if (route.equals(CAPABILITIES)) {
+      return inGroup
+          ? new ConsoleException(
+              ExitCodes.USAGE,
+              format(
+                  "there is no group '%s' at %s: 'raftctl groups' lists the groups",
+                  PlainText.text(wantedGroup), address))
+          : noConsole();
+    }
+    JsonObject console = capabilities(seconds);
+    if ("groups".equals(console.getString("kind"))) {
+      return new ConsoleException(
+          ExitCodes.USAGE,
+          format(
+              "the console at %s serves several groups: choose one with --group; 'raftctl groups' lists them",
+              address));
+    }
+    if (route.equals("groups")) {
+      return new ConsoleException(
+          ExitCodes.USAGE,
+          format("the console at %s serves a single group: use 'raftctl status'", address));
+    }
+    if (route.startsWith("tables/") && console.containsKey("tables")) {
+      return new ConsoleException(ExitCodes.USAGE, address + said);
+    }
+    String problem;
+    if (!route.startsWith("actions/")) {
+      problem =
+          format(
+              "has no '%s'%s: it is older than this raftctl, or its application has not enabled it",
+              route, said);
+    } else if (console.getBoolean("readOnly", true)) {
+      problem =
+          format(
+              "is read-only%s: its admin actions are turned off, or the application does not call"
+                  + " enableActions(authorizer)",
+              said);
+    } else {
+      problem = "has no such action" + said;
+    }
+    return ConsoleException.refused(format("the console at %s %s", address, problem));
+  }
+
+  private ConsoleException noConsole() {
+    return ConsoleException.unreachable(
+        format(
+            "there is no Raft console at %s: --url must include the console's mount path, as in"
+                + " http://127.0.0.1:8080/raft/",
+            address));
+  }
+}
