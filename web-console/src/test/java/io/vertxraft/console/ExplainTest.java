@@ -26,11 +26,17 @@ class ExplainTest {
 
   static Stream<Arguments> table() {
     return Stream.of(
-            followers(), leaders(), slowness(), slowCommands(), noLeader(), contradictions())
+            followers(),
+            laggards(),
+            leaders(),
+            slowness(),
+            slowCommands(),
+            noLeader(),
+            contradictions())
         .flatMap(rows -> rows);
   }
 
-  /** Followers that answer, lag, fail or are silent. */
+  /** Followers that answer or are silent. */
   private static Stream<Arguments> followers() {
     return Stream.of(
         row(
@@ -67,7 +73,12 @@ class ExplainTest {
                     .setProcess(new ProcessStatus().setStartTimeMs(1_000))),
             DEGRADED,
             "Degraded: n3 is catching up (waiting for the leader's first contact); n2 has led term 7"
-                + " for 4 min, fault tolerance 0"),
+                + " for 4 min, fault tolerance 0"));
+  }
+
+  /** Followers that lag or fail. */
+  private static Stream<Arguments> laggards() {
+    return Stream.of(
         row(
             "a follower falls behind",
             well().state("n3", FollowerState.FALLING_BEHIND, 12_000),
