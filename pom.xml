@@ -926,6 +926,7 @@
                 <kill.rounds>50</kill.rounds>
                 <model.lives>100</model.lives>
                 <engine.seeds>50</engine.seeds>
+                <browser.allThemes>true</browser.allThemes>
               </systemPropertyVariables>
             </configuration>
           </plugin>

@@ -4,12 +4,14 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.ConfigurationStatus;
 import io.vertxraft.FollowerStatus;
 import io.vertxraft.LatencyStatus;
 import io.vertxraft.LeaderLease;
 import io.vertxraft.Member;
 import io.vertxraft.NodeState;
 import io.vertxraft.PeerContact;
+import io.vertxraft.ProcessStatus;
 import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftEventType;
 import io.vertxraft.RaftNode;
@@ -21,13 +23,15 @@ import io.vertxraft.SnapshotStatus;
 import io.vertxraft.StageStatus;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.function.UnaryOperator;
 
 /**
  * A made-up group that moves, to look at its page in a browser. Scenarios are {@code healthy},
  * {@code degraded}, {@code noleader}, {@code oneway}, {@code failed}, {@code hostile}, {@code
- * conditions}, {@code snapshots} and {@code absent}.
+ * conditions}, {@code snapshots}, {@code absent}, {@code election}, {@code adding}, {@code
+ * learner}, {@code readonly}, {@code removed}, {@code open} and {@code resources}.
  */
 public final class PreviewGroup {
   private static final long START = System.currentTimeMillis();
@@ -80,19 +84,20 @@ public final class PreviewGroup {
       node.isSilent(name, format("nothing listens at 10.0.0.%d:7000", members.size()));
       return;
     }
-    boolean silent =
-        (scenario.equals("degraded") && id.equals("n3"))
-            || (scenario.equals("noleader") && !id.equals("n1"));
-    if (silent) {
-      node.answers(
-          name,
-          () ->
-              elapsedMs() < 2_000
-                  ? Future.succeededFuture(renamed(status(id)))
-                  : Future.failedFuture("no answer from 10.0.0.3:7000 within 1 s"));
+    if (isDead(id)) {
+      node.isSilent(name, "no answer within 1 s");
     } else {
       node.answers(name, () -> Future.succeededFuture(renamed(status(id))));
     }
+  }
+
+  private boolean isDead(String id) {
+    return switch (scenario) {
+      case "degraded" -> id.equals("n3");
+      case "noleader" -> !id.equals("n1");
+      case "election" -> id.equals("n2");
+      default -> false;
+    };
   }
 
   private boolean isLast(String id) {
@@ -114,7 +119,7 @@ public final class PreviewGroup {
 
   private long last() {
     long ms = elapsedMs();
-    return 184_000 + (long) (ms * 0.42 + 900 * Math.sin(ms / 4_000.0));
+    return 184_000 + (long) (ms * 0.42 + 300 * Math.sin(ms / 4_000.0));
   }
 
   private RaftStatus status(String id) {
@@ -142,6 +147,9 @@ public final class PreviewGroup {
             .setSilenceMs(leads ? 0 : 900 + random.nextInt(90))
             .setContacts(contacts(id))
             .setStages(stages(leads))
+            .setProcess(process())
+            .setAttributes(
+                Map.of(RaftStatus.CONSOLE_URL, "http://127.0.0.1:808" + id.substring(1) + "/raft/"))
             .setMembers(members);
     if (leads) {
       status
@@ -159,7 +167,67 @@ public final class PreviewGroup {
       status.setLeaderContactAgeMs(20 + random.nextInt(80));
     }
     bend(status, id);
+    operate(status, id);
     return status;
+  }
+
+  private ProcessStatus process() {
+    return new ProcessStatus()
+        .setVersion("0.1.0")
+        .setStartTimeMs(START - 3 * 86_400_000L)
+        .setCpuPercent(5 + random.nextInt(8))
+        .setHeapUsedBytes((400L + random.nextInt(200)) << 20)
+        .setHeapLiveBytes(300L << 20)
+        .setHeapMaxBytes(1L << 30)
+        .setDiskFreeBytes(77L << 30)
+        .setDiskTotalBytes(100L << 30)
+        .setOpenFiles(120)
+        .setOpenFilesMax(65_536);
+  }
+
+  /** Applies the scenarios that an operator causes. */
+  private void operate(RaftStatus status, String id) {
+    List<String> all = members.stream().map(Member::getNodeId).toList();
+    List<String> newest = all.subList(all.size() - 1, all.size());
+    switch (scenario) {
+      case "learner" -> status.setLearners(newest);
+      case "adding" -> {
+        status
+            .setLearners(newest)
+            .setConfiguration(
+                new ConfigurationStatus()
+                    .setVoters(all.subList(0, all.size() - 1))
+                    .setNextVoters(all)
+                    .setJoining(newest)
+                    .setChanging(true)
+                    .setCancellable(true));
+        status.getFollowers().stream()
+            .filter(follower -> isLast(follower.getNodeId()))
+            .forEach(
+                follower ->
+                    follower
+                        .setReplication("SNAPSHOT")
+                        .setMatchIndex(0)
+                        .setSnapshotIndex(status.getCommitIndex())
+                        .setSnapshotBytesDone(625_000_000 + elapsedMs())
+                        .setSnapshotBytesTotal(1_000_000_000));
+      }
+      case "readonly" -> status.setReadOnly(true);
+      case "removed" -> status.setState(id.equals("n1") ? NodeState.REMOVED : NodeState.RUNNING);
+      case "open" ->
+          status
+              .getAttributes()
+              .put(RaftStatus.WARNING, "The HTTP port accepts requests without credentials.");
+      case "hostile" -> status.getAttributes().put(RaftStatus.WARNING, HOSTILE);
+      case "resources" -> {
+        if (id.equals("n1")) {
+          status.getProcess().setHeapLiveBytes(875L << 20).setHeapUsedBytes(900L << 20);
+        } else if (id.equals("n3")) {
+          status.getProcess().setDiskFreeBytes(5L << 30);
+        }
+      }
+      default -> {}
+    }
   }
 
   /** The leader's disk is slower than those of the others. */
@@ -186,12 +254,14 @@ public final class PreviewGroup {
       }
       boolean talk = List.of(id, other).contains("n2") || List.of(id, other).contains("n1");
       boolean cut =
-          (scenario.equals("oneway") && id.equals("n2") && other.equals("n3"))
-              || (scenario.equals("degraded") && other.equals("n3"))
-              || (scenario.equals("noleader") && !other.equals("n1"));
+          (scenario.equals("oneway") && id.equals("n2") && other.equals("n3")) || isDead(other);
       talk &= !scenario.equals("absent") || !isLast(other);
       long age = cut ? elapsedMs() + 9_000 : random.nextInt(90);
-      contacts.add(new PeerContact().setNodeId(other).setHeardAgeMs(talk ? age : -1));
+      contacts.add(
+          new PeerContact()
+              .setNodeId(other)
+              .setHeardAgeMs(talk ? age : -1)
+              .setTrouble(isDead(other) ? "Connection refused" : null));
     }
     return contacts;
   }
@@ -203,7 +273,7 @@ public final class PreviewGroup {
     if (scenario.equals("snapshots")) {
       snapshots(status, id);
     }
-    if (scenario.equals("noleader") && elapsedMs() > 2_000) {
+    if (scenario.equals("noleader") || scenario.equals("election")) {
       status.setRole(RaftRole.PRE_CANDIDATE).setLeaderId(null).setRoleSinceMs(900);
       status.setLeaderContactAgeMs(elapsedMs());
     }

@@ -1,199 +1,192 @@
-// Actions, if the application enables them. A dry run shows the effect on the quorum before an action can be
-// confirmed.
+// The dialog that previews and confirms an action. The server's dry run decides whether it can be confirmed.
 
-import { act, get } from './api.js';
-import { h, show, webAddress } from './dom.js';
-import { clock, count, duration, plural } from './format.js';
+import { act } from './api.js';
+import { byId, h, show, table } from './dom.js';
+import { count } from './format.js';
+import { FORMS } from './forms.js';
 
-const KINDS = [
-  ['raft', 'The group'],
-  ['app', 'This application'],
-  ['demo', 'Break something (demo)'],
-];
-
-function parameterWords(parameters) {
-  return Object.entries(parameters ?? {}).map(([name, value]) => `${name} ${value}`).join(', ');
-}
-
-/** Buttons of all actions, by kind. */
-export function actionButtons(actions) {
-  return KINDS.map(([kind, title]) => {
-    const own = actions.filter((action) => action.kind === kind);
-    return own.length > 0 && h('div', { class: `action-group ${kind}`, 'data-key': kind },
-      h('h3', {}, title),
-      h('ul', { class: 'buttons' }, own.map((action) => h('li', { 'data-key': action.name },
-        h('button', {
-          class: 'button', type: 'button', 'data-act': 'action', 'data-action': action.name,
-          'aria-haspopup': 'dialog', title: action.description ?? null }, `${action.title}…`)))));
-  });
-}
-
-/** Buttons of the actions on one member. */
-export function memberActions(actions, nodeId) {
-  return actions
-    .map((action) => [action, (action.parameters ?? []).find((parameter) => parameter.type === 'member')])
-    .filter(([, parameter]) => parameter)
-    .map(([action, parameter]) => h('button', {
-      class: 'button', type: 'button', 'data-key': action.name, 'data-act': 'action', 'data-action': action.name,
-      'data-parameter': parameter.name, 'data-member': nodeId }, `${action.title}…`));
-}
-
-/** The audit log, newest first. */
-export function auditList(entries) {
-  if (entries.length === 0) {
-    return h('p', { class: 'empty muted' }, 'No action has run on this console since it started.');
-  }
-  return h('ol', { class: 'events', tabindex: 0, 'aria-label': 'Actions, newest first' },
-    [...entries].reverse().map((entry) => h('li', { 'data-key': String(entry.sequence) },
-      h('span', { class: 'when' }, clock(entry.timeMs)),
-      h('span', { class: `tag ${entry.outcome === 'DONE' ? 'ok' : 'bad'}` }, entry.outcome.toLowerCase()),
-      h('span', { class: 'what' },
-        `${entry.who ?? 'unknown'}: ${entry.action} ${parameterWords(entry.parameters)}`,
-        h('span', { class: 'cause muted' }, `${entry.text ?? ''} · took ${duration(entry.durationMs)}`)))));
-}
+/** The pause after typing before the next dry run. */
+const TYPING_MS = 350;
 
 function control(parameter, value, members) {
-  const shared = { id: `parameter-${parameter.name}`, name: parameter.name, required: parameter.required === true };
-  const choices = parameter.type === 'member' ? members : parameter.type === 'choice' ? parameter.choices : null;
+  const { name, type, placeholder } = parameter;
+  const required = parameter.required === true && type !== 'flag';
+  const shared = { id: `parameter-${name}`, name, required, 'aria-describedby': parameter.description && `hint-${name}` };
+  const choices = { member: members, choice: parameter.choices }[type];
   if (choices) {
     return h('select', shared,
-      !value && h('option', { value: '' }, 'Choose'),
+      (!value || !required) && h('option', { value: '' }, placeholder ?? (required ? 'Choose' : 'Default')),
       choices.map((choice) => h('option', { value: choice, selected: choice === value }, choice)));
   }
-  const type = { number: 'number', flag: 'checkbox' }[parameter.type] ?? 'text';
-  return h('input', { ...shared, type, value: type === 'checkbox' ? null : value, checked: type === 'checkbox' && value });
+  return type === 'flag'
+    ? h('input', { ...shared, type: 'checkbox', checked: value === true })
+    : h('input', {
+      ...shared, type: type === 'number' ? 'number' : 'text', value, placeholder, pattern: parameter.pattern,
+      autocomplete: 'off', autocapitalize: 'none', spellcheck: 'false' });
 }
 
-function survives(failures) {
-  return failures < 0 ? 'no quorum' : plural(failures, 'failure', 'failures');
-}
-
-function effectLines(effect) {
-  if (!effect) {
-    return null;
+function field(parameter, fixed, members) {
+  const { name, title = name, description = '' } = parameter;
+  if (Object.hasOwn(fixed, name)) {
+    return h('p', { class: 'fixed' }, h('span', {}, title), h('code', {}, fixed[name]));
   }
-  const isKnown = Number.isFinite(effect.majorityBefore) && Number.isFinite(effect.majorityAfter);
-  const row = (name, before, after) => h('tr', {},
-    h('th', { scope: 'row' }, name), h('td', { class: 'number' }, before), h('td', { class: 'number' }, after));
-  return isKnown && h('table', { class: 'effect dense' },
-    h('thead', {}, h('tr', {}, ['Quorum', 'Before', 'After'].map((name, i) =>
-      h('th', { scope: 'col', class: i ? 'number' : null }, name)))),
-    h('tbody', {},
-      row('Majority', `${count(effect.majorityBefore)} of ${count(effect.membersBefore)}`,
-        `${count(effect.majorityAfter)} of ${count(effect.membersAfter)}`),
-      row('Fault tolerance', survives(effect.toleratesBefore), survives(effect.toleratesAfter))));
+  return h('p', { class: parameter.type === 'flag' ? 'flag-field' : null },
+    h('label', { for: `parameter-${name}` }, title),
+    control(parameter, parameter.default ?? '', members),
+    description && h('small', { id: `hint-${name}`, class: 'muted' }, description[0].toUpperCase() + description.slice(1)));
 }
 
-/** The dialog that previews and confirms one action. */
+const tolerance = (failures) => (failures < 0 ? 'no quorum' : count(failures));
+
+/** The quorum before and after, if it changes. */
+function effectTable(effect) {
+  const rows = [
+    ['Voters', count(effect.membersBefore), count(effect.membersAfter)],
+    ['Required for a quorum', count(effect.majorityBefore), count(effect.majorityAfter)],
+    ['Fault tolerance', tolerance(effect.toleratesBefore), tolerance(effect.toleratesAfter)],
+  ];
+  return rows.some(([, before, after]) => before !== after)
+    && table('Effect on the quorum', [['Quorum'], ['Before', 'number'], ['After', 'number']],
+      rows.map((cells) => ({ key: cells[0], cells })), 'compact');
+}
+
 export class ActionDialog {
-  /**
-   * @param elements dialog, title, about, fields, outcome, confirm
-   * @param context returns the current members (ids), actions and consoles
-   * @param done called after an action ran
-   */
-  constructor(elements, context, done) {
-    this.elements = elements;
-    this.context = context;
-    this.done = done;
-    this.action = null;
-    this.tries = 0;
-    elements.fields.addEventListener('change', () => this.try());
-    elements.confirm.addEventListener('click', () => this.run());
+  constructor(page) {
+    this.page = page;
+    this.dialog = byId('action');
+    this.fields = byId('action-fields');
+    this.confirm = byId('action-confirm');
+    this.accept = byId('action-accept');
+    this.form = null;
+    this.fixed = {};
+    /** Counts edits, so that the answer to an outdated request is ignored. */
+    this.version = 0;
+    this.timer = 0;
+    this.fields.addEventListener('input', () => this.edited(TYPING_MS));
+    this.accept.addEventListener('change', () => { this.confirm.disabled = !this.accept.checked; });
+    this.confirm.addEventListener('click', () => this.run());
   }
 
-  open(name, preset) {
-    this.action = this.context().actions.find((action) => action.name === name);
-    if (!this.action) {
+  /** Returns a form or an action by name, or undefined if the user cannot run it. */
+  find(name) {
+    const form = Object.hasOwn(FORMS, name) ? FORMS[name] : null;
+    const action = this.page.capabilities.actions.find((known) => known.name === (form?.action ?? name));
+    return action && (form ?? { ...action, action: name });
+  }
+
+  /** The button that opens the dialog, if the user can run the action. */
+  button(name, label, fixed) {
+    const form = this.find(name);
+    return form && h('button', {
+      class: form.isDanger || form.kind === 'demo' ? 'button danger' : 'button', type: 'button', 'data-key': name,
+      'data-act': 'action', 'data-action': name, 'data-fixed': fixed && JSON.stringify(fixed), 'aria-haspopup': 'dialog',
+      disabled: !this.page.isCurrent }, label ?? form.title);
+  }
+
+  /** The menu item that opens the dialog, if the user can run the action. */
+  item(name, fixed, label) {
+    const form = this.find(name);
+    return form && {
+      label: `${label ?? form.title}…`, isDanger: form.isDanger || form.kind === 'demo',
+      run: this.page.isCurrent ? () => this.open(name, fixed) : null };
+  }
+
+  /** Opens the dialog. Parameters that have a value in `fixed` cannot be edited. */
+  open(name, fixed) {
+    const form = this.find(name);
+    const parameters = form.parameters ?? [];
+    const members = this.page.newest.nodes.map((node) => node.nodeId).sort();
+    this.form = form;
+    this.fixed = Object.fromEntries(parameters.map((parameter) => [parameter.name, fixed[parameter.name]])
+      .filter(([, value]) => value !== null && value !== undefined));
+    byId('action-title').textContent = form.title;
+    byId('action-about').textContent = form.description ?? '';
+    this.confirm.textContent = form.title;
+    this.confirm.className = form.isDanger ? 'button primary danger' : 'button primary';
+    this.confirm.hidden = false;
+    this.fields.replaceChildren(...parameters.map((parameter) => field(parameter, this.fixed, members)));
+    this.dialog.showModal();
+    this.fields.querySelector('select, input')?.focus();
+    this.edited(0);
+  }
+
+  request() {
+    const values = { ...this.fixed };
+    for (const { type, name, value, checked } of this.fields.querySelectorAll('select, input')) {
+      if (type === 'checkbox' || value !== '') {
+        values[name] = type === 'checkbox' ? checked : type === 'number' ? Number(value) : value;
+      }
+    }
+    return this.form.request?.(values) ?? values;
+  }
+
+  say(kind, label, text, ...more) {
+    const outcome = byId('action-outcome');
+    outcome.className = `outcome ${kind}`;
+    show(outcome, h('p', {}, label && h('b', {}, `${label}: `), text), more);
+  }
+
+  /** Withdraws the last preview, and returns the new version. */
+  reset() {
+    clearTimeout(this.timer);
+    this.confirm.disabled = true;
+    this.accept.checked = false;
+    byId('action-risk').hidden = true;
+    this.version += 1;
+    return this.version;
+  }
+
+  edited(delayMs) {
+    const version = this.reset();
+    const invalid = this.fields.querySelector(':invalid');
+    if (invalid) {
+      const name = invalid.labels[0].textContent;
+      this.say('muted', '', invalid.value === '' ? `Fill in “${name}” to preview the effect.` : `“${name}” has the wrong format.`);
+    } else {
+      this.say('muted', '', 'Checking the effect');
+      this.timer = setTimeout(() => this.preview(version), delayMs);
+    }
+  }
+
+  async preview(version) {
+    const answer = await act(this.form.action, this.request(), true).catch((problem) => ({ error: problem.message }));
+    if (version !== this.version) {
       return;
     }
-    const { dialog, title, about, fields, confirm } = this.elements;
-    title.textContent = this.action.title;
-    about.textContent = this.action.description ?? '';
-    confirm.textContent = this.action.title;
-    confirm.hidden = false;
-    fields.replaceChildren(...(this.action.parameters ?? []).map((parameter) => h('p', { class: 'field' },
-      h('label', { for: `parameter-${parameter.name}` }, parameter.title ?? parameter.name),
-      control(parameter, preset[parameter.name] ?? parameter.default ?? '', this.context().members))));
-    if (!dialog.open) {
-      dialog.showModal();
-    }
-    this.try();
-  }
-
-  parameters() {
-    const values = {};
-    for (const field of this.elements.fields.querySelectorAll('select, input')) {
-      const value = field.type === 'checkbox' ? field.checked
-        : field.type === 'number' && field.value !== '' ? Number(field.value) : field.value;
-      if (value !== '') {
-        values[field.name] = value;
-      }
-    }
-    return values;
-  }
-
-  tell(kind, ...content) {
-    this.elements.outcome.className = `outcome ${kind}`;
-    show(this.elements.outcome, ...content);
-  }
-
-  /** Performs a dry run. Responses to earlier dry runs are ignored. */
-  async try() {
-    const { confirm, fields } = this.elements;
-    const number = this.tries += 1;
-    confirm.disabled = true;
-    const missing = [...fields.querySelectorAll(':required')].filter((field) => field.value === '');
-    if (missing.length > 0) {
-      this.tell('', h('p', { class: 'muted' }, 'Fill in the required fields to see the effect.'));
+    const { effect } = answer;
+    if (answer.outcome !== 'DRY_RUN' || effect.refusal) {
+      this.say('bad', 'Not possible', effect?.refusal ?? answer.error ?? answer.text);
       return;
     }
-    this.tell('', h('p', { class: 'muted' }, 'Checking the effect'));
-    try {
-      const answer = await act(this.action.name, this.parameters(), true);
-      if (number === this.tries) {
-        const refusal = answer.effect?.refusal ?? (answer.outcome === 'DRY_RUN' ? null : answer.error ?? answer.text);
-        this.tell(refusal ? 'bad' : '',
-          h('p', {}, h('b', {}, refusal ? 'Would be refused: ' : 'Would do: '), refusal ?? answer.effect?.text ?? answer.text),
-          effectLines(answer.effect), this.elsewhere(answer));
-        confirm.disabled = refusal !== null;
-      }
-    } catch (problem) {
-      if (number === this.tries) {
-        this.tell('bad', h('p', {}, h('b', {}, 'Not possible: '), problem.message));
-      }
-    }
-  }
-
-  /** A link to the leader's console, for leader-only actions. */
-  elsewhere({ leaderId }) {
-    const href = leaderId && webAddress(this.context().consoles?.[leaderId]);
-    return href && h('p', {}, h('a', { class: 'button', href }, `Open the console of ${leaderId}`));
+    this.say('', 'Effect', effect.text, effectTable(effect));
+    const isRisky = effect.toleratesAfter < effect.toleratesBefore;
+    byId('action-risk').hidden = !isRisky;
+    byId('action-risk').lastElementChild.textContent
+      = `I accept that fault tolerance drops from ${effect.toleratesBefore} to ${tolerance(effect.toleratesAfter)}.`;
+    this.confirm.disabled = isRisky;
   }
 
   async run() {
-    const { confirm } = this.elements;
-    const number = this.tries += 1;
-    confirm.disabled = true;
-    this.tell('', h('p', { class: 'muted' }, 'Running'));
-    try {
-      const answer = await act(this.action.name, this.parameters(), false);
-      if (number === this.tries) {
-        const isDone = answer.outcome === 'DONE';
-        this.tell(isDone ? 'ok' : 'bad', h('p', {},
-          h('b', {}, isDone ? 'Done: ' : `${answer.outcome === 'REFUSED' ? 'Refused' : 'Failed'}: `),
-          answer.error ?? answer.text, ` (${duration(answer.durationMs)})`));
-        confirm.hidden = isDone;
-      }
-    } catch (problem) {
-      if (number === this.tries) {
-        this.tell('bad', h('p', {}, h('b', {}, 'Failed: '), problem.message));
-      }
+    const { title, action } = this.form;
+    const request = this.request();
+    const version = this.reset();
+    const controls = [...this.fields.querySelectorAll('select, input')];
+    controls.forEach((one) => { one.disabled = true; });
+    byId('action-close').focus();
+    this.say('muted', '', 'Running. It continues if you close this dialog.');
+    const answer = await act(action, request, false).catch((problem) => ({
+      // Without a response the action may have run.
+      outcome: problem.status >= 400 && problem.status < 500 && problem.status !== 404 ? 'REFUSED' : 'UNKNOWN', error: problem.message }));
+    const isDone = answer.outcome === 'DONE';
+    const label = { DONE: 'Done', REFUSED: 'Refused', UNKNOWN: 'Outcome unknown' }[answer.outcome] ?? 'Failed';
+    const text = answer.error ?? answer.text;
+    if (version === this.version && this.dialog.open) {
+      this.say(isDone ? 'ok' : 'bad', label, text);
+      this.confirm.hidden = isDone;
+      controls.forEach((one) => { one.disabled = isDone; });
+    } else {
+      this.page.notify(isDone ? 'ok' : 'critical', `${title}. ${label}: ${text}`);
     }
-    this.done();
+    this.page.acted();
   }
-}
-
-/** Fetches the retained audit entries. */
-export async function auditEntries() {
-  return (await get('audit')).entries ?? [];
 }

@@ -55,7 +55,7 @@ export async function act(name, parameters, isDryRun) {
   const response = await request(
     `api/v1/actions/${encodeURIComponent(name)}${isDryRun ? '?dryRun=true' : ''}`, {
       method: 'POST',
-      headers: { 'Content-Type': 'application/json', 'X-Raft-Console': '1', Prefer: 'respond-async' },
+      headers: { 'Content-Type': 'application/json', 'X-Raft-Console': '1', Prefer: 'respond-async, wait=1' },
       body: JSON.stringify(parameters),
     });
   try {

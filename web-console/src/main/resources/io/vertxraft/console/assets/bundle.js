@@ -75,6 +75,17 @@ function isOutage(value) {
     && Array.isArray(value.sentences);
 }
 
+function isSeries(value) {
+  return Array.isArray(value?.times) && Array.isArray(value.series) && value.toMs > value.fromMs
+    && value.series.every((series) => Array.isArray(series?.min) && Array.isArray(series.max));
+}
+
+/** The charts' data by range; null for a bundle of an earlier release. */
+function seriesOf(texts) {
+  const ranges = Object.entries(texts.has('series.json') ? parse(texts, 'series.json') : {}).filter(([, data]) => isSeries(data));
+  return ranges.some(([range]) => range === '5m') ? Object.fromEntries(ranges) : null;
+}
+
 function lines(text) {
   const frames = [];
   for (const [line] of (text ?? '').matchAll(/\S[^\n]*/g)) {
@@ -119,5 +130,5 @@ export async function openBundle(file) {
   const events = list(texts, 'events.json', 'events');
   const outages = list(texts, 'outages.json', 'outages');
   const audit = list(texts, 'audit.json', 'entries');
-  return { name: file.name, manifest, frames, events, outages: outages.filter(isOutage), audit };
+  return { name: file.name, manifest, frames, events, outages: outages.filter(isOutage), audit, series: seriesOf(texts) };
 }

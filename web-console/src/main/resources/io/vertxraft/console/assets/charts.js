@@ -1,171 +1,140 @@
-// Small SVG charts of one time range. Each line is a single path, so that an update writes few attributes. A group
-// metric has one line, and a member metric has one per member.
+// The SVG charts of the Metrics tab. A group metric has one line per series, and a node metric has one per node.
 
 import { h, s } from './dom.js';
-import { bytes, count, memberKind, milliseconds, roundTrip } from './format.js';
-import { commitRate } from './history.js';
+import { bytes, count, memberKind, milliseconds, percentage } from './format.js';
+import { pathsOf, runsOf } from './series.js';
+import { axisTime } from './time.js';
+import { floorIndex } from './timeline.js';
 
-export const SPAN_MS = 120000;
-const HEIGHT = 92;
+const HEIGHT = 128;
 const TOP = 8;
-const BOTTOM = 17;
-/** In history mode, this much of the range lies after the selected time. */
-const AFTER_MS = 24000;
-/** Points closer together than this are merged into their maximum. */
-const BUCKET_PX = 2;
+const BOTTOM = 20;
+/** The width of the value axis. */
+export const LEFT = 54;
 
-const CHARTS = [
-  { key: 'rate', title: 'Commits per second', word: count, least: 10, rate: true },
-  { key: 'latency', title: 'Commit p50/p99', word: milliseconds, least: 2, lines: ['p50', 'p99'] },
-  { key: 'bytes', title: 'Bytes in flight', word: bytes, least: 1024, lines: ['inFlightBytes'] },
-  { key: 'proposals', title: 'Proposals in flight', word: count, least: 10, lines: ['proposals'] },
-  { key: 'sync', title: 'Disk sync p99', word: milliseconds, least: 2, member: 'syncMs' },
-  { key: 'apply', title: 'Apply p99', word: milliseconds, least: 2, member: 'applyMs' },
-  { key: 'depth', title: 'Queue depth', word: count, least: 10, member: 'depth' },
-  { key: 'write', title: 'Oldest pending write', word: milliseconds, least: 10, member: 'writeAgeMs' },
-  { key: 'trip', title: 'Round trip', word: roundTrip, least: 2, member: 'roundTripMs' },
-  { key: 'lag', title: 'Lag in entries', word: count, least: 10, member: 'lagEntries' },
-  { key: 'log', title: 'Log size', word: bytes, least: 1024, member: 'logBytes' },
-  { key: 'snapshot', title: 'Snapshot size', word: bytes, least: 1024, member: 'snapshotBytes' },
-];
+const COUNT = { word: count, least: 10 };
+const TIME = { word: milliseconds, least: 2 };
+const SIZE = { word: bytes, least: 1024, isBinary: true };
+const SHARE = { word: percentage, least: 2 };
 
-/** The least "round" number (1, 2, 5 times a power of ten) that is not below the value. */
-function roundUp(value) {
+/** `of` maps series names to labels. A chart draws the maximum of each interval, unless low values are the bad ones. */
+const SECTIONS = {
+  Workload: [
+    { title: 'Writes per second', of: { writesPerSecond: 'Group' }, ...COUNT },
+    { title: 'Commit latency', of: { commitP50Ms: 'p50', commitP99Ms: 'p99' }, ...TIME },
+    { title: 'Proposals in flight', of: { proposalsInFlight: null }, ...COUNT },
+    { title: 'Reads in flight', of: { readsInFlight: null }, ...COUNT },
+  ],
+  Replication: [
+    { title: 'Voters up', of: { votersUp: 'Group' }, ...COUNT, least: 2, isLowBad: true, isEven: true },
+    { title: 'Lag in entries', of: { lagEntries: null }, ...COUNT },
+    { title: 'Round-trip time', of: { roundTripMs: null }, ...TIME },
+    { title: 'Bytes in flight', of: { inFlightBytes: 'Leader' }, ...SIZE },
+  ],
+  Storage: [
+    { title: 'Disk sync p99', of: { syncP99Ms: null }, ...TIME },
+    { title: 'Oldest pending write', of: { oldestWriteAgeMs: null }, ...TIME, least: 10 },
+    { title: 'Log size', of: { logBytes: null }, ...SIZE },
+    { title: 'Snapshot size', of: { snapshotBytes: null }, ...SIZE },
+  ],
+  'State machine and queues': [
+    { title: 'Apply p99', of: { applyP99Ms: null }, ...TIME },
+    { title: 'Apply backlog', of: { applyBacklog: null }, ...COUNT },
+    { title: 'Queue depth', of: { queueDepth: null }, ...COUNT },
+    { title: 'Pauses in 20 s', of: { pausedMs: null }, ...TIME, least: 100 },
+  ],
+  Resources: [
+    { title: 'CPU', of: { cpuPercent: null }, ...SHARE, least: 10 },
+    { title: 'Heap used', of: { heapUsedBytes: null }, ...SIZE },
+    { title: 'Time in GC', of: { gcPercent: null }, ...SHARE },
+    { title: 'Disk free', of: { diskFreeBytes: null }, ...SIZE, isLowBad: true },
+  ],
+};
+
+/** The least round number that is not below the value, and whose half is round too. */
+function scaleOf(spec, value) {
+  if (spec.isBinary || spec.isEven) {
+    return spec.isEven ? 2 * Math.ceil(value / 2) : 2 ** Math.ceil(Math.log2(value));
+  }
   const power = 10 ** Math.floor(Math.log10(value));
-  return [1, 2, 5, 10].map((step) => step * power).find((candidate) => candidate >= value);
+  return [1, 2, 4, 6, 10].map((step) => step * power).find((candidate) => candidate >= value);
 }
 
-/** The time range to draw, which ends now or shortly after the selected time. */
-export function spanOf(nowMs, atMs) {
-  const toMs = atMs === null ? nowMs : Math.min(nowMs, atMs + AFTER_MS);
-  return { fromMs: toMs - SPAN_MS, toMs };
+function linesOf(spec, data, nodeIds) {
+  return Object.entries(spec.of).flatMap(([name, label], i) => data.series.filter((series) => series.name === name)
+    .map((series) => ({
+      label: series.nodeId ?? label,
+      kind: memberKind(series.nodeId ? nodeIds.indexOf(series.nodeId) : i),
+      values: spec.isLowBad ? series.min : series.max,
+    })))
+    .map((line) => ({ ...line, runs: runsOf(data, line.values) }))
+    .filter((line) => line.runs.length > 0)
+    .sort((a, b) => (a.kind < b.kind ? -1 : 1));
 }
 
-function linesOf(spec, points, members, gapMs) {
-  if (spec.rate) {
-    return [{ name: '', kind: 'group', values: commitRate(points, gapMs) }];
+function timeAxis({ fromMs, toMs }, x, width) {
+  const spanMs = toMs - fromMs;
+  const stepMs = [5, 15, 30, 60, 120, 900, 1800, 21600, 43200].map((seconds) => seconds * 1000)
+    .find((step) => (step / spanMs) * (width - LEFT) >= (step < 60000 ? 60 : 42)) ?? spanMs;
+  const ticks = [];
+  // The count is limited because a bundle's times are not trusted.
+  for (let atMs = Math.ceil(fromMs / stepMs) * stepMs; atMs < toMs && ticks.length < 50; atMs += stepMs) {
+    ticks.push({ left: x(atMs), text: axisTime(atMs, stepMs < 60000) });
   }
-  if (spec.lines) {
-    return spec.lines.map((name, i) => ({
-      name, kind: i === 0 ? 'group' : 'group second', values: points.map((point) => point[name]) }));
-  }
-  return members.map((nodeId, i) => ({
-    name: nodeId, kind: memberKind(i),
-    values: points.map((point) => point.members[nodeId]?.[spec.member] ?? null) }));
+  return ticks.filter(({ left, text }) => left < width - 3.2 * text.length);
 }
 
-/** One path through all known values, with gaps. Values in the same bucket are merged into their maximum. */
-function pathOf(points, values, gapMs, x, y) {
-  let path = '';
-  let lastMs = -Infinity;
-  let bucket = null;
-  const flush = () => {
-    if (bucket) {
-      path += `${bucket.isStart ? 'M' : 'L'}${bucket.x.toFixed(1)} ${y(bucket.value).toFixed(1)}`;
-    }
-    bucket = null;
-  };
-  points.forEach((point, i) => {
-    const value = values[i];
-    if (value === null || value === undefined) {
-      return;
-    }
-    const at = x(point.timeMs);
-    const isStart = point.timeMs - lastMs > gapMs;
-    lastMs = point.timeMs;
-    if (!isStart && bucket && at - bucket.x < BUCKET_PX) {
-      bucket.value = Math.max(bucket.value, value);
-    } else {
-      flush();
-      bucket = { x: at, value, isStart };
-    }
-  });
-  flush();
-  return path;
+/** Computes what does not depend on the pointer. */
+export function layout(data, width) {
+  const nodeIds = [...new Set(data.series.map((series) => series.nodeId).filter(Boolean))].sort();
+  const x = (timeMs) => LEFT + Math.max(0, (timeMs - data.fromMs) / (data.toMs - data.fromMs)) * (width - LEFT - 1);
+  const sections = Object.entries(SECTIONS).map(([title, specs]) => ({
+    title,
+    charts: specs.map((spec) => {
+      const lines = linesOf(spec, data, nodeIds);
+      const max = scaleOf(spec, lines.flatMap((line) => line.values).reduce((a, b) => (b > a ? b : a), spec.least));
+      const y = (value) => TOP + (HEIGHT - TOP - BOTTOM) * (1 - value / max);
+      return { spec, max, y, lines: lines.map((line) => ({ ...line, ...pathsOf(line.runs, x, y) })) };
+    }),
+  }));
+  return { data, width, x, sections, ticks: timeAxis(data, x, width) };
 }
 
-/** The newest value that is known within the gap before a time. */
-function valueAt(points, values, timeMs, gapMs) {
-  for (let i = points.length - 1; i >= 0; i -= 1) {
-    if (points[i].timeMs <= timeMs) {
-      const isNear = timeMs - points[i].timeMs <= gapMs;
-      return isNear ? values[i] ?? null : null;
-    }
-  }
-  return null;
+/** The value at a time. The newest interval may still be empty, so the one before it also counts. */
+function valueAt({ times, stepMs }, values, timeMs) {
+  const at = floorIndex(times, timeMs);
+  return values[[at, at - 1].find((i) => Number.isFinite(values[i]) && timeMs - times[i] <= 2.5 * stepMs)];
 }
 
-/** The value for a chart's caption. For a member metric it is the maximum, with the member's name. */
-function current(spec, lines, points, timeMs, gapMs) {
-  const told = lines.map((line) => ({ ...line, value: valueAt(points, line.values, timeMs, gapMs) }))
-    .filter((line) => line.value !== null);
-  if (told.length === 0) {
-    return { source: '', text: '–' };
-  }
-  if (spec.lines?.length === 2) {
-    return { source: '', text: told.map((line) => spec.word(line.value)).join(' / ') };
-  }
-  const most = told.reduce((a, b) => (b.value > a.value ? b : a));
-  return { source: spec.member ? most.name : '', text: spec.word(most.value) };
-}
-
-function marks(context, x) {
-  const line = (timeMs, kind) => s('line', {
-    class: kind, x1: x(timeMs).toFixed(1), x2: x(timeMs).toFixed(1), y1: 0, y2: HEIGHT - BOTTOM });
-  return [
-    context.events.map((event) => line(event.timeMs, 'event-mark')),
-    context.atMs !== null && line(context.atMs, 'moment-mark'),
-    context.hoverMs !== null && line(context.hoverMs, 'hover-mark'),
-  ];
-}
-
-function chart(spec, context) {
-  const { points, members, gapMs, span, width } = context;
-  const lines = linesOf(spec, points, members, gapMs);
-  const greatest = lines.reduce((most, line) =>
-    line.values.reduce((a, b) => (b > a ? b : a), most), spec.least);
-  const max = roundUp(greatest);
-  const x = (timeMs) => ((timeMs - span.fromMs) / (span.toMs - span.fromMs)) * width;
-  const y = (value) => TOP + (HEIGHT - TOP - BOTTOM) * (1 - value / max);
-  const now = current(spec, lines, points, context.toldMs, gapMs);
-  const label = `${spec.title}: ${now.source ? `${now.source} ` : ''}${now.text}; scale up to ${spec.word(max)}`;
-  return h('figure', { class: 'chart', 'data-key': spec.key },
-    h('figcaption', {},
-      h('span', { class: 'muted' }, spec.title),
-      h('strong', {}, now.source && h('small', { class: 'muted' }, now.source, ' '), now.text)),
-    s('svg', {
-      viewBox: `0 0 ${width} ${HEIGHT}`, width, height: HEIGHT, role: 'img', 'aria-label': label },
-    s('line', { class: 'axis', x1: 0, x2: width, y1: HEIGHT - BOTTOM, y2: HEIGHT - BOTTOM }),
-    s('line', { class: 'axis faint', x1: 0, x2: width, y1: TOP, y2: TOP }),
-    s('text', { class: 'tick', x: 0, y: TOP + 11 }, spec.word(max)),
-    marks(context, x),
-    lines.map((line) => s('path', {
-      class: `line ${line.kind}`, d: pathOf(points, line.values, gapMs, x, y) })),
-    s('text', { class: 'tick', x: 0, y: HEIGHT - 3 }, context.fromWord),
-    s('text', { class: 'tick', x: width, y: HEIGHT - 3, 'text-anchor': 'end' }, context.toWord)));
-}
-
-/** The width of a chart in pixels, from the style sheet's grid columns. */
-export function chartWidth(body) {
-  const style = getComputedStyle(body);
-  const columns = style.gridTemplateColumns.split(' ').length;
-  const gaps = parseFloat(style.columnGap) * (columns - 1);
-  return Math.max(120, Math.floor((body.clientWidth - gaps) / columns));
+function chart({ spec, max, y, lines }, { data, width, x, ticks }, marks, timeMs) {
+  return h('figure', { class: 'card chart', 'data-key': spec.title },
+    h('figcaption', {}, spec.title),
+    s('svg', { viewBox: `0 0 ${width} ${HEIGHT}`, height: HEIGHT, role: 'img', 'aria-label': `${spec.title}, 0 to ${spec.word(max)}` },
+      [0, max / 2, max].map((value) => [
+        s('line', { class: value ? 'axis faint' : 'axis', x1: LEFT, x2: width, y1: y(value), y2: y(value) }),
+        s('text', { class: 'tick', x: LEFT - 6, y: y(value) + 4, 'text-anchor': 'end' }, value ? spec.word(value) : 0)]),
+      s('g', {}, ticks.map(({ left, text }) => s('text', { class: 'tick', x: left.toFixed(1), y: HEIGHT - 4, 'text-anchor': 'middle' }, text))),
+      s('g', {}, lines.length === 1 && s('path', { class: 'area', d: lines[0].area }),
+        lines.map((line) => s('path', { class: `line ${line.kind}`, d: line.line }))),
+      s('g', {}, marks.map(([atMs, kind]) => s('line', { class: kind, x1: x(atMs), x2: x(atMs), y1: TOP, y2: HEIGHT - BOTTOM })))),
+    h('ul', { class: 'chart-key' },
+      lines.length === 0 && h('li', {}, 'No data'),
+      lines.map((line) => h('li', { 'data-key': line.label },
+        s('svg', { width: 14, height: 8, viewBox: '0 0 14 8', 'aria-hidden': 'true' },
+          s('path', { class: `line ${line.kind}`, d: 'M0 4H14' })),
+        h('span', {}, line.label), h('b', {}, spec.word(valueAt(data, line.values, timeMs)))))));
 }
 
 /**
  * All charts.
  *
- * @param context points, members (ids), gapMs, span, width, events, atMs, hoverMs, toldMs, fromWord, toWord
+ * @param marks vertical lines, as [time, class]
+ * @param timeMs the time whose values the legends show
  */
-export function charts(context) {
-  return CHARTS.map((spec) => chart(spec, context));
-}
-
-/** The legend of the members' lines. */
-export function chartKey(members) {
-  return h('ul', { class: 'chart-key' }, members.map((nodeId, i) => h('li', { 'data-key': nodeId },
-    s('svg', { width: 26, height: 10, viewBox: '0 0 26 10', 'aria-hidden': 'true' },
-      s('path', { class: `line ${memberKind(i)}`, d: 'M1 5L25 5' })),
-    nodeId)));
+export function charts(laidOut, marks, timeMs) {
+  const { fromMs, toMs } = laidOut.data;
+  const inside = marks.filter(([atMs]) => atMs !== null && atMs >= fromMs && atMs <= toMs);
+  return laidOut.sections.map(({ title, charts: own }) => h('section', { 'aria-label': title },
+    h('h2', {}, title),
+    h('div', { class: 'charts' }, own.map((one) => chart(one, laidOut, inside, timeMs)))));
 }

@@ -30,6 +30,14 @@ function build(element, attributes, children) {
   return element;
 }
 
+/**
+ * An element of index.html.
+ * @returns {any}
+ */
+export function byId(id) {
+  return document.getElementById(id);
+}
+
 /** An HTML element. */
 export function h(tag, attributes, ...children) {
   return build(document.createElement(tag), attributes, children);
@@ -41,13 +49,35 @@ export function s(tag, attributes, ...children) {
 }
 
 /**
+ * A table whose first column names the rows. On a phone each row becomes a card.
+ *
+ * @param columns [title, class] of each column; the title of the class `row-menu` is only for screen readers
+ * @param rows the key, cells and attributes of each row
+ */
+export function table(label, columns, rows, kind = null) {
+  const cell = (content, i) => (i === 0
+    ? h('th', { scope: 'row', class: columns[0][1] }, content)
+    : h('td', { class: columns[i][1], 'data-label': columns[i][0] }, content));
+  return h('div', { class: 'scroll', tabindex: 0, role: 'region', 'aria-label': label },
+    h('table', { class: kind },
+      h('thead', {}, h('tr', {}, columns.map(([title, name]) =>
+        h('th', { scope: 'col', class: name }, name === 'row-menu' ? h('span', { class: 'hidden-text' }, title) : title)))),
+      h('tbody', {}, rows.map((row) => h('tr', { 'data-key': row.key, ...row.attributes }, row.cells.map(cell))))));
+}
+
+/**
  * Makes the children of `parent` equal to `wanted`, keeping elements that stay the same kind, so that
  * focus, selection, scroll position and open details survive.
  */
 export function show(parent, ...wanted) {
   const holder = document.createDocumentFragment();
   holder.append(...wanted.flat(Infinity).filter((child) => child instanceof Node));
+  const focused = document.activeElement;
   morphChildren(parent, holder);
+  // Moving an element, as when a row becomes a problem row, takes the focus from it.
+  if (document.activeElement !== focused && focused instanceof HTMLElement && focused.isConnected) {
+    focused.focus({ preventScroll: true });
+  }
 }
 
 function keyOf(node) {
@@ -71,6 +101,7 @@ function morphChildren(live, wanted) {
     const key = keyOf(next);
     const match = key === null ? cursor : keyed.get(key);
     if (match && isSameKind(match, next)) {
+      keyed.delete(key);
       if (match === cursor) {
         cursor = cursor.nextSibling;
       } else {
@@ -96,8 +127,8 @@ function morph(live, wanted) {
     return;
   }
   for (const { name } of [...live.attributes]) {
-    // Keep the user's choice of open details.
-    if (!wanted.hasAttribute(name) && name !== 'open') {
+    // Keep the user's choice of open details and menus.
+    if (!wanted.hasAttribute(name) && name !== 'open' && name !== 'aria-expanded') {
       live.removeAttribute(name);
     }
   }
@@ -109,7 +140,12 @@ function morph(live, wanted) {
   morphChildren(live, wanted);
 }
 
-/** Returns a configured URL only if it is http or https, which excludes javascript: URLs; otherwise null. */
+/** Returns a URL without its fragment if it is http or https, which excludes javascript: URLs; otherwise null. */
 export function webAddress(address) {
-  return address && ['http:', 'https:'].includes(new URL(address, location.href).protocol) ? address : null;
+  try {
+    const url = new URL(address, location.href);
+    return address && ['http:', 'https:'].includes(url.protocol) ? url.href.split('#')[0] : null;
+  } catch {
+    return null;
+  }
 }

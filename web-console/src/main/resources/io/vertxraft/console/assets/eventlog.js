@@ -1,8 +1,9 @@
 // The event list, newest first, with a filter and search.
 
-import { h, show } from './dom.js';
-import { clock, count, duration } from './format.js';
+import { byId, h, show } from './dom.js';
+import { count, duration } from './format.js';
 import { rove } from './rove.js';
+import { clock, zone } from './time.js';
 
 const SHOWN_MAX = 200;
 
@@ -41,7 +42,7 @@ const ROLES = {
   LEADER: (event) => `${event.nodeId} won the election of term ${event.term}`,
   FOLLOWER: (event) => `${event.nodeId} became a follower in term ${event.term}`,
   CANDIDATE: (event) => `${event.nodeId} requested votes in term ${event.term}`,
-  PRE_CANDIDATE: (event) => `${event.nodeId} started a pre-vote`,
+  PRE_CANDIDATE: (event) => `${event.nodeId} started a pre-vote for term ${event.term + 1}`,
 };
 
 const STAGES = { NODE: 'The queue', LOG: 'The disk', STATE_MACHINE: 'The state machine' };
@@ -89,65 +90,56 @@ export function eventWords(event) {
   return { kind: TYPES[event.type]?.[1] ?? 'note', text: words(event) };
 }
 
-function row(event, canTravel) {
+/** A timestamp, which opens the status at that time if `isLinked`. */
+export function timestamp(timeMs, isLinked) {
+  return isLinked
+    ? h('button', { class: 'link when', type: 'button', 'data-act': 'go', 'data-at': timeMs, title: 'Show the status at that time' }, clock(timeMs))
+    : h('span', { class: 'when' }, clock(timeMs));
+}
+
+export function eventRow(event, isLinked) {
   const [word, kind] = TYPES[event.type] ?? [event.type, 'note'];
-  const date = new Date(event.timeMs);
-  const time = h('time', { datetime: Number.isNaN(date.getTime()) ? null : date.toISOString() }, clock(event.timeMs));
   return h('li', { 'data-key': String(event.sequence) },
-    canTravel(event)
-      ? h('button', {
-        class: 'link when', type: 'button', 'data-act': 'go', 'data-at': event.timeMs, title: 'Show the status at that time' },
-      time)
-      : h('span', { class: 'when' }, time),
+    timestamp(event.timeMs, isLinked),
     h('span', { class: `tag ${kind}` }, word),
-    h('span', { class: 'what' }, words(event),
-      event.cause && h('span', { class: 'cause muted' }, event.cause)));
+    h('span', { class: 'what' }, words(event), event.cause && h('span', { class: 'cause muted' }, event.cause)));
 }
 
 /** Whether an event matches the filter: a category, 'all', or 'main' for everything except 'data'. */
-function isOfKind(event, kind) {
+export function isOfKind(event, kind) {
   const own = TYPES[event.type]?.[2] ?? 'trouble';
   return kind === 'all' || (kind === 'main' ? own !== 'data' : own === kind);
 }
 
 export class EventLog {
-  /** @param elements body, kind, search */
-  constructor(elements) {
-    this.elements = elements;
-    this.events = [];
-    this.seenFrom = null;
-    this.canTravel = () => false;
-    this.mark = rove(elements.body, 'button.when');
-    elements.kind.addEventListener('change', () => this.draw());
-    elements.search.addEventListener('input', () => this.draw());
+  constructor(page) {
+    this.page = page;
+    this.drawn = null;
+    this.mark = rove(byId('events-body'), 'button.when');
+    byId('events').addEventListener('input', () => page.schedule());
   }
 
-  /** Sets the events. An event's time links to the history if frames of that time exist. */
-  tell(events, seenFrom, canTravel) {
+  draw(frame) {
+    const { timeline, travel } = this.page;
+    const kind = byId('events-kind').value;
+    const search = byId('events-search').value.trim().toLowerCase();
+    const events = timeline.eventsUntil(travel.isLive ? Infinity : frame.timeMs);
+    const isLinked = (event) => this.page.isRecorded(event.timeMs);
+    // The list is long and rarely changes.
+    const key = [frame.seenFrom, events.length, events[0]?.sequence, events.filter(isLinked).length, kind, zone(), search].join(' ');
+    if (key === this.drawn) {
+      return;
+    }
+    this.drawn = key;
     // Sort by time, because peers' events arrive later than local ones.
-    Object.assign(this, { events: [...events].sort((a, b) => b.timeMs - a.timeMs), seenFrom, canTravel });
-    this.draw();
-  }
-
-  chosen(events) {
-    const { kind, search } = this.elements;
-    const wanted = search.value.trim().toLowerCase();
-    return events.filter((event) => isOfKind(event, kind.value)
-      && (wanted === '' || `${words(event)} ${event.cause ?? ''}`.toLowerCase().includes(wanted)));
-  }
-
-  draw() {
-    const { body } = this.elements;
-    const { events } = this;
-    const chosen = this.chosen(events);
-    const members = new Set(events.map((event) => event.nodeId));
-    const whose = members.size > 1 ? 'all members' : this.seenFrom;
-    show(body,
+    const chosen = events.filter((event) => isOfKind(event, kind) && `${words(event)} ${event.cause ?? ''}`.toLowerCase().includes(search))
+      .sort((a, b) => b.timeMs - a.timeMs).slice(0, SHOWN_MAX);
+    const whose = new Set(events.map((event) => event.nodeId)).size > 1 ? 'all members' : frame.seenFrom;
+    show(byId('events-body'),
       chosen.length === 0
         ? h('p', { class: 'empty muted' }, events.length === 0
-          ? `No events on ${this.seenFrom} since the console started.` : 'No event matches the filter.')
-        : h('ol', { class: 'events', 'aria-label': 'Events, newest first', tabindex: chosen.some(this.canTravel) ? null : 0 },
-          chosen.slice(0, SHOWN_MAX).map((event) => row(event, this.canTravel))),
+          ? `No events on ${frame.seenFrom} since the console started.` : 'No event matches the filter.')
+        : h('ol', { class: 'events', 'aria-label': 'Events, newest first' }, chosen.map((event) => eventRow(event, isLinked(event)))),
       h('p', { class: 'source muted' }, `${count(chosen.length)} of ${count(events.length)} events of ${whose}.`));
     this.mark();
   }

@@ -73,25 +73,9 @@ export function bytes(value) {
   return `${unit > 0 && scaled < 10 ? scaled.toFixed(1) : Math.round(scaled)} ${BYTE_UNITS[unit]}`;
 }
 
-/** Wall-clock time of day to the millisecond. */
-export function clock(timeMs) {
-  const time = new Date(timeMs);
-  const two = (n) => String(n).padStart(2, '0');
-  const millis = String(time.getMilliseconds()).padStart(3, '0');
-  return `${two(time.getHours())}:${two(time.getMinutes())}:${two(time.getSeconds())}.${millis}`;
-}
-
-/** Time of day to the tenth of a second. */
-export function moment(timeMs) {
-  return clock(timeMs).slice(0, -2);
-}
-
-/** Time of day to the second, with the day unless it is today. */
-export function when(timeMs) {
-  const day = new Date(timeMs);
-  const isToday = day.toDateString() === new Date().toDateString();
-  const date = `${day.getFullYear()}-${String(day.getMonth() + 1).padStart(2, '0')}-${String(day.getDate()).padStart(2, '0')}`;
-  return `${isToday ? '' : `${date} `}${clock(timeMs).slice(0, 8)}`;
+/** "28 %", with one decimal for a small share. */
+export function percentage(value) {
+  return Number.isFinite(value) ? `${value < 1 ? Number(value.toFixed(1)) : Math.round(value)} %` : '–';
 }
 
 /** "1 entry", "3 entries". */
@@ -116,7 +100,7 @@ const SILENT = { kind: 'unknown', letter: '?', word: 'unreachable' };
 
 /** Whether a member responded to the last status request. Otherwise its report is stale. */
 export function isAnswering(member) {
-  return member.fresh && !member.error && member.status !== null;
+  return member.fresh && !member.error && Boolean(member.status);
 }
 
 /** How a member is drawn and named: kind of shape, letter, word. */
@@ -132,19 +116,14 @@ export function reportedRole(member) {
   return STATES[member.status.state] ?? ROLES[member.status.role] ?? STATES.STARTING;
 }
 
-const LEASES = {
-  EXPIRED: 'no lease', NOT_READY: 'lease not ready', DISABLED: 'lease disabled',
-};
+const LEASES = { EXPIRED: 'expired', NOT_READY: 'not ready', DISABLED: 'disabled' };
 
-/** A leader's lease in a few words. */
+/** The state of a leader's lease in a few words. */
 export function leaseWords(lease) {
   if (lease?.state === 'VALID') {
-    return `lease ${duration(Math.floor(lease.remainingMicros / 1000))}`;
+    return `${duration(Math.floor(lease.remainingMicros / 1000))} left`;
   }
-  if (lease?.inUse === false) {
-    return 'lease not in use';
-  }
-  return LEASES[lease?.state] ?? 'lease unknown';
+  return lease?.inUse === false ? 'not in use' : LEASES[lease?.state] ?? 'unknown';
 }
 
 const MEMBER_KINDS = 8;

@@ -3,6 +3,7 @@
 import { h, s } from './dom.js';
 import { ago, duration, isAnswering, leaseWords, roleOf, roundTrip } from './format.js';
 import { nameOf } from './names.js';
+import { isDown, nodeKind } from './nodes.js';
 import { activityWords } from './snapshots.js';
 
 const RADIUS = 25;
@@ -59,21 +60,15 @@ function heardAgeMs(member, other) {
   return contact.heardAgeMs < 0 ? -1 : contact.heardAgeMs + member.ageMs;
 }
 
-/** The time since any member last had contact with this one; -1 if there was none. */
-export function silenceMs(frame, member) {
-  if (Number.isFinite(member.silenceMs)) {
-    return member.silenceMs;
-  }
-  // Bundles of earlier releases lack the field.
-  const ages = frame.members.filter((other) => other !== member).map((other) => heardAgeMs(other, member))
-    .concat(member.status ? member.ageMs : null).filter((ageMs) => ageMs !== null && ageMs >= 0);
-  return ages.length === 0 ? -1 : Math.min(...ages);
+/** A member's row of the node table. */
+export function rowOf(frame, member) {
+  return frame.nodes.find((row) => row.nodeId === member.nodeId) ?? { conditionText: 'Unknown', severity: 'WARNING' };
 }
 
-/** The label of an unreachable member. */
-export function silenceWords(frame, member) {
-  const ms = silenceMs(frame, member);
-  return ms < 0 ? 'never connected' : `unreachable for ${duration(ms)}`;
+/** The classes of a member's shape. */
+function shapeClass(frame, member) {
+  const row = rowOf(frame, member);
+  return `node ${roleOf(member).kind}${isAnswering(member) ? '' : ' stale'}${isDown(row) ? ' down' : ''}`;
 }
 
 /** One direction, as its receiver reports it. */
@@ -114,7 +109,7 @@ function arrow(link, a, b, { size, gone }) {
   const state = gone.has(link.from) || gone.has(link.to) ? 'unknown' : link.state;
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
   const u = { x: (b.x - a.x) / length, y: (b.y - a.y) / length };
-  const side = { x: -u.y * NEXT_TO, y: u.x * NEXT_TO };
+  const side = { x: -u.y * NEXT_TO * size, y: u.x * NEXT_TO * size };
   const off = (RADIUS + 15) * size;
   const from = { x: a.x + u.x * off + side.x, y: a.y + u.y * off + side.y };
   const to = { x: b.x - u.x * off + side.x, y: b.y - u.y * off + side.y };
@@ -180,13 +175,10 @@ const SHAPES = {
 };
 
 /** A member's shape with its letter, also used beside names. */
-export function badge(member, size) {
+export function badge(frame, member, size) {
   const role = roleOf(member);
-  const stale = isAnswering(member) ? '' : ' stale';
-  return s('svg', {
-    class: `badge node ${role.kind}${stale}`, viewBox: '-32 -32 64 64', width: size, height: size,
-    'aria-hidden': 'true' },
-  SHAPES[role.kind](), s('text', { class: 'letter', y: 8 }, role.letter));
+  return s('svg', { class: `badge ${shapeClass(frame, member)}`, viewBox: '-32 -32 64 64', width: size, height: size, 'aria-hidden': 'true' },
+    SHAPES[role.kind](), s('text', { class: 'letter', y: 8 }, role.letter));
 }
 
 /** A member's most important condition, and whether it is a problem. */
@@ -214,7 +206,7 @@ function condition(member) {
   if (status.transferTarget) {
     return [`transfer to ${status.transferTarget}`, true];
   }
-  return status.role === 'LEADER' ? [leaseWords(status.leaderLease), false] : null;
+  return status.role === 'LEADER' && status.leaderLease?.state === 'VALID' ? [`lease: ${leaseWords(status.leaderLease)}`, false] : null;
 }
 
 /** The longest remaining time that each member has reported, which is drawn as a full circle. */
@@ -242,14 +234,27 @@ function timer(member) {
     d: `M0 ${-r}A${r} ${r} 0 ${angle > Math.PI ? 1 : 0} 1 ${end.x.toFixed(1)} ${end.y.toFixed(1)}` });
 }
 
+/** A member's shape as a button that opens its report. */
+function shape(frame, member, at, size, description, arc, ...texts) {
+  const role = roleOf(member);
+  return s('g', {
+    class: shapeClass(frame, member), 'data-key': `node ${member.nodeId}`, role: 'button', tabindex: -1, 'aria-haspopup': 'dialog',
+    'aria-label': description, 'data-act': 'member', 'data-member': member.nodeId,
+    transform: `translate(${at.x.toFixed(1)} ${at.y.toFixed(1)})` },
+  s('title', {}, description),
+  s('g', { transform: size === 1 ? null : `scale(${size})` },
+    s('circle', { class: 'halo', r: RADIUS + 13 }), arc, SHAPES[role.kind](), s('text', { class: 'letter', y: 7 }, role.letter)),
+  texts);
+}
+
 /** Draws a member. Its labels go on the outer side, away from the links. */
 function node(frame, member, at, { width, height, size }) {
   const role = roleOf(member);
   const isHere = isAnswering(member);
   const term = member.status ? `term ${member.status.term}` : '';
-  const isVoter = frame.membership.configurations?.some(({ voters }) => voters.includes(member.nodeId)) ?? true;
-  const word = isVoter || role.kind !== 'follower' ? role.word : 'learner';
-  const second = isHere ? `${word}, ${term}` : silenceWords(frame, member);
+  const row = rowOf(frame, member);
+  const word = row.role === 'LEARNER' ? 'learner' : role.word;
+  const second = isHere ? `${word}, ${term}` : row.conditionText;
   const above = at.y < height / 2 - 1;
   const [third, isTrouble] = condition(member) ?? [null, false];
   const beside = hasRoomBeside(frame.members, width) && Math.abs(at.x - width / 2) > 100 ? Math.sign(at.x - width / 2) : 0;
@@ -260,20 +265,11 @@ function node(frame, member, at, { width, height, size }) {
   const told = isHere
     ? `${member.nodeId}: ${word}, ${term}, for ${duration(member.status.roleSinceMs)}; report ${ago(member.ageMs)}`
     : `${member.nodeId}: ${second}${member.status ? `; its last report, of term ${member.status.term}, is ${duration(member.ageMs)} old` : ''}`;
-  return s('g', {
-    class: `node ${role.kind}${isHere ? '' : ' stale'}`, 'data-key': `node ${member.nodeId}`, role: 'button', tabindex: -1,
-    'aria-haspopup': 'dialog', 'aria-label': `${told}. Opens its own report`, 'data-act': 'member',
-    'data-member': member.nodeId, transform: `translate(${at.x.toFixed(1)} ${at.y.toFixed(1)})` },
-  s('title', {}, told),
-  s('g', { transform: size === 1 ? null : `scale(${size})` },
-    s('circle', { class: 'halo', r: RADIUS + 13 }),
-    timer(member),
-    SHAPES[role.kind](),
-    s('text', { class: 'letter', y: 7 }, role.letter)),
-  words('name', 0, nameOf(member.nodeId) + (member.nodeId === frame.seenFrom ? ' (here)' : '')),
-  // Omit the label of an ordinary follower on narrow screens.
-  (width >= 480 || frame.members.length < MANY || !isHere || role.kind !== 'follower') && words('sub', 1, second),
-  third && words(isTrouble ? 'sub trouble' : 'sub', 2, third));
+  return shape(frame, member, at, size, told, timer(member),
+    words('name', 0, nameOf(member.nodeId) + (member.nodeId === frame.seenFrom ? ' (here)' : '')),
+    // Omit the label of an ordinary follower on narrow screens.
+    (width >= 480 || frame.members.length < MANY || !isHere || role.kind !== 'follower') && words(isDown(row) ? 'sub trouble' : 'sub', 1, second),
+    third && words(isTrouble ? 'sub trouble' : 'sub', 2, third));
 }
 
 /** Dotted lines for the pairs without a drawn link. */
@@ -282,6 +278,44 @@ function mesh(members, spots, pairs) {
   return members.flatMap((a, i) => members.slice(i + 1).map((b, j) =>
     !told.has(`${a.nodeId} ${b.nodeId}`) && s('line', {
       class: 'mesh', x1: spots[i].x, y1: spots[i].y, x2: spots[i + 1 + j].x, y2: spots[i + 1 + j].y })));
+}
+
+export const LEGEND = 'Hexagon L: leader. Circle F: follower or learner. Diamond C or P: candidate or pre-candidate. Square X: failed. '
+  + 'Dashed circle: down or unreachable. Each arrow is one direction of a link, as reported by its receiver; a red one is broken.';
+
+/** The leader's links, and broken ones. Without a leader, those of the serving member. */
+function mainLinks(frame, pairs, gone) {
+  const hub = frame.leaderId ?? frame.seenFrom;
+  return pairs.filter((pair) => pair.some((link) => link.from === hub || (link.state === 'silent' && !gone.has(link.from))));
+}
+
+const linkWords = (pairs) => `Members and their links. ${
+  pairs.flat().map((link) => `${link.from} to ${link.to}: ${link.label}`).join('; ') || 'No link is known.'}`;
+
+/** The small graph of the Overview tab. */
+export function compactGraph(frame, width, height) {
+  const { members } = frame;
+  const size = members.length > 7 || height < 190 ? 0.56 : 0.7;
+  const off = (RADIUS + 9) * size;
+  const gone = new Set(members.filter((member) => !isAnswering(member)).map((member) => member.nodeId));
+  const longest = Math.max(...members.map((member) => nameOf(member.nodeId).length));
+  const rx = Math.max(40, Math.min(width / 2 - off - longest * NAME_CHAR - 6, height * 0.8));
+  const angles = members.map((member, i) => (members.length === 2 ? Math.PI : -Math.PI / 2) + (2 * Math.PI * i) / members.length);
+  const lowest = Math.max(...angles.map(Math.sin));
+  const spots = angles.map((angle) => (members.length < 3
+    ? { x: width / 2 + rx * Math.cos(angle), y: height / 2 }
+    : { x: width / 2 + rx * Math.cos(angle), y: off + ((Math.sin(angle) + 1) / (lowest + 1)) * (height - 2 * off) }));
+  const at = new Map(members.map((member, i) => [member.nodeId, spots[i]]));
+  const pairs = mainLinks(frame, links(frame), gone);
+  return s('svg', { class: 'graph compact', viewBox: `0 0 ${width} ${height}`, width, height, role: 'group', 'aria-label': linkWords(pairs) },
+    mesh(members, spots, pairs),
+    pairs.flat().map((link) => arrow(link, at.get(link.from), at.get(link.to), { size, gone })),
+    members.map((member, i) => {
+      const row = rowOf(frame, member);
+      const side = spots[i].x < width / 2 - 1 ? -1 : 1;
+      return shape(frame, member, spots[i], size, `${member.nodeId}: ${row.conditionText}`, null,
+        s('text', { class: `name ${nodeKind(row)}`, x: side * off, y: 4, 'text-anchor': side < 0 ? 'end' : 'start' }, nameOf(member.nodeId)));
+    }));
 }
 
 /** The graph with a legend. */
@@ -295,24 +329,19 @@ export function graph(frame, width) {
   const gone = new Set(members.filter((member) => !isAnswering(member)).map((member) => member.nodeId));
   const all = links(frame);
   // Among many members only the leader's links are drawn, and what is broken.
-  const pairs = members.length < MANY ? all : all.filter((pair) => pair.some((link) =>
-    link.from === frame.leaderId || link.to === frame.leaderId || (link.state === 'silent' && !gone.has(link.from))));
+  const pairs = members.length < MANY ? all : mainLinks(frame, all, gone);
   const centre = { x: width / 2, y: height / 2 };
   // With many links, label only the broken ones; the others have tooltips. Unreachable members have their own label.
   const isWorded = (link) => !gone.has(link.from) && !gone.has(link.to)
     && (link.state === 'silent' || (width >= 480 && members.length <= 3));
-  const words = all.flat().map((link) => `${link.from} to ${link.to}: ${link.label}`).join('; ');
   return [
     s('svg', {
       class: 'graph', viewBox: `0 0 ${width} ${height}`, width, height, role: 'group',
-      'aria-label': `Members and their links. ${words || 'No link is known.'}` },
+      'aria-label': linkWords(all) },
     mesh(members, spots, pairs),
     pairs.flat().map((link) => arrow(link, at.get(link.from), at.get(link.to), { size, gone })),
     pairs.map((pair) => labels(pair, at.get(pair[0].from), at.get(pair[0].to), width, centre, isWorded)),
     members.map((member, i) => node(frame, member, spots[i], { width, height, size }))),
-    h('p', { class: 'legend muted' },
-      'Hexagon L: leader. Circle F: follower. Diamond C or P: candidate or pre-candidate. Square X: failed. Grey ?: unreachable. '
-      + 'The arc is the remaining lease or election timeout. Each arrow is one direction, as reported by its receiver. '
-      + 'Click a member for its report.'),
+    h('p', { class: 'legend muted' }, `${LEGEND} The arc is the remaining lease or election timeout.`),
   ];
 }

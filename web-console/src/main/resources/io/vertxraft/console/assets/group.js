@@ -1,293 +1,179 @@
-// The page of one group. It receives frames from the stream or a bundle, and draws the selected one.
+// The page of one group. It receives frames from the stream or a bundle, and draws the selected one on the current tab.
 
-import { ActionDialog, actionButtons, auditEntries, auditList, memberActions } from './actions.js';
+import { ActionDialog } from './actions.js';
+import { Admin } from './admin.js';
 import { get } from './api.js';
+import { AppTables } from './apptables.js';
+import { bannerOf, changeStrip, consoleLinks, kindOf, sign, verdictBanner, warningStrips } from './banner.js';
 import { openBundle } from './bundle.js';
-import { chartKey, charts, chartWidth, spanOf } from './charts.js';
-import { show, webAddress } from './dom.js';
+import { byId, h, show, webAddress } from './dom.js';
 import { EventLog } from './eventlog.js';
-import { banner, findings, messageBanner } from './findings.js';
-import { ago, duration, isAnswering, moment } from './format.js';
-import { graph, silenceWords } from './graph.js';
-import { History } from './history.js';
+import { ago, duration } from './format.js';
+import { drawHeader, drawLink, offerZones, tabsOf, viaMenu } from './header.js';
 import { Keys } from './keys.js';
+import { upgraded } from './legacy.js';
 import { LogView } from './logview.js';
 import { memberReport } from './members.js';
-import { membership } from './membership.js';
+import { Menu } from './menu.js';
+import { Metrics } from './metrics.js';
 import { setNames } from './names.js';
+import { nodeMenu } from './nodemenu.js';
 import { Outages } from './outages.js';
+import { Overview } from './overview.js';
 import { Recording } from './recording.js';
-import { rove } from './rove.js';
-import { rulers } from './rulers.js';
-import { delegate, elements, files } from './shell.js';
+import { Replication } from './replication.js';
+import { replaceRoute, route } from './route.js';
+import { Runbook } from './runbook.js';
+import { seriesOfFrames } from './series.js';
+import { delegate, files } from './shell.js';
 import { Stream } from './stream.js';
-import { followers } from './tables.js';
+import { moment, when } from './time.js';
 import { TimeBar } from './timebar.js';
 import { Timeline } from './timeline.js';
 import { Tour, tourActions } from './tour.js';
 import { Travel } from './travel.js';
-import { writePath } from './writepath.js';
+import { StopCheck } from './whatif.js';
 
 /** Without a frame for this long, the page is marked as stale. */
 const CUT_MS = 2500;
-/** The interval of the requests that diagnose a lost connection. */
-const ASK_MS = 3000;
-/** About one pixel of a chart, so redrawing more often would show no change. */
-const CHART_STEP_MS = 400;
-const PILLS = {
-  live: 'Connected', connecting: 'Connecting', paused: 'Paused', lost: 'No connection', bundle: 'Bundle',
-};
-const EMPTY = { actions: [], endpoints: [], memberConsoles: {} };
+/** How often the capabilities are fetched again: to diagnose a lost connection, and to follow changes of access. */
+const DIAGNOSE_MS = 3000;
+const ACCESS_MS = 30000;
+const NOTHING = { actions: [], endpoints: [], tables: [], memberConsoles: {}, access: null, groups: null, history: null };
+
+const button = (act, label) => h('button', { class: 'button', type: 'button', 'data-key': act, 'data-act': act }, label);
 
 export class GroupPage {
   constructor() {
-    this.at = elements();
-    this.timeline = new Timeline();
-    this.history = new History();
-    this.recording = new Recording(this.timeline, this.history);
-    this.travel = new Travel(this.timeline, (timeMs) => this.recording.frameAt(timeMs), () => this.schedule());
-    this.bar = new TimeBar(this.travel, this.at.time);
-    this.tour = new Tour(this.at.tour, this.travel, (section) => this.highlight(section));
-    this.dialog = new ActionDialog(this.at.action, () => ({
-      actions: this.capabilities.actions, members: this.newest?.members.map((member) => member.nodeId) ?? [],
-      consoles: this.capabilities.memberConsoles,
-    }), () => this.readAudit());
-    this.logView = new LogView(this.at.log);
-    this.eventLog = new EventLog(this.at.events);
-    this.outages = new Outages(this.at.outages, () => ({
-      members: this.frame.members.map((member) => member.nodeId), canTravel: (event) => this.canTravel(event) }));
-    this.markMembers = rove(this.at.page.graph, '.node');
-    this.markSeats = rove(this.at.page.membership, '.seat');
-    this.outagesKey = null;
-    this.outagesDrawn = null;
-    this.capabilities = EMPTY;
+    this.capabilities = NOTHING;
     this.newest = null;
+    this.receivedAt = 0;
+    this.epoch = null;
     this.bundle = null;
     this.stream = null;
     this.linkState = 'connecting';
-    this.reason = null;
-    this.down = new Set();
-    this.openMember = null;
-    this.hoverMs = null;
-    this.audit = [];
+    /** Why the member does not respond, or null. */
+    this.failure = null;
     this.askedAt = 0;
+    this.openMember = null;
+    this.tabId = null;
+    this.announced = null;
     this.isScheduled = false;
-    this.join();
-  }
-
-  get isOffline() {
-    return this.bundle !== null;
+    this.isHidden = false;
+    this.timeline = new Timeline();
+    this.recording = new Recording(this.timeline);
+    this.travel = new Travel(this.timeline, (timeMs) => this.recording.frameAt(timeMs), () => this.schedule());
+    this.bar = new TimeBar(this.travel);
+    this.tour = new Tour(byId('tour'), this.travel, (section) => this.highlight(section));
+    this.menu = new Menu();
+    this.actions = new ActionDialog(this);
+    this.stopCheck = new StopCheck(this);
+    this.outages = new Outages(this);
+    this.views = {
+      overview: new Overview(this), metrics: new Metrics(this), replication: new Replication(), incidents: this.outages,
+      events: new EventLog(this), log: new LogView(this), admin: new Admin(this), runbook: new Runbook(), tables: new AppTables(this),
+    };
+    this.keys = new Keys(this.shortcuts());
+    delegate(this.handlers());
+    files(byId('file'), (file) => this.openFile(file));
+    offerZones(() => this.schedule());
+    addEventListener('hashchange', () => this.schedule());
+    addEventListener('resize', () => this.schedule());
+    setInterval(() => this.tick(), 500);
   }
 
   /** The frame to draw: the selected one, or the newest. */
   get frame() {
-    return this.travel.isLive ? this.newest : this.travel.frame ?? this.newest;
+    return this.newest && (this.travel.frame ?? this.newest);
   }
 
-  join() {
-    const { page, keys, member } = this.at;
-    delegate({
-      live: () => this.travel.live(),
-      back: () => this.travel.step(-1),
-      on: () => this.travel.step(1),
-      trouble: () => this.travel.trouble(),
-      go: (source) => this.travel.go(this.timeline.floorAfter(Number(source.dataset.at))),
-      outage: (source) => { this.outages.choose(source.dataset.outage); this.schedule(); },
-      member: (source) => this.openReport(source.dataset.member),
-      seat: (source) => this.tick(source.dataset.member),
-      'seats-back': () => this.tick(null),
-      action: ({ dataset }) => this.dialog.open(
-        dataset.action, dataset.parameter ? { [dataset.parameter]: dataset.member } : {}),
+  get isCut() {
+    return !this.bundle && this.linkState !== 'live' && this.newest !== null && performance.now() - this.receivedAt > CUT_MS;
+  }
+
+  /** Whether the page shows the present, so that the user can act on it. */
+  get isCurrent() {
+    return !this.bundle && this.travel.isLive && !this.isCut;
+  }
+
+  handlers() {
+    const { travel, views, menu } = this;
+    return {
+      skip: () => byId('main').focus(),
+      live: () => travel.live(),
+      back: () => travel.step(-1),
+      on: () => travel.step(1),
+      trouble: () => travel.trouble(),
+      go: ({ dataset }) => travel.goAfter(Number(dataset.at)),
+      member: ({ dataset }) => this.openReport(dataset.member),
+      via: (source) => menu.toggle(source, viaMenu(this)),
+      'node-menu': (source) => menu.toggle(source, nodeMenu(this, this.frame.nodes.find((node) => node.nodeId === source.dataset.member))),
+      'row-menu': (source) => {
+        const { actions, values } = JSON.parse(source.dataset.row);
+        menu.toggle(source, actions.map((name) => this.actions.item(name, values) ?? { label: `${name} (not permitted)` }));
+      },
+      'table-turn': ({ dataset }) => views.tables.named(dataset.table).turn(dataset.to === 'Next'),
+      'assume-down': ({ dataset }) => views.admin.whatIf.toggle(dataset.member),
+      action: ({ dataset }) => this.actions.open(dataset.action, JSON.parse(dataset.fixed ?? '{}')),
+      dismiss: () => show(byId('notice')),
       help: () => this.keys.help(),
-      open: () => page.file.click(),
+      open: () => byId('file').click(),
+      reload: () => location.reload(),
       'close-bundle': () => location.replace(location.pathname + location.search),
       close: (source) => source.closest('dialog').close(),
       tour: () => this.tour.start(tourActions(this.capabilities.actions)),
       'tour-run': () => this.tour.run(),
       'tour-next': () => this.tour.next(),
       'tour-end': () => this.tour.end(),
-    });
-    this.keys = new Keys(keys, {
-      ArrowLeft: () => this.travel.step(-1),
-      ArrowRight: () => this.travel.step(1),
-      'Shift+ArrowLeft': () => this.travel.stepEvent(-1),
-      'Shift+ArrowRight': () => this.travel.stepEvent(1),
-      Home: () => this.travel.first(),
-      End: () => this.travel.live(),
-      l: () => this.travel.live(),
-      t: () => this.travel.trouble(),
+    };
+  }
+
+  shortcuts() {
+    const { travel } = this;
+    return {
+      ArrowLeft: () => travel.step(-1),
+      ArrowRight: () => travel.step(1),
+      'Shift+ArrowLeft': () => travel.stepEvent(-1),
+      'Shift+ArrowRight': () => travel.stepEvent(1),
+      Home: () => travel.first(),
+      End: () => travel.live(),
+      l: () => travel.live(),
+      t: () => travel.trouble(),
       m: () => this.frame && this.openReport(this.frame.leaderId ?? this.frame.seenFrom),
-      s: () => !page.save.hidden && page.save.click(),
-      o: () => page.file.click(),
-      section: (number) => this.goTo(number),
-    });
-    files(page.file, (file) => this.openFile(file));
-    member.dialog.addEventListener('close', () => { this.openMember = null; });
-    page.charts.addEventListener('pointermove', (event) => this.hover(event));
-    page.charts.addEventListener('pointerleave', () => this.hover(null));
-    page.charts.addEventListener('click', () => this.hoverMs !== null && this.travel.go(this.hoverMs));
-    new ResizeObserver(() => this.schedule()).observe(document.body);
-    setInterval(() => this.tellAge(), 500);
-    this.logView.draw();
+      s: () => this.capabilities.endpoints.includes('diagnostics.zip') && h('a', { href: 'api/v1/diagnostics.zip', download: true }).click(),
+      o: () => byId('file').click(),
+      tab: (number) => {
+        const link = byId('tabs').children[number - 1];
+        link?.focus();
+        link?.click();
+      },
+    };
   }
 
   /** Starts the page with the console's capabilities. */
   start(capabilities) {
-    this.capabilities = { ...EMPTY, ...capabilities };
-    const { page } = this.at;
-    const { actions, endpoints, groups } = this.capabilities;
-    page.actions.hidden = actions.length === 0;
-    show(page.actionsBody, actionButtons(actions));
-    page.audit.hidden = !endpoints.includes('audit');
-    page.log.hidden = !endpoints.includes('log');
-    page.save.hidden = !endpoints.includes('diagnostics.zip');
-    page.tourOffer.hidden = tourActions(actions) === null;
-    page.groupsLink.hidden = !groups?.href;
-    page.groupsLink.setAttribute('href', webAddress(groups?.href) ?? '');
+    this.capabilities = { ...NOTHING, ...capabilities };
+    this.askedAt = performance.now();
     // Set this before reading the URL, which may name a frame that only the server has.
-    this.recording.hasServer = endpoints.includes('history');
+    this.recording.hasServer = true;
     this.travel.start();
     this.stream = new Stream('api/v1/stream', (...frame) => this.received(...frame), (state) => this.linked(state));
     this.stream.start();
-    this.readAudit();
   }
 
   /** Shows why the member has not responded yet. */
-  unreachable(reason) {
-    this.reason = reason;
-    if (!this.isOffline) {
+  unreachable(failure) {
+    this.failure = failure;
+    if (!this.bundle) {
       this.linked('lost');
     }
   }
 
+  /** Leaves the page to the group list. */
   hide() {
     this.isHidden = true;
     document.body.classList.remove('waiting');
-    this.at.sections.forEach((section) => { section.hidden = true; });
-  }
-
-  received(frame, isSnapshot, epoch) {
-    if (this.isOffline) {
-      return;
-    }
-    if (isSnapshot && this.epoch !== epoch) {
-      this.timeline.forgetEvents();
-      this.epoch = epoch;
-    }
-    const isAuditNews = (frame.auditNewest ?? 0) !== (this.newest?.auditNewest ?? 0);
-    this.newest = frame;
-    this.receivedAt = performance.now();
-    this.reason = null;
-    this.recording.add(frame);
-    if (isSnapshot && this.capabilities.endpoints.includes('history')) {
-      this.recording.load(this.capabilities.history?.ms || this.timeline.keepMs)
-        .then(() => this.redrawCharts(), () => { /* The live frames are still available. */ });
-    }
-    if (isAuditNews) {
-      this.readAudit();
-    }
-    this.tour.saw(frame);
-    if (this.capabilities.endpoints.includes('outages')) {
-      this.outages.follow(frame.outage, (frame.events ?? []).length > 0).then(() => {
-        this.timeline.outages = this.outages.outages;
-        this.schedule();
-      });
-    }
-    this.schedule();
-  }
-
-  /** Whether the history covers that time. */
-  canTravel({ timeMs }) {
-    const { firstMs, lastMs } = this.timeline;
-    return firstMs !== null && timeMs >= firstMs && timeMs <= lastMs;
-  }
-
-  async readAudit() {
-    if (this.capabilities.endpoints.includes('audit')) {
-      try {
-        this.audit = await auditEntries();
-        this.schedule();
-      } catch {
-        // Keep the old list. The connection indicator shows the failure.
-      }
-    }
-  }
-
-  async openFile(file) {
-    const { page } = this.at;
-    try {
-      const bundle = await openBundle(file);
-      this.stream?.stop();
-      this.bundle = bundle;
-      this.capabilities = EMPTY;
-      this.recording.open(bundle);
-      this.outages.replace(bundle.outages);
-      this.timeline.outages = bundle.outages;
-      this.newest = bundle.frames.at(-1);
-      this.audit = bundle.audit;
-      page.actions.hidden = true;
-      page.tourOffer.hidden = true;
-      page.save.hidden = true;
-      page.log.hidden = true;
-      page.audit.hidden = bundle.audit.length === 0;
-      page.problem.textContent = '';
-      document.body.classList.add('offline');
-      this.tour.end();
-      this.linked('bundle');
-      this.travel.go(this.timeline.lastMs);
-    } catch (problem) {
-      page.problem.textContent = `${file.name} cannot be opened: ${problem.message}`;
-    }
-  }
-
-  tick(nodeId) {
-    if (nodeId === null) {
-      this.down.clear();
-    } else if (!this.down.delete(nodeId)) {
-      this.down.add(nodeId);
-    }
-    this.schedule();
-  }
-
-  openReport(nodeId) {
-    this.openMember = nodeId;
-    this.schedule();
-    if (!this.at.member.dialog.open) {
-      this.draw();
-      this.at.member.dialog.showModal();
-    }
-  }
-
-  goTo(number) {
-    const shown = this.at.sections.filter((section) => !section.hidden && section.querySelector('h2'));
-    const section = shown[number - 1];
-    section?.scrollIntoView({ block: 'start' });
-    section?.querySelector('h2')?.focus({ preventScroll: true });
-  }
-
-  highlight(name) {
-    document.querySelectorAll('.spoken-of').forEach((section) => section.classList.remove('spoken-of'));
-    if (name !== null) {
-      const section = document.getElementById(name);
-      section.classList.add('spoken-of');
-      section.scrollIntoView({ block: 'nearest' });
-    }
-  }
-
-  hover(event) {
-    const drawing = event?.target.closest?.('svg');
-    if (!drawing || !this.frame) {
-      this.hoverMs = null;
-    } else {
-      const box = drawing.getBoundingClientRect();
-      const { fromMs, toMs } = this.span();
-      this.hoverMs = fromMs + ((event.clientX - box.left) / box.width) * (toMs - fromMs);
-    }
-    this.schedule();
-  }
-
-  span() {
-    return spanOf(this.timeline.lastMs ?? this.frame.timeMs, this.travel.atMs);
+    byId('banner').hidden = true;
   }
 
   linked(state) {
@@ -295,34 +181,126 @@ export class GroupPage {
     this.schedule();
   }
 
-  get isCut() {
-    return !this.isOffline && this.linkState !== 'live' && this.newest !== null
-      && performance.now() - this.receivedAt > CUT_MS;
+  received(sent, isSnapshot, epoch) {
+    if (this.bundle) {
+      return;
+    }
+    if (isSnapshot && this.epoch !== epoch) {
+      this.timeline.forgetEvents();
+      this.epoch = epoch;
+    }
+    const frame = upgraded(sent);
+    Object.assign(this, { newest: frame, receivedAt: performance.now(), failure: null });
+    this.recording.add(frame);
+    if (isSnapshot) {
+      this.recording.load(this.capabilities.history?.ms || this.timeline.keepMs)
+        .then(() => this.schedule(), () => { /* The live frames are still available. */ });
+    }
+    this.tour.saw(frame);
+    this.outages.follow(frame);
+    this.schedule();
   }
 
-  /** Updates the age of a stale page. */
-  tellAge() {
-    if (this.linkState !== 'live' && !this.isOffline) {
+  tick() {
+    if (this.stream === null || this.bundle || document.hidden) {
+      return;
+    }
+    if (this.linkState !== 'live') {
       this.schedule();
     }
-    if (this.isCut && performance.now() - this.askedAt > ASK_MS) {
-      this.askWhy();
+    if (performance.now() - this.askedAt > (this.linkState === 'live' ? ACCESS_MS : DIAGNOSE_MS)) {
+      this.askCapabilities();
     }
   }
 
   /** EventSource does not expose the cause of a failure, but an ordinary request does. */
-  async askWhy() {
+  async askCapabilities() {
     this.askedAt = performance.now();
     try {
-      await get('capabilities');
-      this.reason = null;
+      const capabilities = await get('capabilities');
+      this.capabilities = this.bundle ? NOTHING : { ...NOTHING, ...capabilities };
+      this.failure = null;
     } catch (problem) {
-      this.reason = problem.message;
+      this.failure = problem;
+      if (problem.status === 401 && !this.bundle) {
+        // Further requests would make the browser ask for credentials again and again.
+        this.stream?.stop();
+        Object.assign(this, { stream: null, linkState: 'lost', receivedAt: -Infinity });
+      }
+    }
+    this.schedule();
+  }
+
+  async openFile(file) {
+    try {
+      const saved = await openBundle(file);
+      const frames = saved.frames.map(upgraded);
+      const bundle = { ...saved, frames, series: saved.series ?? { '5m': seriesOfFrames(frames) } };
+      this.stream?.stop();
+      Object.assign(this, { bundle, capabilities: NOTHING, newest: bundle.frames.at(-1) });
+      this.recording.open(bundle);
+      this.outages.replace(bundle.outages);
+      show(byId('notice'));
+      this.tour.end();
+      this.linked('bundle');
+      replaceRoute({ tab: 'overview' });
+      this.travel.go(this.timeline.lastMs);
+    } catch (problem) {
+      this.notify('critical', `${file.name} cannot be opened: ${problem instanceof TypeError ? 'its content is malformed' : problem.message}`);
+    }
+  }
+
+  /** Shows a message until the user dismisses it. */
+  notify(kind, text) {
+    show(byId('notice'), h('p', { class: `strip ${kind}` }, sign(kind, 18), h('span', {}, text), button('dismiss', 'Dismiss')));
+  }
+
+  /** Refreshes what an action may have changed. */
+  acted() {
+    this.views.admin.expire();
+    this.views.tables.expire();
+    this.schedule();
+  }
+
+  /** Whether the time bar covers a time. */
+  isRecorded(timeMs) {
+    const { firstMs, lastMs } = this.timeline;
+    return firstMs !== null && timeMs >= firstMs && timeMs <= lastMs;
+  }
+
+  /** The URL of a member's console, or null. Addresses in a bundle are not offered, because its origin is unknown. */
+  consoleOf(nodeId) {
+    const advertised = this.newest?.nodes.find((node) => node.nodeId === nodeId)?.consoleUrl;
+    const { memberConsoles } = this.capabilities;
+    return this.bundle ? null : webAddress(advertised ?? (Object.hasOwn(memberConsoles, nodeId) ? memberConsoles[nodeId] : null));
+  }
+
+  otherConsoles() {
+    return this.newest.nodes.map(({ nodeId }) => ({ nodeId, url: this.consoleOf(nodeId) }))
+      .filter(({ nodeId, url }) => url && nodeId !== this.newest.seenFrom);
+  }
+
+  openReport(nodeId) {
+    this.openMember = nodeId;
+    this.drawReport();
+    if (!byId('member').open) {
+      byId('member').showModal();
+    }
+  }
+
+  /** Marks the section that the tour describes, and opens its tab. */
+  highlight(id) {
+    document.querySelectorAll('[data-toured]').forEach((section) => section.removeAttribute('data-toured'));
+    if (id !== null) {
+      replaceRoute({ tab: byId(id).closest('main > .view')?.id.replace('view-', '') ?? 'overview' });
+      this.draw();
+      byId(id).setAttribute('data-toured', '');
+      byId(id).scrollIntoView({ block: 'nearest' });
     }
   }
 
   schedule() {
-    if (!this.isScheduled && !this.isHidden) {
+    if (!this.isScheduled) {
       this.isScheduled = true;
       requestAnimationFrame(() => {
         this.isScheduled = false;
@@ -333,156 +311,100 @@ export class GroupPage {
     }
   }
 
-  drawHead(frame) {
-    const { page } = this.at;
-    const state = this.isCut ? 'lost' : this.linkState;
-    page.link.className = `pill ${state}`;
-    page.link.textContent = PILLS[state];
-    document.body.classList.toggle('cut', this.isCut);
-    document.body.classList.toggle('past', !this.travel.isLive && !this.isOffline);
-    document.body.classList.toggle('waiting', frame === null);
-    if (frame === null) {
-      return;
-    }
-    const report = frame.members.find((member) => member.status)?.status;
-    const group = report ? `${report.clusterId} / ${report.groupId}` : 'group not known yet';
-    page.group.textContent = group;
-    document.title = `${frame.leaderId ?? 'no leader'} · ${group} · Raft console`;
-  }
-
-  /** The source and time of the view. */
+  /** The source and time of a frame that is not live. */
   meta(frame) {
-    const { travel } = this;
-    if (this.isOffline) {
+    if (this.bundle) {
       const { manifest, name } = this.bundle;
       const reason = manifest.reason ? `, ${manifest.reason}` : '';
-      return `${name}: seen from ${frame.seenFrom} at ${moment(frame.timeMs)}; saved ${moment(manifest.createdAtMs)}${reason}`;
+      return `${name}: seen from ${frame.seenFrom} at ${moment(frame.timeMs)}; saved ${when(manifest.createdAtMs)}${reason}`;
     }
-    if (!travel.isLive) {
-      const behindMs = Math.max(0, (this.timeline.lastMs ?? frame.timeMs) - frame.timeMs);
-      const problem = travel.problem ? ` · ${travel.problem}` : '';
-      return `Status at ${moment(frame.timeMs)}, ${ago(behindMs)}, seen from ${frame.seenFrom}${problem}`;
-    }
-    const silent = frame.members.filter((member) => !isAnswering(member));
-    return [`Seen from ${frame.seenFrom}`, ...silent.map((member) => `${member.nodeId} ${silenceWords(frame, member)}`)].join('; ');
+    const { isLive, problem } = this.travel;
+    const behindMs = Math.max(0, this.newest.timeMs - frame.timeMs);
+    return isLive ? null : `Status at ${moment(frame.timeMs)}, ${ago(behindMs)}, seen from ${frame.seenFrom}${problem ? `; ${problem}` : ''}`;
   }
 
-  drawBanner(frame) {
-    const { banner: place, announce } = this.at.page;
-    const health = frame === null || this.isCut ? 'lost' : frame.health.toLowerCase();
-    place.className = `banner ${health}${place.classList.contains('spoken-of') ? ' spoken-of' : ''}`;
-    if (this.isCut) {
-      const seconds = duration(performance.now() - this.receivedAt);
-      show(place, messageBanner(`No connection to ${this.newest.seenFrom} for ${seconds}`,
-        `Showing the status at ${moment(this.newest.timeMs)}${this.reason ? ` · ${this.reason}` : ''} · reconnecting`));
-    } else if (frame === null) {
-      show(place, this.linkState === 'lost'
-        ? messageBanner('No response from the member', `${this.reason ?? 'not reachable'} · reconnecting`)
-        : messageBanner('Waiting for the first report', 'The member is collecting the status of its peers'));
-    } else {
-      show(place, banner(frame, this.meta(frame), this.travel.isLive || this.isOffline ? this.outages.outages[0] : null));
+  /** A banner about the page itself, as [title, headline, lines, buttons]; null if there is a frame to judge by. */
+  ownBanner(frame) {
+    const { travel, failure, newest } = this;
+    const why = failure && h('p', { class: 'next' }, `Reason: ${failure.message}.`);
+    if (failure?.status === 401 && !this.bundle) {
+      return ['Signed out', 'Your credentials are not accepted any more. Reload the page to sign in.', null, button('reload', 'Reload')];
     }
-    // Screen readers hear a change of state, not each new age in the headline.
-    const key = frame === null ? health : `${health} ${frame.leaderId} ${this.travel.isLive}`;
+    if (frame === null) {
+      return this.linkState === 'lost' || failure
+        ? ['Disconnected', 'The member does not respond. Reconnecting.', why, button('open', 'Open bundle')]
+        : ['Connecting', 'Waiting for the first report.', null, null];
+    }
+    if (travel.isMissing) {
+      return ['No longer recorded', `The status at ${when(travel.atMs)} is not in the history of ${newest.seenFrom}.`,
+        travel.outageId && h('p', { class: 'next' }, 'The report of the incident at that time is below.'), button('live', 'Show the latest')];
+    }
+    return this.isCut && travel.isLive ? [
+      'Disconnected',
+      [h('b', {}, `No connection to ${newest.seenFrom} for ${duration(performance.now() - this.receivedAt)}.`),
+        ` The page shows the status at ${when(newest.timeMs)}. Reconnecting.`],
+      [why, consoleLinks(this.otherConsoles())], null] : null;
+  }
+
+  drawStrips(frame) {
+    const own = this.ownBanner(frame);
+    const place = byId('banner');
+    place.className = `banner ${own ? 'lost' : kindOf(frame.banner.severity)}`;
+    show(place, own ? bannerOf('lost', own[0], own[1], own[2], own[3])
+      : verdictBanner(frame, this.meta(frame), this.otherConsoles(), this.bundle && button('close-bundle', 'Close bundle')));
+    // Screen readers announce a change of state, not each new age in the text.
+    const key = own?.[0] ?? `${frame.banner.state} ${frame.leaderId} ${this.travel.isLive}`;
     if (key !== this.announced) {
       this.announced = key;
-      announce.textContent = frame === null || this.isCut
-        ? place.textContent : `${this.travel.isLive ? '' : 'History: '}${frame.banner.headline}`;
+      byId('announce').textContent = own?.[0] ?? `${this.travel.isLive ? '' : 'History: '}${frame.banner.title}. ${frame.banner.cause}`;
     }
+    const change = !own && frame.change;
+    byId('change').hidden = !change;
+    show(byId('change'), change && changeStrip(change, this.actions.button('cancel-members', 'Cancel')));
+    show(byId('warnings'), warningStrips(this.capabilities.access?.warnings ?? [], this.newest?.warnings ?? []));
+    byId('tour-offer').hidden = route().tab !== 'overview' || tourActions(this.capabilities.actions) === null;
   }
 
-  drawCharts(frame) {
-    const { charts: body, chartKey: key, chartsTitle } = this.at.page;
-    const members = frame.members.map((member) => member.nodeId);
-    const span = this.span();
-    const { atMs } = this.travel;
-    const step = Math.floor(span.toMs / CHART_STEP_MS);
-    const drawn = [step, atMs, this.hoverMs, this.history.points.length > 1, body.clientWidth, ...members].join(' ');
-    if (drawn === this.chartsDrawn) {
-      return;
-    }
-    this.chartsDrawn = drawn;
-    const points = this.history.between(span.fromMs - this.history.gapMs, span.toMs);
-    if (!this.travel.isLive && (points.length === 0 || points[0].timeMs > span.fromMs + this.history.gapMs)) {
-      this.recording.fill(span.fromMs, span.toMs).then(() => this.redrawCharts(), () => { /* Shown as a gap. */ });
-    }
-    const told = this.hoverMs ?? atMs;
-    const isNow = atMs === null;
-    chartsTitle.textContent = told === null ? 'Last two minutes' : `Two minutes around ${moment(told)}`;
-    show(key, chartKey(members));
-    show(body, charts({
-      points, members, span, atMs, gapMs: this.history.gapMs, hoverMs: this.hoverMs, toldMs: told ?? span.toMs,
-      width: chartWidth(body),
-      events: this.timeline.events.filter((event) =>
-        event.type === 'LEADER_CHANGED' && event.timeMs >= span.fromMs && event.timeMs <= span.toMs),
-      fromWord: isNow ? '2 min ago' : moment(span.fromMs).slice(0, -2),
-      toWord: isNow ? 'now' : moment(span.toMs).slice(0, -2),
-    }));
+  drawReport() {
+    byId('member-title').textContent = this.openMember;
+    show(byId('member-body'), memberReport(this.frame, this.openMember, this.consoleOf(this.openMember)));
   }
 
-  redrawCharts() {
-    this.chartsDrawn = null;
-    this.schedule();
-  }
-
-  drawMember(frame) {
-    const { title, body } = this.at.member;
-    if (this.openMember !== null) {
-      title.textContent = this.openMember;
-      const canAct = this.travel.isLive && !this.isOffline;
-      show(body, memberReport(frame, this.openMember, this.capabilities.memberConsoles?.[this.openMember],
-        canAct && memberActions(this.capabilities.actions, this.openMember)));
+  drawTab(frame, tab) {
+    const name = tab.tables ? 'tables' : tab.id;
+    for (const other of Object.keys(this.views)) {
+      byId(`view-${other}`).hidden = other !== name || (this.travel.isMissing && name !== 'incidents');
+    }
+    if (tab.id !== this.tabId) {
+      this.tabId = tab.id;
+      this.menu.close();
+      this.views[name].enter?.();
+      // Not scrollIntoView, which would also move the starting point of the Tab key.
+      byId('tabs').scrollLeft = (byId('tabs').querySelector('[aria-current]')?.offsetLeft ?? 0) - byId('tabs').clientWidth / 2;
+    }
+    if (!byId(`view-${name}`).hidden) {
+      this.views[name].draw(frame, tab);
     }
   }
 
   draw() {
-    const { page } = this.at;
-    const { frame } = this;
+    const { frame, travel } = this;
+    const tabs = tabsOf(this.capabilities);
+    const wanted = route().tab;
+    const tab = [...tabs, { id: 'runbook', tables: null }].find(({ id }) => id === wanted) ?? tabs[0];
     setNames(frame?.members ?? []);
-    this.drawHead(frame);
-    this.drawBanner(frame);
+    const classes = { waiting: frame === null, cut: this.isCut, past: !travel.isLive, offline: this.bundle !== null };
+    Object.entries(classes).forEach(([name, isOn]) => document.body.classList.toggle(name, isOn));
+    drawLink(this.isCut ? 'lost' : this.linkState);
+    drawHeader(this, tabs, tab.id);
+    this.drawStrips(frame);
     this.bar.draw();
-    if (frame === null) {
-      return;
-    }
-    show(page.graph, graph(frame, Math.max(280, page.graph.clientWidth)));
-    show(page.findings, findings(frame));
-    show(page.membership, membership(frame, this.down));
-    this.markMembers();
-    this.markSeats();
-    show(page.writes, writePath(frame));
-    this.drawOutages();
-    this.drawCharts(frame);
-    show(page.followers, followers(frame));
-    show(page.rulers, rulers(frame));
-    this.drawEvents(frame);
-    this.drawMember(frame);
-  }
-
-  drawOutages() {
-    const { outages } = this;
-    const known = this.capabilities.endpoints.includes('outages') || outages.outages.length > 0;
-    const seen = (outages.shown?.sentences ?? []).filter(({ atMs }) => this.canTravel({ timeMs: atMs })).length;
-    const key = [known, outages.shown?.id, seen,
-      this.at.outages.report.clientWidth].join(' ');
-    if (known && (key !== this.outagesKey || outages.outages !== this.outagesDrawn)) {
-      Object.assign(this, { outagesKey: key, outagesDrawn: outages.outages });
-      outages.draw();
-    }
-  }
-
-  /** Long lists that rarely change are drawn only then. */
-  drawEvents(frame) {
-    const events = this.timeline.eventsUntil(this.travel.isLive ? Infinity : frame.timeMs);
-    const canTravel = (event) => this.canTravel(event);
-    const key = [frame.seenFrom, events.length, events[0]?.sequence, events.filter(canTravel).length].join(' ');
-    if (key !== this.eventsKey) {
-      this.eventsKey = key;
-      this.eventLog.tell(events, frame.seenFrom, canTravel);
-    }
-    if (this.audit !== this.auditDrawn) {
-      this.auditDrawn = this.audit;
-      show(this.at.page.auditBody, auditList(this.audit));
+    if (frame !== null) {
+      this.drawTab(frame, tab);
+      this.stopCheck.draw();
+      if (byId('member').open) {
+        this.drawReport();
+      }
     }
   }
 }

@@ -1,32 +1,33 @@
 // The list of a process's groups, unhealthy ones first. It is fetched one page at a time.
 
 import { get } from './api.js';
-import { h, show } from './dom.js';
-import { count, duration, plural } from './format.js';
+import { sign } from './banner.js';
+import { h, show, table } from './dom.js';
+import { ago, count, plural } from './format.js';
 
 const PAGE = 50;
 const REFRESH_MS = 2000;
-const COLUMNS = ['Group', 'Health', 'Summary', 'Local role', 'Leader', 'Term', 'Commit', 'Not applied'];
+const COLUMNS = [
+  ['Group'], ['Health'], ['Summary', 'wrap'], ['Local role'], ['Leader'], ['Term', 'number'], ['Commit', 'number'], ['Not applied', 'number'],
+];
 
-const HEALTH = {
-  HEALTHY: ['●', 'Healthy', 'ok'], DEGRADED: ['▲', 'Degraded', 'warn'], NO_LEADER: ['■', 'No leader', 'bad'],
-};
+const HEALTH = { HEALTHY: ['Healthy', 'ok'], DEGRADED: ['Degraded', 'warning'], NO_LEADER: ['No leader', 'critical'] };
 
 function row(group) {
-  const [mark, word, kind] = HEALTH[group.health] ?? ['?', group.health, 'warn'];
-  const cells = [
-    h('span', { class: `state ${kind}` }, h('span', { 'aria-hidden': 'true' }, mark), ' ', word),
-    group.headline,
-    group.state === 'RUNNING' ? group.role?.toLowerCase().replaceAll('_', '-') : group.state?.toLowerCase(),
-    group.leaderId ?? 'none',
-    count(group.term),
-    count(group.commitIndex),
-    count(Math.max(0, group.commitIndex - group.appliedIndex)),
-  ];
-  return h('tr', { 'data-key': group.groupId },
-    h('th', { scope: 'row' }, h('a', { href: relative(group.href) }, group.groupId)),
-    cells.map((cell, i) => h('td', {
-      'data-label': COLUMNS[i + 1], class: i > 3 ? 'number' : i === 1 ? 'wrap' : null }, cell)));
+  const [word, kind] = HEALTH[group.health] ?? [group.health, 'warning'];
+  return {
+    key: group.groupId,
+    cells: [
+      h('a', { href: relative(group.href) }, group.groupId),
+      h('span', { class: `status ${kind}` }, sign(kind, 14), group.banner?.title ?? word),
+      group.banner?.cause ?? group.headline,
+      group.state === 'RUNNING' ? group.role?.toLowerCase().replaceAll('_', '-') : group.state?.toLowerCase(),
+      group.leaderId ?? 'none',
+      count(group.term),
+      count(group.commitIndex),
+      count(Math.max(0, group.commitIndex - group.appliedIndex)),
+    ],
+  };
 }
 
 /** Accepts only relative paths. */
@@ -91,14 +92,12 @@ export class Groups {
       : `${count(answer.offset + 1)} to ${count(last)} of ${count(answer.matching)}`;
     previous.disabled = answer.offset === 0;
     next.disabled = last >= answer.matching;
-    show(counts, Object.entries(HEALTH).map(([health, [mark, word, kind]]) =>
-      h('li', { class: `state ${kind}`, 'data-key': health },
-        h('span', { 'aria-hidden': 'true' }, mark), ` ${count(answer.counts[health] ?? 0)} ${word.toLowerCase()}`)));
+    show(counts, Object.entries(HEALTH).map(([health, [word, kind]]) =>
+      h('li', { class: `status ${kind}`, 'data-key': health }, sign(kind, 14), `${count(answer.counts[health] ?? 0)} ${word.toLowerCase()}`)));
     show(body,
       problem && h('p', { class: 'problem' }, problem),
-      answer.groups.length === 0 ? this.nothing() : this.table(),
-      h('p', { class: 'source muted' }, `${plural(answer.total, 'group', 'groups')}, as reported by their local members, ${
-        duration(answer.ageMs)} old. This list does not query remote members.`));
+      answer.groups.length === 0 ? this.nothing() : table('Group list', COLUMNS, answer.groups.map(row)),
+      h('p', { class: 'source muted' }, `${plural(answer.total, 'group', 'groups')}, sampled ${ago(answer.ageMs)}.`));
   }
 
   nothing() {
@@ -106,14 +105,5 @@ export class Groups {
     return h('p', { class: 'empty muted' }, search.value.trim()
       ? `No group's name, leader or headline contains “${search.value.trim()}”.`
       : 'No group runs in this process yet.');
-  }
-
-  table() {
-    return h('div', { class: 'scroll', tabindex: 0, role: 'region', 'aria-label': 'Groups' },
-      h('table', { class: 'groups' },
-        h('caption', { class: 'hidden-text' }, 'Groups'),
-        h('thead', {}, h('tr', {}, COLUMNS.map((name, i) =>
-          h('th', { scope: 'col', class: i > 4 ? 'number' : null }, name)))),
-        h('tbody', {}, this.answer.groups.map(row))));
   }
 }

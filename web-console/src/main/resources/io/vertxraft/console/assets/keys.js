@@ -1,59 +1,42 @@
 // Keyboard shortcuts. Letter shortcuts can be disabled, because speech input or a tremor may trigger them.
 
-import { h, show } from './dom.js';
+import { byId, h, show } from './dom.js';
+import { store, stored } from './stored.js';
 
-const STORED = 'raft-console-letter-keys';
+const STORED = 'letter-keys';
 
 const LIST = [
   ['?', 'show the shortcuts'],
   ['← →', 'previous or next frame'],
   ['Shift ← →', 'previous or next event'],
-  ['↑ ↓', 'move within a list of members or events'],
+  ['↑ ↓', 'move within a menu, the topology or a list of events'],
   ['Home', 'oldest frame'],
   ['End, L', 'live'],
   ['T', 'start of the last incident'],
   ['M', 'member report'],
-  ['1 to 9', 'go to a section of the page'],
+  ['1 to 9', 'open a tab'],
   ['S', 'save a diagnostic bundle'],
   ['O', 'open a diagnostic bundle'],
-  ['Esc', 'close the dialog'],
+  ['Esc', 'close the dialog or menu'],
 ];
-
-function isStored() {
-  try {
-    return localStorage.getItem(STORED) !== 'off';
-  } catch {
-    return true;
-  }
-}
-
-function store(isOn) {
-  try {
-    localStorage.setItem(STORED, isOn ? 'on' : 'off');
-  } catch {
-    // Without storage the choice lasts as long as the page.
-  }
-}
 
 /** Whether the target handles keys itself. An element of a closed dialog briefly keeps the focus, and is ignored. */
 function isTaken(target) {
-  return !target.closest?.('dialog:not([open])')
-    && target.closest?.('input, select, textarea, [contenteditable], .scroll, dialog, pre') !== null;
+  return target instanceof Element && !target.closest('dialog:not([open])')
+    && (target.closest('input, select, textarea, dialog, pre, [role=menu]') !== null || target.scrollWidth > target.clientWidth + 1 && target.matches('.scroll'));
 }
 
 export class Keys {
-  /**
-   * @param elements dialog, list, letters
-   * @param commands the handlers by key; `section` receives a section number
-   */
-  constructor(elements, commands) {
+  /** @param commands the handlers by key; `tab` receives the number of a tab */
+  constructor(commands) {
+    const elements = { dialog: byId('help'), list: byId('help-list'), letters: byId('help-letters') };
     this.elements = elements;
     this.commands = commands;
-    this.isOn = isStored();
+    this.isOn = stored(STORED) !== 'off';
     elements.letters.checked = this.isOn;
     elements.letters.addEventListener('change', () => {
       this.isOn = elements.letters.checked;
-      store(this.isOn);
+      store(STORED, this.isOn ? 'on' : 'off');
     });
     show(elements.list, LIST.map(([keys, what]) => h('div', {}, h('dt', {}, h('kbd', {}, keys)), h('dd', {}, what))));
     addEventListener('keydown', (event) => this.pressed(event));
@@ -86,8 +69,8 @@ export class Keys {
       return () => this.help();
     }
     if (/^[1-9]$/.test(event.key)) {
-      return () => commands.section(Number(event.key));
+      return () => commands.tab(Number(event.key));
     }
-    return event.shiftKey ? null : commands[event.key.toLowerCase()];
+    return event.shiftKey || event.key.length > 1 ? null : commands[event.key.toLowerCase()];
   }
 }

@@ -2,19 +2,20 @@
 // if the application has configured a decoder.
 
 import { get } from './api.js';
-import { h, show } from './dom.js';
-import { bytes, clock, count } from './format.js';
+import { byId, h, show, table } from './dom.js';
+import { bytes, count } from './format.js';
+import { when } from './time.js';
 
 const PAGE = 25;
 
 const TYPES = {
   NO_OP: 'no-op', COMMAND: 'command', CONFIGURATION: 'configuration', SESSION: 'session', SKIP: 'skip',
-  APPLICATION_VERSION: 'application version',
+  APPLICATION_VERSION: 'application version', TICK: 'tick', READ_ONLY: 'read-only mode',
 };
 const STATES = {
   APPLIED: ['applied', 'ok'], COMMITTED: ['committed', 'role'], DURABLE: ['durable', 'note'], WRITTEN: ['written', 'note'],
 };
-const COLUMNS = ['Index', 'Term', 'Type', 'State', 'Bytes', 'Commands'];
+const COLUMNS = [['Index', 'number'], ['Term', 'number'], ['Type'], ['State'], ['Bytes', 'number'], ['Commands', 'wrap']];
 
 function payload(command) {
   if (command.payloadError) {
@@ -43,15 +44,14 @@ function row(entry, isShown) {
     count(entry.term), TYPES[entry.type] ?? entry.type, h('span', { class: `tag ${kind}` }, word), bytes(entry.bytes),
     commands(entry, isShown),
   ];
-  return h('tr', { 'data-key': String(entry.index) },
-    h('th', { scope: 'row', class: 'number' }, count(entry.index)),
-    cells.map((cell, i) => h('td', {
-      'data-label': COLUMNS[i + 1], class: i === 0 || i === 3 ? 'number' : null }, cell)));
+  return { key: String(entry.index), cells: [count(entry.index), ...cells] };
 }
 
 export class LogView {
-  /** @param elements body, from, older, newer, newest, payloads, state */
-  constructor(elements) {
+  constructor(page) {
+    const elements = Object.fromEntries(['body', 'from', 'older', 'newer', 'newest', 'payloads', 'state']
+      .map((name) => [name, byId(`log-${name}`)]));
+    this.page = page;
     this.elements = elements;
     this.answer = null;
     this.problem = null;
@@ -65,6 +65,10 @@ export class LogView {
       this.isShown = !this.isShown;
       this.draw();
     });
+  }
+
+  enter() {
+    this.read(null);
   }
 
   async read(from) {
@@ -92,16 +96,17 @@ export class LogView {
     const canShow = answer?.payloads === 'shown';
     payloads.disabled = !canShow;
     payloads.setAttribute('aria-pressed', String(canShow && this.isShown));
+    show(byId('log-actions'), this.page.actions.button('skip-entry', 'Skip entry'));
     state.textContent = this.words(canShow);
     if (answer) {
       from.placeholder = String(answer.from);
     }
     show(body,
       this.problem && h('p', { class: 'problem' }, this.problem),
-      !answer && !this.problem && h('p', { class: 'empty muted' },
-        'Click “Newest” to read the last entries of the member that serves this page.'),
+      !answer && !this.problem && h('p', { class: 'empty muted' }, 'Loading'),
       answer && answer.entries.length === 0 && h('p', { class: 'empty muted' }, 'The log holds no entries.'),
-      answer && answer.entries.length > 0 && this.table(canShow));
+      answer && answer.entries.length > 0 && table('Log entries, newest first', COLUMNS,
+        answer.entries.toReversed().map((entry) => row(entry, canShow && this.isShown)), 'compact entries'));
   }
 
   words(canShow) {
@@ -109,16 +114,7 @@ export class LogView {
       return '';
     }
     const { source, timeMs, firstIndex, lastIndex } = this.answer;
-    const hidden = canShow ? '' : ' · payloads are hidden: no decoder is configured';
-    return `Log of ${source} as of ${clock(timeMs)}, entries ${count(firstIndex)} to ${count(lastIndex)}${hidden}`;
-  }
-
-  table(canShow) {
-    return h('div', { class: 'scroll tall', tabindex: 0, role: 'region', 'aria-label': 'Log entries, newest first' },
-      h('table', { class: 'dense entries' },
-        h('caption', { class: 'hidden-text' }, 'Log entries, newest first'),
-        h('thead', {}, h('tr', {}, COLUMNS.map((name, i) =>
-          h('th', { scope: 'col', class: [0, 1, 4].includes(i) ? 'number' : null }, name)))),
-        h('tbody', {}, [...this.answer.entries].reverse().map((entry) => row(entry, canShow && this.isShown)))));
+    const hidden = canShow ? '' : ' · payloads are hidden: they need a decoder and, with access control, the role admin';
+    return `Log of ${source} as of ${when(timeMs)}, entries ${count(firstIndex)} to ${count(lastIndex)}${hidden}`;
   }
 }

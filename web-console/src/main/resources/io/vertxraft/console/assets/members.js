@@ -1,11 +1,13 @@
 // The dialog with one member's report.
 
-import { h, webAddress } from './dom.js';
-import { ago, bytes, count, duration, isAnswering, leaseWords, milliseconds, reportedRole, roleOf } from './format.js';
-import { badge, silenceWords } from './graph.js';
+import { h, table } from './dom.js';
+import { ago, bytes, count, duration, isAnswering, leaseWords, milliseconds, percentage, reportedRole } from './format.js';
+import { badge, rowOf } from './graph.js';
+import { statusOf } from './nodes.js';
 import { verdictWords, versionWords } from './replicas.js';
 import { snapshotLines } from './snapshots.js';
 import { troubles } from './rulers.js';
+import { fullDate } from './time.js';
 
 const STAGES = { NODE: 'Proposals', LOG: 'Disk sync', STATE_MACHINE: 'Apply' };
 
@@ -22,7 +24,7 @@ function facts(member) {
     fact('Term', count(status.term)),
     fact('Leader', status.leaderId ?? 'none'),
     fact('Voted for', status.votedFor ?? 'none in this term'),
-    fact('Lease', status.role === 'LEADER' && leaseWords(status.leaderLease).replace(/^lease /, '')),
+    fact('Lease reads', status.role === 'LEADER' && leaseWords(status.leaderLease)),
     fact('Election timeout in', status.electionDueMs >= 0 && duration(status.electionDueMs)),
     fact('Withholds votes for', status.silenceMs > 0 && duration(status.silenceMs)),
     fact('Elections started', count(status.electionsStarted)),
@@ -38,16 +40,27 @@ function facts(member) {
     fact('Writes in flight', `${count(status.writesInFlight)}, oldest ${milliseconds(status.oldestWriteAgeMs)}`));
 }
 
-function table(caption, columns, rows) {
-  return h('div', { class: 'scroll', tabindex: 0, role: 'region', 'aria-label': caption },
-    h('table', { class: 'dense' },
-      h('caption', { class: 'hidden-text' }, caption),
-      h('thead', {}, h('tr', {}, columns.map((name, i) =>
-        h('th', { scope: 'col', class: i > 0 ? 'number' : null }, name)))),
-      h('tbody', {}, rows.map((cells) => h('tr', { 'data-key': String(cells[0]) },
-        h('th', { scope: 'row' }, cells[0]),
-        cells.slice(1).map((cell, i) =>
-          h('td', { class: 'number', 'data-label': columns[i + 1] }, cell)))))));
+function resources(node) {
+  const usage = (used, word) => used?.max > 0 && `${word(used.used)} of ${word(used.max)}`;
+  const all = [
+    fact('Version', node.version),
+    fact('Started', node.startTimeMs > 0 && fullDate(node.startTimeMs)),
+    fact('CPU', Number.isFinite(node.cpuPercent) && percentage(node.cpuPercent)),
+    fact('Heap', usage(node.heap, bytes)),
+    fact('Disk', usage(node.disk, bytes)),
+    fact('Open files', usage(node.descriptors, count)),
+  ];
+  return all.some(Boolean) && [h('h3', {}, 'Process'), h('dl', { class: 'facts-list' }, all)];
+}
+
+/** The findings below warning level that name the member. */
+function notes(frame, nodeId) {
+  const own = frame.sentences.filter(({ severity, text }) => severity === 'INFO' && text.split(/[\s,:;()']+/).includes(nodeId));
+  return own.length > 0 && [h('h3', {}, 'Notes'), h('ul', { class: 'notes' }, own.map(({ text }) => h('li', {}, text)))];
+}
+
+function numbers(caption, titles, rows) {
+  return table(caption, titles.map((title, i) => [title, i > 0 ? 'number' : null]), rows.map((cells) => ({ key: cells[0], cells })), 'compact');
 }
 
 function stages(status) {
@@ -57,7 +70,7 @@ function stages(status) {
   const word = (latency, name) => (latency ? milliseconds(latency[name] / 1000) : '–');
   return [
     h('h3', {}, 'Queues and latencies'),
-    table('Queues and latencies', ['Stage', 'Waiting', 'Bytes', 'Oldest', 'p50', 'p90', 'p99', 'Max'],
+    numbers('Queues and latencies', ['Stage', 'Waiting', 'Bytes', 'Oldest', 'p50', 'p90', 'p99', 'Max'],
       status.stages.map((stage) => [
         STAGES[stage.stage] ?? stage.stage, count(stage.depth), bytes(stage.depthBytes),
         milliseconds(stage.oldestMs),
@@ -76,7 +89,7 @@ function links(frame, member) {
   const others = frame.members.filter((other) => other.nodeId !== member.nodeId);
   return others.length > 0 && [
     h('h3', {}, 'Last contact'),
-    table('Last contact', ['Peer', 'From the peer', 'To the peer'],
+    numbers('Last contact', ['Peer', 'From the peer', 'To the peer'],
       others.map((other) => [
         other.nodeId, heard(member, other.nodeId), heard(other, member.nodeId)])),
   ];
@@ -85,27 +98,22 @@ function links(frame, member) {
 function leadersWord(frame, member) {
   const follower = frame.followers.find((known) => known.nodeId === member.nodeId);
   return follower && h('p', { class: 'muted' },
-    `Leader ${follower.source} reports: ${follower.state.toLowerCase().replaceAll('_', ' ')}, match `
+    `Leader ${follower.source} reports: ${follower.state.toLowerCase().replaceAll('_', ' ')}, match index `
     + `${follower.lagEntries < 0 ? 'unknown' : count(follower.matchIndex)}, last contact ${
       follower.lastContactAgeMs < 0 ? 'never' : ago(follower.lastContactAgeMs + follower.ageMs)}.`);
 }
 
-function ownConsole(address) {
-  const href = webAddress(address);
-  return href && h('a', { class: 'button', href }, 'Open its console');
-}
-
 /**
  * The dialog's content.
- * @param address the URL of the member's own console, if known
- * @param actions buttons of the actions on this member
+ * @param url the URL of the member's own console, if known
  */
-export function memberReport(frame, nodeId, address, actions) {
+export function memberReport(frame, nodeId, url) {
   const member = frame.members.find((known) => known.nodeId === nodeId);
   if (!member) {
     return h('p', { class: 'empty muted' }, `${nodeId} was not a member at that moment.`);
   }
   const { status } = member;
+  const node = rowOf(frame, member);
   const isHere = isAnswering(member);
   const age = isHere ? `Reported ${ago(member.ageMs)}` : status ? `This report is ${duration(member.ageMs)} old` : 'No report yet';
   return h('div', { class: isHere ? 'report' : 'report stale' },
@@ -113,15 +121,18 @@ export function memberReport(frame, nodeId, address, actions) {
       class: 'button', type: 'button', 'data-key': other.nodeId, 'data-act': 'member', 'data-member': other.nodeId,
       'aria-pressed': String(other.nodeId === nodeId), title: other.nodeId }, other.nodeId))),
     h('div', { class: 'report-head' },
-      badge(member, 44),
+      badge(frame, member, 44),
       h('div', {},
-        h('p', { class: 'report-role' }, isHere ? `${roleOf(member).word}, term ${count(status.term)}` : silenceWords(frame, member)),
-        h('p', { class: 'muted' }, [member.host && `${member.host}:${member.port}`, age].filter(Boolean).join(' · ')))),
-    h('div', { class: 'report-buttons' }, actions, ownConsole(address)),
+        h('p', { class: 'report-role' }, statusOf(node)),
+        h('p', { class: 'muted' }, [node.address, node.detail, age].filter(Boolean).join(' · '))),
+      url && nodeId !== frame.seenFrom && h('a', { class: 'button', href: url }, 'Open console')),
     member.error && h('p', { class: 'problem' }, `Not reachable from ${frame.seenFrom}: ${member.error}`),
     status && troubles(status).map((text) => h('p', { class: 'problem' }, text)),
     leadersWord(frame, member),
+    notes(frame, nodeId),
+    status && h('h3', {}, 'Raft'),
     status && facts(member),
+    resources(node),
     status && links(frame, member),
     status && stages(status),
     status?.snapshots && h('h3', {}, 'Snapshots'),

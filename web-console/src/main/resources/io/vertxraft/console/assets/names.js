@@ -51,7 +51,8 @@ export function setNames(members) {
   shortened = new Map(names.map((name, i) => [name, short[i]]).filter(([name, cut]) => name !== cut));
   const escaped = [...shortened.keys()].sort((a, b) => b.length - a.length)
     .map((name) => name.replace(/[.\\+*?^$()[\]{}|]/g, '\\$&'));
-  pattern = escaped.length === 0 ? null : new RegExp(`(?<![${PART}])(?:${escaped.join('|')})(?![A-Za-z0-9_-])`, 'g');
+  // A name that is part of an address stays whole.
+  pattern = escaped.length === 0 ? null : new RegExp(`(?<![${PART}])(?:${escaped.join('|')})(?![A-Za-z0-9_-]|[${PART}]*:\\d)`, 'g');
 }
 
 /** A member's name as it is shown. */

@@ -1,5 +1,7 @@
 // Saves an outage report as a self-contained HTML file.
 
+import { h } from './dom.js';
+
 const SHEETS = ['base.css', 'sections.css', 'outages.css'];
 
 async function styles() {
@@ -12,7 +14,7 @@ async function styles() {
 /** A copy of the report without its interactive elements. */
 function still(report) {
   const copy = report.cloneNode(true);
-  copy.querySelectorAll('button').forEach((button) => button.replaceWith(...button.childNodes));
+  copy.querySelectorAll('button').forEach((button) => button.replaceWith(h('span', { class: 'when' }, button.textContent)));
   copy.querySelectorAll('details').forEach((details) => { details.open = true; });
   copy.querySelectorAll('[tabindex]').forEach((element) => element.removeAttribute('tabindex'));
   return copy;

@@ -1,12 +1,14 @@
-// Outage reports: sentences that link to the history, and a timeline of all members.
+// The Incidents tab: the outage reports, with timestamps that link to the history and a timeline of all members.
 
 import { get } from './api.js';
-import { h, s, show } from './dom.js';
-import { eventWords } from './eventlog.js';
-import { clock, duration, plural, when } from './format.js';
+import { byId, h, s, show } from './dom.js';
+import { eventWords, timestamp } from './eventlog.js';
+import { duration, plural } from './format.js';
 import { nameOf } from './names.js';
 import { saveReport } from './outagefile.js';
+import { href, route } from './route.js';
 import { rove } from './rove.js';
+import { clock, fullDate, when, zone } from './time.js';
 
 const LANE = 26;
 const TOP = 30;
@@ -17,7 +19,10 @@ const AROUND = 0.15;
 /** The minimum interval between refreshes of the reports. */
 const NEWS_MS = 2000;
 
-const isOver = (outage) => Number.isFinite(outage.toMs);
+export const isOver = (outage) => Number.isFinite(outage.toMs);
+
+/** The link to a report. */
+export const incidentHref = (id) => href({ tab: 'incidents', item: encodeURIComponent(id) });
 
 /** The timeline's range, which covers the outage and its nearby events and sentences. */
 function spanOf(outage) {
@@ -64,7 +69,7 @@ function eventMark(event, x, y) {
 }
 
 /** The timeline, with one lane per member. The numbers above it refer to the sentences. */
-export function lanes(outage, members, width) {
+function lanes(outage, members, width) {
   const all = [...new Set([...members, ...outage.events.map((event) => event.nodeId)])];
   const height = TOP + all.length * LANE + 20;
   const left = Math.min(width / 3, Math.max(...all.map((nodeId) => nameOf(nodeId).length)) * NAME_CHAR + 2 * SIDE);
@@ -105,20 +110,22 @@ function legend() {
     h('span', { class: `key tick-mark ${kind}`, 'aria-hidden': 'true' }), name)));
 }
 
-/** The sentences, each linked to its time if the history covers it. */
-function story(outage, canTravel) {
-  return h('ol', { class: 'story' }, outage.sentences.map((sentence, i) => h('li', { 'data-key': String(i) },
-    canTravel({ timeMs: sentence.atMs })
-      ? h('button', {
-        class: 'link', type: 'button', 'data-act': 'go', 'data-at': sentence.atMs, title: 'Show the status at that time' },
-      `${sentence.text}.`)
-      : `${sentence.text}.`)));
+/** The steps of the incident. */
+function steps(outage, isLinked) {
+  return h('ol', { class: 'story timed' }, outage.sentences.map((sentence, i) => h('li', { 'data-key': String(i) },
+    timestamp(sentence.atMs, isLinked(sentence.atMs)), h('span', {}, `${sentence.text}.`))));
+}
+
+function summary(outage) {
+  const what = outage.kind === 'SLOW' ? 'Slow writes' : 'No writes';
+  return h('span', { class: `tag ${outage.kind === 'SLOW' ? 'role' : 'bad'}` },
+    `${what} for ${duration(outage.durationMs)}${isOver(outage) ? '' : ', ongoing'}`);
 }
 
 function happened(outage) {
   return h('details', { 'data-key': 'events' },
     h('summary', {}, `All ${plural(outage.events.length, 'event', 'events')} in order`),
-    h('ol', { class: 'events plain' }, outage.events.map((event, i) => h('li', { 'data-key': String(i) },
+    h('ol', { class: 'events' }, outage.events.map((event, i) => h('li', { 'data-key': String(i) },
       h('span', { class: 'when' }, clock(event.timeMs)),
       h('span', { class: `tag ${eventWords(event).kind}` }, event.nodeId),
       h('span', { class: 'what' }, eventWords(event).text,
@@ -126,92 +133,74 @@ function happened(outage) {
 }
 
 export class Outages {
-  /**
-   * @param elements section, list, report, newest, card, save, print
-   * @param context returns members (ids) and canTravel (whether the history covers a time)
-   */
-  constructor(elements, context) {
-    this.elements = elements;
-    this.context = context;
-    this.outages = [];
-    this.isLive = true;
-    this.chosen = null;
+  constructor(page) {
+    this.page = page;
+    /** Newest first. */
+    this.all = [];
     this.askedAt = -Infinity;
     this.hasNews = false;
     this.key = null;
-    this.marks = [rove(elements.list, 'button'), rove(elements.report, '.story button'), rove(elements.newest, '.story button')];
-    elements.save.addEventListener('click', () => saveReport(this.shown, elements.report));
-    elements.print.addEventListener('click', () => this.print());
-    addEventListener('afterprint', () => document.documentElement.classList.remove('printing-outage'));
+    this.drawn = [];
+    this.report = byId('outages-report');
+    this.mark = rove(this.report, '.story button');
+    byId('outages-save').addEventListener('click', () => saveReport(this.shown, this.report));
+    byId('outages-print').addEventListener('click', () => {
+      this.report.querySelectorAll('details').forEach((details) => { details.open = true; });
+      print();
+    });
   }
 
-  /** The selected outage, or the newest. */
+  /** The outage that the URL names, or the newest. */
   get shown() {
-    return this.outages.find((outage) => outage.id === this.chosen) ?? this.outages[0] ?? null;
+    const { item } = route();
+    return item ? this.all.find((outage) => encodeURIComponent(outage.id) === item) : this.all[0];
   }
 
-  /** Shows the outages of a bundle. */
   replace(outages) {
-    this.outages = outages;
-    this.chosen = null;
-    this.isLive = false;
+    this.all = outages;
+    this.page.timeline.outages = outages;
+    this.page.schedule();
   }
 
   /** Refreshes the reports if they may have changed. A report can grow until the old leader is back. */
-  async follow(newest, hasEvents) {
-    const key = newest ? `${newest.id} ${newest.toMs} ${newest.headline}` : '';
-    this.hasNews = this.hasNews || hasEvents || Boolean(newest && !isOver(newest));
+  async follow({ outage: newest, events }) {
+    const key = newest ? `${newest.id} ${newest.toMs}` : '';
+    this.hasNews = this.hasNews || events?.length > 0 || Boolean(newest && !isOver(newest));
     const isDue = this.hasNews && performance.now() - this.askedAt > NEWS_MS;
     if (key === this.key && !isDue) {
       return;
     }
-    this.hasNews = false;
-    this.key = key;
-    this.askedAt = performance.now();
+    Object.assign(this, { hasNews: false, key, askedAt: performance.now() });
     try {
       const { outages } = await get('outages');
-      if (this.isLive) {
-        this.outages = outages;
+      if (!this.page.bundle) {
+        this.replace(outages);
       }
     } catch {
-      // Retry with the next frame.
-      this.key = null;
+      this.hasNews = true;
     }
   }
 
-  choose(id) {
-    this.chosen = id;
-    this.elements.report.focus();
-  }
-
-  print() {
-    document.documentElement.classList.add('printing-outage');
-    this.elements.report.querySelectorAll('details').forEach((details) => { details.open = true; });
-    print();
-  }
-
-  draw() {
-    const { card, list, newest, report, save, section } = this.elements;
-    const { shown } = this;
-    const { members, canTravel } = this.context();
-    card.hidden = false;
-    section.hidden = this.outages.length === 0;
-    save.disabled = shown === null;
-    if (shown === null) {
-      show(newest, h('p', { class: 'empty muted' },
-        'No outage is known. A report appears here when writes stall or become slow.'));
+  draw(frame) {
+    const { page, all, shown, report } = this;
+    byId('outages-none').hidden = all.length > 0;
+    byId('outages').hidden = all.length === 0;
+    // The member keeps frames around recent outages for longer than the time bar shows.
+    const isLinked = (timeMs) => !page.bundle || page.isRecorded(timeMs);
+    const drawn = [all, shown, report.clientWidth, zone(), page.travel.atMs];
+    if (drawn.every((part, i) => part === this.drawn[i])) {
       return;
     }
-    show(newest, h('p', { class: 'muted' }, when(this.outages[0].fromMs)), story(this.outages[0], canTravel));
-    show(list, this.outages.map((outage) => h('li', { 'data-key': outage.id },
-      h('button', {
-        class: 'outage', type: 'button', 'data-act': 'outage', 'data-outage': outage.id, 'aria-pressed': String(outage === shown) },
-      h('b', {}, when(outage.fromMs)), ' ',
-      h('span', { class: `tag ${outage.kind === 'SLOW' ? 'role' : 'bad'}` },
-        `${outage.kind === 'SLOW' ? 'slow' : 'no writes'} ${duration(outage.durationMs)}${isOver(outage) ? '' : ', ongoing'}`),
-      h('span', { class: 'why' }, outage.headline)))));
-    const width = Math.max(260, report.clientWidth);
-    show(report, h('h3', {}, when(shown.fromMs)), story(shown, canTravel), lanes(shown, members, width), legend(), happened(shown));
-    this.marks.forEach((mark) => mark());
+    this.drawn = drawn;
+    show(byId('outages-list'), all.map((outage) => h('li', { 'data-key': outage.id },
+      h('a', { href: incidentHref(outage.id), 'aria-current': outage === shown && 'true' },
+        h('b', {}, when(outage.fromMs)), ' ', summary(outage), h('span', { class: 'cause muted' }, outage.headline)))));
+    byId('outages-save').disabled = !shown;
+    byId('outages-print').disabled = !shown;
+    show(report, shown ? [
+      h('h3', {}, fullDate(shown.fromMs), ' ', summary(shown)), steps(shown, isLinked),
+      lanes(shown, frame.members.map((member) => member.nodeId), Math.max(260, report.clientWidth)), legend(), happened(shown),
+    ] : h('p', { class: 'empty muted' }, 'This incident is no longer recorded.'));
+    this.mark();
   }
 }

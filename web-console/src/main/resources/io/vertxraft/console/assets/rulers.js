@@ -3,7 +3,8 @@
 
 import { h, s } from './dom.js';
 import { ago, count, duration, isAnswering, reportedRole } from './format.js';
-import { badge, silenceWords } from './graph.js';
+import { badge, rowOf } from './graph.js';
+import { nodeLink } from './nodes.js';
 import { replicaTrouble, verdictWords, versionWords } from './replicas.js';
 import { snapshotLines } from './snapshots.js';
 
@@ -92,13 +93,11 @@ function ruler(frame, member, range) {
   const { status } = member;
   const isHere = isAnswering(member);
   const address = member.host ? `${member.host}:${member.port}` : '';
-  const age = isHere ? `reported ${ago(member.ageMs)}` : silenceWords(frame, member);
+  const age = isHere ? `reported ${ago(member.ageMs)}` : rowOf(frame, member).conditionText;
   return h('article', { class: `ruler${isHere ? '' : ' stale'}`, 'data-key': member.nodeId },
     h('header', {},
-      badge(member, 30),
-      h('h3', {}, h('button', {
-        class: 'link', type: 'button', 'data-act': 'member', 'data-member': member.nodeId, 'aria-haspopup': 'dialog' },
-      member.nodeId)),
+      badge(frame, member, 26),
+      h('h3', {}, nodeLink(member.nodeId)),
       h('span', { class: 'muted address' }, address),
       h('span', { class: 'muted age' }, age)),
     status && h('p', { class: 'muted facts' }, facts(member)),
@@ -120,7 +119,6 @@ export function rulers(frame) {
     h('div', { class: 'rulers' }, frame.members.map((member) => ruler(frame, member, range))),
     h('p', { class: 'legend muted' },
       `Each ruler shows the newest ${count(range.entries)} entries, on one scale. Upper lane: applied, `
-      + 'committed, not yet committed. Lower lane: durable, not yet durable. The thin mark is the newest snapshot. '
-      + "A member's name opens its own report."),
+      + 'committed, not yet committed. Lower lane: durable, not yet durable. The thin mark is the newest snapshot.'),
   ];
 }

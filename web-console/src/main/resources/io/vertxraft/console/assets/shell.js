@@ -1,48 +1,12 @@
-// Looks up the page's elements once, and connects buttons to their handlers.
-
-const byId = (id) => document.getElementById(id);
-
-/** Elements of the page by the names the modules use. */
-export function elements() {
-  const all = (names) => Object.fromEntries(
-    Object.entries(names).map(([name, id]) => [name, byId(id)]));
-  return {
-    page: all({
-      group: 'group', groupsLink: 'groups-link', link: 'link', banner: 'banner', announce: 'announce',
-      graph: 'graph-body', findings: 'findings-body', membership: 'membership-body', charts: 'charts-body',
-      chartKey: 'charts-key', chartsTitle: 'charts-title', followers: 'followers-body', rulers: 'rulers-body',
-      writes: 'writes-body', actions: 'actions', actionsBody: 'actions-body', audit: 'audit', auditBody: 'audit-body',
-      log: 'log', tourOffer: 'tour-offer', save: 'save', open: 'open', file: 'file', problem: 'problem',
-    }),
-    time: all({ track: 'track', slider: 'slider', live: 'live', told: 'told' }),
-    member: {
-      dialog: /** @type {HTMLDialogElement} */ (byId('member')), title: byId('member-title'), body: byId('member-body'),
-    },
-    action: all({
-      dialog: 'action', title: 'action-title', about: 'action-about', fields: 'action-fields', outcome: 'action-outcome',
-      confirm: 'action-confirm',
-    }),
-    keys: all({ dialog: 'help', list: 'help-list', letters: 'help-letters' }),
-    log: all({
-      body: 'log-body', from: 'log-from', older: 'log-older', newer: 'log-newer', newest: 'log-newest',
-      payloads: 'log-payloads', state: 'log-state',
-    }),
-    events: all({ body: 'events-body', kind: 'events-kind', search: 'events-search' }),
-    outages: all({
-      section: 'outages', list: 'outages-list', report: 'outages-report', newest: 'newest-body', card: 'newest',
-      save: 'outages-save', print: 'outages-print',
-    }),
-    tour: byId('tour'),
-    sections: /** @type {HTMLElement[]} */ ([...document.querySelectorAll('main > section, main .overview section')]),
-  };
-}
+// Connects the page's buttons and file inputs to their handlers.
 
 /** Calls the handler that an element with `data-act` names, for clicks and for Enter and Space on drawings. */
 export function delegate(handlers) {
   const run = (event) => {
     const source = event.target.closest?.('[data-act]');
     const handler = source && handlers[source.dataset.act];
-    if (handler) {
+    // Selecting a row's text must not open the row.
+    if (handler && !(source.nodeName === 'TR' && getSelection().toString())) {
       event.preventDefault();
       handler(source);
     }

@@ -1,8 +1,8 @@
 // The time bar at the bottom of the page: past health, events, and the selected time.
 
-import { s, show } from './dom.js';
-import { duration, moment } from './format.js';
+import { byId, s, show } from './dom.js';
 import { eventWords } from './eventlog.js';
+import { moment, when } from './time.js';
 
 const HEIGHT = 30;
 const BASE = 26;
@@ -18,7 +18,8 @@ const MARKS_MAX = 200;
 const BANDS = { HEALTHY: ['ok', 5], DEGRADED: ['warn', 10], NO_LEADER: ['bad', 16] };
 
 export class TimeBar {
-  constructor(travel, elements) {
+  constructor(travel) {
+    const elements = { track: byId('track'), slider: byId('slider'), live: byId('live'), told: byId('told') };
     this.travel = travel;
     this.elements = elements;
     this.isHeld = false;
@@ -45,7 +46,7 @@ export class TimeBar {
     if (Number(slider.value) >= Number(slider.max) && !this.timeline.isComplete) {
       this.travel.live();
     } else {
-      this.travel.go(Number(slider.value));
+      this.travel.go(Math.max(this.timeline.firstMs, Number(slider.value)));
     }
   }
 
@@ -82,7 +83,8 @@ export class TimeBar {
     }
     live.setAttribute('aria-pressed', String(this.travel.isLive));
     live.hidden = this.timeline.isComplete;
-    told.textContent = this.told();
+    show(told, document.createTextNode(this.told()));
+    byId('trouble').disabled = this.timeline.troubleBefore(Infinity) === null;
     track.setAttribute('viewBox', `0 0 ${width} ${HEIGHT}`);
     track.setAttribute('width', width);
     show(track, this.band(fromMs, toMs, width), this.gaps(fromMs, toMs, width), this.marks(fromMs, toMs, width));
@@ -92,11 +94,7 @@ export class TimeBar {
     if (this.timeline.lastMs === null) {
       return '–';
     }
-    if (this.travel.isLive) {
-      return moment(this.timeline.lastMs);
-    }
-    const behindMs = this.timeline.lastMs - this.travel.atMs;
-    return `${moment(this.travel.atMs)} · −${duration(Math.max(0, behindMs))}`;
+    return this.travel.isLive ? when(this.timeline.lastMs) : moment(this.travel.atMs);
   }
 
   words() {

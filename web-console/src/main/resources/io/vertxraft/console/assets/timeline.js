@@ -98,6 +98,7 @@ export class Timeline {
         .forEach((span) => append(this.spans, { ...span, fromMs: Math.max(span.fromMs, lastMs) }));
     }
     this.addEvents(events);
+    this.trim();
   }
 
   /** Replaces everything by frames that are all here. */
@@ -134,9 +135,9 @@ export class Timeline {
     }
   }
 
-  /** The newest moment at or before a time, else the oldest; null if there is none. */
+  /** The newest moment at or before a time, or null. */
   floor(timeMs) {
-    return this.moments[Math.max(0, floorIndex(this.moments, timeMs))] ?? null;
+    return this.moments[floorIndex(this.moments, timeMs)] ?? null;
   }
 
   /** The moment some steps further, or null beyond the ends. */
@@ -161,8 +162,8 @@ export class Timeline {
 
   /** The start of the latest incident before a time, or null. */
   troubleBefore(timeMs) {
-    const starts = [...this.spans.filter((span) => span.health !== 'HEALTHY'), ...this.outages]
-      .map((trouble) => trouble.fromMs).filter((fromMs) => fromMs < timeMs && fromMs >= this.firstMs);
+    const starts = [...this.spans.filter((span) => span.health !== 'HEALTHY' && span.fromMs >= this.firstMs), ...this.outages]
+      .map((trouble) => trouble.fromMs).filter((fromMs) => fromMs < timeMs);
     return starts.length === 0 ? null : Math.max(...starts);
   }
 

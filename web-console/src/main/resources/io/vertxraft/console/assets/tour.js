@@ -31,10 +31,10 @@ function cutButton({ leader, follower, seenFrom }) {
 const STEPS = [
   {
     title: 'See the leader',
-    section: 'graph',
+    section: 'topology',
     text: (tour) => (!tour.leader ? 'There is no leader at the moment. An election takes a second or two.'
-      : `${tour.leader} leads: the filled hexagon. It replicates every write to the followers, along the arrows. The banner `
-      + 'shows how long it has led, and the fault tolerance of the group.'),
+      : `${tour.leader} leads: the filled hexagon. It replicates every write to the followers, along the arrows. The key `
+      + 'figures show how long it has led, and the fault tolerance of the group.'),
     isDone: (tour) => Boolean(tour.leader),
   },
   {
@@ -52,7 +52,7 @@ const STEPS = [
   },
   {
     title: 'Cut a link one way',
-    section: 'graph',
+    section: 'topology',
     text: (tour) => (tour.cut === null
       ? tour.leader !== null && tour.leader === tour.seenFrom
         ? `This page is served by ${tour.leader}, the leader itself. A third member shows a cut best, so transfer leadership first.`
@@ -78,11 +78,11 @@ const STEPS = [
   },
   {
     title: 'Read the report',
-    section: (tour) => (tour.outage ? 'newest' : 'findings'),
+    section: (tour) => (tour.outage ? 'outages' : 'alerts'),
     text: (tour) => (tour.outage
-      ? 'The outage report shows which member detected the failure, which took over with whose votes, and why. Each sentence links '
-        + 'to its time. The last button restores the demo.'
-      : 'The findings list each problem with its evidence, source and age. The events show the sequence of '
+      ? 'The outage report shows which member detected the failure, which took over with whose votes, and why. Each timestamp '
+        + 'opens the status at that time. The last button restores the demo.'
+      : 'The alerts list each problem with its evidence, source and age. The events show the sequence of '
         + 'causes. The last button restores the demo.'),
     button: () => 'Restore the demo and go live',
     run: (tour) => tour.restore(),

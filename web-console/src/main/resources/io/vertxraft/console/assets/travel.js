@@ -1,17 +1,11 @@
-// The selected time. The URL fragment stores it as #at=1785000031000; without one the page is live.
+// The selected time. The URL stores it as `at`; without one the page is live.
 
-const PREFIX = '#at=';
-
-/** The moment that an address names, or null. */
-export function momentOf(hash) {
-  const text = hash.startsWith(PREFIX) ? hash.slice(PREFIX.length) : '';
-  return /^\d{1,15}$/.test(text) ? Number(text) : null;
-}
+import { replaceRoute, route } from './route.js';
 
 export class Travel {
   /**
    * @param timeline the available timestamps
-   * @param frameAt returns the frame of a timestamp
+   * @param frameAt returns the frame and the outage id of a timestamp
    * @param changed called when the selection changes
    */
   constructor(timeline, frameAt, changed) {
@@ -22,6 +16,9 @@ export class Travel {
     this.atMs = null;
     this.frame = null;
     this.problem = null;
+    /** Whether the selected time is no longer recorded, and the outage at that time. */
+    this.isMissing = false;
+    this.outageId = null;
     this.isBusy = false;
     this.wantedMs = null;
   }
@@ -41,7 +38,7 @@ export class Travel {
   }
 
   readAddress() {
-    const atMs = momentOf(location.hash);
+    const { atMs } = route();
     if (atMs === null) {
       this.live();
     } else if (atMs !== this.atMs) {
@@ -58,7 +55,8 @@ export class Travel {
       this.wantedMs = null;
       this.frame = null;
       this.problem = null;
-      history.replaceState(null, '', location.pathname + location.search);
+      this.isMissing = false;
+      replaceRoute({ atMs: null });
       this.changed();
     }
   }
@@ -67,7 +65,7 @@ export class Travel {
   async go(timeMs) {
     const atMs = this.timeline.floor(timeMs) ?? timeMs;
     this.atMs = atMs;
-    history.replaceState(null, '', PREFIX + atMs);
+    replaceRoute({ atMs });
     this.wantedMs = atMs;
     this.changed();
     if (this.isBusy) {
@@ -84,15 +82,22 @@ export class Travel {
 
   async fetch(timeMs) {
     try {
-      const frame = await this.frameAt(timeMs);
+      const { frame, outageId } = await this.frameAt(timeMs);
       if (!this.isLive && this.wantedMs === null) {
-        this.frame = frame;
-        this.problem = null;
+        Object.assign(this, { frame, outageId, isMissing: frame === null, problem: null });
+        if (frame === null && outageId) {
+          replaceRoute({ tab: 'incidents', item: encodeURIComponent(outageId) });
+        }
       }
     } catch (problem) {
       this.problem = problem.message;
     }
     this.changed();
+  }
+
+  /** Shows the first frame that includes something that happened at a time. */
+  goAfter(timeMs) {
+    return this.go(timeMs < this.timeline.firstMs ? timeMs : this.timeline.floorAfter(timeMs));
   }
 
   step(steps) {
@@ -107,7 +112,7 @@ export class Travel {
   stepEvent(direction) {
     const mark = this.timeline.eventFrom(this.positionMs, direction);
     if (mark !== null) {
-      this.go(this.timeline.floorAfter(mark));
+      this.goAfter(mark);
     }
   }
 
@@ -121,7 +126,7 @@ export class Travel {
     const fromMs = this.timeline.troubleBefore(this.positionMs)
       ?? this.timeline.troubleBefore(Infinity);
     if (fromMs !== null) {
-      this.go(this.timeline.floorAfter(fromMs));
+      this.goAfter(fromMs);
     }
   }
 }

@@ -3,14 +3,12 @@
 
 import { h, s } from './dom.js';
 import { isAnswering, milliseconds } from './format.js';
+import { latencyMs } from './legacy.js';
 
 const HEIGHT = 34;
 const LANE = 16;
 
-function latency(member, stage, percentile) {
-  const micros = member?.status?.stages?.find((known) => known.stage === stage)?.latency?.[percentile];
-  return Number.isFinite(micros) ? micros / 1000 : null;
-}
+const latency = (member, stage, percentile) => latencyMs(member?.status, stage, percentile);
 
 /** The follower whose acknowledgement completes the quorum, or null. */
 function decisive(frame, leader, percentile) {
@@ -25,7 +23,7 @@ function decisive(frame, leader, percentile) {
 }
 
 /** The latency breakdown at a percentile in milliseconds; null without recent writes. */
-export function partsOf(frame, percentile) {
+function partsOf(frame, percentile) {
   const leader = frame.members.find((member) => member.nodeId === frame.leaderId && isAnswering(member));
   const wholeMs = latency(leader, 'NODE', percentile);
   const diskMs = latency(leader, 'LOG', percentile);
@@ -82,8 +80,8 @@ function line(key, text, parts) {
 export function writePath(frame) {
   const half = partsOf(frame, 'p50Micros');
   return [
-    line('half', 'Median (p50):', half),
-    line('slow', 'Tail (p99):', half && partsOf(frame, 'p99Micros')),
+    line('half', 'p50:', half),
+    line('slow', 'p99:', half && partsOf(frame, 'p99Micros')),
     h('p', { class: 'legend muted' }, half
       ? 'The leader writes to its disk in parallel with replication. The parts are measured separately, so they '
         + 'add up only roughly.'

@@ -7,14 +7,12 @@ import com.microsoft.playwright.Download;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
-import com.microsoft.playwright.options.ColorScheme;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,16 +61,9 @@ class OutagesTest {
   private static void tells(Page page) {
     AtomicLong askedMs = new AtomicLong();
     page.route(
-        "**/api/v1/capabilities",
-        route -> {
-          JsonObject told = new JsonObject(route.fetch().text());
-          told.getJsonArray("endpoints").add("outages");
-          answer(route, told);
-        });
-    page.route(
         "**/api/v1/outages",
         route -> {
-          askedMs.compareAndSet(0, System.currentTimeMillis());
+          askedMs.compareAndSet(0, System.currentTimeMillis() - 630);
           JsonArray outages =
               new JsonArray()
                   .add(outage("outage-8-new", askedMs.get()))
@@ -87,63 +78,59 @@ class OutagesTest {
   }
 
   @Test
-  void each_sentence_leads_to_its_moment_and_all_members_share_one_line_of_time(
+  void a_past_incident_is_labelled_and_its_timestamps_lead_to_the_history(
       Visitor visitor, PageServer server) {
     tells(visitor.page());
     visitor.opens(server.preview("healthy", 3));
-    Locator newest = visitor.at("#newest-body");
+    Locator tile = visitor.at("#figures [data-key=incident]");
+    assertThat(tile).containsText("Last incident630 msNo writes, ended");
+    assertThat(visitor.at("#banner")).not().containsText("No writes");
 
-    assertThat(newest).containsText("n1 detected the failure first, after 600 ms.");
-    assertThat(visitor.at("#outages-report .outage-lanes .lane-name")).hasCount(3);
-    assertThat(visitor.at("#outages-report .outage-lanes .tick-mark")).hasCount(3);
-    assertThat(visitor.at("#outages-report .flag")).hasCount(3);
-    assertThat(visitor.at("#outages img")).hasCount(0);
-    assertThat(visitor.barriers()).isEmpty();
+    tile.click();
+    Locator report = visitor.at("#outages-report");
+    assertThat(report).containsText("n1 detected the failure first, after 600 ms.");
+    assertThat(report.locator(".outage-lanes .lane-name")).hasCount(3);
+    assertThat(report.locator(".outage-lanes .tick-mark")).hasCount(3);
+    assertThat(report.locator("img")).hasCount(0);
+    visitor.inspects("incidents");
+    report.locator(".story button").last().click();
+    assertThat(visitor.at("#banner .meta")).containsText("Status at");
 
-    newest.locator("button").first().click();
-    assertThat(visitor.at("body")).hasClass(Pattern.compile("past"));
-    assertThat(visitor.page().url()).contains("#at=");
-
-    visitor.at("[data-outage=outage-7-old]").click();
-    assertThat(visitor.at("[data-outage=outage-7-old]")).hasAttribute("aria-pressed", "true");
-    assertThat(visitor.at("#outages-report .story button")).hasCount(0);
-    visitor.photographs("outages-1280-light");
-    visitor.sees(390, 844, ColorScheme.DARK);
-    assertThat(visitor.page().evaluate("document.documentElement.scrollWidth")).isEqualTo(390);
+    visitor.at("#outages-list [data-key=outage-7-old] a").click();
+    assertThat(visitor.at("#outages-list [data-key=outage-7-old] a"))
+        .hasAttribute("aria-current", "true");
+    report.locator(".story button").first().click();
+    assertThat(visitor.at(".banner-state")).hasText("No longer recorded");
+    assertThat(report).isVisible();
   }
 
   @Test
-  void who_kills_the_leader_reads_the_story_also_in_a_bundle(
-      Visitor visitor, PageServer server, @TempDir Path directory) {
-    try (LiveGroup group = new LiveGroup(server, "story", null, LiveGroup.QUICK_MS)) {
-      String leader = group.leader();
-      visitor.opens(group.pageOfFollower());
-      assertThat(visitor.at("#banner .headline")).containsText("Healthy");
+  void an_old_link_opens_the_report_instead_of_another_status(Visitor visitor, PageServer server) {
+    tells(visitor.page());
+    visitor
+        .page()
+        .route(
+            "**/api/v1/history?at=*",
+            route -> {
+              JsonObject oldest = new JsonObject(route.fetch().text());
+              answer(route, oldest.put("outageId", "outage-7-old"));
+            });
+    visitor.opens(server.preview("healthy", 3));
+    visitor.opens(server.preview("healthy", 3) + "#at=1700000000000");
 
-      PageServer.await(group.kill(leader));
-      String successor = group.leader();
-
-      assertThat(visitor.at("#newest-body")).containsText(leader + ", the leader of term");
-      assertThat(visitor.at("#newest-body")).containsText(successor + " won term");
-      assertThat(visitor.at("#banner .before")).containsText("No writes for");
-      assertThat(visitor.at("#track .band[data-key^=ooutage]")).hasCount(1);
-      assertThat(visitor.at("#events-body")).containsText("events of all members");
-
-      Download download = visitor.page().waitForDownload(() -> visitor.at("#save").click());
-      Path bundle = directory.resolve("raft.zip");
-      download.saveAs(bundle);
-      visitor.opens(server.preview("healthy", 5));
-      visitor.at("#file").setInputFiles(bundle);
-      assertThat(visitor.at("#outages-report")).containsText(successor + " won term");
-      assertThat(visitor.at("#outages-report .lane-name")).hasCount(3);
-    }
+    assertThat(visitor.at(".banner-state")).hasText("No longer recorded");
+    assertThat(visitor.at("#outages-list [data-key=outage-7-old] a"))
+        .hasAttribute("aria-current", "true");
+    assertThat(visitor.at("#nodes")).isHidden();
+    visitor.opensTab("Overview");
+    assertThat(visitor.at(".banner-state")).hasText("Healthy");
   }
 
   @Test
   void a_report_is_saved_as_a_file_that_opens_anywhere(
       Visitor visitor, PageServer server, @TempDir Path directory) throws IOException {
     tells(visitor.page());
-    visitor.opens(server.preview("healthy", 3));
+    visitor.opens(server.preview("healthy", 3) + "#incidents");
 
     Download download = visitor.page().waitForDownload(() -> visitor.at("#outages-save").click());
     Path file = directory.resolve(download.suggestedFilename());

@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Download;
+import com.microsoft.playwright.Locator;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,74 +15,93 @@ import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @BrowserTest
 class TimeTravelTest {
   private static final Pattern PAST = Pattern.compile("past");
 
-  /** Notes how old an event is when the page shows it: the clock is the same. */
-  private static final String WATCH_EVENTS =
-      """
-      () => {
-        const known = new Set([...document.querySelectorAll('#events li')].map((li) => li.dataset.key));
-        window.eventAges = [];
-        new MutationObserver(() => document.querySelectorAll('#events li').forEach((li) => {
-          if (!known.has(li.dataset.key)) {
-            known.add(li.dataset.key);
-            window.eventAges.push(Date.now() - Date.parse(li.querySelector('time').dateTime));
-          }
-        })).observe(document.getElementById('events-body'), {childList: true, subtree: true});
-      }
-      """;
-
   private static final String HOSTILE = "<img src=x onerror=document.title='hacked'>";
 
   @Test
-  void one_goes_back_to_a_moment_names_it_by_its_address_and_returns(
-      Visitor visitor, PageServer server) {
+  void a_failover_is_revisited_by_url_and_in_a_bundle(
+      Visitor visitor, PageServer server, @TempDir Path directory) {
     try (LiveGroup group = new LiveGroup(server, "travel", null, LiveGroup.SLOW_MS)) {
       String leader = group.leader();
       visitor.opens(group.pageOfFollower());
-      assertThat(visitor.at("#banner .headline")).containsText("Healthy");
+      Locator shownLeader = visitor.at("#figures [data-key=leader] strong");
+      assertThat(visitor.at(".banner-state")).hasText("Healthy");
 
-      visitor.page().evaluate(WATCH_EVENTS);
       PageServer.await(group.kill(leader));
-      assertThat(visitor.at("#banner .headline")).not().containsText("Healthy: " + leader);
-      System.out.println("from event to page, ms: " + visitor.page().evaluate("window.eventAges"));
       String successor = group.leader();
-      assertThat(visitor.at("#banner .headline")).containsText(successor + " has led");
+      assertThat(shownLeader).hasText(successor);
+      assertThat(visitor.at("#track .band[data-key^=ooutage]")).hasCount(1);
 
       visitor.page().keyboard().press("Home");
       assertThat(visitor.at("body")).hasClass(PAST);
-      assertThat(visitor.at("#banner .headline")).not().containsText(successor + " has led");
-      assertThat(visitor.at("#live")).hasAttribute("aria-pressed", "false");
-      visitor.page().keyboard().press("t");
-      assertThat(visitor.at("#banner .headline")).not().containsText("Healthy");
-
+      assertThat(shownLeader).not().hasText(successor);
       String meta = visitor.at("#banner .meta").textContent().replaceAll(", .*", "");
-      assertThat(visitor.page().url()).matches(".*#at=\\d+");
+      visitor.opensTab("Replication");
+      assertThat(visitor.page().url()).matches(".*#replication\\?at=\\d+");
       visitor.page().reload();
       assertThat(visitor.at("#banner .meta")).containsText(meta);
-      visitor.photographs("past-1280-light");
+      visitor.page().keyboard().press("t");
+      assertThat(visitor.at(".banner-state")).not().hasText("Healthy");
 
       visitor.at("#live").click();
       assertThat(visitor.at("body")).not().hasClass(PAST);
-      assertThat(visitor.at("#banner .headline")).containsText(successor + " has led");
-      assertThat(visitor.page().url()).doesNotContain("#at");
+      assertThat(visitor.page().url()).doesNotContain("at=");
+
+      Path bundle = download(visitor, directory);
+      visitor.opens(server.preview("healthy", 5));
+      visitor.at("#file").setInputFiles(bundle);
+      assertThat(visitor.at("#link")).hasText("Bundle");
+      assertThat(visitor.opensTab("Incidents").at("#outages-report"))
+          .containsText(successor + " won term");
     }
   }
 
-  @Test
-  void a_bundle_opens_without_its_member_and_what_is_in_it_is_text(
-      Visitor visitor, PageServer server, @TempDir Path directory) throws IOException {
-    visitor.opens(server.preview("degraded", 3));
-    assertThat(visitor.at("#charts-body path.line").first())
-        .hasAttribute("d", Pattern.compile("M.*L.*"));
-    Download download = visitor.page().waitForDownload(() -> visitor.at("#save").click());
+  private static Path download(Visitor visitor, Path directory) {
+    Download download =
+        visitor.page().waitForDownload(visitor.opensTab("Admin").at("#save")::click);
     Path bundle = directory.resolve("raft.zip");
     download.saveAs(bundle);
+    return bundle;
+  }
+
+  /** Those releases wrote the files, for a group whose leader had been killed. */
+  @ParameterizedTest
+  @ValueSource(strings = {"1dc2ad6", "bac874ae"})
+  void a_bundle_of_an_earlier_release_opens_on_every_tab(
+      String release, Visitor visitor, PageServer server) {
+    visitor.opens(server.preview("healthy", 5));
+    visitor.at("#file").setInputFiles(Path.of("..", "compatibility", release, "bundle.zip"));
+
+    assertThat(visitor.at(".banner-state")).hasText("Degraded");
+    assertThat(visitor.at("#nodes tbody tr")).hasCount(3);
+    assertThat(visitor.at("#nodes tbody tr").first()).containsText("Unreachable");
+    assertThat(visitor.at("#figures")).containsText("2 of 3");
+    assertThat(visitor.at(".alert").first()).isVisible();
+    visitor.photographs("bundle-" + release);
+    assertThat(visitor.opensTab("Metrics").at(".chart[data-key='Disk sync p99'] .chart-key li"))
+        .hasCount(3);
+    assertThat(visitor.opensTab("Replication").at(".ruler")).hasCount(3);
+    visitor.opensTab("Incidents");
+    assertThat(visitor.opensTab("Events").at("#events")).containsText("leads term");
+    assertThat(visitor.opensTab("Admin").at("#membership tbody tr")).hasCount(3);
+    visitor.page().keyboard().press("Home");
+    visitor.page().keyboard().press("m");
+    assertThat(visitor.at("#member-body")).containsText("Term");
+  }
+
+  @Test
+  void a_bundle_opens_without_its_member_and_its_content_is_text(
+      Visitor visitor, PageServer server, @TempDir Path directory) throws IOException {
+    visitor.opens(server.preview("degraded", 3));
+    assertThat(visitor.at(".banner-state")).hasText("Degraded");
     Path hostile = directory.resolve("hostile.zip");
-    rewrite(bundle, hostile, "\"n3\"", "\"" + HOSTILE + "\"");
+    rewrite(download(visitor, directory), hostile, "\"n3\"", "\"" + HOSTILE + "\"");
 
     // A page whose own member is somebody else: everything comes from the file.
     visitor.opens(server.preview("healthy", 5));
@@ -89,16 +109,15 @@ class TimeTravelTest {
 
     assertThat(visitor.at("#link")).hasText("Bundle");
     assertThat(visitor.at("#banner .meta")).containsText("hostile.zip: seen from n1 at");
-    assertThat(visitor.at("#banner .headline")).containsText("Degraded");
-    assertThat(visitor.at("#graph .node")).hasCount(3);
-    visitor.at("#graph .node").last().press("Enter");
+    assertThat(visitor.at(".banner-state")).hasText("Degraded");
+    assertThat(visitor.at("#topology .node")).hasCount(3);
+    visitor.at("#topology .node").last().press("Enter");
     assertThat(visitor.at("#member-title")).hasText(HOSTILE);
     visitor.page().keyboard().press("Escape");
     assertThat(visitor.at("body img")).hasCount(0);
     assertThat(visitor.page().title()).doesNotContain("hacked");
     assertThat(visitor.at("#track").boundingBox().width).as("the bar of time").isGreaterThan(500);
-    visitor.page().keyboard().press("ArrowLeft");
-    assertThat(visitor.at("#actions")).isHidden();
+    assertThat(visitor.opensTab("Admin").at("[data-action], #save")).hasCount(0);
   }
 
   @Test
@@ -107,8 +126,8 @@ class TimeTravelTest {
     visitor.opens(server.preview("healthy", 3));
     Path text = Files.writeString(directory.resolve("notes.zip"), "x".repeat(500));
     visitor.at("#file").setInputFiles(text);
-    assertThat(visitor.at("#problem"))
-        .hasText("notes.zip cannot be opened: this is not a complete ZIP file");
+    assertThat(visitor.at("#notice"))
+        .containsText("notes.zip cannot be opened: this is not a complete ZIP file");
 
     Path other = directory.resolve("other.zip");
     try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(other))) {
@@ -116,7 +135,7 @@ class TimeTravelTest {
       zip.write("{\"format\": \"holiday\"}".getBytes(StandardCharsets.UTF_8));
     }
     visitor.at("#file").setInputFiles(other);
-    assertThat(visitor.at("#problem")).containsText("its format is 'holiday'");
+    assertThat(visitor.at("#notice")).containsText("its format is 'holiday'");
     assertThat(visitor.at("#link")).hasText("Connected");
   }
 

@@ -27,7 +27,6 @@ class TourTest {
       visitor.at("#tour-offer button").click();
       assertThat(tour).containsText(leader + " leads");
       assertThat(visitor.at("#tour-offer")).isHidden();
-      visitor.photographs("tour-1280-light");
       next(tour);
 
       tour.getByText("Kill " + leader).click();
@@ -36,20 +35,20 @@ class TourTest {
 
       cut(tour);
       assertThat(tour).containsText("the reverse direction still works");
-      assertThat(visitor.at("#graph .link.silent .cross")).hasCount(1);
+      assertThat(visitor.at("#topology .link.silent .cross")).hasCount(1);
       next(tour);
 
       tour.getByText("Back to the kill").click();
       assertThat(visitor.at("#banner .meta")).containsText("Status at");
-      assertThat(visitor.page().url()).contains("#at=");
-      assertThat(visitor.at("#banner .headline")).not().containsText("Healthy");
+      assertThat(visitor.page().url()).contains("?at=");
+      assertThat(visitor.at(".banner-state")).not().containsText("Healthy");
       next(tour);
 
-      assertThat(visitor.at("#newest")).hasClass(Pattern.compile("spoken-of"));
+      assertThat(visitor.at("#outages[data-toured]")).isVisible();
       tour.getByText("Restore the demo and go live").click();
       assertThat(tour).isHidden();
-      assertThat(visitor.at("#banner .headline")).containsText("Healthy");
-      assertThat(visitor.at("#audit")).containsText("ana: kill member " + leader);
+      assertThat(visitor.at(".banner-state")).hasText("Healthy");
+      assertThat(visitor.opensTab("Admin").at("#audit")).containsText("kill member=" + leader);
     }
   }
 
@@ -57,7 +56,7 @@ class TourTest {
   private static void next(Locator tour) {
     tour.getByText("Next").click();
     BoundingBox card = tour.boundingBox();
-    BoundingBox subject = tour.page().locator(".spoken-of").boundingBox();
+    BoundingBox subject = tour.page().locator("[data-toured]").boundingBox();
     assertThat(card.y + card.height <= subject.y + 1 || subject.y + subject.height <= card.y + 1)
         .as("the tour's card from %s on, what it speaks of from %s on", card.y, subject.y)
         .isTrue();

@@ -14,11 +14,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
-/** Somebody with a browser window, who notes every error and every request to a foreign place. */
+/** A browser window that records every error and every request to another server. */
 final class Visitor {
   /** Long for a slow machine; what is waited for is mostly there at once. */
   static final double PATIENCE_MS = 20_000;
+
+  /** Checks both themes at both widths, instead of one theme per width. */
+  private static final boolean ALL_THEMES = Boolean.getBoolean("browser.allThemes");
 
   private static final String AXE = axe();
   private static final Path SCREENSHOTS = Path.of("target", "screenshots");
@@ -32,7 +36,7 @@ final class Visitor {
 
   Visitor(Browser browser, String address) {
     this.address = address;
-    context = browser.newContext(new Browser.NewContextOptions().setViewportSize(1280, 900));
+    context = browser.newContext(new Browser.NewContextOptions().setViewportSize(1440, 900));
     context.setDefaultTimeout(PATIENCE_MS);
     context.onRequest(
         request -> {
@@ -70,19 +74,58 @@ final class Visitor {
   Visitor sees(int width, int height, ColorScheme scheme) {
     page.setViewportSize(width, height);
     page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(scheme));
+    // The page redraws in the next animation frame.
+    page.evaluate(
+        "new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))");
     return this;
+  }
+
+  Visitor opensTab(String title) {
+    at("#tabs a:has-text('" + title + "')").click();
+    page.waitForSelector("#tabs a[aria-current]:has-text('" + title + "')");
+    return this;
+  }
+
+  void choosesFromMenu(String row, String item) {
+    at(row + " .more").click();
+    at("[role=menuitem]:text-is('" + item + "')").click();
+  }
+
+  void assertNoSidewaysScrolling() {
+    assertThat(page.evaluate("document.documentElement.scrollWidth"))
+        .as("the width of the page")
+        .isEqualTo(page.viewportSize().width);
+  }
+
+  /** Checks the page with axe on a phone and a desktop. Leaves the window at desktop size. */
+  void inspects(String name) {
+    for (int width : List.of(390, 1440)) {
+      for (ColorScheme scheme : List.of(ColorScheme.DARK, ColorScheme.LIGHT)) {
+        if (ALL_THEMES || (width == 390) == (scheme == ColorScheme.DARK)) {
+          String label = name + "-" + width + "-" + scheme.name().toLowerCase(Locale.ROOT);
+          sees(width, 900, scheme);
+          if (ALL_THEMES) {
+            photographs(label);
+          }
+          assertNoSidewaysScrolling();
+          assertThat(barriers()).as(label).isEmpty();
+        }
+      }
+    }
   }
 
   Locator at(String selector) {
     return page.locator(selector);
   }
 
-  /** What keeps people out, as axe finds it by WCAG 2.2 A and AA. */
+  /** Returns the violations of WCAG 2.2 A and AA that axe finds. */
   List<String> barriers() {
-    page.evaluate(AXE);
+    if (Boolean.FALSE.equals(page.evaluate("'axe' in window"))) {
+      page.evaluate(AXE);
+    }
     Object found =
         page.evaluate(
-            "async () => (await axe.run(document, {runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa',"
+            "async () => (await axe.run(document, {resultTypes: ['violations'], runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa',"
                 + " 'wcag22aa']})).violations.flatMap((v) => v.nodes.map((n) => v.id + ' ' + n.target +"
                 + " ': ' + n.failureSummary))");
     return ((List<?>) found).stream().map(String::valueOf).toList();
@@ -99,6 +142,10 @@ final class Visitor {
   void leave(boolean wentWell) {
     List<String> unexpected =
         errors.stream().filter(e -> tolerated.stream().noneMatch(e::contains)).toList();
+    if (!wentWell) {
+      System.err.println("errors in the page: " + errors);
+      photographs("failed-" + System.nanoTime());
+    }
     context.close();
     if (wentWell) {
       assertThat(unexpected).as("errors in the page").isEmpty();

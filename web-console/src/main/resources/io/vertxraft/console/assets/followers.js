@@ -1,26 +1,27 @@
 // The followers as their leader sees them.
 
-import { h } from './dom.js';
+import { sign } from './banner.js';
+import { h, table } from './dom.js';
 import { ago, bytes, count, duration, plural, roundTrip } from './format.js';
 import { followerSnapshot } from './snapshots.js';
 
 const STATES = {
-  HEALTHY: { word: 'Healthy', mark: '●', kind: 'ok' },
-  CATCHING_UP: { word: 'Catching up', mark: '▲', kind: 'warn' },
-  FALLING_BEHIND: { word: 'Falling behind', mark: '▼', kind: 'warn' },
-  SNAPSHOT: { word: 'Snapshot', mark: '◆', kind: 'warn' },
-  STALLED: { word: 'Stalled', mark: '■', kind: 'bad' },
+  HEALTHY: ['In sync', 'ok'],
+  CATCHING_UP: ['Catching up', 'warning'],
+  FALLING_BEHIND: ['Falling behind', 'warning'],
+  SNAPSHOT: ['Snapshot', 'warning'],
+  STALLED: ['Stalled', 'critical'],
 };
 
 /** Overrides the replication state, because the follower does not count for the quorum until it is repaired. */
-const DAMAGED = { word: 'Corrupt', mark: '■', kind: 'bad' };
+const DAMAGED = ['Corrupt', 'critical'];
 
 /** A new leader does not know a follower's match index until it responds. */
 const NOT_KNOWN = 'unknown';
 
 const COLUMNS = [
-  ['Follower', false], ['State', false], ['Lag', true], ['Match', true], ['Next', true],
-  ['In flight', true], ['Last contact', true], ['Round trip', true], ['Mode', false],
+  ['Follower'], ['State'], ['Lag', 'number'], ['Match index', 'number'], ['Next index', 'number'],
+  ['In flight', 'number'], ['Last contact', 'number'], ['RTT', 'number'], ['Mode'],
 ];
 
 function lag(follower) {
@@ -41,12 +42,10 @@ function sending(follower) {
 }
 
 function row(follower) {
-  const state = follower.damaged
-    ? DAMAGED : STATES[follower.state] ?? { word: follower.state, mark: '?', kind: 'warn' };
+  const [word, kind] = follower.damaged ? DAMAGED : STATES[follower.state] ?? [follower.state, 'warning'];
   const contactMs = follower.lastContactAgeMs < 0 ? -1 : follower.lastContactAgeMs + follower.ageMs;
   const cells = [
-    h('span', { class: `state ${state.kind}` },
-      h('span', { 'aria-hidden': 'true' }, state.mark), ' ', state.word),
+    h('span', { class: `status ${kind}` }, sign(kind, 14), word),
     lag(follower),
     follower.lagEntries < 0 ? NOT_KNOWN : count(follower.matchIndex),
     count(follower.nextIndex),
@@ -57,10 +56,7 @@ function row(follower) {
     roundTrip(follower.roundTripMs),
     sending(follower),
   ];
-  return h('tr', { 'data-key': follower.nodeId },
-    h('th', { scope: 'row' }, follower.nodeId),
-    cells.map((cell, i) => h('td', {
-      'data-label': COLUMNS[i + 1][0], class: COLUMNS[i + 1][1] ? 'number' : null }, cell)));
+  return { key: follower.nodeId, cells: [follower.nodeId, ...cells] };
 }
 
 /** The table, or a sentence where no leader reports. */
@@ -73,14 +69,8 @@ export function followers(frame) {
   }
   const { source, ageMs } = frame.followers[0];
   return [
-    h('div', {
-      class: ageMs > frame.silentAfterMs ? 'scroll stale' : 'scroll', tabindex: 0, role: 'region',
-      'aria-label': 'Table of followers' },
-      h('table', { class: 'followers' },
-        h('caption', { class: 'hidden-text' }, 'Followers as the leader sees them'),
-        h('thead', {}, h('tr', {}, COLUMNS.map(([name, isNumber]) =>
-          h('th', { scope: 'col', class: isNumber ? 'number' : null }, name)))),
-        h('tbody', {}, frame.followers.map(row)))),
+    table('Followers as the leader sees them', COLUMNS, frame.followers.map(row),
+      ageMs > frame.silentAfterMs ? 'followers stale' : 'followers'),
     h('p', { class: 'source muted' }, `Reported by ${source}, ${ago(ageMs)}.`),
   ];
 }
