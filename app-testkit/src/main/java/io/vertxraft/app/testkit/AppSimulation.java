@@ -39,6 +39,7 @@ public final class AppSimulation<S> {
     this.simulation =
         RaftSimulation.of(() -> new ModelStateMachine<>(model, Worker.INLINE))
             .profile(Profile.SNAPSHOTS)
+            .sessions(true)
             .stateHash(ModelStateMachine::fullHash);
   }
 

@@ -45,6 +45,10 @@ public final class PendingProposals {
   private final Probe probe;
   private final Sink sink;
   private final ProposalBudget budget;
+
+  /** Keep-alives have their own limit, so that commands cannot crowd them out. */
+  private final ProposalBudget keepAlives = new ProposalBudget(16_384, Long.MAX_VALUE);
+
   private final BacklogPace pace;
   private final Proposal.Conditions usual;
   private final CallQueue<Proposal> queue = new CallQueue<>();
@@ -80,7 +84,9 @@ public final class PendingProposals {
     this.budget =
         new ProposalBudget(
             options.getProposalsInFlightMax(), options.getProposalBytesInFlightMax());
-    this.deadlines = new Deadlines<>(scheduler, budget::count, this::expired, this::flush);
+    this.deadlines =
+        new Deadlines<>(
+            scheduler, () -> budget.count() + keepAlives.count(), this::expired, this::flush);
     this.usual =
         new Proposal.Conditions(
             TimeUnit.MILLISECONDS.toNanos(options.getApplyTimeoutMs()), 0, false);
@@ -158,7 +164,7 @@ public final class PendingProposals {
     } catch (Rejected invalid) {
       return Future.failedFuture(invalid);
     }
-    if (!budget.tryAcquire(entry.length, isKeepAlive)) {
+    if (!(isKeepAlive ? keepAlives : budget).tryAcquire(entry.length)) {
       probe.reached(Mark.OVERLOADED);
       return CallerFutures.failed(scheduler, overloaded());
     }
@@ -387,8 +393,12 @@ public final class PendingProposals {
    * Frees capacity at the next {@link #flush()}; batched, because callers contend for the budget.
    */
   private void release(Proposal proposal) {
-    releasedCount++;
-    releasedBytes += proposal.bytes;
+    if (proposal.isKeepAlive) {
+      keepAlives.release(1, proposal.bytes);
+    } else {
+      releasedCount++;
+      releasedBytes += proposal.bytes;
+    }
   }
 
   /** Frees capacity and completes the callers' futures; called once per batch of outcomes. */

@@ -29,6 +29,8 @@ public final class Proposal extends PendingCall {
   /** Whether it is a replica check, which no client has sent. */
   final boolean isCheck;
 
+  final boolean isKeepAlive;
+
   private byte[] encoded;
 
   /** Whether its deadline is being enforced. */
@@ -41,6 +43,7 @@ public final class Proposal extends PendingCall {
     super(caller, now + conditions.allowedNanos);
     this.requiredVersion = requiredVersion;
     this.isCheck = EntryCodec.typeOf(encoded) == EntryType.NO_OP;
+    this.isKeepAlive = Envelope.isKeepAlive(encoded);
     this.conditions = conditions;
     this.encoded = encoded;
     this.bytes = encoded.length;

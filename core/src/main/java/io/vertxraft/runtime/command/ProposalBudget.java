@@ -6,9 +6,6 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Limits the number and total size of the commands in flight. Thread-safe. */
 final class ProposalBudget {
-  /** The number of keep-alives that may exceed the limits. */
-  private static final int KEEP_ALIVE_RESERVE = 16_384;
-
   private final int countMax;
   private final long bytesMax;
   private final AtomicInteger count = new AtomicInteger();
@@ -21,12 +18,12 @@ final class ProposalBudget {
   }
 
   /** Reserves capacity for a command; returns false if there is none. */
-  boolean tryAcquire(int commandBytes, boolean isKeepAlive) {
-    if (count.incrementAndGet() - (isKeepAlive ? KEEP_ALIVE_RESERVE : 0) > countMax) {
+  boolean tryAcquire(int commandBytes) {
+    if (count.incrementAndGet() > countMax) {
       count.decrementAndGet();
       return false;
     }
-    if (bytes.addAndGet(commandBytes) > bytesMax && !isKeepAlive) {
+    if (bytes.addAndGet(commandBytes) > bytesMax) {
       release(1, commandBytes);
       return false;
     }

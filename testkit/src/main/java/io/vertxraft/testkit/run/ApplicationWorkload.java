@@ -4,7 +4,10 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.AsyncResult;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.CommandRefusedException;
+import io.vertxraft.RaftClient;
 import io.vertxraft.RaftException;
+import io.vertxraft.SessionOptions;
 import io.vertxraft.testkit.ChainHash;
 import io.vertxraft.testkit.oracle.Violation;
 import io.vertxraft.testkit.sim.ClientOperation.Outcome;
@@ -18,6 +21,9 @@ import java.util.TreeMap;
 
 /** One client that sends an application's commands to random members at random instants. */
 final class ApplicationWorkload implements Workload {
+  /** Short enough for the sessions of crashed members to expire within a run. */
+  private static final long SESSION_TIMEOUT_MS = 3_000;
+
   private final SimCluster cluster;
   private final Application<?> application;
   private final SimContext context;
@@ -25,10 +31,15 @@ final class ApplicationWorkload implements Workload {
   private final SimRandom commands;
   private final long[] outcomes = new long[Outcome.values().length];
   private final Map<String, WatchedStateMachine<?>> newest = new TreeMap<>();
+
+  /** The client of each member's current life; null if commands are sent without sessions. */
+  private final Map<String, RaftClient> clients;
+
   private long gapNanosMean;
   private boolean running;
 
-  ApplicationWorkload(SimCluster cluster, Application<?> application) {
+  ApplicationWorkload(SimCluster cluster, Application<?> application, boolean usesSessions) {
+    this.clients = usesSessions ? new TreeMap<>() : null;
     SimLoop loop = cluster.world().loop();
     this.cluster = cluster;
     this.application = application;
@@ -42,6 +53,9 @@ final class ApplicationWorkload implements Workload {
     WatchedStateMachine<?> stateMachine =
         new WatchedStateMachine<>(application, cluster.world().loop());
     newest.put(nodeId, stateMachine);
+    if (clients != null) {
+      clients.remove(nodeId);
+    }
     return stateMachine;
   }
 
@@ -69,6 +83,10 @@ final class ApplicationWorkload implements Workload {
   @Override
   public void stop() {
     running = false;
+    if (clients != null) {
+      clients.values().forEach(RaftClient::close);
+      clients.clear();
+    }
   }
 
   private void next() {
@@ -89,14 +107,21 @@ final class ApplicationWorkload implements Workload {
     Buffer command = application.commands().apply(commands);
     if (target != null) {
       outcomes[Outcome.PENDING.ordinal()]++;
-      target.apply(command).onComplete(this::completed);
+      (clients == null ? target.apply(command) : clientOf(nodeId).apply(command))
+          .onComplete(this::completed);
     }
+  }
+
+  private RaftClient clientOf(String nodeId) {
+    SessionOptions options =
+        new SessionOptions().setKeptMs(SESSION_TIMEOUT_MS).setApplyTimeoutMs(SESSION_TIMEOUT_MS);
+    return clients.computeIfAbsent(nodeId, id -> cluster.node(id).runtime().client(options));
   }
 
   private void completed(AsyncResult<Buffer> done) {
     outcomes[Outcome.PENDING.ordinal()]--;
     Outcome outcome = Outcome.FATAL;
-    if (done.succeeded()) {
+    if (done.succeeded() || done.cause() instanceof CommandRefusedException) {
       outcome = Outcome.APPLIED;
     } else if (done.cause() instanceof RaftException.Rejected) {
       outcome = Outcome.REJECTED;

@@ -340,8 +340,10 @@ final class LivenessPhase {
     cluster.network().heal(leader.nodeId(), follower.nodeId());
     cluster.run(restMs);
     requireLeads(leader, term, format("%s was reconnected", follower.nodeId()));
+    // A state machine's timers may still be appending entries.
     clock.require(
-        cluster.hasConverged(core),
+        cluster.hasConverged(core)
+            || clock.happens(() -> cluster.hasConverged(core), STABLE_FOR_MIN),
         "the healthy majority did not converge after a link was restored");
   }
 

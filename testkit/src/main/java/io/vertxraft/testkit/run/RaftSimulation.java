@@ -42,6 +42,7 @@ public final class RaftSimulation<S extends StateMachine> {
   private long lastSeed = 100;
   private long ms = 20_000;
   private double commandsPerSecond;
+  private boolean sessions;
   private int threads = Runtime.getRuntime().availableProcessors();
 
   private RaftSimulation(Supplier<S> stateMachines) {
@@ -113,6 +114,15 @@ public final class RaftSimulation<S extends StateMachine> {
     return this;
   }
 
+  /**
+   * Sets whether commands go through sessions, which is false by default. They then carry the
+   * current log time, and the session of a member that has crashed expires after three seconds.
+   */
+  public RaftSimulation<S> sessions(boolean usesSessions) {
+    this.sessions = usesSessions;
+    return this;
+  }
+
   /** Sets how many seeds run in parallel; one per processor by default. */
   public RaftSimulation<S> threads(int newThreads) {
     this.threads = newThreads;
@@ -134,7 +144,8 @@ public final class RaftSimulation<S extends StateMachine> {
     Application<S> application = new Application<>(stateMachines, commands, invariant, stateHash);
     try {
       SimulationBatch.Summary summary =
-          new SimulationBatch(seed -> Simulation.run(plan(seed), application), threads, s -> {})
+          new SimulationBatch(
+                  seed -> Simulation.run(plan(seed), application, sessions), threads, s -> {})
               .run(firstSeed, lastSeed, 1);
       for (SimulationResult failure : summary.failures()) {
         throw new AssertionError(failure + System.lineSeparator() + failure.violation());

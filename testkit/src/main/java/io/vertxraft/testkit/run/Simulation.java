@@ -30,7 +30,8 @@ public final class Simulation {
   private final MembershipHistory history;
   private final ForeignTraffic foreign;
 
-  private Simulation(SimulationPlan plan, Application<?> application, Recording recording) {
+  private Simulation(
+      SimulationPlan plan, Application<?> application, boolean usesSessions, Recording recording) {
     this.plan = plan;
     this.recording = recording;
     this.cluster =
@@ -54,7 +55,8 @@ public final class Simulation {
     cluster.probes(this::probeOf);
     cluster.afterEachStep(this::checkNoError);
     cluster.clients().keys(plan.load().keys()).paddingMax(plan.load().paddingMax());
-    if (plan.load().sessions()) {
+    // These clients send key-value commands, which an application's state machine does not know.
+    if (application == null && plan.load().sessions()) {
       cluster.useSessions();
       if (plan.load().streams()) {
         cluster.clients().useStreams();
@@ -72,7 +74,9 @@ public final class Simulation {
     }
     configure(plan.links());
     this.workload =
-        application == null ? new KeyValueWorkload(cluster) : newApplicationWorkload(application);
+        application == null
+            ? new KeyValueWorkload(cluster)
+            : newApplicationWorkload(application, usesSessions);
   }
 
   /** After a stack overflow, the probe may lack the stack to report it. */
@@ -93,8 +97,8 @@ public final class Simulation {
         probe);
   }
 
-  private Workload newApplicationWorkload(Application<?> application) {
-    ApplicationWorkload clients = new ApplicationWorkload(cluster, application);
+  private Workload newApplicationWorkload(Application<?> application, boolean usesSessions) {
+    ApplicationWorkload clients = new ApplicationWorkload(cluster, application, usesSessions);
     cluster.stateMachines(clients::newStateMachine);
     return clients;
   }
@@ -129,12 +133,20 @@ public final class Simulation {
 
   /** Runs a plan. */
   public static SimulationResult run(SimulationPlan plan) {
-    return new Simulation(plan, null, null).run();
+    return new Simulation(plan, null, false, null).run();
   }
 
   /** Runs a plan with an application's state machine and commands instead of the built-in ones. */
   public static SimulationResult run(SimulationPlan plan, Application<?> application) {
-    return new Simulation(plan, application, null).run();
+    return run(plan, application, false);
+  }
+
+  /**
+   * Runs an application whose commands may go through a session of the member that receives them.
+   */
+  static SimulationResult run(
+      SimulationPlan plan, Application<?> application, boolean usesSessions) {
+    return new Simulation(plan, application, usesSessions, null).run();
   }
 
   /**
@@ -142,7 +154,7 @@ public final class Simulation {
    * omits the faults that the specification does not model.
    */
   public static SimulationResult run(SimulationPlan plan, Recording recording) {
-    return new Simulation(recording.playable(plan), null, recording).run();
+    return new Simulation(recording.playable(plan), null, false, recording).run();
   }
 
   /**

@@ -11,6 +11,7 @@ import io.vertxraft.StateMachine;
 import io.vertxraft.testkit.ChainHash;
 import io.vertxraft.testkit.oracle.SnapshotContent;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Wraps any state machine and reports what it applies, saves and loads: index, term, command hash,
@@ -99,10 +100,18 @@ public final class RecordingStateMachine extends DelegatingStateMachine {
     long entryHash = 0;
     for (int i = 0; i < batch.size() && i < replies.size(); i++) {
       Command command = batch.get(i);
+      if (command.isNotification()) {
+        // No client has sent it, and its reply is ignored. Its effects show in later replies.
+        continue;
+      }
+      Buffer reply = Objects.requireNonNullElseGet(replies.get(i), Buffer::buffer);
       long payloadHash = ChainHash.bytes(command.payload().getBytes());
       stateHash = ChainHash.link(stateHash, command.index() ^ payloadHash);
-      stateHash = ChainHash.link(stateHash, ChainHash.bytes(replies.get(i).getBytes()));
-      boolean begins = i == 0 || batch.get(i - 1).index() != command.index();
+      stateHash = ChainHash.link(stateHash, ChainHash.bytes(reply.getBytes()));
+      boolean begins =
+          i == 0
+              || batch.get(i - 1).index() != command.index()
+              || batch.get(i - 1).isNotification();
       boolean ends = i + 1 == batch.size() || batch.get(i + 1).index() != command.index();
       entryHash = begins ? payloadHash : ChainHash.link(entryHash, payloadHash);
       if (ends) {
