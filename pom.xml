@@ -635,6 +635,7 @@
       <modules>
         <module>examples/harness</module>
         <module>examples/demo</module>
+        <module>examples/seats</module>
         <module>examples/kv</module>
         <module>examples/kubernetes</module>
         <module>examples/benchmark</module>

@@ -5,7 +5,7 @@ import globals from 'globals';
 
 export default [
   {
-    files: ['web-console/src/main/resources/**/*.js'],
+    files: ['web-console/src/main/resources/**/*.js', 'examples/*/src/main/resources/**/*.js'],
     languageOptions: { ecmaVersion: 2023, sourceType: 'module', globals: globals.browser },
     linterOptions: { reportUnusedDisableDirectives: 'error' },
     rules: {

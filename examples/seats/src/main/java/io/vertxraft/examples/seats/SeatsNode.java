@@ -1,0 +1,42 @@
+package io.vertxraft.examples.seats;
+
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.app.RaftApp;
+import io.vertxraft.app.RaftAppOptions;
+import io.vertxraft.examples.harness.LocalCluster;
+import io.vertxraft.examples.seats.Theatre.Ticket;
+import java.util.List;
+
+/** One node: a member of the group, the HTTP API, and the ticket sender while it leads. */
+public final class SeatsNode {
+  private SeatsNode() {}
+
+  /**
+   * Takes the node id, the members, the HTTP port, the console's port, and the URLs of all nodes.
+   */
+  public static void main(String[] arguments) {
+    LocalCluster.exitWithParent();
+    String id = arguments[0];
+    int port = Integer.parseInt(arguments[2]);
+    List<String> servers = List.of(arguments).subList(4, arguments.length);
+    JsonObject config =
+        JsonObject.of("nodeId", id, "members", arguments[1], "data", id, "console", arguments[3]);
+
+    RaftApp<Theatre> app = new RaftApp<>(Theatre.MODEL, new RaftAppOptions(config));
+    app.whileLeader(
+        term -> {
+          System.out.println("leads in term " + term + ", and sends the tickets");
+          return new TicketSender(app, term, SeatsNode::mail);
+        });
+    Vertx vertx = Vertx.vertx();
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> vertx.close().await()));
+    vertx.deployVerticle(app).await();
+    vertx.deployVerticle(new SeatsApi(app, port, servers)).await();
+    System.out.println("serves http://127.0.0.1:" + port + "/ and the console " + app.consoleUrl());
+  }
+
+  private static void mail(Ticket ticket) {
+    System.out.println("sent ticket " + ticket.number() + " for seat " + ticket.seat());
+  }
+}
