@@ -31,6 +31,7 @@
     <module>app</module>
     <module>app-testkit</module>
     <module>coordination</module>
+    <module>cluster-manager</module>
     <module>cli</module>
     <module>module-path</module>
   </modules>
@@ -62,6 +63,9 @@
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
     <playwright.version>1.62.0</playwright.version>
     <snakeyaml.version>2.5</snakeyaml.version>
+    <!-- The cluster manager runs the tests of service discovery, which need Awaitility. -->
+    <service-discovery.version>5.0.7</service-discovery.version>
+    <awaitility.version>1.7.0</awaitility.version>
     <axe.version>4.11.3</axe.version>
     <!-- The version vertx-micrometer-metrics is built with. -->
     <micrometer.version>1.17.2</micrometer.version>
@@ -170,6 +174,11 @@
       <dependency>
         <groupId>io.vertxraft</groupId>
         <artifactId>vertx-raft-coordination</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertxraft</groupId>
+        <artifactId>vertx-raft-cluster-manager</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -285,6 +294,22 @@
         <groupId>net.jqwik</groupId>
         <artifactId>jqwik</artifactId>
         <version>${jqwik.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-service-discovery</artifactId>
+        <version>${service-discovery.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-service-discovery</artifactId>
+        <version>${service-discovery.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>com.jayway.awaitility</groupId>
+        <artifactId>awaitility</artifactId>
+        <version>${awaitility.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>

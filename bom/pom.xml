@@ -69,6 +69,11 @@
       </dependency>
       <dependency>
         <groupId>io.vertxraft</groupId>
+        <artifactId>vertx-raft-cluster-manager</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertxraft</groupId>
         <artifactId>vertx-raft-testkit</artifactId>
         <version>${project.version}</version>
       </dependency>

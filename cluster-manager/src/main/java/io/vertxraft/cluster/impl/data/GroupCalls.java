@@ -1,0 +1,121 @@
+package io.vertxraft.cluster.impl.data;
+
+import static io.vertxraft.impl.text.Text.format;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxException;
+import io.vertxraft.Consistency;
+import io.vertxraft.coordination.CoordinationException;
+import io.vertxraft.coordination.CoordinationException.Reason;
+import io.vertxraft.coordination.impl.client.CoordinationClient;
+import io.vertxraft.coordination.impl.codec.Op;
+import io.vertxraft.coordination.impl.codec.Page;
+import io.vertxraft.coordination.impl.codec.Query;
+import io.vertxraft.coordination.impl.codec.Reply;
+import io.vertxraft.coordination.impl.host.CoordinationHost;
+import io.vertxraft.impl.context.CallerFutures;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+
+/**
+ * Passes the calls of an application to the group. A read waits for this node's earlier write to
+ * the same item, which it could otherwise overtake. Thread-safe.
+ */
+public final class GroupCalls {
+  private final Vertx vertx;
+  private final CoordinationHost host;
+  private volatile CoordinationException refusal;
+
+  /** The latest unanswered write to each item. Confined to the client's context. */
+  private final Map<Object, Future<Reply>> writes = new HashMap<>();
+
+  public GroupCalls(Vertx vertx, CoordinationHost host) {
+    this.vertx = vertx;
+    this.host = host;
+  }
+
+  /** Refuses all later calls. */
+  public void close() {
+    refusal = new CoordinationException(Reason.CLOSED, "this node has left the cluster");
+  }
+
+  /** Returns why calls are refused, or null. */
+  public CoordinationException refusal() {
+    return refusal;
+  }
+
+  String cluster() {
+    return host.options().getClusterName();
+  }
+
+  /** Runs an action on the client's context, and completes on the caller's. */
+  public <T> Future<T> call(long bytes, Function<CoordinationClient, Future<T>> action) {
+    return refusal == null ? host.call(vertx, bytes, action) : failed(refusal);
+  }
+
+  <T> Future<T> failed(Throwable cause) {
+    return CallerFutures.bind(Future.failedFuture(cause));
+  }
+
+  /** Writes an item; {@code item} is a value that identifies it. */
+  Future<Reply> write(Object item, long bytes, Op.Data op) {
+    return call(
+        bytes,
+        client -> {
+          Future<Reply> reply = client.submit(op);
+          writes.put(item, reply);
+          reply.onComplete(done -> writes.remove(item, reply));
+          return reply;
+        });
+  }
+
+  /** Reads an item; {@code check} throws if its name is invalid. */
+  <T> Future<Page<T>> read(Object item, long bytes, Runnable check, Query<T> query) {
+    return call(
+        bytes,
+        client -> {
+          check.run();
+          return writes
+              .getOrDefault(item, Future.succeededFuture())
+              .transform(written -> client.readAll(Consistency.LINEARIZABLE, query));
+        });
+  }
+
+  /** Runs an action on the client's context, and blocks for up to {@code callTimeoutMs}. */
+  <T> T await(Function<CoordinationClient, Future<T>> action) {
+    Context current = Vertx.currentContext();
+    if (current != null && current.owner() == host.vertx()) {
+      throw new IllegalStateException(
+          "a synchronous map would block the cluster manager's event loop: use it on another thread");
+    }
+    if (refusal != null) {
+      throw refusal;
+    }
+    long timeoutMs = host.options().getCallTimeoutMs();
+    try {
+      return host.run(action)
+          .toCompletionStage()
+          .toCompletableFuture()
+          .get(timeoutMs, MILLISECONDS);
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof RuntimeException cause
+          ? cause
+          : new VertxException(e.getCause());
+    } catch (TimeoutException e) {
+      throw new CoordinationException(
+          Reason.OUTCOME_UNKNOWN,
+          format("no answer within %d ms: check that a quorum of the voters is running", timeoutMs),
+          e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new CoordinationException(
+          Reason.OUTCOME_UNKNOWN, "interrupted while waiting for the group", e);
+    }
+  }
+}

@@ -1,0 +1,120 @@
+package io.vertxraft.cluster;
+
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertxraft.Member;
+import io.vertxraft.RaftNode;
+import io.vertxraft.RaftOptions;
+import io.vertxraft.RaftRole;
+import io.vertxraft.coordination.CoordinationOptions;
+import io.vertxraft.coordination.impl.host.Voter;
+import io.vertxraft.grpc.GrpcTransport;
+import io.vertxraft.grpc.GrpcTransportOptions;
+import io.vertxraft.impl.context.Contexts;
+import io.vertxraft.impl.memory.InMemoryStorage;
+import io.vertxraft.leveldb.LevelDbOptions;
+import io.vertxraft.leveldb.LevelDbStorage;
+import io.vertxraft.spi.RaftStorage;
+import io.vertxraft.spi.Transport;
+import io.vertxraft.testkit.FreePorts;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Three voters in this process that serve clients on loopback. */
+public final class Voters implements AutoCloseable {
+  private static final int COUNT = 3;
+
+  private final Vertx vertx =
+      Vertx.vertx(new VertxOptions().setUseDaemonThread(true).setEventLoopPoolSize(COUNT));
+  private final List<Member> members = new ArrayList<>();
+  private final Map<String, RaftStorage> storages = new HashMap<>();
+  private final Map<String, Running> running = new ConcurrentHashMap<>();
+  private final Path directory;
+  private final long electionTimeoutMs;
+
+  private record Running(RaftNode node, Transport transport) {}
+
+  /** Starts the voters; {@code directory} is null to keep their data in memory. */
+  public Voters(Path directory, long electionTimeoutMs) {
+    this.directory = directory;
+    this.electionTimeoutMs = electionTimeoutMs;
+    for (int i = 1; i <= COUNT; i++) {
+      members.add(new Member("n" + i, "127.0.0.1", FreePorts.next()));
+    }
+    members.forEach(member -> start(member.getNodeId()));
+    Waiting.until("a leader is elected", () -> leader() != null);
+  }
+
+  /** Starts a voter, with the data that it had when it was stopped. */
+  public void start(String id) {
+    RaftOptions options =
+        Voter.raftOptions(
+            new RaftOptions()
+                .setNodeId(id)
+                .setMembers(members)
+                .setElectionTimeoutMs(electionTimeoutMs));
+    RaftStorage storage =
+        storages.compute(
+            id,
+            (same, old) ->
+                directory != null
+                    ? LevelDbStorage.create(
+                        new LevelDbOptions().setDirectory(directory.resolve(id).toString()))
+                    : old instanceof InMemoryStorage memory
+                        ? memory.reopen()
+                        : new InMemoryStorage());
+    Promise<Running> started = Promise.promise();
+    Contexts.newEventLoop(vertx)
+        .runOnContext(
+            ignored -> {
+              Transport transport =
+                  GrpcTransport.create(
+                      vertx, Voter.transportOptions(new GrpcTransportOptions(), options));
+              RaftNode node =
+                  RaftNode.create(vertx, options, Voter.stateMachine(options), storage, transport);
+              node.start().map(new Running(node, transport)).onComplete(started);
+            });
+    running.put(id, Waiting.await(started.future()));
+  }
+
+  public void stop(String id) {
+    Running voter = running.remove(id);
+    Waiting.await(voter.node.close());
+    Waiting.await(voter.transport.close());
+    Waiting.await(storages.get(id).close());
+  }
+
+  /** Returns the leader, or null. */
+  public RaftNode leader() {
+    return running.values().stream()
+        .map(Running::node)
+        .filter(node -> Waiting.await(node.status()).getRole() == RaftRole.LEADER)
+        .findAny()
+        .orElse(null);
+  }
+
+  public List<Member> members() {
+    return members;
+  }
+
+  /** Returns the options of a client of a new, empty cluster. */
+  public CoordinationOptions newCluster() {
+    return new CoordinationOptions()
+        .setMembers(members)
+        .setClusterName(UUID.randomUUID().toString())
+        .setNodeName("test")
+        .setSessionTimeoutMs(60_000);
+  }
+
+  @Override
+  public void close() {
+    List.copyOf(running.keySet()).forEach(this::stop);
+    Waiting.await(vertx.close());
+  }
+}

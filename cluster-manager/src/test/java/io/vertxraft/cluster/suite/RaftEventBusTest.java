@@ -1,0 +1,14 @@
+package io.vertxraft.cluster.suite;
+
+import io.vertx.core.spi.cluster.ClusterManager;
+import io.vertxraft.cluster.RaftClusterManager;
+import io.vertxraft.coordination.CoordinationOptions;
+
+public class RaftEventBusTest extends io.vertx.tests.eventbus.ClusteredEventBusTest {
+  private final CoordinationOptions cluster = SharedVoters.newCluster();
+
+  @Override
+  protected ClusterManager getClusterManager() {
+    return new RaftClusterManager(cluster);
+  }
+}

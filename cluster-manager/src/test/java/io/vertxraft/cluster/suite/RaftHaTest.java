@@ -1,0 +1,14 @@
+package io.vertxraft.cluster.suite;
+
+import io.vertx.core.spi.cluster.ClusterManager;
+import io.vertxraft.cluster.RaftClusterManager;
+import io.vertxraft.coordination.CoordinationOptions;
+
+public class RaftHaTest extends io.vertx.tests.ha.HATest {
+  private final CoordinationOptions cluster = SharedVoters.newCluster();
+
+  @Override
+  protected ClusterManager getClusterManager() {
+    return new RaftClusterManager(cluster);
+  }
+}

@@ -1,0 +1,19 @@
+package io.vertxraft.cluster.suite;
+
+import io.vertx.core.Vertx;
+import io.vertx.core.spi.cluster.ClusterManager;
+import io.vertx.servicediscovery.ServiceDiscoveryOptions;
+import io.vertx.servicediscovery.impl.DiscoveryImpl;
+import io.vertx.servicediscovery.impl.DiscoveryImplTestBase;
+import io.vertxraft.cluster.RaftClusterManager;
+import io.vertxraft.cluster.Waiting;
+import org.junit.Before;
+
+public class RaftServiceDiscoveryTest extends DiscoveryImplTestBase {
+  @Before
+  public void setUp() {
+    ClusterManager manager = new RaftClusterManager(SharedVoters.newCluster());
+    vertx = Waiting.await(Vertx.builder().withClusterManager(manager).buildClustered());
+    discovery = new DiscoveryImpl(vertx, new ServiceDiscoveryOptions());
+  }
+}
