@@ -88,6 +88,16 @@ final class Alarms {
     }
   }
 
+  /** Returns the peers for which an alarm with this code is raised. */
+  List<String> peers(String code) {
+    return raised.isEmpty()
+        ? List.of()
+        : raised.values().stream()
+            .filter(alarm -> alarm.code.equals(code))
+            .map(alarm -> alarm.peer)
+            .toList();
+  }
+
   /** Drops all alarms without reporting them, because the member has stopped. */
   void forget() {
     raised.clear();

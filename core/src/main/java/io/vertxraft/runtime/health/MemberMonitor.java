@@ -317,6 +317,11 @@ final class MemberMonitor {
   // --- peers ------------------------------------------------------------------------------------
 
   private void lookForPeers(List<Member> members, long now) {
+    for (String id : alarms.peers(RaftAlarm.PEER_UNREACHABLE)) {
+      if (!contains(members, id)) {
+        alarms.clear(RaftAlarm.PEER_UNREACHABLE, id, () -> id + " is no longer a member", now);
+      }
+    }
     for (Member member : members) {
       String id = member.getNodeId();
       if (!id.equals(core.nodeId())) {
