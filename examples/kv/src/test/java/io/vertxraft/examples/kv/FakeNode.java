@@ -24,13 +24,16 @@ import io.vertxraft.StageStatus;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A member that applies commands at once, or ends them as a test wishes. */
 final class FakeNode implements RaftNode {
+  final Map<String, String> attributes = new ConcurrentHashMap<>();
   final AtomicInteger applied = new AtomicInteger();
   final List<Consistency> reads = new CopyOnWriteArrayList<>();
 
@@ -100,6 +103,11 @@ final class FakeNode implements RaftNode {
   public synchronized Future<Buffer> read(Consistency consistency, Buffer query) {
     reads.add(consistency);
     return answer == null ? machine.query(query) : answer;
+  }
+
+  @Override
+  public void advertise(String name, String value) {
+    attributes.put(name, value);
   }
 
   @Override

@@ -122,24 +122,25 @@ final class HttpsCertificate {
 
   /** Returns the problems with the files and with the certificate in use. */
   List<String> warnings() {
-    return Stream.of(files.warning(), expiryWarning(Instant.now()))
-        .filter(Objects::nonNull)
-        .toList();
+    X509Certificate leaf = loaded.leaf();
+    String expiry =
+        expiryWarning(
+            certificateFile,
+            leaf.getNotBefore().toInstant(),
+            leaf.getNotAfter().toInstant(),
+            Instant.now());
+    return Stream.of(files.warning(), expiry).filter(Objects::nonNull).toList();
   }
 
   /** Returns a warning in the last 30 days or, if that is shorter, third of the validity. */
-  String expiryWarning(Instant now) {
-    X509Certificate leaf = loaded.leaf();
-    Instant end = leaf.getNotAfter().toInstant();
-    Duration third = Duration.between(leaf.getNotBefore().toInstant(), end).dividedBy(3);
+  static String expiryWarning(Path file, Instant begin, Instant end, Instant now) {
+    Duration third = Duration.between(begin, end).dividedBy(3);
     if (now.isBefore(end.minus(third.compareTo(EXPIRY_WARNING) < 0 ? third : EXPIRY_WARNING))) {
       return null;
     }
     return format(
         "the HTTPS certificate in '%s' %s on %s: replace it; the new one is loaded without a restart",
-        certificateFile,
-        now.isAfter(end) ? "expired" : "expires",
-        LocalDate.ofInstant(end, ZoneOffset.UTC));
+        file, now.isAfter(end) ? "expired" : "expires", LocalDate.ofInstant(end, ZoneOffset.UTC));
   }
 
   Future<Void> close() {
