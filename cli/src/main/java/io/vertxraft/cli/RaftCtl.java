@@ -31,8 +31,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
     description = "Inspects and manages Raft groups and their storage.",
     footer = {
       "",
-      "Any option can also be set in the environment (--timeout as RAFTCTL_TIMEOUT) or in the",
-      "--config file. Flags override the environment, which overrides the file.",
+      "Any option can also be set in the environment (--timeout as RAFTCTL_TIMEOUT)",
+      "or in the --config file. Flags override the environment, which overrides the",
+      "file.",
       ""
     },
     mixinStandardHelpOptions = true,
