@@ -9,6 +9,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertxraft.Codec;
 import io.vertxraft.Member;
+import io.vertxraft.MembershipChange;
 import io.vertxraft.coordination.CoordinationException.Reason;
 import io.vertxraft.coordination.impl.codec.Protocol;
 import io.vertxraft.testkit.FreePorts;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,6 +48,7 @@ class EmbeddedVotersTest {
         new CoordinationOptions(group)
             .setVoterId(id)
             .setNodeName(id)
+            .setLeaveTimeoutMs(group.getMembers().size() == 1 ? 60_000 : 500)
             .setDirectory(directory.resolve(id).toString()));
   }
 
@@ -72,8 +75,24 @@ class EmbeddedVotersTest {
     assertThat(lock.isValid()).isFalse();
     assertThat(result(next).fencingToken()).isGreaterThan(lock.fencingToken());
     result(waiter.close());
-    // The last voters may lose their quorum before they have closed their own sessions.
-    voters.forEach(voter -> voter.close());
+  }
+
+  @Test
+  @Tag("long")
+  void aProcessWhoseVoterWasRemovedGoesOnAsAClient() {
+    CoordinationOptions group = group(3);
+    Coordination first = voter(group, "n1");
+    Coordination second = voter(group, "n2");
+    Coordination removed = voter(group, "n3");
+    CoordinationLock lock = result(removed.lock("l", 60_000));
+    result(second.whenReady());
+
+    result(result(first.voter()).changeMembership(new MembershipChange().remove("n3")));
+
+    assertThat(result(removed.counter("c").incrementAndGet())).isEqualTo(1);
+    assertThat(lock.isValid()).isTrue();
+    result(removed.close());
+    assertThat(result(voter(group, "n3").counter("c").incrementAndGet())).isEqualTo(2);
   }
 
   @Test

@@ -184,7 +184,7 @@ public final class CoordinationImpl implements Coordination {
 
   @Override
   public Future<Void> whenReady() {
-    return run(CoordinationClient::whenReady);
+    return host.call(vertx, 0, CoordinationClient::whenReady);
   }
 
   @Override
@@ -229,14 +229,11 @@ public final class CoordinationImpl implements Coordination {
   public <T> Future<T> withLock(
       String name, LockOptions options, Function<CoordinationLock, Future<T>> action) {
     requireNonNull(action, "action");
-    Promise<T> result = Callers.promise(vertx.getOrCreateContext());
-    acquire(name, options.getTimeoutMs(), options.getLockDelayMs())
+    return acquire(name, options.getTimeoutMs(), options.getLockDelayMs())
         .compose(
             lock ->
                 Callers.guarded(() -> action.apply(lock))
-                    .eventually(() -> lock.release(RELEASE_WAIT_MS).otherwiseEmpty()))
-        .onComplete(result);
-    return result.future();
+                    .eventually(() -> lock.release(RELEASE_WAIT_MS).otherwiseEmpty()));
   }
 
   @Override

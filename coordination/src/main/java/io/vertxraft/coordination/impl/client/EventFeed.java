@@ -17,6 +17,7 @@ import java.util.Map;
 /** The one feed of a session. It resumes at its position when its filter changes or it fails. */
 final class EventFeed implements ClientListener {
   private static final long RETRY_MS = 200;
+  private static final int PREFIX_BYTES_MAX = 256;
 
   private final RaftScheduler scheduler;
   private final ClientSettings settings;
@@ -51,15 +52,21 @@ final class EventFeed implements ClientListener {
   }
 
   void add(Query.Feed.Prefix prefix) {
-    if (prefixes.merge(prefix, 1, Integer::sum) == 1) {
+    if (prefixes.merge(shortened(prefix), 1, Integer::sum) == 1) {
       refresh();
     }
   }
 
   void remove(Query.Feed.Prefix prefix) {
-    if (prefixes.computeIfPresent(prefix, (same, count) -> count == 1 ? null : count - 1) == null) {
+    if (prefixes.merge(shortened(prefix), -1, (count, one) -> count == 1 ? null : count - 1)
+        == null) {
       refresh();
     }
+  }
+
+  /** Keeps the filter small, because each poll sends it. Watchers check their whole prefix. */
+  private static Query.Feed.Prefix shortened(Query.Feed.Prefix prefix) {
+    return new Query.Feed.Prefix(prefix.map(), prefix.prefix().head(PREFIX_BYTES_MAX));
   }
 
   void addJobs() {

@@ -129,7 +129,11 @@ public final class JobRunner implements ClientListener, Activity {
                       format("job '%s' has failed for %s", name, Instant.ofEpochMilli(dueMs)),
                       done.cause());
                 }
-                settledMs = dueMs;
+                if (done.succeeded() || !grant.hasEnded()) {
+                  // Otherwise the run was cut short with its session, and this node may claim it
+                  // again.
+                  settledMs = dueMs;
+                }
                 ran();
               });
     }

@@ -37,6 +37,11 @@ public final class Bytes implements Comparable<Bytes> {
     return length <= array.length && Arrays.equals(array, 0, length, prefix.array, 0, length);
   }
 
+  /** Returns at most the first {@code length} bytes. */
+  public Bytes head(int length) {
+    return length >= array.length ? this : new Bytes(Arrays.copyOf(array, length));
+  }
+
   /** Returns a copy. */
   public Buffer toBuffer() {
     return Buffer.buffer(array);

@@ -25,8 +25,10 @@ import java.util.List;
 public final class CoordinationStateMachine implements StateMachine {
   private static final long EVENT_BYTES_MAX = 8L * 1024 * 1024;
 
+  private static final long ENTRY_EVENT_BYTES_MAX = 2L * Protocol.VALUE_BYTES_MAX;
+
   /** What a buffered event costs on the heap beyond its encoding. */
-  private static final int EVENT_OVERHEAD_BYTES = 192;
+  private static final int EVENT_OVERHEAD_BYTES = 128;
 
   private record Buffered(String cluster, Event event) {}
 
@@ -109,13 +111,20 @@ public final class CoordinationStateMachine implements StateMachine {
     if (!(Query.read(new In(query)) instanceof Query.Feed feed)) {
       throw new IllegalArgumentException("only a feed query can be watched");
     }
-    return events.changes(
-        fromIndex,
-        bytesMax,
-        buffered ->
-            feed.wants(buffered.event) && buffered.cluster.equals(feed.cluster())
-                ? encode(buffered.event).toBuffer()
-                : null);
+    Changes changes =
+        events.changes(
+            fromIndex,
+            bytesMax,
+            buffered ->
+                feed.wants(buffered.event) && buffered.cluster.equals(feed.cluster())
+                    ? encode(buffered.event).toBuffer()
+                    : null);
+    if (changes.isGone()) {
+      return changes;
+    }
+    long bytes = changes.events().stream().mapToLong(change -> change.data().length()).sum();
+    // The events of one log entry cannot be split, but a mass expiry may not fit into a message.
+    return bytes > Math.max(bytesMax, ENTRY_EVENT_BYTES_MAX) ? Changes.GONE : changes;
   }
 
   @Override

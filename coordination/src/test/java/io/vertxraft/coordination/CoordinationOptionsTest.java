@@ -1,0 +1,143 @@
+package io.vertxraft.coordination;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.OverflowPolicy;
+import io.vertxraft.coordination.impl.host.Voter;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CoordinationOptionsTest {
+  private static final String MEMBERS = "n1=10.0.0.1:7101,n2=10.0.0.2:7101,n3=10.0.0.3:7101";
+
+  @TempDir Path classPath;
+
+  private Optional<CoordinationOptions> load(
+      Map<String, String> environment, Map<String, String> properties) throws IOException {
+    try (URLClassLoader loader = new URLClassLoader(new URL[] {classPath.toUri().toURL()}, null)) {
+      return CoordinationOptions.load(environment, properties, loader);
+    }
+  }
+
+  private static CoordinationOptions group() {
+    return new CoordinationOptions(new JsonObject().put("members", MEMBERS));
+  }
+
+  @Test
+  void propertiesOverrideVariablesWhichOverrideTheFile() throws IOException {
+    Files.writeString(
+        classPath.resolve("vertx-raft-cluster.json"),
+        """
+        { // the test group
+          "members": {"n1": "10.0.0.1:7101"}, "cluster-name": "file", "nodeName": "file",
+          "sessionTimeout": "20s", "raft": {"groupId": "locks", "electionTimeoutMs": 500},
+          "client": {"trustOptions": {"type": "pem", "certPaths": ["ca.pem"]}}
+        }""");
+
+    CoordinationOptions options =
+        load(
+                Map.of(
+                    "VERTX_RAFT_MEMBERS",
+                    MEMBERS,
+                    "VERTX_RAFT_CLUSTER_NAME",
+                    "variable",
+                    "VERTX_RAFT_NODE_NAME",
+                    "variable",
+                    "VERTX_RAFT_CLIENT_KEY_CERT_OPTIONS",
+                    "{\"type\": \"pfx\", \"path\": \"app.p12\"}",
+                    "VERTX_RAFT_RAFT_ELECTION_TIMEOUT",
+                    "2s",
+                    "VERTX_RAFT_RAFT_SESSIONS_COUNT_MAX",
+                    "50"),
+                Map.of("vertx.raft.nodeName", "property"))
+            .orElseThrow()
+            .validate();
+
+    assertThat(options.getMembers()).hasSize(3);
+    assertThat(options.getClusterName()).isEqualTo("variable");
+    assertThat(options.getNodeName()).isEqualTo("property");
+    assertThat(options.getSessionTimeoutMs()).isEqualTo(20_000);
+    assertThat(options.getRaft().getElectionTimeoutMs()).isEqualTo(2_000);
+    assertThat(options.getRaft().getSessions().getCountMax()).isEqualTo(50);
+    assertThat(Voter.channelOptions(options).getGroupId()).isEqualTo("locks");
+    assertThat(options.getClient().isTls()).isTrue();
+    assertThat(new CoordinationOptions(options.toJson()).toJson()).isEqualTo(options.toJson());
+    assertThat(new CoordinationOptions(options).toJson()).isEqualTo(options.toJson());
+  }
+
+  @Test
+  void onlyTheAbsenceOfAllConfigurationMeansDevelopmentMode() throws IOException {
+    assertThat(load(Map.of("VERTX_RAFT_SERVICE_HOST", "10.0.0.9"), Map.of())).isEmpty();
+
+    assertThatThrownBy(
+            () -> load(Map.of("VERTX_RAFT_NODE_NAME", "a"), Map.of()).orElseThrow().validate())
+        .hasMessage("no members: name the voters in the options or in vertx-raft-cluster.json");
+    assertThatThrownBy(() -> load(Map.of("VERTX_RAFT_MEMBRES", MEMBERS), Map.of()))
+        .hasMessageContaining("VERTX_RAFT_MEMBRES; did you mean the option members?");
+    assertThatThrownBy(() -> load(Map.of(), Map.of("vertx.raft.cluster.config", "missing.json")))
+        .hasMessageContaining("'missing.json'")
+        .hasMessageContaining("correct vertx.raft.cluster.config");
+    Files.writeString(classPath.resolve("vertx-raft-cluster.json"), "{}");
+    assertThat(load(Map.of(), Map.of())).isPresent();
+  }
+
+  @Test
+  void aNamedFileIsReadFromTheFileSystemOrTheClassPath() throws IOException {
+    Path file =
+        Files.writeString(classPath.resolve("prod.properties"), "node-name=a\nraft.group-id=g");
+
+    for (String name : List.of(file.toString(), "prod.properties")) {
+      assertThat(load(Map.of("VERTX_RAFT_CLUSTER_CONFIG", name), Map.of()).orElseThrow())
+          .extracting(CoordinationOptions::getNodeName, options -> options.getRaft().getGroupId())
+          .containsExactly("a", "g");
+    }
+  }
+
+  @Test
+  void errorsNameTheirSource() throws IOException {
+    assertThatThrownBy(() -> load(Map.of(), Map.of("vertx.raft.sessionTimeoutMs", "soon")))
+        .hasMessageStartingWith("the system property vertx.raft.sessionTimeoutMs: ");
+    assertThatThrownBy(
+            () -> load(Map.of("VERTX_RAFT_CLIENT_KEY_CERT_OPTIONS", "{secret"), Map.of()))
+        .hasMessageContaining("not a JSON object")
+        .hasMessageNotContaining("secret");
+    Files.writeString(classPath.resolve("vertx-raft-cluster.json"), "{\"raft\": {\"colour\": 1}}");
+    assertThatThrownBy(() -> load(Map.of(), Map.of()))
+        .hasMessageStartingWith("the file 'vertx-raft-cluster.json': raft: unknown option colour");
+  }
+
+  @Test
+  void mistakesAreRefusedWithTheirRemedy() {
+    assertThatThrownBy(group().setVoterId("n4").setDirectory("data")::validate)
+        .hasMessage(
+            "voter 'n4' is not one of the members n1, n2, n3: correct it, or set raft.address to"
+                + " join");
+    assertThatThrownBy(group().setVoterId("n1")::validate)
+        .hasMessage("voter 'n1' needs a directory: one that forgets its vote breaks the group");
+    assertThatThrownBy(group().setDirectory("data")::validate).hasMessageContaining("voterId");
+    assertThatThrownBy(
+            group().setVoterId("n1").setDirectory("data").setSessionTimeoutMs(1_000)::validate)
+        .hasMessageStartingWith("sessionTimeoutMs is 1000, but must be at least 3000");
+    assertThatThrownBy(group().setStopTimeoutMs(5_001)::validate)
+        .hasMessage("stopTimeoutMs is 5001, but may be at most 5000: half of sessionTimeoutMs");
+    assertThatThrownBy(group().setKeepAliveIntervalMs(4_000)::validate)
+        .hasMessageContaining("at most 3333");
+    assertThatThrownBy(group().setClusterName("x".repeat(2_000))::validate)
+        .isInstanceOf(IllegalArgumentException.class);
+
+    CoordinationOptions joining = group().setVoterId("n4").setDirectory("data");
+    joining.getRaft().setAddress("10.0.0.4:7101");
+    assertThat(Voter.raftOptions(joining.validate()).getSessions().getOverflowPolicy())
+        .isEqualTo(OverflowPolicy.REJECT);
+  }
+}

@@ -1,0 +1,42 @@
+package io.vertxraft.coordination;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reactivex.rxjava3.core.Maybe;
+import io.vertxraft.Codec;
+import io.vertxraft.rxjava3.coordination.Coordination;
+import io.vertxraft.rxjava3.coordination.CoordinationMap;
+import io.vertxraft.rxjava3.coordination.MapEntry;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The generated RxJava 3 API. */
+@Timeout(60)
+class RxApiTest {
+  private final io.vertx.rxjava3.core.Vertx vertx = io.vertx.rxjava3.core.Vertx.vertx();
+  private final Coordination coordination = Coordination.create(vertx);
+  private final String name = UUID.randomUUID().toString();
+
+  @AfterEach
+  void close() {
+    Await.result(vertx.getDelegate().close());
+  }
+
+  @Test
+  void locksCountersAndMapsWork() {
+    CoordinationMap<String, String> map = coordination.map(name, Codec.string(), Codec.string());
+    Maybe<Long> counted =
+        coordination.rxWithLock(
+            name, 60_000, lock -> coordination.counter(name).rxIncrementAndGet().toMaybe());
+
+    assertThat(counted.blockingGet()).isEqualTo(1);
+    assertThat(counted.blockingGet()).isEqualTo(2);
+    assertThat(map.rxGet("tea").isEmpty().blockingGet()).isTrue();
+    long version = map.rxPut("tea", "green").blockingGet();
+    MapEntry<String, String> first = map.watch().toFlowable().blockingFirst();
+    assertThat(first.value()).isEqualTo("green");
+    assertThat(first.version()).isEqualTo(version);
+  }
+}

@@ -1,0 +1,134 @@
+package io.vertxraft.coordination.impl.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
+import io.vertxraft.coordination.impl.codec.LockKind;
+import io.vertxraft.coordination.impl.codec.Op;
+import io.vertxraft.spi.ClientReply;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Singletons and leaders under faults, in virtual time. The stop timeout is 3 s. */
+class CampaignsTest {
+  private final SimGroup group = new SimGroup();
+  private final Service first = new Service(group.join("a"));
+  private final Service second = new Service(group.join("b"));
+
+  /** A candidate that takes 2.9 s to stop. */
+  private final class Service implements Campaign.Candidate {
+    final SimGroup.Node node;
+    final List<Long> tokens = new ArrayList<>();
+    final Campaign campaign;
+    long stopMs = 2_900;
+    long stopRequestedMs;
+    boolean running;
+
+    Service(SimGroup.Node node) {
+      this.node = node;
+      this.campaign = node.on(client -> client.campaign(LockKind.SINGLETON, "s", this));
+      group.run(100);
+    }
+
+    @Override
+    public Future<Void> start(Grant grant) {
+      assertThat(running).isFalse();
+      running = true;
+      tokens.add(grant.token());
+      return Future.succeededFuture();
+    }
+
+    @Override
+    public Future<Void> stop() {
+      stopRequestedMs = group.nowMs();
+      Promise<Void> stopped = Promise.promise();
+      node.client.after(stopMs, stopped::complete);
+      return stopped.future().andThen(done -> running = false);
+    }
+  }
+
+  private void forbidOverlap() {
+    assertThat(first.running).isTrue();
+    group.always("one instance", () -> !(first.running && second.running));
+  }
+
+  @Test
+  void aPartitionedSingletonHasStoppedWhenItsSuccessorStartsAndThenQueuesAgain() {
+    forbidOverlap();
+
+    first.node.requestsLost = true;
+
+    assertThat(group.until(() -> second.running)).isLessThan(10_500);
+    first.node.requestsLost = false;
+    second.node.on(client -> second.campaign.close());
+    group.until(() -> first.running);
+    assertThat(List.of(first.tokens.get(0), second.tokens.get(0), first.tokens.get(1))).isSorted();
+  }
+
+  @Test
+  void aPausedSingletonIsToldToStopAtOnce() {
+    long wakesMs = group.nowMs() + 30_000;
+
+    first.node.pause(30_000);
+
+    group.until(() -> first.stopRequestedMs > 0);
+    assertThat(first.stopRequestedMs).isBetween(wakesMs, wakesMs + 10);
+  }
+
+  @Test
+  void withoutAQuorumItPausesAndThenContinuesWithTheSameToken() {
+    forbidOverlap();
+    group.crash("n1");
+    group.crash("n2");
+    group.run(60_000);
+    assertThat(first.running).isFalse();
+
+    group.start("n2");
+
+    group.until(() -> first.running);
+    assertThat(first.tokens).hasSize(2).containsOnly(first.tokens.get(0));
+    assertThat(second.tokens).isEmpty();
+  }
+
+  @Test
+  void aChangeOfLeaderDoesNotRestartIt() {
+    group.crash(group.leader().nodeId());
+    group.run(30_000);
+
+    assertThat(first.stopRequestedMs).isZero();
+  }
+
+  @Test
+  void anOperatorsReleaseLetsItStopFirst() {
+    forbidOverlap();
+
+    group.await(group.admin().release("default", LockKind.SINGLETON, "s", false));
+
+    assertThat(group.until(() -> second.running)).isBetween(2_800L, 3_200L);
+  }
+
+  @Test
+  void aBrokenStreamLetsItStopBeforeTheSessionIsReplaced() {
+    forbidOverlap();
+    first.node.nextReply =
+        new ClientReply(
+            ClientReply.Outcome.REJECTED, "TOO_LARGE", "too large", null, 0, 0, Buffer.buffer());
+
+    first.node.submit(new Op.Add("c", 1));
+
+    assertThat(group.until(() -> second.running)).isBetween(2_800L, 3_200L);
+  }
+
+  @Test
+  void aStopThatHangsDelaysTheSuccessorByTheStopTimeoutOnly() {
+    first.stopMs = 3_600_000;
+
+    Future<Void> closed = first.node.on(CoordinationClient::close);
+
+    assertThat(group.until(() -> second.running)).isBetween(3_000L, 3_200L);
+    group.await(closed);
+  }
+}

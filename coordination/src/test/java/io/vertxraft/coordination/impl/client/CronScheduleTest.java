@@ -1,0 +1,87 @@
+package io.vertxraft.coordination.impl.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.OffsetDateTime;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class CronScheduleTest {
+  private static long ms(String time) {
+    return OffsetDateTime.parse(time).toInstant().toEpochMilli();
+  }
+
+  private static Schedule berlin(String expression) {
+    return CronSchedule.parse("report", expression, "Europe/Berlin");
+  }
+
+  @Test
+  void theLastTimeIncludesNowAndTheNextDoesNot() {
+    Schedule daily = berlin("0 3 * * *");
+    long due = ms("2030-01-02T03:00+01:00");
+
+    assertThat(daily.lastMs(due)).isEqualTo(due);
+    assertThat(daily.lastMs(due + 59_999)).isEqualTo(due);
+    assertThat(daily.lastMs(due - 1)).isEqualTo(ms("2030-01-01T03:00+01:00"));
+    assertThat(daily.nextMs(due - 1)).isEqualTo(due);
+    assertThat(daily.nextMs(due)).isEqualTo(ms("2030-01-03T03:00+01:00"));
+  }
+
+  @Test
+  void aSkippedTimeIsDueAtTheEndOfTheGap() {
+    Schedule daily = berlin("30 2 * * *");
+    long due = ms("2030-03-31T03:00+02:00");
+
+    assertThat(daily.nextMs(ms("2030-03-31T01:00+01:00"))).isEqualTo(due);
+    assertThat(daily.lastMs(due)).isEqualTo(due);
+    assertThat(daily.nextMs(due)).isEqualTo(ms("2030-04-01T02:30+02:00"));
+  }
+
+  @Test
+  void aRepeatedTimeIsDueOnce() {
+    Schedule daily = berlin("30 2 * * *");
+    long due = ms("2030-10-27T02:30+02:00");
+
+    assertThat(daily.nextMs(ms("2030-10-27T01:00+02:00"))).isEqualTo(due);
+    assertThat(daily.lastMs(ms("2030-10-27T02:10+01:00"))).isEqualTo(due);
+    assertThat(daily.lastMs(ms("2030-10-27T02:40+01:00"))).isEqualTo(due);
+    assertThat(daily.nextMs(ms("2030-10-27T02:10+01:00"))).isEqualTo(ms("2030-10-28T02:30+01:00"));
+  }
+
+  /** A runner sleeps until the next time and then claims the last one, so they must agree. */
+  @Test
+  void bothDirectionsFindTheSameTimes() {
+    for (String expression :
+        List.of(
+            "*/20 * * * * *",
+            "0,15,45 8-17 * * MON-FRI",
+            "0 0 31 * *",
+            "0 0 29 2 *",
+            "5 4 1,15 * 0",
+            "*/7 */5 * */2 *",
+            "0 0 12 L * *",
+            "0 0 9 ? * FRI#2")) {
+      Schedule schedule = berlin(expression);
+      long due = schedule.nextMs(ms("2030-03-29T00:00Z"));
+      for (int i = 0; i < 40; i++) {
+        long next = schedule.nextMs(due);
+        assertThat(next).as(expression).isGreaterThan(due);
+        assertThat(schedule.lastMs(next)).as(expression).isEqualTo(next);
+        assertThat(schedule.lastMs(next - 1)).as(expression).isEqualTo(due);
+        due = next;
+      }
+    }
+  }
+
+  @Test
+  void mistakesAreNamed() {
+    assertThatThrownBy(() -> berlin("0 25 * * *"))
+        .hasMessage("job 'report': '0 25 * * *' asks for hour 25; expected 0 to 23");
+    assertThatThrownBy(() -> berlin("0 3 *")).hasMessageContaining("has 3 fields");
+    assertThatThrownBy(() -> berlin("0 3 * * SOON")).hasMessageContaining("is invalid");
+    assertThatThrownBy(() -> berlin("0 3 30 2 *")).hasMessageContaining("is never due");
+    assertThatThrownBy(() -> CronSchedule.parse("report", "0 3 * * *", "Berlin"))
+        .hasMessageContaining("time zone 'Berlin' is unknown");
+  }
+}
