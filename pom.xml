@@ -33,6 +33,7 @@
     <module>coordination</module>
     <module>cluster-manager</module>
     <module>cli</module>
+    <module>coordinator</module>
     <module>module-path</module>
   </modules>
 
@@ -179,6 +180,16 @@
       <dependency>
         <groupId>io.vertxraft</groupId>
         <artifactId>vertx-raft-cluster-manager</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertxraft</groupId>
+        <artifactId>vertx-raft-coordinator</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertxraft</groupId>
+        <artifactId>vertx-raft-cli</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -34,6 +34,11 @@
       <artifactId>vertx-raft-leveldb</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.vertxraft</groupId>
+      <artifactId>vertx-raft-console</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>org.pcollections</groupId>
       <artifactId>pcollections</artifactId>
     </dependency>

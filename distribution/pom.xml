@@ -12,7 +12,7 @@
   <artifactId>vertx-raft-distribution</artifactId>
   <packaging>pom</packaging>
   <name>vertx-raft distribution</name>
-  <description>An archive with raft-kv, raftctl, their launch scripts and the manual</description>
+  <description>An archive with raft-kv, raft-coordinator, raftctl, their launch scripts and the manual</description>
 
   <properties>
     <!-- The archives are release downloads, not Maven dependencies. -->
@@ -23,6 +23,11 @@
     <dependency>
       <groupId>io.vertxraft</groupId>
       <artifactId>vertx-raft-kv</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.vertxraft</groupId>
+      <artifactId>vertx-raft-coordinator</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

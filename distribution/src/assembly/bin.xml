@@ -29,6 +29,25 @@
     <file>
       <source>src/bin/launch.sh</source>
       <outputDirectory>bin</outputDirectory>
+      <destName>raft-coordinator</destName>
+      <fileMode>0755</fileMode>
+      <lineEnding>unix</lineEnding>
+    </file>
+    <file>
+      <source>src/bin/launch.cmd</source>
+      <outputDirectory>bin</outputDirectory>
+      <destName>raft-coordinator.cmd</destName>
+      <fileMode>0644</fileMode>
+      <lineEnding>windows</lineEnding>
+    </file>
+    <file>
+      <source>${project.basedir}/../coordinator/target/raft-coordinator.jar</source>
+      <outputDirectory>lib</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>src/bin/launch.sh</source>
+      <outputDirectory>bin</outputDirectory>
       <destName>raftctl</destName>
       <fileMode>0755</fileMode>
       <lineEnding>unix</lineEnding>

@@ -3,6 +3,7 @@ package io.vertxraft.cli;
 import io.vertxraft.cli.impl.certs.CertsCommand;
 import io.vertxraft.cli.impl.cluster.BackupCommand;
 import io.vertxraft.cli.impl.cluster.BundleCommand;
+import io.vertxraft.cli.impl.cluster.CoordinationCommand;
 import io.vertxraft.cli.impl.cluster.ElectionCommand;
 import io.vertxraft.cli.impl.cluster.EntriesCommand;
 import io.vertxraft.cli.impl.cluster.ExplainCommand;
@@ -36,6 +37,7 @@ final class Commands {
           "outages",
           "groups",
           "table",
+          "coordination",
           "log",
           "what-if",
           "safe-to-stop",
@@ -70,6 +72,7 @@ final class Commands {
       case "outages" -> OutagesCommand.class;
       case "groups" -> GroupsCommand.class;
       case "table" -> TableCommand.class;
+      case "coordination" -> CoordinationCommand.class;
       case "log" -> EntriesCommand.class;
       case "what-if" -> WhatIfCommand.class;
       case "safe-to-stop" -> SafeToStopCommand.class;

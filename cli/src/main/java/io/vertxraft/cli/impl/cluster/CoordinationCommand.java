@@ -1,0 +1,189 @@
+package io.vertxraft.cli.impl.cluster;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.cli.impl.http.ConsoleClient;
+import io.vertxraft.options.OptionText;
+import java.io.PrintWriter;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** The commands for a coordination group. They use the tables and actions of a voter's console. */
+@Command(
+    name = "coordination",
+    description = "Shows and manages the locks, nodes, maps and jobs of a coordination group.",
+    subcommands = {
+      CoordinationCommand.Holders.class,
+      CoordinationCommand.Nodes.class,
+      CoordinationCommand.Maps.class,
+      CoordinationCommand.Jobs.class,
+      CoordinationCommand.Totals.class,
+      CoordinationCommand.Release.class,
+      CoordinationCommand.ForgetJob.class,
+      CoordinationCommand.SetLimits.class,
+      CoordinationCommand.BumpRevision.class
+    },
+    mixinStandardHelpOptions = true)
+public final class CoordinationCommand implements Runnable {
+  @Spec private CommandSpec spec;
+
+  CoordinationCommand() {}
+
+  @Override
+  public void run() {
+    throw new ParameterException(spec.commandLine(), "a command is missing");
+  }
+
+  /** Prints the table that has the command's name. */
+  abstract static class Listing extends RowsCommand {
+    @Spec private CommandSpec own;
+
+    @Override
+    final int execute(ConsoleClient console, PrintWriter out) {
+      return show(own.name(), console, out);
+    }
+  }
+
+  @Command(
+      name = "holders",
+      description = "Lists who holds which lock, election or singleton.",
+      mixinStandardHelpOptions = true)
+  static final class Holders extends Listing {}
+
+  @Command(
+      name = "nodes",
+      description = "Lists the application processes that have a session.",
+      mixinStandardHelpOptions = true)
+  static final class Nodes extends Listing {}
+
+  @Command(
+      name = "maps",
+      description = "Lists the maps and their sizes.",
+      mixinStandardHelpOptions = true)
+  static final class Maps extends Listing {}
+
+  @Command(
+      name = "jobs",
+      description = "Lists the jobs, their last run, and who is running them.",
+      mixinStandardHelpOptions = true)
+  static final class Jobs extends Listing {}
+
+  @Command(
+      name = "totals",
+      description = "Shows the revision, the size of the state and its limits.",
+      mixinStandardHelpOptions = true)
+  static final class Totals extends Listing {}
+
+  /** Runs the action that has the command's name. */
+  abstract static class Change extends ActionCommand {
+    @Spec private CommandSpec own;
+
+    @Override
+    final String action() {
+      return own.name();
+    }
+
+    /** Reads a number, which may have the unit that suits the parameter; null stays null. */
+    final Long number(String flag, String parameter, String text) {
+      try {
+        return text == null ? null : OptionText.number(flag, parameter, text).longValueExact();
+      } catch (ArithmeticException e) {
+        throw usageError(format("%s is %s: give a whole number below 2^63", flag, text));
+      }
+    }
+  }
+
+  /** Acts on something that the application has named. */
+  abstract static class NamedChange extends Change {
+    @Parameters(paramLabel = "NAME", description = "The name that the application uses.")
+    private String name;
+
+    @Option(
+        names = "--cluster-name",
+        paramLabel = "NAME",
+        description = "The application's clusterName (default: default).")
+    private String cluster;
+
+    @Override
+    JsonObject parameters() {
+      return new JsonObject().put("name", name).put("cluster", cluster);
+    }
+  }
+
+  @Command(
+      name = "release",
+      description = {
+        "Asks the holder of a lock, election or singleton to release it.",
+        "A holder that does not answer loses it when its session expires, so there are never two."
+      },
+      mixinStandardHelpOptions = true)
+  static final class Release extends NamedChange {
+    @Option(
+        names = "--kind",
+        paramLabel = "KIND",
+        description = "lock (default), election or singleton.")
+    private String kind;
+
+    @Override
+    JsonObject parameters() {
+      return super.parameters().put("kind", kind);
+    }
+  }
+
+  @Command(
+      name = "forget-job",
+      description =
+          "Forgets which runs of a job are done, after a wrong clock has claimed a future time.",
+      mixinStandardHelpOptions = true)
+  static final class ForgetJob extends NamedChange {}
+
+  @Command(
+      name = "limits",
+      description = "Changes the limits of the state.",
+      mixinStandardHelpOptions = true)
+  static final class SetLimits extends Change {
+    @Option(
+        names = "--state-bytes-max",
+        paramLabel = "SIZE",
+        description = "The size of the state, such as 512MiB.")
+    private String bytes;
+
+    @Option(
+        names = "--waiters-max",
+        paramLabel = "N",
+        description = "The number of waiters per lock.")
+    private String waiters;
+
+    @Override
+    JsonObject parameters() {
+      if (bytes == null && waiters == null) {
+        throw usageError(
+            "no limit is given: use --state-bytes-max or --waiters-max; 'raftctl coordination totals' shows them");
+      }
+      return new JsonObject()
+          .put("stateBytesMax", number("--state-bytes-max", "stateBytesMax", bytes))
+          .put("waitersMax", number("--waiters-max", "waitersMax", waiters));
+    }
+  }
+
+  @Command(
+      name = "bump-revision",
+      description = "Raises the revision after a restore, so that fencing tokens do not repeat.",
+      mixinStandardHelpOptions = true)
+  static final class BumpRevision extends Change {
+    @Parameters(
+        paramLabel = "AMOUNT",
+        description = "More than the number of changes that were lost.")
+    private String amount;
+
+    @Override
+    JsonObject parameters() {
+      return new JsonObject().put("amount", number("AMOUNT", "amount", amount));
+    }
+  }
+}

@@ -1,0 +1,68 @@
+package io.vertxraft.coordination.impl.console;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.Consistency;
+import io.vertxraft.console.ConsoleAction;
+import io.vertxraft.console.ConsoleTable;
+import io.vertxraft.coordination.impl.client.Administration;
+import io.vertxraft.coordination.impl.codec.Bytes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
+
+/**
+ * A console table over a query of the state. It reads the serving member's own state, so it works
+ * without a quorum, and holds one page of the state at a time.
+ *
+ * @param row converts an item, given the log time of its page
+ */
+record StateTable<T>(
+    String name,
+    String title,
+    String description,
+    io.vertxraft.coordination.impl.codec.Query<T> source,
+    List<Column> columns,
+    BiFunction<T, Long, JsonObject> row,
+    List<ConsoleAction> rowActions,
+    List<ConsoleAction> tableActions)
+    implements ConsoleTable {
+  @Override
+  public Future<Page> rows(Query query) {
+    Window window = new Window();
+    scan(query, null, window);
+    return window.done.future();
+  }
+
+  private void scan(Query query, Bytes cursor, Window window) {
+    new Administration(query.node())
+        .read(Consistency.LOCAL, source, cursor)
+        .onComplete(
+            page -> {
+              long skipped = Math.max(0, query.offset() - window.total);
+              Page matches =
+                  new Query(
+                          query.node(), query.filter(), skipped, query.limit() - window.rows.size())
+                      .page(
+                          page.items().stream()
+                              .map(item -> row.apply(item, page.timeMs()))
+                              .toList());
+              window.rows.addAll(matches.rows());
+              window.total += matches.total();
+              if (page.next() == null) {
+                window.done.complete(new Page(window.rows, window.total));
+              } else {
+                scan(query, page.next(), window);
+              }
+            },
+            window.done::fail);
+  }
+
+  /** Counts the matching rows, and keeps those that were asked for. */
+  private static final class Window {
+    final List<JsonObject> rows = new ArrayList<>();
+    final Promise<Page> done = Promise.promise();
+    long total;
+  }
+}

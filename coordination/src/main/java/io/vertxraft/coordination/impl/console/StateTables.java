@@ -1,0 +1,167 @@
+package io.vertxraft.coordination.impl.console;
+
+import static io.vertxraft.console.ConsoleTable.Column.number;
+import static io.vertxraft.console.ConsoleTable.Column.text;
+
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.console.ConsoleTable;
+import io.vertxraft.console.ConsoleTable.Column;
+import io.vertxraft.coordination.impl.codec.Query;
+import io.vertxraft.coordination.impl.codec.Views;
+import java.util.List;
+
+/**
+ * The tables of the console's coordination tab. Tokens are text, because JavaScript rounds large
+ * numbers.
+ */
+public final class StateTables {
+  private static final Column CLUSTER = text("cluster", "Cluster");
+
+  private StateTables() {}
+
+  /** Returns the tables in the order in which they are shown. */
+  public static List<ConsoleTable> all() {
+    return List.of(holders(), nodes(), jobs(), maps(), totals());
+  }
+
+  private static ConsoleTable holders() {
+    return new StateTable<>(
+        "holders",
+        "Who holds what",
+        "The locks, elections and singletons that are not free.",
+        new Query.Holders(null, null),
+        List.of(
+            text("kind", "Kind"),
+            text("name", "Name"),
+            text("holder", "Holder"),
+            duration("heldMs", "Held for"),
+            text("token", "Token"),
+            number("waiting", "Waiting"),
+            text("state", "State"),
+            CLUSTER),
+        (Views.Holder held, Long nowMs) ->
+            new JsonObject()
+                .put("kind", held.kind().word())
+                .put("name", held.name())
+                .put("holder", held.nodeName())
+                .put("nodeId", held.nodeId())
+                .put("heldMs", nowMs - held.sinceMs())
+                .put("token", Long.toString(held.token()))
+                .put("waiting", held.waiting())
+                .put(
+                    "state",
+                    held.nodeId() == null ? "lock delay" : held.revoking() ? "releasing" : "held")
+                .put("cluster", held.cluster()),
+        List.of(StateActions.RELEASE),
+        List.of());
+  }
+
+  private static ConsoleTable nodes() {
+    return new StateTable<>(
+        "nodes",
+        "Nodes",
+        "The application processes that have a session.",
+        new Query.Nodes(null, null),
+        List.of(
+            text("name", "Name"),
+            text("nodeId", "Node id"),
+            text("kind", "Kind"),
+            text("session", "Session"),
+            duration("connectedMs", "Connected for"),
+            CLUSTER),
+        (Views.Node node, Long nowMs) ->
+            new JsonObject()
+                .put("name", node.nodeName())
+                .put("nodeId", node.nodeId())
+                .put("kind", node.clustered() ? "clustered Vert.x" : "client")
+                .put("session", Long.toString(node.sessionId()))
+                .put("connectedMs", nowMs - node.sinceMs())
+                .put("cluster", node.cluster()),
+        List.of(),
+        List.of());
+  }
+
+  private static ConsoleTable jobs() {
+    return new StateTable<>(
+        "jobs",
+        "Jobs",
+        "The scheduled jobs, and the node that is running each.",
+        new Query.Jobs(null, null),
+        List.of(
+            text("name", "Name"),
+            new Column("lastRunMs", "Last run due", Column.Type.TIME),
+            text("runner", "Running on"),
+            duration("runningMs", "Running for"),
+            text("token", "Token"),
+            CLUSTER),
+        (Views.Job job, Long nowMs) -> {
+          JsonObject row =
+              new JsonObject()
+                  .put("name", job.name())
+                  .put("lastRunMs", job.claimedMs() == 0 ? null : job.claimedMs())
+                  .put("cluster", job.cluster());
+          return job.nodeId() == null
+              ? row
+              : row.put("runner", job.nodeName())
+                  .put("runningMs", nowMs - job.sinceMs())
+                  .put("token", Long.toString(job.token()));
+        },
+        List.of(StateActions.FORGET_JOB),
+        List.of());
+  }
+
+  private static ConsoleTable maps() {
+    return new StateTable<>(
+        "maps",
+        "Maps",
+        "The maps that are not empty. Keys and values are not shown.",
+        new Query.Maps(null, null),
+        List.of(
+            text("name", "Name"), number("entries", "Entries"), bytes("bytes", "Size"), CLUSTER),
+        (Views.MapSize map, Long nowMs) ->
+            JsonObject.of(
+                "name",
+                map.name(),
+                "entries",
+                map.entries(),
+                "bytes",
+                map.bytes(),
+                "cluster",
+                map.cluster()),
+        List.of(),
+        List.of());
+  }
+
+  private static ConsoleTable totals() {
+    return new StateTable<>(
+        "totals",
+        "Totals and limits",
+        "The size of the state, and the limits that all voters enforce.",
+        new Query.Summary(),
+        List.of(
+            text("revision", "Revision"),
+            number("nodes", "Nodes"),
+            number("records", "Records"),
+            bytes("stateBytes", "Size"),
+            bytes("stateBytesMax", "Size limit"),
+            number("waitersMax", "Waiter limit")),
+        (Views.Summary totals, Long nowMs) ->
+            new JsonObject()
+                .put("revision", Long.toString(totals.revision()))
+                .put("nodes", totals.nodes())
+                .put("records", totals.records())
+                .put("stateBytes", totals.stateBytes())
+                .put("stateBytesMax", totals.limits().stateBytesMax())
+                .put("waitersMax", totals.limits().waitersMax()),
+        List.of(),
+        List.of(StateActions.LIMITS, StateActions.BUMP_REVISION));
+  }
+
+  private static Column duration(String key, String title) {
+    return new Column(key, title, Column.Type.DURATION);
+  }
+
+  private static Column bytes(String key, String title) {
+    return new Column(key, title, Column.Type.BYTES);
+  }
+}

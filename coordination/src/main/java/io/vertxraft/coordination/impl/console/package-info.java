@@ -1,0 +1,2 @@
+/** The console's tables and actions for the coordination state. */
+package io.vertxraft.coordination.impl.console;

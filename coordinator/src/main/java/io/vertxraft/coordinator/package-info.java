@@ -1,0 +1,2 @@
+/** The standalone voter of a coordination group. */
+package io.vertxraft.coordinator;
