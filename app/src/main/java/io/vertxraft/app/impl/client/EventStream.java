@@ -30,14 +30,17 @@ final class EventStream<E> implements ReadStream<Event<E>> {
   private final Function<Buffer, Event<E>> decoder;
 
   private volatile Handler<Event<E>> handler;
-  private volatile Handler<Throwable> exceptionHandler;
+  private Handler<Throwable> exceptionHandler;
   private volatile Handler<Void> endHandler;
   private volatile boolean over;
 
   /** The revision of the last event delivered; confined to the watch's handlers once it runs. */
   private long revision;
 
-  private boolean started;
+  /** A failure that came before its handler, which a caller on another thread may set late. */
+ private Throwable unreported;
+
+ private boolean started;
   private ReadStream<WatchUpdate> watch;
 
   /** The demand until there is a watch. */
@@ -146,9 +149,13 @@ final class EventStream<E> implements ReadStream<Event<E>> {
   }
 
   private void fail(Throwable cause) {
-    Handler<Throwable> current = exceptionHandler;
-    if (!stop()) {
-      return;
+    Handler<Throwable> current;
+    synchronized (this) {
+      if (!stop()) {
+        return;
+      }
+      current = exceptionHandler;
+      unreported = current == null ? cause : null;
     }
     if (current == null) {
       LOG.log(Logger.Level.WARNING, "an event stream without an exception handler failed", cause);
@@ -191,8 +198,13 @@ final class EventStream<E> implements ReadStream<Event<E>> {
   }
 
   @Override
-  public ReadStream<Event<E>> exceptionHandler(Handler<Throwable> newHandler) {
+  public synchronized ReadStream<Event<E>> exceptionHandler(Handler<Throwable> newHandler) {
     exceptionHandler = newHandler;
+    Throwable cause = unreported;
+    if (cause != null && newHandler != null) {
+      unreported = null;
+      later.execute(() -> newHandler.handle(cause));
+    }
     return this;
   }
 

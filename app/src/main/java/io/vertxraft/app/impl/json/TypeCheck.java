@@ -15,6 +15,9 @@ import com.fasterxml.jackson.databind.deser.DefaultDeserializationContext;
 import com.fasterxml.jackson.databind.deser.impl.UnsupportedTypeDeserializer;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.deser.ValueInstantiator;
+import com.fasterxml.jackson.databind.ser.std.BeanSerializerBase;
 import java.lang.reflect.Modifier;
 import java.util.HashSet;
 import java.util.Optional;
@@ -27,7 +30,8 @@ final class TypeCheck {
 
   private final DeserializationConfig config;
   private final DeserializationContext context;
-  private final boolean isState;
+  private final SerializerProvider serializers;
+ private final boolean isState;
   private final Set<JavaType> seen = new HashSet<>();
 
   /**
@@ -41,7 +45,8 @@ final class TypeCheck {
     this.context =
         ((DefaultDeserializationContext) mapper.getDeserializationContext())
             .createDummyInstance(config);
-    this.isState = isState;
+    this.serializers = mapper.getSerializerProviderInstance();
+ this.isState = isState;
   }
 
   /** Returns the first problem with its path and remedy, or null. */
@@ -71,7 +76,7 @@ final class TypeCheck {
     try {
       JsonDeserializer<?> deserializer = context.findNonContextualValueDeserializer(type);
       if (deserializer instanceof BeanDeserializerBase bean) {
-        return bean.getValueInstantiator().canInstantiate() ? ofProperty : noCreator(type, path);
+        return canCreate(bean.getValueInstantiator(), type) ? ofProperty : noCreator(type, path);
       }
       if (deserializer instanceof UnsupportedTypeDeserializer) {
         return describe(path, type, "which Jackson does not support: use another type");
@@ -89,6 +94,23 @@ final class TypeCheck {
       return !(isState && key.isJavaLangObject()) && context.findKeyDeserializer(key, null) != null;
     } catch (JsonMappingException none) {
       return false;
+    }
+  }
+
+  /** A constructor from a string or a number helps only if the value is also written as one. */
+  private boolean canCreate(ValueInstantiator creators, JavaType type) {
+    return creators.canCreateUsingDefault()
+        || creators.canCreateFromObjectWith()
+        || creators.canCreateUsingDelegate()
+        || creators.canCreateUsingArrayDelegate()
+        || (creators.canInstantiate() && !isWrittenAsObject(type));
+  }
+
+  private boolean isWrittenAsObject(JavaType type) {
+    try {
+      return serializers.findValueSerializer(type) instanceof BeanSerializerBase;
+    } catch (JsonMappingException e) {
+      return true;
     }
   }
 

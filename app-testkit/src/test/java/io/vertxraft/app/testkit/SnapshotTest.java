@@ -1,0 +1,260 @@
+package io.vertxraft.app.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Command;
+import io.vertxraft.app.RaftModel;
+import io.vertxraft.app.Write;
+import io.vertxraft.app.impl.model.EventQuery;
+import io.vertxraft.app.impl.model.Frame;
+import io.vertxraft.app.impl.model.Model;
+import io.vertxraft.app.impl.model.ModelStateMachine;
+import io.vertxraft.app.impl.model.Registered.Kind;
+import io.vertxraft.app.impl.model.Worker;
+import io.vertxraft.app.testkit.Shop.Add;
+import io.vertxraft.app.testkit.Shop.Hold;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Test;
+
+/** Snapshots and checksums are canonical and consistent, and keep their format. */
+class SnapshotTest {
+  private static final Path GOLDEN = Path.of("src/test/resources/format-1");
+  private static final String STATE = "raft-app-state.json";
+  private static final String HEAD = "raft-app.json";
+
+  enum Color {
+    RED,
+    GREEN,
+    BLUE
+  }
+
+  record Cell(int x, Set<Color> colors) {}
+
+  static class Hashed {
+    final Map<String, Set<Long>> groups = new HashMap<>();
+    final Set<Cell> cells = new HashSet<>();
+    final Map<UUID, Map<Color, Integer>> counts = new HashMap<>();
+  }
+
+  static class Ordered {
+    final Map<String, Integer> arrival = new LinkedHashMap<>();
+    final Map<LocalDate, Set<String>> days = new TreeMap<>();
+    final Queue<String> queue = new ArrayDeque<>();
+  }
+
+  static class Animal {}
+
+  static class Dog extends Animal {
+    String name = "rex";
+  }
+
+  static class Zoo {
+    final List<Animal> animals = new ArrayList<>();
+  }
+
+  private static <S> ModelStateMachine<S> machine(RaftModel<S> model) {
+    return new ModelStateMachine<>(Model.of(model), Worker.INLINE);
+  }
+
+  private static MemorySnapshot save(ModelStateMachine<?> machine) {
+    MemorySnapshot snapshot = new MemorySnapshot(9, 0);
+    machine.saveSnapshot(snapshot.writer()).await();
+    return snapshot;
+  }
+
+  private static String text(MemorySnapshot snapshot, String file) {
+    return snapshot.reader().read(file).result().toString();
+  }
+
+  private static List<Command> batch(long index, long timeMs, Write<?> write) {
+    Frame frame = Frame.of(Model.of(Shop.MODEL).registered(Kind.WRITE, write), write);
+    return List.of(Command.of(index, frame.toBuffer()).withTimeMs(timeMs));
+  }
+
+  /** The keys collide, so their iteration order depends on the order of insertion. */
+  private static void fill(Hashed state, List<Integer> order) {
+    for (int i : order) {
+      String key = List.of("AaAa", "AaBB", "BBAa", "BBBB").get(i % 4);
+      state.groups.computeIfAbsent(key, k -> new HashSet<>()).add(i * 1024L);
+      state.cells.add(new Cell(i * 1024, Set.of(Color.values())));
+      state.counts.put(new UUID(i, i), Map.of(Color.RED, i, Color.BLUE, i));
+    }
+  }
+
+  @Test
+  void hashedContainersGiveEqualSnapshotsAndChecksumsHoweverTheyWereBuilt() {
+    RaftModel<Hashed> model = RaftModel.json(Hashed.class, Hashed::new);
+    ModelStateMachine<Hashed> forwards = machine(model);
+    ModelStateMachine<Hashed> backwards = machine(model);
+    ModelStateMachine<Hashed> loaded = machine(model);
+    fill(forwards.state(), List.of(0, 1, 2, 3, 4, 5, 6, 7));
+    fill(backwards.state(), List.of(7, 6, 5, 4, 3, 2, 1, 0));
+    fill(loaded.state(), List.of(6, 1, 3, 7));
+    loaded.loadSnapshot(save(loaded).reader()).await();
+    assertThat(loaded.stateChecksum().await()).isNotEqualTo(forwards.stateChecksum().await());
+    fill(loaded.state(), List.of(5, 0, 4, 2));
+
+    assertThat(forwards.state().groups.toString()).isNotEqualTo(backwards.state().groups.toString());
+    for (ModelStateMachine<Hashed> other : List.of(backwards, loaded)) {
+      assertThat(text(save(other), STATE)).isEqualTo(text(save(forwards), STATE));
+      assertThat(other.stateChecksum().await()).isEqualTo(forwards.stateChecksum().await());
+    }
+  }
+
+  @Test
+  void orderedContainersBehaveAsBeforeAfterALoad() {
+    TestModel<Ordered> model = TestModel.of(RaftModel.json(Ordered.class, Ordered::new));
+    LocalDate day = LocalDate.of(2030, 1, 2);
+    model.state().arrival.put("z", 1);
+    model.state().arrival.put("m".repeat(60_000), 2);
+    model.state().days.put(day, new TreeSet<>(List.of("zz", "mm")));
+
+    Ordered state = model.restart().state();
+    state.arrival.put("a", 3);
+    state.days.put(day.minusDays(1), new TreeSet<>());
+    state.days.get(day).add("nn");
+
+    assertThat(state.arrival.values()).containsExactly(1, 2, 3);
+    assertThat(state.days.keySet()).containsExactly(day.minusDays(1), day);
+    assertThat(state.days.get(day)).containsExactly("mm", "nn", "zz");
+    assertThat(state.days.get(day).contains(null)).isFalse();
+    assertThat(state.queue).isInstanceOf(ArrayDeque.class);
+  }
+
+  @Test
+  void anOrderThatASnapshotLosesIsLogged() {
+    TestModel<Hashed> model = TestModel.of(RaftModel.json(Hashed.class, Hashed::new));
+    model.state().groups.put("a", new LinkedHashSet<>(List.of(2L, 1L)));
+
+    try (Warnings warnings = new Warnings()) {
+      model.restart();
+      assertThat(warnings.containing("Hashed.groups holds a LinkedHashSet")).hasSize(1);
+    }
+  }
+
+  @Test
+  void aStateThatCouldNotBeLoadedIsNotSaved() {
+    TestModel<Zoo> zoo = TestModel.of(RaftModel.json(Zoo.class, Zoo::new));
+    zoo.state().animals.add(new Dog());
+
+    assertThatThrownBy(zoo::restart)
+        .hasMessageContainingAll("cannot be saved", "Animal has no property 'name'", "sealed");
+  }
+
+  @Test
+  void writesWaitWhileTheWorkerReadsTheStateAndQueriesDoNot() {
+    ArrayDeque<Runnable> tasks = new ArrayDeque<>();
+    Worker held =
+        new Worker() {
+          @Override
+          public <T> Future<T> run(Callable<T> task) {
+            Promise<T> done = Promise.promise();
+            tasks.add(() -> Worker.INLINE.run(task).onComplete(done));
+            return done.future();
+          }
+        };
+    ModelStateMachine<Shop> machine = new ModelStateMachine<>(Model.of(Shop.MODEL), held);
+    machine.apply(batch(1, 0, new Add("a", 1)));
+    long before = machine.fullHash();
+    MemorySnapshot snapshot = new MemorySnapshot(1, 0);
+
+    Future<Void> saved = machine.saveSnapshot(snapshot.writer());
+    Future<List<Buffer>> later = machine.apply(batch(2, 0, new Hold("A1", 5)));
+
+    assertThat(later.isComplete()).isFalse();
+    assertThat(machine.query(new EventQuery(0, List.of()).toBuffer()).succeeded()).isTrue();
+    while (!tasks.isEmpty()) {
+      tasks.poll().run();
+    }
+    assertThat(saved.succeeded() && later.succeeded()).isTrue();
+    ModelStateMachine<Shop> loaded = machine(Shop.MODEL);
+    loaded.loadSnapshot(snapshot.reader()).await();
+    assertThat(loaded.fullHash()).isEqualTo(before);
+
+    machine.stateChecksum();
+    assertThat(machine.apply(batch(3, 0, new Add("a", 1))).isComplete()).isFalse();
+  }
+
+  @Test
+  void theFormatsOfSnapshotsAndWritesAreThoseOfTheGoldenFiles() throws IOException {
+    ModelStateMachine<Shop> machine = machine(Shop.MODEL.version(3).retainEventBytes(200));
+    machine.apply(batch(4, 100, new Add("b", 2)));
+    machine.apply(batch(5, 110, new Add("a", 1)));
+    machine.apply(batch(6, 120, new Hold("A1", 500)));
+    MemorySnapshot golden = new MemorySnapshot(6, 3);
+    for (String file : List.of(HEAD, STATE)) {
+      String content = Files.readString(GOLDEN.resolve(file)).strip();
+      assertThat(text(save(machine), file)).isEqualTo(content);
+      golden.writer().write(file, Buffer.buffer(content));
+    }
+
+    ModelStateMachine<Shop> loaded = machine(Shop.MODEL.version(3));
+    loaded.loadSnapshot(golden.reader()).await();
+
+    assertThat(loaded.fullHash()).isEqualTo(machine.fullHash());
+    assertThat(loaded.wakeAtMs()).isEqualTo(620);
+    assertThat(batch(1, 0, new Add("a", 1)).get(0).payload())
+        .hasToString("\1\0\0\3add{\"key\":\"a\",\"amount\":1}");
+  }
+
+  @Test
+  void aSnapshotOfALaterFormatOrAnotherApplicationIsRejected() {
+    MemorySnapshot later = new MemorySnapshot(1, 0);
+    later.writer().write(HEAD, Buffer.buffer("{\"format\":2,\"other\":[]}"));
+
+    assertThat(machine(Shop.MODEL).loadSnapshot(later.reader()).cause())
+        .hasMessageContainingAll("has format 2", "upgrade vertx-raft");
+    assertThat(machine(Shop.MODEL).loadSnapshot(new MemorySnapshot(1, 0).reader()).cause())
+        .hasMessageContaining("no RaftModel has written it");
+  }
+
+  @Test
+  void ownSnapshotsKeepTimersAndFollowJsonSnapshots() {
+    RaftModel<Shop> own =
+        Shop.MODEL.snapshots(
+            (shop, writer) -> writer.write(Buffer.buffer().appendLong(shop.totals.get("a"))),
+            reader ->
+                reader
+                    .read()
+                    .map(
+                        bytes -> {
+                          Shop shop = new Shop();
+                          shop.totals.put("a", bytes.getLong(0) + 100);
+                          shop.seats.put("A1", new Shop.Holder(0, 0, 0));
+                          return shop;
+                        }));
+    TestModel<Shop> json = TestModel.of(Shop.MODEL);
+    json.apply(new Add("a", 7));
+    json.apply(new Hold("A1", 500));
+
+    TestModel<Shop> model = json.upgradeTo(own).restart();
+
+    assertThat(model.state().totals).containsEntry("a", 107L);
+    assertThat(model.advance(Duration.ofMillis(500)).takeEvents())
+        .containsExactly(new Shop.Released("A1"));
+    assertThat(machine(own.checksum(shop -> 1)).stateChecksum().await())
+        .isNotEqualTo(machine(own.checksum(shop -> 2)).stateChecksum().await());
+  }
+}

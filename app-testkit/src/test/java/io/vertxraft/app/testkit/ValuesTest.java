@@ -1,0 +1,147 @@
+package io.vertxraft.app.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.Codec;
+import io.vertxraft.CodecException;
+import io.vertxraft.app.Query;
+import io.vertxraft.app.RaftModel;
+import io.vertxraft.app.Write;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+
+/** Writes, queries and replies arrive as they were sent, or the call says why not. */
+class ValuesTest {
+  sealed interface Payment {}
+
+  record Cash(BigDecimal amount) implements Payment {}
+
+  record Card(@JsonProperty("pan") String number) implements Payment {}
+
+  enum Reset implements Write<Boolean> {
+    ALL {}
+  }
+
+  record Order(List<Payment> payments, LocalDate day, Instant at, JsonObject extra, Buffer raw)
+      implements Write<Order> {
+    @SuppressWarnings("unused")
+    public boolean isEmpty() {
+      return payments.isEmpty();
+    }
+  }
+
+  record Find(String name) implements Query<Optional<String>> {}
+
+  record Ranking() implements Query<Map<String, Integer>> {}
+
+  record Loose(Object value) implements Write<Long> {}
+
+  record Box(Object value) {}
+
+  record MakeBox() implements Write<Box> {}
+
+  record Raw(String text) implements Write<Buffer> {}
+
+  static class Last {
+    Order lastOrder;
+    int boxes;
+  }
+
+  private static final RaftModel<Last> MODEL =
+      RaftModel.json(Last.class, Last::new)
+          .write("order", Order.class, (s, order, ctx) -> s.lastOrder = order)
+          .write("reset", Reset.class, (s, reset, ctx) -> true)
+          .write("loose", Loose.class, (s, loose, ctx) -> 0L)
+          .write("box", MakeBox.class, (s, make, ctx) -> new Box((long) ++s.boxes))
+          .query("find", Find.class, (s, q) -> Optional.of(q.name()).filter(n -> !n.equals("no")))
+          .query("ranking", Ranking.class, (s, q) -> ranking());
+
+  private final TestModel<Last> model = TestModel.of(MODEL);
+
+  private static Map<String, Integer> ranking() {
+    Map<String, Integer> ranking = new LinkedHashMap<>();
+    List.of("z", "a", "m").forEach(name -> ranking.put(name, ranking.size()));
+    return ranking;
+  }
+
+  @Test
+  void commonTypesNeedNoAnnotations() {
+    Order order =
+        new Order(
+            List.of(new Cash(new BigDecimal("98765432109876.54320")), new Card("\ud83d 4")),
+            LocalDate.of(2030, 1, 2),
+            Instant.ofEpochSecond(5, 7),
+            new JsonObject().put("b", 1).put("a", new JsonArray().add("x")),
+            Buffer.buffer("bytes"));
+
+    assertThat(model.apply(order)).isEqualTo(order);
+    assertThat(model.restart().state().lastOrder).isEqualTo(order);
+    assertThat(model.apply(Reset.ALL)).isTrue();
+    assertThat(model.read(new Find(""))).contains("");
+    assertThat(model.read(new Find("no"))).isEmpty();
+    assertThat(model.read(new Ranking()).keySet()).containsExactly("z", "a", "m");
+  }
+
+  @Test
+  void aValueThatWouldChangeFailsAtItsFirstUseWithItsProperty() {
+    assertThatThrownBy(() -> model.apply(new Loose(1L)))
+        .hasMessageContainingAll("write 'loose'", Loose.class.getName(), "$.value")
+        .isInstanceOfSatisfying(CodecException.class, e -> assertThat(e.isApplied()).isFalse());
+    assertThatThrownBy(() -> model.apply(new MakeBox()))
+        .hasMessageContainingAll("write 'box'", "was applied", "$.value")
+        .isInstanceOfSatisfying(CodecException.class, e -> assertThat(e.isApplied()).isTrue());
+    assertThat(model.state().boxes).isEqualTo(1);
+  }
+
+  @Test
+  void aQueryThatThrowsFailsOnlyThatRead() {
+    assertThatThrownBy(() -> model.read(new Find(null)))
+        .hasMessageContainingAll("query 'find'", "NullPointerException");
+    assertThat(model.read(new Find("x"))).contains("x");
+  }
+
+  @Test
+  void aCodecReplacesJson() {
+    List<String> decoded = new CopyOnWriteArrayList<>();
+    Codec<Raw> text =
+        Codec.of(
+            raw -> Buffer.buffer(raw.text()),
+            bytes -> {
+              decoded.add(bytes.toString());
+              return new Raw(bytes.toString());
+            });
+    RaftModel<Last> custom =
+        RaftModel.json(Last.class, Last::new)
+            .codec(Raw.class, text)
+            .codec(Buffer.class, Codec.buffer())
+            .write("raw", Raw.class, (s, raw, ctx) -> Buffer.buffer(raw.text() + "!"));
+
+    assertThat(TestModel.of(custom).apply(new Raw("not json"))).hasToString("not json!");
+    assertThat(decoded).containsExactly("not json");
+  }
+
+  @Test
+  void anApplicationsMapperDecidesTheNames() {
+    ObjectMapper snakes =
+        new ObjectMapper()
+            .registerModule(new io.vertx.core.json.jackson.VertxModule())
+            .setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE);
+    TestModel<Last> old = TestModel.of(RaftModel.json(snakes, Last.class, Last::new));
+
+    assertThatThrownBy(() -> old.upgradeTo(MODEL)).hasMessageContaining("no property 'last_order'");
+  }
+}
