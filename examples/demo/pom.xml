@@ -91,6 +91,18 @@
         <!-- For the guide's examples of tests, persistent maps and databases. -->
         <dependency>
           <groupId>io.vertxraft</groupId>
+          <artifactId>vertx-raft-app-testkit</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.vertxraft</groupId>
+          <artifactId>vertx-raft-module-path</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.vertxraft</groupId>
           <artifactId>vertx-raft-testkit</artifactId>
           <scope>test</scope>
         </dependency>

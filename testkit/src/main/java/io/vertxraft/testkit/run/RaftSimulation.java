@@ -3,7 +3,11 @@ package io.vertxraft.testkit.run;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Codec;
+import io.vertxraft.CodecException;
+import io.vertxraft.DelegatingStateMachine;
 import io.vertxraft.StateMachine;
+import io.vertxraft.TypedStateMachine;
 import io.vertxraft.testkit.run.SimulationPlan.Load;
 import io.vertxraft.testkit.sim.SimRandom;
 import java.util.Objects;
@@ -55,6 +59,51 @@ public final class RaftSimulation<S extends StateMachine> {
    */
   public static <S extends StateMachine> RaftSimulation<S> of(Supplier<S> stateMachines) {
     return new RaftSimulation<>(stateMachines);
+  }
+
+  /**
+   * Creates a simulation of a typed state machine, as {@link StateMachine#typed} runs it. Checks
+   * reach it through {@link Typed#state()}.
+   */
+  public static <C, R, T extends TypedStateMachine<C, R>> RaftSimulation<Typed<T>> typed(
+      Codec<C> commandCodec, Codec<R> replyCodec, Supplier<T> stateMachines) {
+    return of(
+        () -> {
+          T state = stateMachines.get();
+          return new Typed<>(StateMachine.typed(commandCodec, replyCodec, state), state);
+        });
+  }
+
+  /**
+   * A typed state machine with its codecs.
+   *
+   * @param <T> the application's class
+   */
+  public static final class Typed<T> extends DelegatingStateMachine {
+    private final T state;
+
+    private Typed(StateMachine adapter, T state) {
+      super(adapter);
+      this.state = state;
+    }
+
+    /** Returns the application's object. */
+    public T state() {
+      return state;
+    }
+  }
+
+  /** Like {@link #commands(Function)}, for commands that a codec encodes. */
+  public <C> RaftSimulation<S> commands(Codec<C> codec, Function<SimRandom, ? extends C> typed) {
+    return commands(
+        random -> {
+          C command = typed.apply(random);
+          try {
+            return codec.encode(command);
+          } catch (Exception e) {
+            throw new CodecException("a generated command cannot be encoded: " + e, false, e);
+          }
+        });
   }
 
   /**

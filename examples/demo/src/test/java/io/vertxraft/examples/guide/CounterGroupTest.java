@@ -5,12 +5,12 @@ import static io.vertxraft.examples.guide.TypedCounter.AMOUNT;
 import static io.vertxraft.examples.guide.TypedCounter.TOTAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import io.vertxraft.RaftNode;
 import io.vertxraft.StateMachine;
 import io.vertxraft.TypedCommands;
+import io.vertxraft.testkit.TestGroup;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -25,8 +25,8 @@ class CounterGroupTest {
 
   @BeforeEach
   void start(Vertx vertx) {
-    group = new TestGroup(vertx, () -> StateMachine.typed(AMOUNT, TOTAL, new TypedCounter()));
-    nodes = Future.all(group.start("n1"), group.start("n2"), group.start("n3")).await().list();
+    group = new TestGroup(vertx, 3, () -> StateMachine.typed(AMOUNT, TOTAL, new TypedCounter()));
+    nodes = group.startAll().await();
   }
 
   /** Uses a session, which retries across elections. */
@@ -50,10 +50,10 @@ class CounterGroupTest {
   void twoGoOnWithoutTheThirdWhoeverLeads() {
     counter(nodes.get(0)).apply(1).await();
 
-    group.network.isolate("n1");
+    group.network().isolate("n1");
     assertThat(counter(nodes.get(1)).apply(2).await()).isEqualTo(3);
 
-    group.network.heal();
+    group.network().heal();
     assertThat(counter(nodes.get(0)).read(LINEARIZABLE, 0).await()).isEqualTo(3);
   }
 }

@@ -26,7 +26,7 @@ class GuideCodeTest {
     "snapshots.md, StoredBalances",
     "streams.md, BulkLoad",
     "streams.md, SettingsCache",
-    "testing.md, TestGroup",
+    "simulation.md, TypedSimulationTest",
     "testing.md, CounterGroupTest",
     "testing.md, OrderServiceTest",
     "time.md, Presence",

@@ -1,0 +1,129 @@
+package io.vertxraft.examples.guide;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.app.RaftAppOptions;
+import io.vertxraft.app.testkit.TestCluster;
+import java.io.IOException;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Compiles the code of the application API's pages, and runs the tests that they show. */
+class ApplicationGuideTest {
+  private static final String IMPORTS =
+      """
+      package guide;
+      import static org.assertj.core.api.Assertions.*;
+      import guide.Seats.*;
+      import io.reactivex.rxjava3.core.*;
+      import io.vertx.core.*;
+      import io.vertx.core.buffer.Buffer;
+      import io.vertx.core.json.JsonObject;
+      import io.vertx.ext.web.Router;
+      import io.vertxraft.*;
+      import io.vertxraft.app.*;
+      import io.vertxraft.app.rx.*;
+      import io.vertxraft.app.testkit.*;
+      import java.time.Duration;
+      import java.util.*;
+      import org.junit.jupiter.api.Test;
+      import org.junit.jupiter.api.extension.RegisterExtension;
+      """;
+
+  @TempDir private Path directory;
+
+  private static List<String> blocks(String page, String language) throws IOException {
+    return Pattern.compile("(?s)```" + language + "\n(.*?)```")
+        .matcher(Files.readString(Path.of("../../docs/guide", page)))
+        .results()
+        .map(block -> block.group(1))
+        .toList();
+  }
+
+  @Test
+  void theConfigurationsAreValid() throws IOException {
+    JsonObject merged = new JsonObject();
+    for (String block : blocks("application.md", "json")) {
+      new RaftAppOptions(merged.mergeIn(new JsonObject(block))).validate();
+    }
+    assertThat(merged.fieldNames()).contains("members", "console");
+  }
+
+  @Test
+  void theCodeCompilesAndItsTestsPass() throws Exception {
+    List<String> arguments =
+        new ArrayList<>(List.of("-proc:none", "-cp", System.getProperty("java.class.path")));
+    arguments.addAll(List.of("-d", directory.toString()));
+    for (String block : blocks("application.md", "java")) {
+      if (!block.startsWith("module ")) {
+        arguments.add(source(block, arguments.size()));
+      }
+    }
+    for (String block : blocks("testing.md", "java")) {
+      if (block.startsWith("class Seats")) {
+        // Fewer seeds, to keep the build short.
+        arguments.add(source(block.replace("seeds(1, 50)", "seeds(1, 1)"), arguments.size()));
+      }
+    }
+    String[] line = arguments.toArray(String[]::new);
+    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, line)).isZero();
+
+    URL[] classes = {directory.toUri().toURL()};
+    try (URLClassLoader loader = new URLClassLoader(classes, getClass().getClassLoader())) {
+      for (String name : List.of("SeatsTest", "SeatsClusterTest", "SeatsSimulationTest")) {
+        run(loader.loadClass("guide." + name));
+      }
+    }
+  }
+
+  /** Writes a class as it is, and statements into a method. */
+  private String source(String block, int number) throws IOException {
+    String name = block.startsWith("class ") ? block.split(" ", 3)[1] : "Part" + number;
+    String code =
+        block.startsWith("class ")
+            ? block
+            : "class "
+                + name
+                + " { Vertx vertx; JsonObject config; Router router; RaftApp<Seats> app;"
+                + " void run() {\n"
+                + block
+                + "}}";
+    return Files.writeString(directory.resolve(name + ".java"), IMPORTS + code).toString();
+  }
+
+  private static void run(Class<?> type) throws Exception {
+    Constructor<?> constructor = type.getDeclaredConstructor();
+    constructor.setAccessible(true);
+    for (Method method : type.getDeclaredMethods()) {
+      if (method.isAnnotationPresent(Test.class)) {
+        Object test = constructor.newInstance();
+        List<TestCluster> clusters = new ArrayList<>();
+        for (Field field : type.getDeclaredFields()) {
+          field.setAccessible(true);
+          if (field.get(test) instanceof TestCluster cluster) {
+            clusters.add(cluster);
+          }
+        }
+        try {
+          clusters.forEach(cluster -> cluster.beforeEach(null));
+          method.setAccessible(true);
+          method.invoke(test);
+        } finally {
+          clusters.forEach(TestCluster::close);
+        }
+      }
+    }
+  }
+}
