@@ -41,6 +41,10 @@
     </dependency>
     <dependency>
       <groupId>io.vertxraft</groupId>
+      <artifactId>vertx-raft</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.vertxraft</groupId>
       <artifactId>vertx-raft-core</artifactId>
     </dependency>
     <dependency>
@@ -195,7 +199,7 @@
             </goals>
             <configuration>
               <outputDirectory>${libraries}/ours</outputDirectory>
-              <includeGroupIds>io.vertxraft,io.vertx,io.netty,com.fasterxml.jackson.core,com.google.protobuf,io.github.tronprotocol</includeGroupIds>
+              <includeGroupIds>io.vertxraft,io.vertx,io.micrometer,io.netty,com.fasterxml.jackson.core,com.google.protobuf,io.github.tronprotocol</includeGroupIds>
               <excludeArtifactIds>vertx-raft-harness,vertx-raft-testkit</excludeArtifactIds>
             </configuration>
           </execution>

@@ -22,6 +22,7 @@ public final class BenchMain {
         .addSubcommand("snapshot", new PartCommand.Snapshot())
         .addSubcommand("entries", new PartCommand.Entries())
         .addSubcommand("pieces", new PartCommand.Pieces())
+        .addSubcommand("app", new PartCommand.App())
         .addSubcommand("kv", new ServerCommand.LargeState())
         .addSubcommand("members", new ServerCommand.Members())
         .addSubcommand("jmh", new MicroCommand())

@@ -1,5 +1,6 @@
 package io.vertxraft.examples.benchmark;
 
+import io.vertxraft.examples.benchmark.app.AppBenchmark;
 import io.vertxraft.examples.benchmark.member.JavaCommand;
 import io.vertxraft.examples.benchmark.storage.EngineBenchmark;
 import io.vertxraft.examples.benchmark.storage.LogBenchmark;
@@ -81,6 +82,20 @@ abstract class PartCommand implements Callable<Integer> {
     @Override
     Class<?> main() {
       return SnapshotBenchmark.class;
+    }
+  }
+
+  /** The application API. */
+  @Command(
+      name = "app",
+      description = {
+        "Throughput of JSON writes through RaftApp, relative to byte commands in a session.",
+        "Arguments: DIRECTORY [SECONDS-PER-ROUND] [ROUNDS]"
+      })
+  static final class App extends PartCommand {
+    @Override
+    Class<?> main() {
+      return AppBenchmark.class;
     }
   }
 
