@@ -964,6 +964,7 @@
                 <model.lives>100</model.lives>
                 <engine.seeds>50</engine.seeds>
                 <browser.allThemes>true</browser.allThemes>
+                <app.entries>1000000</app.entries>
               </systemPropertyVariables>
             </configuration>
           </plugin>

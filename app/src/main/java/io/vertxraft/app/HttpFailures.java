@@ -13,6 +13,8 @@ import io.vertxraft.RaftException;
  * }</pre>
  */
 public final class HttpFailures {
+  private static final String PASSED_ON = HttpFailures.class.getName();
+
   private HttpFailures() {}
 
   /**
@@ -23,7 +25,7 @@ public final class HttpFailures {
   public static void respond(RoutingContext context) {
     Throwable failure = context.failure();
     if (context.response().headWritten()) {
-      context.next();
+      passOn(context);
     } else if (failure instanceof CommandRefusedException refused) {
       end(context, 422, refused.kind());
     } else if (failure instanceof RaftException.Rejected rejected) {
@@ -37,7 +39,14 @@ public final class HttpFailures {
     } else if (failure instanceof RaftException unknown) {
       end(context, 500, unknown.reasonName());
     } else {
-      context.next();
+      passOn(context);
+    }
+  }
+
+  /** As a router's error handler, this would be called again by {@code next()}, without end. */
+  private static void passOn(RoutingContext context) {
+    if (context.get(PASSED_ON) == null) {
+      context.put(PASSED_ON, true).next();
     }
   }
 

@@ -16,9 +16,15 @@ import com.tngtech.archunit.lang.ArchRule;
 class ArchitectureTest {
   @ArchTest
   static final ArchRule no_class_uses_the_runtime_or_vertx_internals =
-      noClasses().should().dependOnClassesThat().resideInAnyPackage(
-              "io.vertxraft.runtime..", "io.vertxraft.consensus..", "io.vertxraft.client..",
-              "io.vertx..internal..", "io.vertx..impl..");
+      noClasses()
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(
+              "io.vertxraft.runtime..",
+              "io.vertxraft.consensus..",
+              "io.vertxraft.client..",
+              "io.vertx..internal..",
+              "io.vertx..impl..");
 
   @ArchTest
   static final ArchRule nothing_prints_to_the_standard_streams =
@@ -30,6 +36,10 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule only_the_rx_package_needs_rxjava =
-      noClasses().that().resideOutsideOfPackage("..app.rx").should().dependOnClassesThat()
+      noClasses()
+          .that()
+          .resideOutsideOfPackage("..app.rx")
+          .should()
+          .dependOnClassesThat()
           .resideInAnyPackage("io.reactivex..", "io.vertx.rxjava3..");
 }

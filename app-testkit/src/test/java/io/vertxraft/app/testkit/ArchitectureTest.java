@@ -2,7 +2,6 @@ package io.vertxraft.app.testkit;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.GeneralCodingRules.ACCESS_STANDARD_STREAMS;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -16,12 +15,17 @@ import com.tngtech.archunit.lang.ArchRule;
 class ArchitectureTest {
   @ArchTest
   static final ArchRule no_class_uses_the_runtime_or_vertx_internals =
-      noClasses().should().dependOnClassesThat().resideInAnyPackage(
-              "io.vertxraft.runtime..", "io.vertxraft.consensus..", "io.vertxraft.client..",
-              "io.vertx..internal..", "io.vertx..impl..");
+      noClasses()
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(
+              "io.vertxraft.runtime..",
+              "io.vertxraft.consensus..",
+              "io.vertxraft.client..",
+              "io.vertx..internal..",
+              "io.vertx..impl..");
 
   @ArchTest
   static final ArchRule nothing_prints_to_the_standard_streams =
       noClasses().should(ACCESS_STANDARD_STREAMS);
-
 }

@@ -30,6 +30,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -106,7 +107,8 @@ class DeploymentTest {
     assertThatThrownBy(() -> deploy(config)).hasMessageContaining("deployed more than once");
 
     vertx.undeploy(id).await();
-    assertThatThrownBy(app.apply(new Add("a", 1))::await).isInstanceOf(RaftException.Rejected.class);
+    assertThatThrownBy(app.apply(new Add("a", 1))::await)
+        .isInstanceOf(RaftException.Rejected.class);
     deploy(config);
 
     assertThat(app.read(new Total("a")).await()).isEqualTo(6);
@@ -196,16 +198,28 @@ class DeploymentTest {
         List.of(
             new CommandRefusedException("TAKEN", "taken"),
             new RaftException.Rejected(RaftException.Rejected.Reason.OVERLOADED, "busy", null),
-            new RaftException.Unknown(RaftException.Unknown.Reason.DEADLINE, "late", null));
+            new RaftException.Unknown(RaftException.Unknown.Reason.DEADLINE, "late", null),
+            new IllegalStateException("not of Raft"));
     Router router = Router.router(vertx);
-    router.get("/:n").handler(call -> call.fail(failures.get(Integer.parseInt(call.pathParam("n")))));
-    router.route().failureHandler(HttpFailures::respond);
-    int port = vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1").await().actualPort();
+    router
+        .get("/:n")
+        .handler(call -> call.fail(failures.get(Integer.parseInt(call.pathParam("n")))));
+    AtomicInteger calls = new AtomicInteger();
+    router.errorHandler(
+        500,
+        call -> {
+          calls.incrementAndGet();
+          HttpFailures.respond(call);
+        });
+    int port =
+        vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1").await().actualPort();
     String url = "http://127.0.0.1:" + port + "/";
 
     assertThat(get(url + 0).body()).isEqualTo("{\"error\":\"TAKEN\",\"message\":\"taken\"}");
     assertThat(List.of(get(url + 0), get(url + 1), get(url + 2)))
         .extracting(HttpResponse::statusCode)
         .containsExactly(422, 503, 500);
+    assertThat(get(url + 3).body()).isEqualTo("Internal Server Error");
+    assertThat(calls).hasValueLessThan(10);
   }
 }

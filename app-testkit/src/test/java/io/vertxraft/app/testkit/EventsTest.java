@@ -60,7 +60,8 @@ class EventsTest {
     restarted.apply(new Hold("A1", 60_000)).await();
 
     List<Object> rest =
-        List.of(new Added("burst", 2), new Added("burst", 0), new Added("burst", 1), new Held("A1"));
+        List.of(
+            new Added("burst", 2), new Added("burst", 0), new Added("burst", 1), new Held("A1"));
     assertThat(resumed.values(4)).isEqualTo(rest);
     assertThat(first.values(4)).isEqualTo(rest);
   }

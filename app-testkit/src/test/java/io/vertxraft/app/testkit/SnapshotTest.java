@@ -116,7 +116,8 @@ class SnapshotTest {
     assertThat(loaded.stateChecksum().await()).isNotEqualTo(forwards.stateChecksum().await());
     fill(loaded.state(), List.of(5, 0, 4, 2));
 
-    assertThat(forwards.state().groups.toString()).isNotEqualTo(backwards.state().groups.toString());
+    assertThat(forwards.state().groups.toString())
+        .isNotEqualTo(backwards.state().groups.toString());
     for (ModelStateMachine<Hashed> other : List.of(backwards, loaded)) {
       assertThat(text(save(other), STATE)).isEqualTo(text(save(forwards), STATE));
       assertThat(other.stateChecksum().await()).isEqualTo(forwards.stateChecksum().await());

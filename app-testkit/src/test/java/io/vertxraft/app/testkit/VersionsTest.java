@@ -22,7 +22,7 @@ class VersionsTest {
 
   record Count() implements Query<Long> {}
 
- static class First {
+  static class First {
     long count;
   }
 
@@ -38,7 +38,8 @@ class VersionsTest {
   private static final RaftModel<First> FIRST =
       RaftModel.json(First.class, First::new)
           .version(1)
-          .write("add", Add.class, (s, add, ctx) -> s.count += add.amount()).query("count", Count.class, (s, q) -> s.count);
+          .write("add", Add.class, (s, add, ctx) -> s.count += add.amount())
+          .query("count", Count.class, (s, q) -> s.count);
 
   /** Doubles amounts once the group is at version 2. */
   private static final RaftModel<Renamed> SECOND =
@@ -46,7 +47,8 @@ class VersionsTest {
           .version(2)
           .write("add", Add.class, (s, add, ctx) -> s.total += add.amount() * ctx.version())
           .writeVoid("reset", Reset.class, (s, reset, ctx) -> s.total = 0)
-          .since(2).query("count", Count.class, (s, q) -> s.total)
+          .since(2)
+          .query("count", Count.class, (s, q) -> s.total)
           .migrate((from, json) -> from < 2 ? json.put("total", json.remove("count")) : json);
 
   @Test
@@ -55,7 +57,10 @@ class VersionsTest {
     try (TestCluster cluster = TestCluster.start(vertx, 3, FIRST)) {
       AppClient client = cluster.connect(SECOND);
       client.apply(new Add(5)).await();
-      for (String nodeId : cluster.nodeIds()) { cluster.member(nodeId).read(new Count()).await(); cluster.member(nodeId).node().snapshot().await(); }
+      for (String nodeId : cluster.nodeIds()) {
+        cluster.member(nodeId).read(new Count()).await();
+        cluster.member(nodeId).node().snapshot().await();
+      }
       assertRejected(client, "n3");
 
       cluster.restart("n1", SECOND);
@@ -64,15 +69,15 @@ class VersionsTest {
       assertRejected(client, "n3");
       assertRejected(upgraded, "n3");
       upgraded.read(new Count()).await();
- assertThatThrownBy(upgraded.node().snapshot()::await)
+      assertThatThrownBy(upgraded.node().snapshot()::await)
           .hasMessageContaining("run version 2 on all members");
 
       cluster.restart("n3", SECOND);
       cluster.awaitVersion();
       assertThat(upgraded.apply(new Add(1)).await()).isEqualTo(8);
       assertThat(upgraded.read(new Count()).await()).isEqualTo(8);
- assertThat(upgraded.node().snapshot().await().getOutcome()).isEqualTo(SnapshotOutcome.TAKEN);
- assertThat(cluster.leader().node().checkReplicas().await())
+      assertThat(upgraded.node().snapshot().await().getOutcome()).isEqualTo(SnapshotOutcome.TAKEN);
+      assertThat(cluster.leader().node().checkReplicas().await())
           .allMatch(each -> each.getVerdict() == ReplicaVerdict.AGREES);
       client.apply(new Reset()).await();
       assertThat(client.apply(new Add(1)).await()).isEqualTo(2);
@@ -95,7 +100,8 @@ class VersionsTest {
     first.apply(new Add(5));
 
     assertThat(first.upgradeTo(SECOND).restart().state().total).isEqualTo(5);
-    assertThatThrownBy(() -> first.upgradeTo(RaftModel.json(Renamed.class, Renamed::new).version(2)))
+    assertThatThrownBy(
+            () -> first.upgradeTo(RaftModel.json(Renamed.class, Renamed::new).version(2)))
         .hasMessageContainingAll("version 1 has saved", "no property 'count'", "migrate");
   }
 

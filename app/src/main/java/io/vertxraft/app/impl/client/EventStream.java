@@ -38,9 +38,9 @@ final class EventStream<E> implements ReadStream<Event<E>> {
   private long revision;
 
   /** A failure that came before its handler, which a caller on another thread may set late. */
- private Throwable unreported;
+  private Throwable unreported;
 
- private boolean started;
+  private boolean started;
   private ReadStream<WatchUpdate> watch;
 
   /** The demand until there is a watch. */

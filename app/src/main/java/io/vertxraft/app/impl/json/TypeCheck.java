@@ -8,15 +8,15 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.deser.AbstractDeserializer;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerBase;
 import com.fasterxml.jackson.databind.deser.DefaultDeserializationContext;
+import com.fasterxml.jackson.databind.deser.ValueInstantiator;
 import com.fasterxml.jackson.databind.deser.impl.UnsupportedTypeDeserializer;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
-import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.deser.ValueInstantiator;
 import com.fasterxml.jackson.databind.ser.std.BeanSerializerBase;
 import java.lang.reflect.Modifier;
 import java.util.HashSet;
@@ -31,7 +31,7 @@ final class TypeCheck {
   private final DeserializationConfig config;
   private final DeserializationContext context;
   private final SerializerProvider serializers;
- private final boolean isState;
+  private final boolean isState;
   private final Set<JavaType> seen = new HashSet<>();
 
   /**
@@ -46,7 +46,7 @@ final class TypeCheck {
         ((DefaultDeserializationContext) mapper.getDeserializationContext())
             .createDummyInstance(config);
     this.serializers = mapper.getSerializerProviderInstance();
- this.isState = isState;
+    this.isState = isState;
   }
 
   /** Returns the first problem with its path and remedy, or null. */

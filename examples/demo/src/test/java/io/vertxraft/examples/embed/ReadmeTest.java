@@ -2,207 +2,243 @@ package io.vertxraft.examples.embed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vertx.core.Context;
-import io.vertx.core.DeploymentOptions;
-import io.vertx.core.Promise;
-import io.vertx.core.VerticleBase;
-import io.vertx.core.Vertx;
-import io.vertx.core.eventbus.ReplyException;
-import io.vertx.core.http.HttpClientRequest;
-import io.vertx.core.http.HttpClientResponse;
-import io.vertx.core.http.HttpMethod;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.Router;
-import io.vertxraft.Member;
-import io.vertxraft.RaftNode;
-import io.vertxraft.RaftOptions;
-import io.vertxraft.RaftVerticle;
-import io.vertxraft.StateMachine;
+import io.vertxraft.examples.harness.Launcher;
+import io.vertxraft.examples.harness.ManagedProcess;
 import io.vertxraft.testkit.FreePorts;
-import io.vertxraft.testkit.LocalNetwork;
-import io.vertxraft.testkit.MemoryStorage;
+import java.io.File;
 import java.io.IOException;
-import java.net.URL;
-import java.net.URLClassLoader;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.Map;
+import java.util.jar.Attributes;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the README shows compiles and works as it stands, on event loops. */
+/** The README's service compiles and runs as it stands. */
 class ReadmeTest {
-  private static final long WAIT_SECONDS = 30;
+  private static final Duration WAIT = Duration.ofMinutes(2);
+  private static final String CLASS_PATH = System.getProperty("java.class.path");
+
+  /** The parts of this test's class path that an application does not have. */
+  private static final Pattern NOT_NEEDED =
+      Pattern.compile("testkit|demo|harness|junit|assertj|apiguardian|byte-buddy|rx|surefire");
 
   /** What an editor adds to the README's code. */
   private static final String IMPORTS =
       """
-      import io.vertx.core.*;
-      import io.vertx.core.buffer.Buffer;
-      import io.vertx.core.eventbus.Message;
+      import io.vertx.core.Vertx;
       import io.vertx.ext.web.Router;
-      import io.vertxraft.*;
-      import io.vertxraft.console.RaftConsole;
-      import io.vertxraft.grpc.GrpcTransport;
-      import io.vertxraft.leveldb.*;
+      import io.vertxraft.app.*;
+      import java.util.*;
       """;
 
-  private final Vertx vertx = Vertx.vertx();
+  private final HttpClient http = HttpClient.newHttpClient();
+  private final Map<String, String> ports = new HashMap<>();
+  private final List<ManagedProcess> processes = new ArrayList<>();
   @TempDir private Path directory;
 
   @AfterEach
-  void close() throws Exception {
-    vertx.close().await(WAIT_SECONDS, TimeUnit.SECONDS);
+  void stop() {
+    processes.forEach(ManagedProcess::close);
   }
 
-  /** The README's block of this language that has these words in it. */
-  private static String shown(String language, String words) throws IOException {
+  /** Returns the block of a page that contains these words. */
+  private static String shown(String page, String words) throws IOException {
     Matcher blocks =
-        Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
-            .matcher(Files.readString(root().resolve("README.md")));
+        Pattern.compile("(?s)```\\w*\n(.*?)```").matcher(Files.readString(Path.of("../..", page)));
     while (blocks.find()) {
       if (blocks.group(1).contains(words)) {
         return blocks.group(1);
       }
     }
-    throw new AssertionError("the README shows no " + words);
+    throw new AssertionError(page + " shows no " + words);
   }
 
-  private Class<?> compiled(String name, String code) throws Exception {
-    Path source = directory.resolve(name + ".java");
-    Files.writeString(source, IMPORTS + code);
-    int problems =
-        ToolProvider.getSystemJavaCompiler()
-            .run(
-                null,
-                null,
-                null,
-                "-proc:none",
-                "-cp",
-                System.getProperty("java.class.path"),
-                "-d",
-                directory.toString(),
-                source.toString());
-    assertThat(problems).as("problems with the README's code").isZero();
-    URL[] classes = {directory.toUri().toURL()};
-    return new URLClassLoader(classes, getClass().getClassLoader()).loadClass(name);
+  private void compile(String header, String... options) throws IOException {
+    Path source = directory.resolve("Bank.java");
+    Files.writeString(source, header + IMPORTS + shown("README.md", "public class Bank"));
+    List<String> arguments = new ArrayList<>(List.of(options));
+    arguments.addAll(
+        List.of("-proc:none", "-d", directory.resolve("classes").toString(), source.toString()));
+    assertThat(
+            ToolProvider.getSystemJavaCompiler()
+                .run(null, null, null, arguments.toArray(String[]::new)))
+        .as("the compiler's exit code")
+        .isZero();
   }
 
   @Test
-  void threeOfItsVerticlesCountTogether() throws Exception {
-    String code = shown("java", "public class CounterVerticle");
-    assertThat(code.lines().count()).isLessThanOrEqualTo(36);
-    Class<?> verticle = compiled("CounterVerticle", code);
-    JsonObject config = new JsonObject(shown("json", "\"members\""));
-    JsonArray members = config.getJsonObject("raft").getJsonArray("members");
-    for (int i = 0; i < members.size(); i++) {
-      members.getJsonObject(i).put("port", FreePorts.next());
-    }
-
-    for (int i = 1; i <= members.size(); i++) {
-      JsonObject own = config.copy().put("data", directory.resolve("n" + i).toString());
-      own.getJsonObject("raft").put("nodeId", "n" + i);
-      vertx
-          .deployVerticle(
-              (VerticleBase) verticle.getConstructor().newInstance(),
-              new DeploymentOptions().setConfig(own))
-          .await(WAIT_SECONDS, TimeUnit.SECONDS);
-    }
-    long total = 0;
-    for (int i = 1; i <= members.size(); i++) {
-      total = addOnceALeaderIsKnown("counter.n" + i, 10, total);
-    }
-
-    assertThat(total).isEqualTo(30);
+  void theServiceCompilesAndHasAtMostTwentyLines() throws IOException {
+    assertThat(shown("README.md", "public class Bank").lines())
+        .hasSizeLessThanOrEqualTo(20)
+        .allMatch(line -> line.length() <= 120);
+    compile("", "-cp", CLASS_PATH);
   }
 
-  /**
-   * A rejected command is certainly not in the log: sending it again adds nothing twice. What has
-   * become of one whose leader was deposed, the next total tells.
-   */
-  private long addOnceALeaderIsKnown(String address, int amount, long before) throws Exception {
-    for (int attempt = 0; attempt < 300; attempt++) {
-      try {
-        return vertx
-            .eventBus()
-            .<Long>request(address, amount)
-            .await(WAIT_SECONDS, TimeUnit.SECONDS)
-            .body();
-      } catch (ReplyException e) {
-        assertThat(e.getMessage()).containsAnyOf("does not lead", "may still be applied");
-        if (amount > 0 && !e.getMessage().contains("does not lead")) {
-          long total = addOnceALeaderIsKnown(address, 0, before);
-          if (total != before) {
-            return total;
-          }
-        }
-        vertx.timer(100, TimeUnit.MILLISECONDS).await(WAIT_SECONDS, TimeUnit.SECONDS);
+  @Test
+  @Tag("long")
+  void itsCommandsRunThreeMembersThatSurviveACrashAndRestartFromASnapshot() throws Exception {
+    compile("", "-cp", CLASS_PATH);
+    List<String> lines = withFreePorts(shown("README.md", "RAFT_MEMBERS")).lines().toList();
+    List<Launcher> members = new ArrayList<>();
+    String shared = lines.stream().filter(line -> line.startsWith("export")).findFirst().get();
+    for (String line : lines.stream().filter(each -> each.contains("Bank.java")).toList()) {
+      String port = line.replaceAll(".*Bank.java (\\d+).*", "$1");
+      members.add(
+          java("-cp", CLASS_PATH + File.pathSeparator + "classes", "Bank", port)
+              .environment(variables(shared + " " + line + " RAFT_SNAPSHOTS_ENTRIES=3")));
+      start(members.get(members.size() - 1));
+    }
+    assertThat(members).hasSize(3);
+    for (int i = 0; i < 3; i++) {
+      awaitAnswer(processes.get(i), "900" + (i + 1), "/ada", "0");
+    }
+
+    List<String> replies = new ArrayList<>();
+    for (String curl : lines.stream().filter(line -> line.startsWith("curl")).toList()) {
+      String address = curl.replaceAll(".*?(127\\S+).*", "$1");
+      replies.add(send(curl.contains("POST") ? "POST" : "GET", address));
+    }
+    assertThat(replies).containsExactly("0", "5", "5");
+    for (int i = 0; i < 5; i++) {
+      send("POST", at("9001") + "/ada/1");
+    }
+    processes.get(0).await("a snapshot", WAIT, () -> metric("raft_snapshot_index") > 0);
+    assertThat(send("GET", at("8081") + "/raft/")).contains("<html");
+
+    processes.get(0).kill();
+    assertThat(send("POST", at("9002") + "/ada/1")).isEqualTo("11");
+    processes.get(0).awaitExit(WAIT);
+    awaitAnswer(start(members.get(0)), "9001", "/ada", "11");
+  }
+
+  @Test
+  @Tag("long")
+  void itRunsOnTheModulePathWithTheDescriptorOfTheGuide() throws Exception {
+    List<String> jars = new ArrayList<>();
+    for (String entry : CLASS_PATH.split(File.pathSeparator, -1)) {
+      Path path = Path.of(entry);
+      boolean isModule = path.endsWith("target/classes");
+      String name = (isModule ? path.getParent().getParent() : path).getFileName().toString();
+      if ((isModule || name.endsWith(".jar")) && !NOT_NEEDED.matcher(name).find()) {
+        jars.add(isModule ? asJar(path) : entry);
       }
     }
-    throw new AssertionError("no leader within 30 s");
+    String modulePath = String.join(File.pathSeparator, jars);
+    Path descriptor = directory.resolve("module-info.java");
+    Files.writeString(descriptor, shown("docs/guide/application.md", "module com.example.bank"));
+    compile("package com.example.bank;\n", "-p", modulePath, descriptor.toString());
+
+    String main = "com.example.bank/com.example.bank.Bank";
+    Map<String, String> variables =
+        variables(
+            withFreePorts(
+                "RAFT_NODE_ID=n1 RAFT_MEMBERS=n1=127.0.0.1:7101 RAFT_DATA=n1 RAFT_CONSOLE=8081"));
+    ManagedProcess member =
+        start(
+            java(
+                    "-p",
+                    modulePath + File.pathSeparator + "classes",
+                    "-m",
+                    main,
+                    withFreePorts("9001"))
+                .environment(variables));
+
+    awaitAnswer(member, "9001", "/ada", "0");
+    assertThat(send("POST", at("9001") + "/ada/5")).isEqualTo("5");
+    assertThat(send("GET", at("8081") + "/health")).contains("UP");
+    assertThat(send("GET", at("8081") + "/metrics")).contains("raft_");
   }
 
-  @Test
-  void itsLineAddsThePageToARouter() throws Exception {
-    Class<?> mount =
-        compiled(
-            "Mount",
-            "public class Mount { public static void on(Vertx vertx, Router router, RaftNode node)"
-                + " {\n"
-                + shown("java", "RaftConsole.create")
-                + "}}");
-    RaftVerticle member =
-        new RaftVerticle(
-            new RaftOptions().setNodeId("n1").setMembers(List.of(new Member("n1", "local", 1))),
-            StateMachine.of(command -> command.payload()),
-            new MemoryStorage(),
-            new LocalNetwork().transport());
-    vertx.deployVerticle(member).await(WAIT_SECONDS, TimeUnit.SECONDS);
-    Promise<Integer> port = Promise.promise();
-    Context eventLoop = vertx.getOrCreateContext();
-    eventLoop.runOnContext(
-        now -> {
-          Router router = Router.router(vertx);
-          try {
-            mount
-                .getMethod("on", Vertx.class, Router.class, RaftNode.class)
-                .invoke(null, vertx, router, member.node());
-          } catch (ReflectiveOperationException e) {
-            port.fail(e);
-            return;
-          }
-          vertx
-              .createHttpServer()
-              .requestHandler(router)
-              .listen(0, "127.0.0.1")
-              .onComplete(server -> port.complete(server.actualPort()), port::fail);
-        });
-
-    HttpClientResponse page =
-        vertx
-            .createHttpClient()
-            .request(
-                HttpMethod.GET,
-                port.future().await(WAIT_SECONDS, TimeUnit.SECONDS),
-                "127.0.0.1",
-                "/raft/api/v1/state")
-            .compose(HttpClientRequest::send)
-            .await(WAIT_SECONDS, TimeUnit.SECONDS);
-
-    assertThat(page.statusCode()).isEqualTo(200);
-  }
-
-  private static Path root() {
-    Path path = Path.of("").toAbsolutePath();
-    while (!Files.exists(path.resolve(".mvn"))) {
-      path = path.getParent();
+  /** Packs a module of this build as its jar would be, because a directory has no module name. */
+  private String asJar(Path classes) throws IOException {
+    String name =
+        Files.readString(classes.resolve("../../pom.xml").normalize())
+            .replaceAll("(?s).*<java.module.name>(.*?)<.*", "$1");
+    Manifest manifest = new Manifest();
+    manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
+    manifest.getMainAttributes().putValue("Automatic-Module-Name", name);
+    Path jar = directory.resolve(name + ".jar");
+    try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar), manifest);
+        Stream<Path> files = Files.walk(classes)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        out.putNextEntry(new JarEntry(classes.relativize(file).toString().replace('\\', '/')));
+        Files.copy(file, out);
+      }
     }
-    return path;
+    return jar.toString();
+  }
+
+  private Launcher java(String... arguments) {
+    return Launcher.jdkTool("java")
+        .arguments(Launcher.LIGHT_JVM)
+        .arguments(arguments)
+        .directory(directory);
+  }
+
+  private ManagedProcess start(Launcher member) throws IOException {
+    processes.add(member.start(directory.resolve(processes.size() + ".log")));
+    return processes.get(processes.size() - 1);
+  }
+
+  private String withFreePorts(String text) {
+    return Pattern.compile("\\b\\d{4}\\b")
+        .matcher(text)
+        .replaceAll(port -> ports.computeIfAbsent(port.group(), shown -> "" + FreePorts.next()));
+  }
+
+  private static Map<String, String> variables(String line) {
+    return Pattern.compile("(RAFT_\\w+)=(\\S+)")
+        .matcher(line)
+        .results()
+        .collect(Collectors.toMap(each -> each.group(1), each -> each.group(2)));
+  }
+
+  private String at(String shownPort) {
+    return "127.0.0.1:" + ports.get(shownPort);
+  }
+
+  private double metric(String name) throws InterruptedException {
+    return send("GET", at("8081") + "/metrics")
+        .lines()
+        .filter(line -> line.startsWith(name + "{"))
+        .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+        .sum();
+  }
+
+  private void awaitAnswer(ManagedProcess member, String port, String path, String answer)
+      throws Exception {
+    member.await(path + " = " + answer, WAIT, () -> send("GET", at(port) + path).equals(answer));
+  }
+
+  private String send(String method, String address) throws InterruptedException {
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create("http://" + address))
+            .method(method, HttpRequest.BodyPublishers.noBody())
+            .timeout(WAIT)
+            .build();
+    try {
+      return http.send(request, HttpResponse.BodyHandlers.ofString()).body();
+    } catch (IOException notListening) {
+      return notListening.toString();
+    }
   }
 }
