@@ -2,7 +2,6 @@ package io.vertxraft.coordination;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
@@ -69,8 +68,8 @@ class BoundedMemoryTest {
       watches.add(map.watch().pause().handler(item -> view.put(item.key(), item.value())));
     }
 
-    flood(map, CALLS, Buffer.buffer(new byte[400]));
-    flood(map, LARGE_VALUES, Buffer.buffer(new byte[500_000]));
+    flood(vertx, map, CALLS, Buffer.buffer(new byte[400]));
+    flood(vertx, map, LARGE_VALUES, Buffer.buffer(new byte[500_000]));
     // Without refusals, so that more than the heap passes through the log, the feed and the
     // watches.
     for (int i = 0; i < 400; i++) {
@@ -84,20 +83,24 @@ class BoundedMemoryTest {
   }
 
   /** Calls without waiting; every call must either succeed or be refused for overload. */
-  private static void flood(CoordinationMap<String, Buffer> map, int calls, Buffer value) {
+  private static void flood(
+      Vertx vertx, CoordinationMap<String, Buffer> map, int calls, Buffer value) {
     AtomicInteger pending = new AtomicInteger();
     AtomicReference<Throwable> failure = new AtomicReference<>();
     for (int i = 0; i < calls; i++) {
-      Future<Long> put = map.put("k" + i % 10, value);
-      if (put.failed()) {
-        Await.failure(put, Reason.OVERLOADED);
-      } else {
-        pending.incrementAndGet();
-        put.onComplete(
-            done -> {
-              failure.compareAndSet(null, done.cause());
-              pending.decrementAndGet();
-            });
+      pending.incrementAndGet();
+      map.put("k" + i % 10, value)
+          .onComplete(
+              done -> {
+                if (!(done.cause() instanceof CoordinationException refusal
+                    && refusal.reason() == Reason.OVERLOADED)) {
+                  failure.compareAndSet(null, done.cause());
+                }
+                pending.decrementAndGet();
+              });
+      if (i % 10_000 == 0) {
+        // Results that wait for the test's own event loop are not the client's memory.
+        Await.result(vertx.timer(1));
       }
     }
     Await.until(() -> pending.get() == 0);
