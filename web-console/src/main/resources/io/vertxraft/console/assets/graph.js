@@ -296,7 +296,7 @@ const linkWords = (pairs) => `Members and their links. ${
 export function compactGraph(frame, width, height) {
   const { members } = frame;
   const size = members.length > 7 || height < 190 ? 0.56 : 0.7;
-  const off = (RADIUS + 9) * size;
+  const off = (RADIUS + 13) * size;
   const gone = new Set(members.filter((member) => !isAnswering(member)).map((member) => member.nodeId));
   const longest = Math.max(...members.map((member) => nameOf(member.nodeId).length));
   const rx = Math.max(40, Math.min(width / 2 - off - longest * NAME_CHAR - 6, height * 0.8));

@@ -26,6 +26,12 @@ function alertRow(alert) {
       : h('details', {}, h('summary', { class: 'alert-line' }, line), h('ul', { class: 'evidence muted' }, evidence)));
 }
 
+/** Whether an event is the same as the one above it, from another reporter. */
+function repeats(event, above) {
+  return event.type === above?.type && event.peerId === above.peerId && event.nodeId !== above.nodeId
+    && (event.type === 'MEMBERSHIP_CHANGED' ? event.cause === above.cause : event.type.startsWith('ALARM_') && Boolean(event.peerId));
+}
+
 export class Overview {
   constructor(page) {
     this.page = page;
@@ -54,7 +60,7 @@ export class Overview {
     const { timeline, travel } = this.page;
     const rows = Math.floor((byId('recent').clientHeight - CARD_PX) / EVENT_PX);
     const events = timeline.eventsUntil(travel.isLive ? Infinity : frame.timeMs).filter((event) => isOfKind(event, 'main'))
-      .sort((a, b) => b.timeMs - a.timeMs).slice(0, rows);
+      .sort((a, b) => b.timeMs - a.timeMs).filter((event, i, all) => !repeats(event, all[i - 1])).slice(0, rows);
     show(byId('recent'), rows > 0 && h('div', { class: 'card' },
       h('div', { class: 'card-head' }, h('h2', {}, 'Recent events'), h('a', { href: href({ tab: 'events' }) }, 'All events')),
       h('ol', { class: 'events' }, events.map((event) => eventRow(event, false)))));

@@ -29,7 +29,7 @@ const TOPICS = {
         + 'on the other side of a network partition.',
       'Do not empty any data directory. The membership cannot be changed without a quorum.',
       ['Only if a majority is permanently lost: stop all survivors, and follow the manual to make one of them the only member. '
-        + 'This can lose acknowledged writes. The first step is read-only:', 'raftctl storage force-members DIR --group GROUP'],
+        + 'This can lose acknowledged writes. Without --confirm, this command only prints the last entry:', 'raftctl storage force-members DIR --group GROUP'],
     ],
   },
   election: {
