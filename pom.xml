@@ -672,6 +672,7 @@
         <module>examples/harness</module>
         <module>examples/demo</module>
         <module>examples/seats</module>
+        <module>examples/cluster</module>
         <module>examples/kv</module>
         <module>examples/kubernetes</module>
         <module>examples/benchmark</module>

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -61,15 +60,13 @@ public final class LocalCluster implements AutoCloseable {
         });
   }
 
-  /** Kills the nodes and deletes their directory when this process is interrupted. */
+  /** Kills the nodes and deletes their directory when this process exits. */
   public static void closeOnExit(LocalCluster cluster, WorkDirectory data) {
     Runnable cleanUp =
         () -> {
           cluster.close();
           try {
-            if (Files.exists(data.path())) {
-              data.close();
-            }
+            data.close();
           } catch (IOException e) {
             System.err.println("cannot delete " + data.path() + ": " + e);
           }

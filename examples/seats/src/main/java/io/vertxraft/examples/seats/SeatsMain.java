@@ -18,12 +18,11 @@ public final class SeatsMain {
 
   /** Runs until {@code quit} is typed or the process is interrupted. */
   public static void main(String[] arguments) throws IOException, InterruptedException {
-    Consumer<String> output = System.out::println;
-    try (WorkDirectory data = WorkDirectory.create();
-        LocalCluster cluster = cluster(data.path(), FreePorts.find(IDS.size()), output)) {
-      LocalCluster.closeOnExit(cluster, data);
-      cluster.startAll().serveCommands();
-    }
+    WorkDirectory data = WorkDirectory.create();
+    LocalCluster cluster = cluster(data.path(), FreePorts.find(IDS.size()), System.out::println);
+    LocalCluster.closeOnExit(cluster, data);
+    cluster.startAll().serveCommands();
+    System.exit(0);
   }
 
   static LocalCluster cluster(Path directory, List<Integer> httpPorts, Consumer<String> output) {
