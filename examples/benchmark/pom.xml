@@ -31,6 +31,11 @@
     <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
     <ratis.version>3.3.0</ratis.version>
     <microraft.version>0.7</microraft.version>
+    <!-- Each manager runs with the versions that it was built with, and with this project's Vert.x. -->
+    <hazelcast.version>5.6.0</hazelcast.version>
+    <vertx-hazelcast.version>5.2.3</vertx-hazelcast.version>
+    <infinispan.version>14.0.25.Final</infinispan.version>
+    <vertx-infinispan.version>5.0.7</vertx-infinispan.version>
     <jmh.version>1.37</jmh.version>
   </properties>
 
@@ -54,6 +59,10 @@
     <dependency>
       <groupId>io.vertxraft</groupId>
       <artifactId>vertx-raft-grpc</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.vertxraft</groupId>
+      <artifactId>vertx-raft-cluster-manager</artifactId>
     </dependency>
     <!-- Storage and network in memory, for JMH. -->
     <dependency>
@@ -200,7 +209,7 @@
             <configuration>
               <outputDirectory>${libraries}/ours</outputDirectory>
               <includeGroupIds>io.vertxraft,io.vertx,io.micrometer,io.netty,com.fasterxml.jackson.core,com.google.protobuf,io.github.tronprotocol</includeGroupIds>
-              <excludeArtifactIds>vertx-raft-harness,vertx-raft-testkit</excludeArtifactIds>
+              <excludeArtifactIds>vertx-raft-harness,vertx-raft-testkit,vertx-raft-cluster-manager,vertx-raft-coordination</excludeArtifactIds>
             </configuration>
           </execution>
           <execution>
@@ -294,6 +303,164 @@
             <configuration>
               <outputDirectory>${libraries}/microraft</outputDirectory>
               <includeGroupIds>io.microraft,org.jooq,io.r2dbc,org.reactivestreams,org.xerial,org.slf4j</includeGroupIds>
+            </configuration>
+          </execution>
+          <!-- Cluster managers. The other two are copied, not depended on: their versions conflict with ours. -->
+          <execution>
+            <id>vertx</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${libraries}/vertx</outputDirectory>
+              <includeGroupIds>io.netty</includeGroupIds>
+            </configuration>
+          </execution>
+          <execution>
+            <id>vertx-core</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${libraries}/vertx</outputDirectory>
+              <includeArtifactIds>vertx-core,vertx-core-logging,jackson-core</includeArtifactIds>
+            </configuration>
+          </execution>
+          <execution>
+            <id>raft-cluster</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${libraries}/raft-cluster</outputDirectory>
+              <includeArtifactIds>vertx-raft-cluster-manager,vertx-raft-coordination,vertx-raft-core,vertx-raft-grpc,vertx-raft-leveldb,vertx-grpc-client,vertx-grpc-common,vertx-grpc-server,protobuf-java,leveldbjni-all,pcollections,cron-utils,slf4j-api</includeArtifactIds>
+            </configuration>
+          </execution>
+          <execution>
+            <id>hazelcast</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${libraries}/hazelcast</outputDirectory>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>io.vertx</groupId>
+                  <artifactId>vertx-hazelcast</artifactId>
+                  <version>${vertx-hazelcast.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.hazelcast</groupId>
+                  <artifactId>hazelcast</artifactId>
+                  <version>${hazelcast.version}</version>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+          <execution>
+            <id>infinispan</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${libraries}/infinispan</outputDirectory>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>io.vertx</groupId>
+                  <artifactId>vertx-infinispan</artifactId>
+                  <version>${vertx-infinispan.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.infinispan</groupId>
+                  <artifactId>infinispan-core-jakarta</artifactId>
+                  <version>${infinispan.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.infinispan</groupId>
+                  <artifactId>infinispan-commons-jakarta</artifactId>
+                  <version>${infinispan.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.infinispan</groupId>
+                  <artifactId>infinispan-multimap-jakarta</artifactId>
+                  <version>${infinispan.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.infinispan</groupId>
+                  <artifactId>infinispan-clustered-lock</artifactId>
+                  <version>${infinispan.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.infinispan</groupId>
+                  <artifactId>infinispan-clustered-counter</artifactId>
+                  <version>${infinispan.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.infinispan.protostream</groupId>
+                  <artifactId>protostream</artifactId>
+                  <version>4.6.5.Final</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.infinispan.protostream</groupId>
+                  <artifactId>protostream-types</artifactId>
+                  <version>4.6.5.Final</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.squareup</groupId>
+                  <artifactId>protoparser</artifactId>
+                  <version>4.0.3</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.javassist</groupId>
+                  <artifactId>javassist</artifactId>
+                  <version>3.29.1-GA</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.jgroups</groupId>
+                  <artifactId>jgroups</artifactId>
+                  <version>5.2.22.Final</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>jakarta.transaction</groupId>
+                  <artifactId>jakarta.transaction-api</artifactId>
+                  <version>2.0.1</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.jboss.logging</groupId>
+                  <artifactId>jboss-logging</artifactId>
+                  <version>3.5.3.Final</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.jboss.threads</groupId>
+                  <artifactId>jboss-threads</artifactId>
+                  <version>2.3.6.Final</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.wildfly.common</groupId>
+                  <artifactId>wildfly-common</artifactId>
+                  <version>1.5.1.Final</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.github.ben-manes.caffeine</groupId>
+                  <artifactId>caffeine</artifactId>
+                  <version>2.8.0</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.reactivex.rxjava3</groupId>
+                  <artifactId>rxjava</artifactId>
+                  <version>3.0.13</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.reactivestreams</groupId>
+                  <artifactId>reactive-streams</artifactId>
+                  <version>1.0.3</version>
+                </artifactItem>
+              </artifactItems>
             </configuration>
           </execution>
         </executions>

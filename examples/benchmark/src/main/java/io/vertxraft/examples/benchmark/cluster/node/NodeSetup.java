@@ -1,0 +1,46 @@
+package io.vertxraft.examples.benchmark.cluster.node;
+
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * The arguments of a node process.
+ *
+ * @param name a member {@code n1}, {@code n2}, ... in the order of {@code members}, or any other
+ *     name for an additional node, which has no voter
+ * @param host the loopback address of the node's manager and event bus
+ * @param port the port of the node's manager
+ * @param members the {@code host:port} of the voters, or of the members to discover
+ * @param directory for the node's own files
+ */
+public record NodeSetup(
+    Manager manager, String name, String host, int port, List<String> members, Path directory) {
+  /** JGroups' failure detector listens this far above the node's port. */
+  public static final int DETECTOR_PORT_OFFSET = 100;
+
+  /** Returns the name of the member at an index of {@link #members}. */
+  public static String memberName(int index) {
+    return "n" + (index + 1);
+  }
+
+  /** Returns the arguments of {@link NodeMain}. */
+  public List<String> arguments() {
+    return List.of(
+        manager.name(),
+        name,
+        host,
+        Integer.toString(port),
+        String.join(",", members),
+        directory.toString());
+  }
+
+  static NodeSetup parse(String[] arguments) {
+    return new NodeSetup(
+        Manager.valueOf(arguments[0]),
+        arguments[1],
+        arguments[2],
+        Integer.parseInt(arguments[3]),
+        List.of(arguments[4].split(",", -1)),
+        Path.of(arguments[5]));
+  }
+}

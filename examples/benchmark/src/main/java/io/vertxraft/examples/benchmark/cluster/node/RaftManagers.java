@@ -1,0 +1,55 @@
+package io.vertxraft.examples.benchmark.cluster.node;
+
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.spi.cluster.ClusterManager;
+import io.vertxraft.Member;
+import io.vertxraft.RaftNode;
+import io.vertxraft.RaftOptions;
+import io.vertxraft.cluster.RaftClusterManager;
+import io.vertxraft.coordination.CoordinationOptions;
+import io.vertxraft.coordination.impl.host.Voter;
+import io.vertxraft.grpc.GrpcTransport;
+import io.vertxraft.impl.memory.InMemoryStorage;
+
+/** Creates our manager with its defaults. A node that is one of the members hosts a voter. */
+final class RaftManagers {
+  private RaftManagers() {}
+
+  static ClusterManager create(NodeSetup setup) {
+    CoordinationOptions options = clientOptions(setup);
+    if (options.getMembers().stream().anyMatch(member -> member.getNodeId().equals(setup.name()))) {
+      if (setup.manager() == Manager.RAFT_DISK) {
+        options.setVoterId(setup.name()).setDirectory(setup.directory().resolve("data").toString());
+      } else {
+        startInMemory(new CoordinationOptions(options).setVoterId(setup.name()));
+      }
+    }
+    return new RaftClusterManager(options);
+  }
+
+  static CoordinationOptions clientOptions(NodeSetup setup) {
+    CoordinationOptions options = new CoordinationOptions().setNodeName(setup.name());
+    for (int i = 0; i < setup.members().size(); i++) {
+      options.addMember(Member.parse(NodeSetup.memberName(i) + "=" + setup.members().get(i)));
+    }
+    return options;
+  }
+
+  /** Like an embedded voter, except for the storage. The product has no such option. */
+  private static void startInMemory(CoordinationOptions options) {
+    Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(2));
+    RaftOptions raft = Voter.raftOptions(options);
+    vertx.runOnContext(
+        ignored ->
+            RaftNode.create(
+                    vertx,
+                    raft,
+                    Voter.stateMachine(raft),
+                    new InMemoryStorage(),
+                    GrpcTransport.create(
+                        vertx, Voter.transportOptions(options.getTransport(), raft)))
+                .start()
+                .onFailure(NodeMain::exit));
+  }
+}
