@@ -10,7 +10,6 @@ import io.vertxraft.Command;
 import io.vertxraft.Member;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftOptions;
-import io.vertxraft.RaftRole;
 import io.vertxraft.RaftSession;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.SnapshotWriter;
@@ -108,11 +107,11 @@ public final class AppBenchmark {
     }
   }
 
-  /** Returns the options of three members, of which the first leads. */
+  /** Returns the options of three members. */
   private static List<RaftOptions> group() {
     List<Member> members = new ArrayList<>();
     for (int i = 1; i <= 3; i++) {
-      members.add(new Member("n" + i, "127.0.0.1", FreePorts.next(), i == 1 ? 2 : 1));
+      members.add(new Member("n" + i, "127.0.0.1", FreePorts.next()));
     }
     return members.stream()
         .map(member -> new RaftOptions().setNodeId(member.getNodeId()).setMembers(members))
@@ -126,8 +125,8 @@ public final class AppBenchmark {
       apps.add(new RaftApp<>(BANK, new RaftAppOptions().setRaft(raft).setData(data)));
       vertx.deployVerticle(apps.get(apps.size() - 1)).await();
     }
-    lead(apps.get(0).node());
-    return i -> apps.get(0).apply(new Deposit(NAMES.get(i % ACCOUNTS), 1));
+    RaftApp<Accounts> leader = apps.get(leaderOf(apps.stream().map(RaftApp::node).toList()));
+    return i -> leader.apply(new Deposit(NAMES.get(i % ACCOUNTS), 1));
   }
 
   private static IntFunction<Future<?>> startBytes(Vertx vertx, Path directory) {
@@ -150,18 +149,18 @@ public final class AppBenchmark {
               })
           .await();
     }
-    lead(nodes.get(0));
-    RaftSession session = nodes.get(0).session().await();
+    RaftSession session = nodes.get(leaderOf(nodes)).session().await();
     return i ->
         session.apply(Buffer.buffer(24).appendLong(1).appendString(NAMES.get(i % ACCOUNTS)));
   }
 
-  private static void lead(RaftNode node) {
-    node.whenReady().await();
-    if (node.status().await().getRole() != RaftRole.LEADER) {
-      throw new IllegalStateException(
-          "n1 has lost the election despite its priority: run again on an idle machine");
+  private static int leaderOf(List<RaftNode> nodes) {
+    String leaderId = null;
+    while (leaderId == null) {
+      nodes.get(0).whenReady().await();
+      leaderId = nodes.get(0).status().await().getLeaderId();
     }
+    return nodes.stream().map(RaftNode::nodeId).toList().indexOf(leaderId);
   }
 
   /** The same bank on bytes: an amount, followed by the account. */
