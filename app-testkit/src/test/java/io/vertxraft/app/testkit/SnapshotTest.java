@@ -125,6 +125,31 @@ class SnapshotTest {
   }
 
   @Test
+  void aReplyThatHoldsALoadedContainerEqualsThatOfAMemberWhichNeverLoaded() {
+    record Paint(Color color) implements Write<Map<Color, Integer>> {}
+    RaftModel<Hashed> model =
+        RaftModel.json(Hashed.class, Hashed::new)
+            .write(
+                "paint",
+                Paint.class,
+                (s, paint, ctx) -> {
+                  var counts = s.counts.computeIfAbsent(new UUID(0, 0), id -> new HashMap<>());
+                  counts.merge(paint.color(), 1, Integer::sum);
+                  return counts;
+                });
+    TestModel<Hashed> steady = TestModel.of(model);
+    TestModel<Hashed> restarting = TestModel.of(model);
+
+    try (Warnings warnings = new Warnings()) {
+      for (Color color : Color.values()) {
+        assertThat(restarting.restart().apply(new Paint(color)))
+            .hasToString(steady.apply(new Paint(color)).toString());
+      }
+      assertThat(warnings.containing("")).isEmpty();
+    }
+  }
+
+  @Test
   void orderedContainersBehaveAsBeforeAfterALoad() {
     TestModel<Ordered> model = TestModel.of(RaftModel.json(Ordered.class, Ordered::new));
     LocalDate day = LocalDate.of(2030, 1, 2);

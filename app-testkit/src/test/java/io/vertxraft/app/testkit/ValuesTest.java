@@ -15,12 +15,14 @@ import io.vertxraft.app.Query;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.Write;
 import java.math.BigDecimal;
+import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
@@ -94,6 +96,18 @@ class ValuesTest {
     assertThat(model.read(new Find(""))).contains("");
     assertThat(model.read(new Find("no"))).isEmpty();
     assertThat(model.read(new Ranking()).keySet()).containsExactly("z", "a", "m");
+  }
+
+  @Test
+  void setsAndMapsInAWriteIterateAlikeOnEveryMember() {
+    record Plan(Set<DayOfWeek> days, Map<DayOfWeek, String> notes) implements Write<String> {}
+    TestModel<Last> planner =
+        TestModel.of(
+            MODEL.write("plan", Plan.class, (s, plan, ctx) -> plan.days() + " " + plan.notes()));
+    Set<DayOfWeek> days = Set.of(DayOfWeek.SUNDAY, DayOfWeek.MONDAY, DayOfWeek.FRIDAY);
+
+    assertThat(planner.apply(new Plan(days, Map.of(DayOfWeek.MONDAY, "m", DayOfWeek.FRIDAY, "f"))))
+        .isEqualTo("[FRIDAY, MONDAY, SUNDAY] {FRIDAY=f, MONDAY=m}");
   }
 
   @Test

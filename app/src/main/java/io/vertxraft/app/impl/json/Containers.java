@@ -64,7 +64,7 @@ final class Containers extends SimpleModule {
   @Override
   public void setupModule(SetupContext context) {
     context.appendAnnotationIntrospector(new Initializers());
-    context.addAbstractTypeResolver(new SortedByDefault());
+    context.addAbstractTypeResolver(new Defaults());
     context.addBeanSerializerModifier(new CanonicalProperties());
   }
 
@@ -128,14 +128,18 @@ final class Containers extends SimpleModule {
     }
   }
 
-  private static final class SortedByDefault extends AbstractTypeResolver {
+  private static final class Defaults extends AbstractTypeResolver {
     @Override
     public JavaType findTypeMapping(DeserializationConfig config, JavaType type) {
-      if (!loadsSorted(type)) {
+      Class<?> loaded;
+      if (type.hasRawClass(Map.class)) {
+        loaded = hasSimpleKeys(type) ? SortedKeys.class : Unordered.Entries.class;
+      } else if (type.hasRawClass(Set.class)) {
+        loaded = hasSimpleKeys(type) ? SortedElements.class : Unordered.Elements.class;
+      } else {
         return null;
       }
-      Class<?> sorted = type.isMapLikeType() ? SortedKeys.class : SortedElements.class;
-      return config.getTypeFactory().constructSpecializedType(type, sorted);
+      return config.getTypeFactory().constructSpecializedType(type, loaded);
     }
   }
 

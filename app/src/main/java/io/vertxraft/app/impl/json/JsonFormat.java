@@ -1,6 +1,7 @@
 package io.vertxraft.app.impl.json;
 
 import static io.vertxraft.impl.text.Text.format;
+import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
@@ -93,6 +94,12 @@ public final class JsonFormat {
 
   /** Like {@link #inputCodec}, for a reply or event. */
   public Codec<Object> outputCodec(JavaType type, String what) {
+    if (this == Standard.INSTANCE && type.hasRawClass(Long.class)) {
+      // The most common reply, which every member encodes: the same bytes without a generator.
+      return Codec.of(
+          value -> Buffer.buffer(value.toString().getBytes(US_ASCII)),
+          bytes -> Long.valueOf(bytes.toString(US_ASCII)));
+    }
     return codec(outputs, type, what);
   }
 
