@@ -43,6 +43,10 @@ public final class CoordinationClient {
   private final Set<Promise<Void>> joins = new LinkedHashSet<>();
   private final CommandQueue commands;
   private final ReadQueue reads;
+
+  /** Reads that need no quorum must not wait behind those that do. */
+  private final ReadQueue localReads;
+
   private final SessionKeeper keeper;
   private final EventFeed feed;
   private final Locks locks = new Locks(this);
@@ -70,6 +74,7 @@ public final class CoordinationClient {
     Hooks hooks = new Hooks();
     this.keeper = new SessionKeeper(scheduler, settings, channels, commands, listeners, hooks);
     this.reads = new ReadQueue(scheduler, settings.callTimeoutMs(), keeper::client);
+    this.localReads = new ReadQueue(scheduler, settings.callTimeoutMs(), keeper::client);
     this.feed = new EventFeed(scheduler, settings, keeper, listeners);
     listeners.add(feed);
     listeners.add(locks);
@@ -100,6 +105,7 @@ public final class CoordinationClient {
     public void tick() {
       commands.expire(problem());
       reads.expire(problem());
+      localReads.expire(problem());
       locks.tick();
     }
 
@@ -131,6 +137,7 @@ public final class CoordinationClient {
     if (refusal == null) {
       keeper.start();
       reads.send();
+      localReads.send();
     }
   }
 
@@ -203,7 +210,8 @@ public final class CoordinationClient {
 
   /** Reads the page at a cursor, or the first page if that is null. */
   public <T> Future<Page<T>> read(Consistency consistency, Query<T> query, Bytes cursor) {
-    return reads.read(consistency, query, cursor);
+    return (consistency.equals(Consistency.LOCAL) ? localReads : reads)
+        .read(consistency, query, cursor);
   }
 
   /** Reads all pages; see {@link Page#all}. */
@@ -295,6 +303,7 @@ public final class CoordinationClient {
               Future<Void> disconnected = keeper.disconnect();
               commands.close(why);
               reads.close(why);
+              localReads.close(why);
               return disconnected;
             })
         .onComplete(done -> closed.complete());
