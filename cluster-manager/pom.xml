@@ -105,6 +105,66 @@
       </dependencies>
     </profile>
 
+    <!-- The tests of Vert.x with voters on disk, with a leader that keeps changing, and with one voter down. -->
+    <profile>
+      <id>cluster-settings</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <includes>
+                <include>io/vertxraft/cluster/suite/*Test.java</include>
+              </includes>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <phase>none</phase>
+              </execution>
+              <execution>
+                <id>disk</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <reportNameSuffix>disk</reportNameSuffix>
+                  <systemPropertyVariables>
+                    <cluster.voters>disk</cluster.voters>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+              <execution>
+                <id>moving</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <reportNameSuffix>moving</reportNameSuffix>
+                  <systemPropertyVariables>
+                    <cluster.voters>moving</cluster.voters>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+              <execution>
+                <id>degraded</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <reportNameSuffix>degraded</reportNameSuffix>
+                  <systemPropertyVariables>
+                    <cluster.voters>degraded</cluster.voters>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
     <profile>
       <id>quality</id>
       <activation>

@@ -18,7 +18,7 @@ jobs:
         stages:
           - verify simulate release
           - long size
-          - root java-engine browser
+          - root java-engine cluster browser
           - endurance
           - arm64 oldest-vertx
     steps:

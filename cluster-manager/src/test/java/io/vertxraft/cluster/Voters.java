@@ -3,12 +3,19 @@ package io.vertxraft.cluster;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Consistency;
 import io.vertxraft.Member;
+import io.vertxraft.RaftClient;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftRole;
+import io.vertxraft.SessionOptions;
 import io.vertxraft.coordination.CoordinationOptions;
+import io.vertxraft.coordination.impl.codec.Page;
+import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.host.Voter;
+import io.vertxraft.coordination.impl.state.CoordinationStateMachine;
 import io.vertxraft.grpc.GrpcTransport;
 import io.vertxraft.grpc.GrpcTransportOptions;
 import io.vertxraft.impl.context.Contexts;
@@ -37,11 +44,18 @@ public final class Voters implements AutoCloseable {
   private final Map<String, Running> running = new ConcurrentHashMap<>();
   private final Path directory;
   private final long electionTimeoutMs;
+  private final long eventBytesMax;
 
   private record Running(RaftNode node, Transport transport) {}
 
-  /** Starts the voters; {@code directory} is null to keep their data in memory. */
-  public Voters(Path directory, long electionTimeoutMs) {
+  /**
+   * Starts the voters.
+   *
+   * @param directory null to keep their data in memory
+   * @param eventBytesMax how far a feed may fall behind before it skips events
+   */
+  public Voters(Path directory, long electionTimeoutMs, long eventBytesMax) {
+    this.eventBytesMax = eventBytesMax;
     this.directory = directory;
     this.electionTimeoutMs = electionTimeoutMs;
     for (int i = 1; i <= COUNT; i++) {
@@ -77,7 +91,12 @@ public final class Voters implements AutoCloseable {
                   GrpcTransport.create(
                       vertx, Voter.transportOptions(new GrpcTransportOptions(), options));
               RaftNode node =
-                  RaftNode.create(vertx, options, Voter.stateMachine(options), storage, transport);
+                  RaftNode.create(
+                      vertx,
+                      options,
+                      new CoordinationStateMachine(electionTimeoutMs, eventBytesMax),
+                      storage,
+                      transport);
               node.start().map(new Running(node, transport)).onComplete(started);
             });
     running.put(id, Waiting.await(started.future()));
@@ -99,8 +118,15 @@ public final class Voters implements AutoCloseable {
         .orElse(null);
   }
 
-  public List<Member> members() {
-    return members;
+  /** Returns the number of records in the state, of all clusters. */
+  public long records() {
+    Query.Summary query = new Query.Summary();
+    RaftNode any = running.values().iterator().next().node;
+    RaftClient client = any.client(new SessionOptions());
+    Buffer answer =
+        Waiting.await(
+            client.read(Consistency.LINEARIZABLE, query.encode(null)).eventually(client::close));
+    return Page.decode(query, answer).first().records();
   }
 
   /** Returns the options of a client of a new, empty cluster. */

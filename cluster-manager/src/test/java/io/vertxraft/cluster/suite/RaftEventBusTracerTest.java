@@ -1,14 +1,21 @@
 package io.vertxraft.cluster.suite;
 
 import io.vertx.core.spi.cluster.ClusterManager;
-import io.vertxraft.cluster.RaftClusterManager;
-import io.vertxraft.coordination.CoordinationOptions;
 
 public class RaftEventBusTracerTest extends io.vertx.tests.tracing.ClusteredEventBusTracerTest {
-  private final CoordinationOptions cluster = SharedVoters.newCluster();
+  private final TracingCluster cluster = new TracingCluster();
 
   @Override
   protected ClusterManager getClusterManager() {
-    return new RaftClusterManager(cluster);
+    return cluster.newManager();
+  }
+
+  @Override
+  protected void tearDown() throws Exception {
+    try {
+      super.tearDown();
+    } finally {
+      TracingCluster.restoreContextLocals();
+    }
   }
 }

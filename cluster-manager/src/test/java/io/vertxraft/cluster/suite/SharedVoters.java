@@ -29,7 +29,7 @@ final class SharedVoters {
   }
 
   private static Voters start(String setting) {
-    Voters voters = new Voters(setting.equals("disk") ? directory() : null, 1_000);
+    Voters voters = new Voters(setting.equals("disk") ? directory() : null, 1_000, 8 << 20);
     switch (setting) {
       case "memory", "disk" -> {}
       case "degraded" -> voters.stop("n1");

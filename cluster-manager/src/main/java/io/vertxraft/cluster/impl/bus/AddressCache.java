@@ -6,6 +6,7 @@ import io.vertx.core.spi.cluster.RegistrationListener;
 import io.vertx.core.spi.cluster.RegistrationUpdateEvent;
 import io.vertxraft.Consistency;
 import io.vertxraft.coordination.CoordinationException;
+import io.vertxraft.coordination.CoordinationException.Reason;
 import io.vertxraft.coordination.impl.client.ClientListener;
 import io.vertxraft.coordination.impl.client.CoordinationClient;
 import io.vertxraft.coordination.impl.codec.Event;
@@ -39,6 +40,7 @@ public final class AddressCache implements ClientListener {
   private static final long PATIENCE_MS = 1_000;
 
   private static final long RETRY_MS = 200;
+  private static final int QUERIES_MAX = 100_000;
 
   /** The receiver of an answer. */
   public interface Lookup {
@@ -74,6 +76,7 @@ public final class AddressCache implements ClientListener {
   private final Function<String, Set<RegistrationInfo>> own;
   private final Supplier<RegistrationListener> listener;
   private final Map<String, Address> addresses = new HashMap<>();
+  private int queries;
   private Throwable closed;
 
   /** Creates an empty cache; {@code own} returns this node's consumers of an address. */
@@ -89,7 +92,7 @@ public final class AddressCache implements ClientListener {
   }
 
   /** Returns the number of addresses in memory. */
-  public int size() {
+  int size() {
     return addresses.size();
   }
 
@@ -97,6 +100,11 @@ public final class AddressCache implements ClientListener {
   public void lookUp(String name, Lookup lookup) {
     if (closed != null) {
       lookup.answer(null, closed, () -> {});
+      return;
+    }
+    if (queries >= QUERIES_MAX && !addresses.containsKey(name)) {
+      String why = QUERIES_MAX + " lookups wait for the group; try again later";
+      lookup.answer(null, new CoordinationException(Reason.OVERLOADED, why), () -> {});
       return;
     }
     Address address = addresses.computeIfAbsent(name, Address::new);
@@ -123,7 +131,9 @@ public final class AddressCache implements ClientListener {
     }
     List<Lookup> sharing = List.copyOf(address.lookups.keySet());
     address.remote.queryStarted();
+    queries++;
     read(Consistency.LINEARIZABLE, address.name)
+        .andThen(done -> queries--)
         .onComplete(
             page -> {
               address.isDirty |= address.remote.replace(page);

@@ -38,6 +38,8 @@ public final class OwnRegistrations implements ClientListener {
   private final Map<String, Set<RegistrationInfo>> consumers = new HashMap<>();
   private final Set<Promise<Void>> removals = new LinkedHashSet<>();
   private List<Change> unsent = new ArrayList<>();
+  private Set<String> unreported = new LinkedHashSet<>();
+  private Promise<Void> reported;
   private Bytes nodeInfo;
   private Throwable closed;
 
@@ -73,8 +75,8 @@ public final class OwnRegistrations implements ClientListener {
       Protocol.checkName("address", address);
     }
     consumers.computeIfAbsent(address, same -> new LinkedHashSet<>(2)).add(info);
-    changed.accept(address);
-    return info.localOnly() ? Future.succeededFuture() : enqueue(true, address, info).future();
+    Future<Void> seenHere = report(address);
+    return info.localOnly() ? seenHere : enqueue(true, address, info).future();
   }
 
   /**
@@ -82,12 +84,16 @@ public final class OwnRegistrations implements ClientListener {
    * verticles must be able to stop without a quorum. The removal is still sent then.
    */
   public Future<Void> remove(String address, RegistrationInfo info) {
-    if (!forget(address, info) || info.localOnly() || closed != null) {
+    if (!forget(address, info) || closed != null) {
       return Future.succeededFuture();
+    }
+    Future<Void> seenHere = report(address);
+    if (info.localOnly()) {
+      return seenHere;
     }
     Promise<Void> done = enqueue(false, address, info);
     if (client.isSuspended() || client.sessionId() == 0) {
-      return Future.succeededFuture();
+      return seenHere;
     }
     removals.add(done);
     return done.future().andThen(any -> removals.remove(done));
@@ -101,8 +107,29 @@ public final class OwnRegistrations implements ClientListener {
     if (all.isEmpty()) {
       consumers.remove(address);
     }
-    changed.accept(address);
     return true;
+  }
+
+  /**
+   * Reports each address once for a burst of changes, because an update lists all its consumers.
+   */
+  private Future<Void> report(String address) {
+    if (unreported.isEmpty()) {
+      Promise<Void> done = Promise.promise();
+      reported = done;
+      scheduler.execute(
+          () -> {
+            Set<String> addresses = unreported;
+            unreported = new LinkedHashSet<>();
+            try {
+              addresses.forEach(changed);
+            } finally {
+              done.complete();
+            }
+          });
+    }
+    unreported.add(address);
+    return reported.future();
   }
 
   private Promise<Void> enqueue(boolean adds, String address, RegistrationInfo info) {
@@ -139,6 +166,7 @@ public final class OwnRegistrations implements ClientListener {
               for (Change change : batch) {
                 if (adds && done.failed()) {
                   forget(change.address, change.info);
+                  report(change.address);
                   change.done.fail(done.cause());
                 } else {
                   change.done.tryComplete();

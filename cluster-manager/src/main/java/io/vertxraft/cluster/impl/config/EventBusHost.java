@@ -9,6 +9,7 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Chooses the address on which the event bus listens unless the application has set one. */
@@ -26,6 +27,11 @@ public final class EventBusHost {
    * @return null if no voter's name resolves
    */
   public static String of(CoordinationOptions options) {
+    return of(options, EventBusHost::sourceTowards);
+  }
+
+  /** Chooses with a routing table, which returns the source address for a voter, or null. */
+  static String of(CoordinationOptions options, Function<Member, InetAddress> routes) {
     InetAddress own = ofVoter(voterHost(options));
     if (own != null) {
       return own.getHostAddress();
@@ -35,7 +41,7 @@ public final class EventBusHost {
       // A voter on this machine is reached by loopback, which would be useless to the other
       // machines.
       if (found == null || found.isLoopbackAddress()) {
-        InetAddress source = sourceTowards(member);
+        InetAddress source = routes.apply(member);
         found = source == null ? found : source;
       }
     }

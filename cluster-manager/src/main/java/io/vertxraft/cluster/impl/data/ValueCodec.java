@@ -20,7 +20,7 @@ import java.util.List;
  * keys.
  */
 public final class ValueCodec {
-  private static final char STRING = 's';
+  private static final char STRING = '"';
 
   /** A string with an unpaired surrogate, which UTF-8 cannot represent. */
   private static final char UTF16_STRING = 'u';

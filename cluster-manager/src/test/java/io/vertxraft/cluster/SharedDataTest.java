@@ -1,0 +1,118 @@
+package io.vertxraft.cluster;
+
+import static io.vertxraft.cluster.Waiting.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.vertx.core.Completable;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.shareddata.AsyncMap;
+import io.vertx.core.shareddata.Counter;
+import io.vertx.core.spi.cluster.RegistrationInfo;
+import io.vertxraft.coordination.Coordination;
+import io.vertxraft.coordination.CoordinationLock;
+import io.vertxraft.coordination.CoordinationOptions;
+import java.io.Serializable;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+class SharedDataTest extends ClusterTestBase {
+  private record Price(long cents) implements Serializable {}
+
+  @Test
+  void theCoordinationOfAVertxSharesTheManagersSessionAndLocks() {
+    TestNode node = node();
+    TestNode other = node();
+    Coordination coordination = Coordination.of(node.vertx);
+    CoordinationLock lock = await(coordination.lock("invoice", 60_000));
+
+    assertThat(coordination.nodeId()).isEqualTo(node.id());
+    assertThatThrownBy(() -> await(other.vertx.sharedData().getLockWithTimeout("invoice", 10)))
+        .hasMessageStartingWith("Timed out waiting to get lock invoice");
+    await(node.vertx.close());
+    assertThat(lock.isValid()).isFalse();
+    await(other.vertx.sharedData().getLockWithTimeout("invoice", 30_000));
+    assertThatThrownBy(() -> Coordination.of(node.vertx)).isInstanceOf(IllegalStateException.class);
+  }
+
+  @Test
+  void aReadSeesThisNodesEarlierWriteEvenIfThatWasNotAwaited() {
+    TestNode node = node();
+    AsyncMap<String, Integer> map = await(node.vertx.sharedData().getAsyncMap("map"));
+    Counter counter = await(node.vertx.sharedData().getCounter("counter"));
+    for (int i = 1; i <= 20; i++) {
+      map.put("key", i);
+      assertThat(await(map.get("key"))).isEqualTo(i);
+      counter.incrementAndGet();
+      assertThat(await(counter.get())).isEqualTo(i);
+    }
+  }
+
+  @Test
+  void onlyNodesThatAllowAClassReadIt() {
+    TestNode strict = node();
+    TestNode allowing =
+        node(
+            new CoordinationOptions(options).setSerializableClasses(List.of(Price.class.getName())),
+            new VertxOptions());
+    AsyncMap<String, Price> map = await(allowing.vertx.sharedData().getAsyncMap("prices"));
+    await(map.put("tea", new Price(250)));
+
+    assertThat(await(map.get("tea"))).isEqualTo(new Price(250));
+    assertThatThrownBy(
+            () ->
+                await(
+                    strict
+                        .vertx
+                        .sharedData()
+                        .getAsyncMap("prices")
+                        .compose(same -> same.get("tea"))))
+        .hasMessage(
+            "class " + Price.class.getName() + " may not be read: add it to serializableClasses");
+  }
+
+  @Test
+  void anOversizedValueIsRefusedWithItsKey() {
+    AsyncMap<String, byte[]> map = await(node().vertx.sharedData().getAsyncMap("prices"));
+
+    assertThatThrownBy(() -> await(map.put("tea", new byte[3 << 20])))
+        .hasMessage("value of 3145729 bytes for '\"tea' in map 'prices' exceeds 1048576");
+  }
+
+  @Test
+  void aSyncMapRefusesToBlockTheManagersEventLoop() {
+    TestNode node = node();
+    Map<String, String> map = node.manager.getSyncMap("map");
+
+    assertThatThrownBy(() -> await(node.host.run(client -> Future.succeededFuture(map.get("key")))))
+        .hasMessageContaining("would block the cluster manager's event loop");
+  }
+
+  @Test
+  void callsCompleteOnTheCallersContext() {
+    TestNode node = node();
+    Context caller = node.vertx.getOrCreateContext();
+    RegistrationInfo registration = new RegistrationInfo(node.id(), 1_000, false);
+    List<Consumer<Completable<Object>>> calls =
+        List.of(
+            done -> node.manager.addRegistration("a", registration, done::complete),
+            done -> node.manager.getRegistrations("a", done::complete),
+            done -> node.manager.removeRegistration("a", registration, done::complete),
+            done -> node.manager.getNodeInfo(node.id(), done::complete),
+            done -> node.manager.getNodeInfo("unknown", done::complete),
+            done -> node.manager.getLockWithTimeout("lock", 60_000, done::complete),
+            done -> node.manager.leave(done::complete));
+    for (Consumer<Completable<Object>> call : calls) {
+      Promise<Context> seen = Promise.promise();
+      caller.runOnContext(
+          ignored -> call.accept((result, cause) -> seen.complete(Vertx.currentContext())));
+      assertThat(await(seen.future())).isSameAs(caller);
+    }
+  }
+}
