@@ -64,9 +64,10 @@
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
     <playwright.version>1.62.0</playwright.version>
     <snakeyaml.version>2.5</snakeyaml.version>
-    <!-- The cluster manager runs the tests of service discovery, which need Awaitility. -->
+    <!-- The cluster manager runs the tests of service discovery, which need Awaitility and an old AssertJ. -->
     <service-discovery.version>5.0.7</service-discovery.version>
     <awaitility.version>1.7.0</awaitility.version>
+    <service-discovery.assertj.version>3.3.0</service-discovery.assertj.version>
     <axe.version>4.11.3</axe.version>
     <!-- The version vertx-micrometer-metrics is built with. -->
     <micrometer.version>1.17.2</micrometer.version>

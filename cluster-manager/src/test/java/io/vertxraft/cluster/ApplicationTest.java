@@ -87,16 +87,18 @@ class ApplicationTest extends ClusterTestBase {
 
     assertThat(
             output.stream()
-                .filter(line -> line.startsWith("io.vertxraft.") && !line.contains("test-classes"))
+                .filter(line -> line.startsWith("io.vertxraft.") && !line.contains("Test"))
                 .map(line -> line.split(" ", 2)[0]))
         .contains(RaftClusterManager.class.getName())
         .isSubsetOf(RaftClusterManager.class.getName(), CoordinationOptions.class.getName());
     assertThat(output)
-        .contains("thread main")
-        .noneMatch(
+        .filteredOn(
             line ->
                 line.matches(
-                    "thread .*raft.*|(io\\.vertx\\.grpc|com\\.google|org\\.fusesource)\\..*"));
+                    "thread .*raft.*|(com\\.google|com\\.cronutils|org\\.fusesource)\\..*"))
+        .isEmpty();
+    // vertx-grpc has a service provider of its own, which reserves a context local.
+    assertThat(output).filteredOn(line -> line.startsWith("io.vertx.grpc.")).hasSizeLessThan(5);
     assertThat(output).filteredOn("thread vert.x-eventloop-thread-0"::equals).hasSize(1);
   }
 

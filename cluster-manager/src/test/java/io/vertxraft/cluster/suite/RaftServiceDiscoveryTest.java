@@ -8,7 +8,9 @@ import io.vertx.servicediscovery.impl.DiscoveryImplTestBase;
 import io.vertxraft.cluster.RaftClusterManager;
 import io.vertxraft.cluster.Waiting;
 import org.junit.Before;
+import org.junit.runner.RunWith;
 
+@RunWith(OldAssertjRunner.class)
 public class RaftServiceDiscoveryTest extends DiscoveryImplTestBase {
   @Before
   public void setUp() {

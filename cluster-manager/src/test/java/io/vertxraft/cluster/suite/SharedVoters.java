@@ -17,14 +17,14 @@ import java.util.Optional;
  * selects the setting: {@code memory} (the default), {@code disk}, {@code moving} (the leadership
  * is transferred every 700 ms) or {@code degraded} (one of the three voters is down).
  */
-final class SharedVoters {
+public final class SharedVoters {
   private static final long TRANSFER_INTERVAL_MS = 700;
   private static final Voters VOTERS = start(System.getProperty("cluster.voters", "memory"));
 
   private SharedVoters() {}
 
   /** Returns the options of a new cluster, so that no test sees what another has left behind. */
-  static CoordinationOptions newCluster() {
+  public static CoordinationOptions newCluster() {
     return VOTERS.newCluster().setSerializableClasses(List.of("io.vertx.tests.**"));
   }
 
