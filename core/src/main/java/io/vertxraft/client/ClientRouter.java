@@ -16,6 +16,7 @@ import io.vertxraft.spi.ClientRequest;
  */
 final class ClientRouter implements RequestSender {
   private final ClientChannel channel;
+  private Runnable memberUnavailable = () -> {};
   private String leaderId;
 
   /**
@@ -25,6 +26,11 @@ final class ClientRouter implements RequestSender {
 
   ClientRouter(ClientChannel channel) {
     this.channel = channel;
+  }
+
+  /** Sets what runs when a member answers that it cannot serve a request. */
+  void onMemberUnavailable(Runnable handler) {
+    memberUnavailable = handler;
   }
 
   /** Returns the identity of the group that the client is pinned to, or 0. */
@@ -59,6 +65,9 @@ final class ClientRouter implements RequestSender {
       return;
     }
     ClientReply reply = answer.result();
+    if (reply.isMemberUnavailable()) {
+      memberUnavailable.run();
+    }
     // A failed leader still reports itself as the leader.
     boolean namesItself = target != null && target.equals(reply.leaderId());
     leaderId = namesItself && reply.isMemberUnavailable() ? null : reply.leaderId();

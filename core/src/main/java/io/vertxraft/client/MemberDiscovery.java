@@ -21,6 +21,7 @@ final class MemberDiscovery {
 
   private static final long INTERVAL_MIN_MS = 50;
   private static final long INTERVAL_MAX_MS = 1_000;
+  private static final long REFRESH_GAP_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private final RaftScheduler scheduler;
   private final ClientChannel channel;
@@ -35,6 +36,7 @@ final class MemberDiscovery {
   private long intervalMs = INTERVAL_MIN_MS;
 
   private RaftScheduler.Timer timer;
+  private long polledAtNanos;
   private boolean stopped;
 
   /**
@@ -46,6 +48,7 @@ final class MemberDiscovery {
     this.scheduler = scheduler;
     this.channel = channel;
     this.pinnedGroup = pinnedGroup;
+    this.polledAtNanos = scheduler.nanoTime();
   }
 
   /** Polls until {@link #stop()}. */
@@ -56,18 +59,33 @@ final class MemberDiscovery {
     long pinned = pinnedGroup.getAsLong();
     long wanted = pinned == 0 || pinned == listGroup ? versionMin : 0;
     long sentAt = scheduler.nanoTime();
+    polledAtNanos = sentAt;
     channel
         .send(null, ClientRequest.members(wanted, POLL_TIMEOUT_MS).ofGroup(pinned), POLL_TIMEOUT_MS)
         .onComplete(done -> answered(done.result(), sentAt));
+  }
+
+  /**
+   * Asks for the list at once, because a member could not serve a request and may have been
+   * removed. The pending poll may be lost, and a session can expire before that poll times out.
+   */
+  void refresh() {
+    if (stopped || scheduler.nanoTime() - polledAtNanos < REFRESH_GAP_NANOS) {
+      return;
+    }
+    polledAtNanos = scheduler.nanoTime();
+    ClientRequest request = ClientRequest.members(0, INTERVAL_MAX_MS);
+    channel
+        .send(null, request.ofGroup(pinnedGroup.getAsLong()), INTERVAL_MAX_MS)
+        .onSuccess(this::accept);
   }
 
   private void answered(ClientReply reply, long sentAt) {
     if (stopped) {
       return;
     }
-    boolean isOk = reply != null && reply.outcome() == ClientReply.Outcome.OK;
     long elapsedNanos = scheduler.nanoTime() - sentAt;
-    boolean isUpdated = isOk && reply.body().length() > 0 && accept(reply);
+    boolean isUpdated = reply != null && accept(reply);
     if (isUpdated || elapsedNanos >= TimeUnit.MILLISECONDS.toNanos(INTERVAL_MAX_MS)) {
       intervalMs = INTERVAL_MIN_MS;
       scheduler.execute(this::poll);
@@ -78,8 +96,11 @@ final class MemberDiscovery {
     }
   }
 
-  /** Passes a list to the channel, unless it is malformed, stale or from another group. */
+  /** Passes a list to the channel, unless it is missing, malformed, stale or from another group. */
   private boolean accept(ClientReply reply) {
+    if (stopped || reply.outcome() != ClientReply.Outcome.OK || reply.body().length() == 0) {
+      return false;
+    }
     long pinned = pinnedGroup.getAsLong();
     long expected = pinned == 0 ? listGroup : pinned;
     if (expected != 0 && reply.group() != expected) {

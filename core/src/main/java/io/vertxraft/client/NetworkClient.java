@@ -87,6 +87,7 @@ public final class NetworkClient implements RaftClient, BoundedCommands, FeedCli
           return channel.close();
         };
     if (channel.discoversMembers()) {
+      router.onMemberUnavailable(discovery::refresh);
       scheduler.execute(discovery::poll);
     }
   }

@@ -23,7 +23,7 @@ public interface ClientChannel {
 
   /**
    * Returns whether the channel needs the addresses of the current members. If so, the client keeps
-   * one {@link ClientRequest.Kind#MEMBERS} request in flight and calls {@link #updateMembers}.
+   * a {@link ClientRequest.Kind#MEMBERS} request in flight and calls {@link #updateMembers}.
    */
   default boolean discoversMembers() {
     return false;

@@ -6,6 +6,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Member;
+import io.vertxraft.SessionOptions;
 import io.vertxraft.runtime.ManualScheduler;
 import io.vertxraft.spi.ClientChannel;
 import io.vertxraft.spi.ClientReply;
@@ -30,6 +31,11 @@ class MemberDiscoveryTest implements ClientChannel {
     polls.add(request);
     pending = Promise.promise();
     return pending.future();
+  }
+
+  @Override
+  public boolean discoversMembers() {
+    return true;
   }
 
   @Override
@@ -84,6 +90,30 @@ class MemberDiscoveryTest implements ClientChannel {
     list(8, 5, "n3=c:1");
 
     assertThat(lists).containsExactly("7 [n1=a:1]", "8 [n3=c:1]");
+  }
+
+  @Test
+  void aRejectionFetchesTheListAlthoughThePollIsLost() {
+    NetworkClient client = new NetworkClient(scheduler, new SessionOptions(), this);
+    scheduler.run();
+    scheduler.advance(TimeUnit.SECONDS.toNanos(1));
+    client.whenReady();
+    scheduler.run();
+
+    pending.complete(ClientReply.refused("n1 was removed"));
+    list(7, 20, "n4=d:1");
+
+    assertThat(lists).containsExactly("7 [n4=d:1]");
+  }
+
+  @Test
+  void rejectionsFetchTheListAtMostTwiceASecond() {
+    for (int ms = 0; ms < 10_000; ms += 5) {
+      scheduler.advance(TimeUnit.MILLISECONDS.toNanos(5));
+      discovery.refresh();
+    }
+
+    assertThat(polls).hasSize(20);
   }
 
   @Test
