@@ -149,6 +149,8 @@ public final class Campaign implements ClientListener, Activity {
                     format("%s '%s' has failed to stop cleanly", kind.word(), name),
                     done.cause());
               }
+              // After a pause, this may run before the timer that watches the deadline.
+              client.checkDeadline();
               stopping = null;
               mine.tryComplete();
               step();

@@ -79,6 +79,22 @@ class CampaignsTest {
   }
 
   @Test
+  void aStopThatEndsAfterAPauseDoesNotRestartItOnTheLostSession() {
+    first.node.requestsLost = true;
+    group.until(() -> first.stopRequestedMs > 0);
+    first.node.requestsLost = false;
+    group.until(first.node.client::hasTimeToStop);
+    group.run(first.stopRequestedMs + first.stopMs - 1 - group.nowMs());
+    assertThat(first.running).isTrue();
+
+    first.node.pause(30_000);
+    group.run(31_000);
+
+    assertThat(second.running).isTrue();
+    assertThat(first.tokens).hasSize(1);
+  }
+
+  @Test
   void withoutAQuorumItPausesAndThenContinuesWithTheSameToken() {
     forbidOverlap();
     group.crash("n1");
