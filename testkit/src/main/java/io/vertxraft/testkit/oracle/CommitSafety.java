@@ -49,6 +49,14 @@ public final class CommitSafety implements Oracle {
     mark.commitIndex = commit;
   }
 
+  /** A leader that appends a tick at the end of a turn is not between turns before it applies. */
+  @Override
+  public void applied(NodeProbe node, long index, long term, long payloadHash, long stateHash) {
+    if (index > context.ledger().lastIndex() && node.isRunning()) {
+      afterTurn(node);
+    }
+  }
+
   private void compareWithLedger(NodeProbe node, long commit) {
     CommitLedger ledger = context.ledger();
     LogChain log = node.log();

@@ -203,6 +203,17 @@ class OraclesTest {
   }
 
   @Test
+  void i6AcceptsAnEntryWhoseCommitNoTurnHasShownYet() {
+    step(n1.leads(1).appends(1, 10), n2.follows(1).appends(1, 10));
+    n1.commits(1);
+    lawful(
+        () -> {
+          suite.applied(n1, 1, 1, payload(10), 7);
+          step(n1);
+        });
+  }
+
+  @Test
   void i6FiresOnASkippedAndOnARepeatedCommand() {
     twoCommitted();
     suite.applied(n1, 1, 1, payload(10), 7);
