@@ -1,0 +1,135 @@
+package io.vertxraft.coordination.sim;
+
+import io.vertxraft.testkit.bugs.ProductSources;
+import io.vertxraft.testkit.bugs.SourceEdit;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Bugs that the simulation must find. Each is an edit of the product's source text. */
+@SuppressWarnings("deprecation")
+enum InjectedBug {
+  DEADLINE_FROM_THE_ANSWER(
+      Rule.EXCLUSION,
+      1,
+      edit("client.SessionDeadline", "proven = sending;", "proven = Sending.now(scheduler);")),
+
+  TIMEOUT_DECIDED_BY_THE_CLIENT(
+      Rule.TIMEOUT,
+      1,
+      edit(
+          "coordination.impl.client.LockRequest",
+          "client.after(timeoutMs, this::cancel)",
+          "client.after(timeoutMs, () -> fail(timedOut(\"\")))")),
+
+  TIME_JUMPS_AFTER_A_PAUSE(
+      Rule.SESSION,
+      1,
+      edit(
+          "runtime.command.LogClock",
+          "Math.min(gapNanosMax, nowNanos - readAtNanos)",
+          "gapNanosMax == 0 ? 0 : nowNanos - readAtNanos")),
+
+  FULL_TABLE_EVICTS(
+      Rule.SESSION,
+      1,
+      edit("coordination.impl.host.Voter", "OverflowPolicy.REJECT", "OverflowPolicy.EVICT")),
+
+  NO_RESYNC_AFTER_A_SNAPSHOT(
+      Rule.VIEW,
+      1,
+      edit(
+          "coordination.impl.state.CoordinationStateMachine",
+          "events.reset(reader.lastIndex());",
+          "")),
+
+  UNORDERED_COMMAND_STREAM(
+      Rule.REGISTRATION,
+      1,
+      edit(
+          "coordination.impl.client.CommandQueue",
+          "new CommandStreamOptions()",
+          "new CommandStreamOptions().setOrdered(false)")),
+
+  CLIENT_KEEPS_ITS_SEED_LIST(
+      Rule.REPLACEMENT,
+      1,
+      edit("coordination.impl.client.Connection", "channel.updateMembers(group, members);", "")),
+
+  /** The TTLs are static, so that replicas still agree after one has loaded a snapshot. */
+  TTL_RESTARTS_WITH_EACH_LEADER(
+      Rule.TTL,
+      1,
+      edit(
+          "coordination.impl.state.DataTable",
+          "final class DataTable {",
+          "final class DataTable { static final java.util.Map<Long, Long> TTLS = new java.util.HashMap<>();"),
+      edit(
+          "coordination.impl.state.DataTable",
+          "long version = store.nextRevision();",
+          "long version = store.nextRevision(); TTLS.put(version, op.ttlMs());"),
+      edit(
+          "coordination.impl.state.CoordinationStateMachine",
+          "private long index;",
+          "private long index; private long term = Long.MAX_VALUE;"),
+      edit(
+          "coordination.impl.state.CoordinationStateMachine",
+          "operations.advance(command.timeMs());",
+          """
+          if (command.term() > term) {
+            store.image().records().forEach((key, stored) -> {
+              if (stored.item() instanceof Item.Entry entry && entry.dueMs() != Item.NEVER) {
+                long dueMs = command.timeMs() + DataTable.TTLS.get(entry.revision());
+                store.put(key, new Item.Entry(entry.value(), entry.revision(), dueMs));
+              }
+            });
+          }
+          term = command.term();
+          operations.advance(command.timeMs());
+          """)),
+
+  /** Identity hashes differ between replicas, as between processes, and also between runs. */
+  ITERATION_IN_HASH_ORDER(
+      Rule.REPLICAS,
+      1,
+      edit(
+          "coordination.impl.state.LockTable",
+          "List.copyOf(session.requests.values())) {\n      Item.Lock lock",
+          """
+          session.requests.values().stream()
+              .sorted(java.util.Comparator.comparingInt(System::identityHashCode))
+              .toList()) {
+            Item.Lock lock\
+          """));
+
+  private static final List<ProductSources> SOURCES =
+      List.of(
+          ProductSources.directory(Path.of("src", "main", "java")),
+          ProductSources.directory(Path.of("..", "core", "src", "main", "java")));
+
+  final Rule rule;
+
+  /** The first seed that found the bug when it was last searched for. */
+  final long knownSeed;
+
+  @SuppressWarnings("ImmutableEnumChecker")
+  final List<SourceEdit> edits;
+
+  InjectedBug(Rule rule, long knownSeed, SourceEdit... edits) {
+    this.rule = rule;
+    this.knownSeed = knownSeed;
+    this.edits = List.of(edits);
+  }
+
+  private static SourceEdit edit(String className, String snippet, String replacement) {
+    return new SourceEdit("io.vertxraft." + className, snippet, replacement);
+  }
+
+  /** Returns the source text of a class of this module or of the core, or null. */
+  static String source(String className) {
+    return SOURCES.stream()
+        .map(place -> place.find(className))
+        .filter(text -> text != null)
+        .findFirst()
+        .orElse(null);
+  }
+}
