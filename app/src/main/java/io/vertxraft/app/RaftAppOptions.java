@@ -15,7 +15,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /**
  * The configuration of a {@link RaftApp}.
@@ -35,6 +37,11 @@ public class RaftAppOptions {
 
   /** The prefix of the key-value server's variables. */
   private static final String FOREIGN_PREFIX = "RAFT_KV_";
+
+  /** What Kubernetes sets for each Service; one named raft-console sets RAFT_CONSOLE_PORT. */
+  private static final Pattern SERVICE_LINK =
+      Pattern.compile(
+          "\\w+_(PORT=(tcp|udp|sctp)://|(SERVICE_(HOST|PORT)|PORT_\\d+_(TCP|UDP|SCTP))\\w*=).*");
 
   private RaftOptions raft = new RaftOptions();
   private String data;
@@ -93,7 +100,20 @@ public class RaftAppOptions {
    * @throws IllegalArgumentException with the source, the problem and the remedy
    */
   public static RaftAppOptions load(Path file) {
-    return new RaftAppOptions(reader().addFile(file).addEnvironment(PREFIX, System.getenv()));
+    return new RaftAppOptions(reader().addFile(file).addEnvironment(PREFIX, own(System.getenv())));
+  }
+
+  /** Returns the environment without the variables of the key-value server and of Kubernetes. */
+  private static Map<String, String> own(Map<String, String> environment) {
+    Map<String, String> own = new TreeMap<>(environment);
+    own.entrySet()
+        .removeIf(
+            variable ->
+                variable.getKey().startsWith(FOREIGN_PREFIX)
+                    || SERVICE_LINK
+                        .matcher(variable.getKey() + "=" + variable.getValue())
+                        .matches());
+    return own;
   }
 
   /**
@@ -116,7 +136,7 @@ public class RaftAppOptions {
     if (!file.isEmpty()) {
       given.addFile(ConfiguredPath.resolve(FILE_VARIABLE, file, "", warning -> {}));
     }
-    if (given.addEnvironment(PREFIX, environment).toJson().isEmpty() && config.isEmpty()) {
+    if (given.addEnvironment(PREFIX, own(environment)).toJson().isEmpty() && config.isEmpty()) {
       throw new IllegalArgumentException(
           format(
               "the environment has %s, but no option is set: set nodeId, members and data, or unset"

@@ -112,6 +112,19 @@ class RaftAppOptionsTest {
     assertThat(options.getRaft().getSnapshots().getIntervalMs()).isEqualTo(600_000);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "RAFT_PORT, tcp://127.0.0.1:7101",
+    "RAFT_CONSOLE_PORT, tcp://127.0.0.1:8080",
+    "RAFT_CONSOLE_SERVICE_PORT, 8080",
+    "RAFT_CONSOLE_PORT_8080_TCP_PORT, 8080",
+    "RAFT_KV_ELECTION_TIMEOUT_MS, 500",
+  })
+  void theVariablesOfKubernetesAndTheKeyValueServerAreIgnored(String name, String value) {
+    assertThat(RaftAppOptions.ofDeployment(with("{}"), Map.of(name, value)).toJson())
+        .isEqualTo(new RaftAppOptions(with("{}")).toJson());
+  }
+
   @Test
   void anErrorNamesItsSource() throws IOException {
     Path file = Files.writeString(directory.resolve("app.json"), "{\n\"nodeID\": 1,\n\"dta\": 2}");
