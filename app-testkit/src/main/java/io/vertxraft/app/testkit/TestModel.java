@@ -27,6 +27,7 @@ import io.vertxraft.protocol.LogEntry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Runs a model's handlers on the calling thread, with virtual time and without Vert.x. Values pass
@@ -82,10 +83,21 @@ public final class TestModel<S> {
         registered, execute(new Command(nextEntry(), bytes, 0, bytes.length, sessionId)));
   }
 
-  /** Runs a query and returns its result, or throws its failure. */
+  /**
+   * Runs a query and returns its result, or throws its failure.
+   *
+   * @throws AssertionError if the handler changes the state's checksum
+   */
   public <R> R read(Query<R> query) {
     Registered<S> registered = model.registered(Kind.QUERY, query);
+    Long before = stateMachine.stateChecksum().result();
     Buffer reply = stateMachine.query(Frame.of(registered, query).toBuffer()).result();
+    if (!Objects.equals(before, stateMachine.stateChecksum().result())) {
+      throw new AssertionError(
+          format(
+              "the handler of %s changed the state, but it runs on only one member: make it a write",
+              registered));
+    }
     return Replies.<R>decodeRevised(registered, reply).value();
   }
 

@@ -82,7 +82,7 @@ final class CanonicalSerializer extends JsonSerializer<Object> {
       if (Containers.hasSimpleKeys(type)) {
         sorted.sort(Containers.KEY_ORDER);
       } else {
-        sortByText(sorted, (element, text) -> writeValue(element, text, provider));
+        sortByText(sorted, out, (element, text) -> writeValue(element, text, provider));
       }
       elements = sorted;
     }
@@ -104,6 +104,7 @@ final class CanonicalSerializer extends JsonSerializer<Object> {
       } else {
         sortByText(
             sorted,
+            out,
             (entry, text) -> {
               text.writeStartObject();
               keys.serialize(keyOf(entry, provider), text, provider);
@@ -139,6 +140,9 @@ final class CanonicalSerializer extends JsonSerializer<Object> {
     if (container instanceof Set && !type.isTypeOrSubTypeOf(Set.class)) {
       throw problem(provider, "holds a set, which would be loaded as a list: declare it as Set");
     }
+    if (provider.getAttribute(LostOrder.class) != null) {
+      requireSameBehaviourAfterLoad(container, provider);
+    }
     if (keepsClass || size < 2 || !(container instanceof Set || container instanceof Map)) {
       return false;
     }
@@ -151,6 +155,40 @@ final class CanonicalSerializer extends JsonSerializer<Object> {
       lost.report(name(), container.getClass());
     }
     return true;
+  }
+
+  /** Rejects containers of a state that would return or evict other entries after a load. */
+  private void requireSameBehaviourAfterLoad(Object container, SerializerProvider provider)
+      throws IOException {
+    if (container instanceof PriorityQueue && !type.hasRawClass(PriorityQueue.class)) {
+      throw problem(
+          provider, "holds a heap, which would be loaded as a list: declare it as PriorityQueue");
+    }
+    if (!(container instanceof LinkedHashMap<?, ?> map)) {
+      return;
+    }
+    if (map.getClass() != LinkedHashMap.class) {
+      throw problem(
+          provider,
+          "holds a subclass of LinkedHashMap, whose methods a snapshot loses: use a plain"
+              + " LinkedHashMap, and evict entries in the handler");
+    }
+    if (map.isEmpty() && isInAccessOrder(map.clone())) {
+      throw problem(
+          provider,
+          "is in access order, so a query would change it: use insertion order, and remove and put"
+              + " an entry to move it to the end");
+    }
+  }
+
+  /** Probes the clone of an empty {@link LinkedHashMap}, which has no accessor for its order. */
+  @SuppressWarnings("unchecked") // the clone is private and empty
+  private static boolean isInAccessOrder(Object clone) {
+    Map<Object, Object> probe = (Map<Object, Object>) clone;
+    probe.put(1, "first");
+    probe.put(2, "second");
+    probe.put(1, "accessed");
+    return probe.keySet().iterator().next().equals(2);
   }
 
   private boolean definesOrder() {
@@ -176,12 +214,13 @@ final class CanonicalSerializer extends JsonSerializer<Object> {
     return container instanceof PriorityQueue<?> queue ? queue.comparator() : null;
   }
 
-  private static <T> void sortByText(List<T> items, ItemWriter<T> writer) throws IOException {
+  private static <T> void sortByText(List<T> items, JsonGenerator target, ItemWriter<T> writer)
+      throws IOException {
     List<Keyed<T>> keyed = new ArrayList<>(items.size());
     for (T item : items) {
       StringWriter text = new StringWriter();
       try (JsonGenerator out = TEXT.createGenerator(text)) {
-        writer.write(item, out);
+        writer.write(item, out.setCodec(target.getCodec()));
       }
       keyed.add(new Keyed<>(text.toString(), item));
     }

@@ -18,6 +18,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -132,7 +133,10 @@ final class Containers extends SimpleModule {
     @Override
     public JavaType findTypeMapping(DeserializationConfig config, JavaType type) {
       Class<?> loaded;
-      if (type.hasRawClass(Map.class)) {
+      if (type.hasRawClass(Map.class) && type.getContentType().isJavaLangObject()) {
+        // The content of a JsonObject, which keeps the order of its keys.
+        loaded = LinkedHashMap.class;
+      } else if (type.hasRawClass(Map.class)) {
         loaded = hasSimpleKeys(type) ? SortedKeys.class : Unordered.Entries.class;
       } else if (type.hasRawClass(Set.class)) {
         loaded = hasSimpleKeys(type) ? SortedElements.class : Unordered.Elements.class;

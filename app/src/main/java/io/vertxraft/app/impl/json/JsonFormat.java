@@ -21,6 +21,7 @@ import io.vertxraft.Codec;
 import io.vertxraft.impl.json.JsonMapping;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** The JSON mappers of a model. Immutable and thread-safe. */
 public final class JsonFormat {
@@ -89,10 +90,13 @@ public final class JsonFormat {
    * @throws IllegalArgumentException if the type cannot be read back
    */
   public Codec<Object> inputCodec(JavaType type, String what) {
-    return codec(inputs, type, what);
+    return codec(inputs, type, what, UnaryOperator.identity());
   }
 
-  /** Like {@link #inputCodec}, for a reply or event. */
+  /**
+   * Like {@link #inputCodec}, for a reply or event. It ignores unknown properties, because during a
+   * rolling upgrade the value may come from a newer class.
+   */
   public Codec<Object> outputCodec(JavaType type, String what) {
     if (this == Standard.INSTANCE && type.hasRawClass(Long.class)) {
       // The most common reply, which every member encodes: the same bytes without a generator.
@@ -100,7 +104,11 @@ public final class JsonFormat {
           value -> Buffer.buffer(value.toString().getBytes(US_ASCII)),
           bytes -> Long.valueOf(bytes.toString(US_ASCII)));
     }
-    return codec(outputs, type, what);
+    return codec(
+        outputs,
+        type,
+        what,
+        reader -> reader.without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES));
   }
 
   /**
@@ -113,11 +121,12 @@ public final class JsonFormat {
     return new StateJson<>(inputs.extendedMapper(), type);
   }
 
-  private static Codec<Object> codec(JsonMapping<Object> family, JavaType type, String what) {
+  private static Codec<Object> codec(
+      JsonMapping<Object> family, JavaType type, String what, UnaryOperator<ObjectReader> adjust) {
     ObjectMapper mapper = family.extendedMapper();
     require(mapper, type, what, false);
     ObjectReader reader =
-        mapper.readerFor(type).with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+        adjust.apply(mapper.readerFor(type).with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS));
     Codec.Step<Buffer, Object> decoder = bytes -> reader.readValue(bytes.getBytes());
     if (LOSSLESS.contains(type.getRawClass())) {
       ObjectWriter writer = mapper.writerFor(type);
