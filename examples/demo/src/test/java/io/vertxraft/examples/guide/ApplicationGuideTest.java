@@ -103,7 +103,7 @@ class ApplicationGuideTest {
     return Files.writeString(directory.resolve(name + ".java"), IMPORTS + code).toString();
   }
 
-  private static void run(Class<?> type) throws Exception {
+  static void run(Class<?> type) throws Exception {
     Constructor<?> constructor = type.getDeclaredConstructor();
     constructor.setAccessible(true);
     for (Method method : type.getDeclaredMethods()) {

@@ -8,6 +8,8 @@ import io.vertxraft.testkit.FreePorts;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -20,21 +22,68 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compiles the code of the tutorial and follows its steps with three processes on free ports. */
+/** Compiles both versions of the tutorial's service, and runs its tests and its scenario. */
 class TutorialTest {
-  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final String CLASS_PATH = System.getProperty("java.class.path");
-  private static final List<String> NODES = List.of("n1", "n2", "n3");
+
+  /** Matches a file with its name, or a change to the file that was named last. */
+  private static final Pattern CODE =
+      Pattern.compile("(?s)`src/\\w+/java/(\\w+\\.java)`|```(java|diff)\n(.*?)```");
+
+  @TempDir private static Path project;
 
   private final HttpClient http = HttpClient.newHttpClient();
   private final Map<String, ManagedProcess> servers = new HashMap<>();
   private final Map<String, Integer> httpPorts = new HashMap<>();
-  @TempDir private Path project;
+  private final String members =
+      Stream.of("n1", "n2", "n3")
+          .map(node -> node + "=127.0.0.1:" + FreePorts.next())
+          .collect(Collectors.joining(","));
+
+  @BeforeAll
+  static void compileBothVersions() throws IOException {
+    String page = Files.readString(Path.of("../../docs/guide/tutorial.md"));
+    Map<String, String> first = new HashMap<>();
+    Map<String, String> second = new HashMap<>();
+    String file = null;
+    for (MatchResult code : CODE.matcher(page).results().toList()) {
+      if (code.group(1) != null) {
+        file = code.group(1);
+      } else if (code.group(2).equals("java")) {
+        first.put(file, code.group(3));
+      } else {
+        second.put(file, patch(second.getOrDefault(file, first.get(file)), code.group(3)));
+      }
+    }
+    compile("v0", first);
+    compile("v1", second);
+  }
+
+  private static String patch(String source, String diff) {
+    String before = diff.replaceAll("(?m)^\\+.*\n", "").replaceAll("(?m)^ ", "");
+    assertThat(source).containsOnlyOnce(before);
+    return source.replace(before, diff.replaceAll("(?m)^[ +]", ""));
+  }
+
+  private static void compile(String version, Map<String, String> files) throws IOException {
+    Path directory = Files.createDirectory(project.resolve(version));
+    List<String> arguments = new ArrayList<>(List.of("-proc:none", "-cp", CLASS_PATH));
+    for (Map.Entry<String, String> file : files.entrySet()) {
+      Path source = Files.writeString(directory.resolve(file.getKey()), file.getValue());
+      arguments.add(source.toString());
+    }
+    String[] command = arguments.toArray(String[]::new);
+    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, command)).isZero();
+  }
 
   @AfterEach
   void stop() {
@@ -42,103 +91,77 @@ class TutorialTest {
   }
 
   @Test
-  void theCounterSurvivesTheLossOfItsLeader() throws Exception {
-    compile();
-    for (String node : NODES) {
-      start(node);
+  void theTestsOfTheTutorialPass() throws Exception {
+    URL[] classes = {project.resolve("v0").toUri().toURL()};
+    try (URLClassLoader loader = new URLClassLoader(classes, getClass().getClassLoader())) {
+      ApplicationGuideTest.run(loader.loadClass("LeasesTest"));
+      ApplicationGuideTest.run(loader.loadClass("FailoverTest"));
     }
-    for (String node : NODES) {
-      servers.get(node).awaitOutput(node + " is ready", TIMEOUT);
-    }
-
-    add("n1", 5, 5);
-    add("n2", 2, 7);
-    assertThat(answer("n3", "/total")).isEqualTo("7");
-    assertThat(answer("n3", "/local")).isEqualTo("7");
-
-    String leader = leader();
-    assertThat(answer(leader, "/total")).isEqualTo("7");
-    assertThat(answer(leader, "/snapshot")).isEqualTo("TAKEN");
-    servers.get(leader).kill();
-    servers.get(leader).awaitExit(TIMEOUT);
-    add(leader.equals("n1") ? "n2" : "n1", 3, 10);
-
-    start(leader);
-    servers.get(leader).awaitOutput(leader + " is ready", TIMEOUT);
-    assertThat(servers.get(leader).output()).contains("loading snapshot");
-    assertThat(answer(leader, "/total")).isEqualTo("10");
   }
 
-  private void compile() throws IOException {
-    String page = Files.readString(Path.of("../../docs/guide/tutorial.md"));
-    for (String port : List.of("7101", "7102", "7103")) {
-      page = page.replace(", " + port + ")", ", " + FreePorts.next() + ")");
+  /** Starts in the middle of the upgrade, so that one restart also completes it. */
+  @Test
+  void theLeasesSurviveACrashAndAnUpgrade() throws Exception {
+    start("n1", "v0");
+    start("n2", "v1");
+    start("n3", "v1");
+    for (String node : servers.keySet()) {
+      awaitAnswer("GET", node, "/leases", "[]");
     }
-    List<String> arguments = new ArrayList<>(List.of("-proc:none", "-cp", CLASS_PATH));
-    Pattern files = Pattern.compile("(?s)`src/main/java/(\\w+\\.java)`.*?```java\n(.*?)```");
-    for (MatchResult file : files.matcher(page).results().toList()) {
-      arguments.add(Files.writeString(project.resolve(file.group(1)), file.group(2)).toString());
-    }
-    String[] command = arguments.toArray(String[]::new);
-    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, command)).isZero();
+
+    assertThat(call("POST", "n1", "/leases/printer/ada/3600")).isEqualTo("acquired");
+    assertThat(call("POST", "n2", "/leases/printer/bob/3600"))
+        .isEqualTo("{\"error\":\"HELD\",\"message\":\"held by ada\"}");
+    assertThat(call("DELETE", "n2", "/leases/printer/ada")).contains("VERSION_UNSUPPORTED", "n1");
+    awaitAnswer("GET", "n3", "/leader", "n");
+
+    assertThat(call("POST", "n1", "/leases/door/bob/1")).isEqualTo("acquired");
+    servers.get("n1").kill();
+    servers.get("n1").awaitExit(TIMEOUT);
+    start("n1", "v1");
+    awaitAnswer("GET", "n1", "/leases", "[\"printer\"]");
+
+    awaitAnswer("DELETE", "n1", "/leases/printer/ada", "released");
+    assertThat(call("GET", "n3", "/leases")).isEqualTo("[]");
   }
 
-  private void start(String node) throws IOException {
+  private void start(String node, String version) throws IOException {
     httpPorts.put(node, FreePorts.next());
     servers.put(
         node,
         Launcher.jdkTool("java")
             .arguments(Launcher.LIGHT_JVM)
-            .arguments("-cp", project + File.pathSeparator + CLASS_PATH)
-            .arguments("Server", node, httpPorts.get(node).toString())
+            .arguments("-cp", project.resolve(version) + File.pathSeparator + CLASS_PATH)
+            .arguments("Server", httpPorts.get(node).toString())
+            .environment(
+                Map.of("RAFT_MEMBERS", members, "RAFT_NODE_ID", node, "RAFT_DATA", "data/" + node))
             .directory(project)
             .start(Files.createTempFile(project, node, ".log")));
   }
 
-  private String leader() throws Exception {
-    String leader;
-    do {
-      answer("n1", "/total"); // waits for a leader
-      leader = answer("n1", "/leader");
-    } while (!NODES.contains(leader));
-    return leader;
-  }
-
-  /** Retries during elections. The total shows whether an attempt of unknown outcome counted. */
-  private void add(String node, int amount, int total) throws Exception {
-    String expected = Integer.toString(total);
+  private void awaitAnswer(String method, String node, String path, String start) throws Exception {
     servers
         .get(node)
         .await(
-            "a total of " + total,
-            TIMEOUT,
-            () ->
-                answer(node, "/total").equals(expected)
-                    || post(node, "/add", Integer.toString(amount)).body().equals(total + "\n"));
-  }
-
-  private String answer(String node, String path) throws IOException, InterruptedException {
-    List<HttpResponse<String>> responses = new ArrayList<>();
-    servers
-        .get(node)
-        .await(
-            "an answer to " + path,
+            "the answer " + start + " to " + path,
             TIMEOUT,
             () -> {
-              responses.add(0, post(node, path, ""));
-              return responses.get(0).statusCode() == 200;
+              try {
+                return call(method, node, path).startsWith(start);
+              } catch (IOException notListeningYet) {
+                return false;
+              }
             });
-    return responses.get(0).body().strip();
   }
 
-  private HttpResponse<String> post(String node, String path, String body)
+  private String call(String method, String node, String path)
       throws IOException, InterruptedException {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + httpPorts.get(node) + path))
             .version(HttpClient.Version.HTTP_1_1)
             .timeout(TIMEOUT)
-            .POST(HttpRequest.BodyPublishers.ofString(body))
+            .method(method, HttpRequest.BodyPublishers.noBody())
             .build();
-    return http.send(request, HttpResponse.BodyHandlers.ofString());
+    return http.send(request, HttpResponse.BodyHandlers.ofString()).body();
   }
 }
