@@ -12,7 +12,7 @@
 
   <artifactId>vertx-raft-endurance</artifactId>
   <name>vertx-raft endurance run</name>
-  <description>Failures and maintenance under load, with real members of the key-value server</description>
+  <description>Failures and maintenance under load, with real key-value servers and Vert.x clusters</description>
 
   <properties>
     <!-- Not published, and not API. -->
@@ -27,6 +27,25 @@
     <dependency>
       <groupId>io.vertxraft</groupId>
       <artifactId>vertx-raft-harness</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.vertxraft</groupId>
+      <artifactId>vertx-raft-cluster-manager</artifactId>
+    </dependency>
+    <!-- Only for the linearizability checker. -->
+    <dependency>
+      <groupId>io.vertxraft</groupId>
+      <artifactId>vertx-raft-testkit</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>org.junit.jupiter</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.assertj</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.vertx</groupId>

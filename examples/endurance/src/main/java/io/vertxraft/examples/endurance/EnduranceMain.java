@@ -1,11 +1,13 @@
 package io.vertxraft.examples.endurance;
 
+import io.vertxraft.examples.endurance.cluster.ClusterCommand;
 import io.vertxraft.examples.endurance.event.Event;
 import io.vertxraft.examples.endurance.event.Events;
 import io.vertxraft.examples.harness.WorkDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -30,7 +32,8 @@ import picocli.CommandLine.Spec;
       "Soak test: runs key-value server processes through random faults and"
           + " maintenance operations",
       "under steady load. After each event, checks that the group recovers in time",
-      "and has every acknowledged write."
+      "and has every acknowledged write.",
+      "For faults in a Vert.x cluster, see 'raft-endurance cluster --help'."
     },
     exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {"0:no violation", "1:a guarantee was violated", "2:invalid usage"})
@@ -132,6 +135,10 @@ public final class EnduranceMain implements Callable<Integer> {
     WorkDirectory.exitUnlessTemporaryIsWritable();
     // Broken connections are expected, because members are killed constantly.
     CONNECTIONS.setLevel(Level.OFF);
+    if (arguments.length > 0 && arguments[0].equals("cluster")) {
+      System.exit(
+          ClusterCommand.commandLine().execute(Arrays.copyOfRange(arguments, 1, arguments.length)));
+    }
     System.exit(new CommandLine(new EnduranceMain()).execute(arguments));
   }
 

@@ -1,0 +1,197 @@
+package io.vertxraft.examples.endurance.cluster;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * TCP proxies that can cut one process off. Servers listen on {@link #PRIVATE_HOST} and advertise
+ * the same port on {@link #PUBLIC_HOST}, so every connection passes a proxy. The caller is found
+ * through Linux's {@code /proc}, whatever the protocol. A cut is silent: data and the end of a
+ * stream are held back, and arrive when it heals. Thread-safe.
+ */
+final class Links implements AutoCloseable {
+  static final String PRIVATE_HOST = "127.0.0.1";
+  static final String PUBLIC_HOST = "127.0.0.2";
+  private static final int BUFFER_BYTES = 16 * 1024;
+
+  private final Map<Integer, ServerSocket> listeners = new ConcurrentHashMap<>();
+  private volatile Cut cut;
+
+  /** The traffic that a cut stops, seen from the process that is cut off. */
+  enum Direction {
+    BOTH,
+    OUTGOING,
+    INCOMING
+  }
+
+  private record Cut(long pid, List<Integer> ports, Direction direction) {}
+
+  private interface Task {
+    void run() throws IOException, InterruptedException;
+  }
+
+  /** Starts to relay a port. */
+  void open(int port) throws IOException {
+    ServerSocket listener = new ServerSocket(port, 0, InetAddress.getByName(PUBLIC_HOST));
+    listeners.put(port, listener);
+    background(
+        () -> {
+          while (true) {
+            Connection connection = new Connection(listener.accept(), port);
+            background(connection::relay);
+          }
+        });
+  }
+
+  /** Refuses further connections to a port, as the host of a dead process does. */
+  void close(int port) throws IOException {
+    ServerSocket listener = listeners.remove(port);
+    if (listener != null) {
+      listener.close();
+    }
+  }
+
+  /** Cuts the connections that a process has opened or opens, and those to its ports. */
+  void cut(long pid, List<Integer> ports, Direction direction) {
+    cut = new Cut(pid, List.copyOf(ports), direction);
+  }
+
+  synchronized void heal() {
+    cut = null;
+    notifyAll();
+  }
+
+  private synchronized void awaitEnd(Cut current) throws InterruptedException {
+    while (current.equals(cut)) {
+      wait();
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    heal();
+    for (int port : listeners.keySet()) {
+      close(port);
+    }
+  }
+
+  private static void background(Task task) {
+    Thread thread =
+        new Thread(
+            () -> {
+              try {
+                task.run();
+              } catch (IOException | InterruptedException expected) {
+                // Processes are killed all the time.
+              }
+            },
+            "scenario-link");
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  private final class Connection {
+    private final Socket caller;
+    private final Socket callee = new Socket();
+    private final int port;
+    private final Map<Long, Boolean> isOpenedBy = new ConcurrentHashMap<>();
+
+    Connection(Socket caller, int port) {
+      this.caller = caller;
+      this.port = port;
+    }
+
+    void relay() throws IOException, InterruptedException {
+      try (caller;
+          callee) {
+        // A TCP handshake needs both directions.
+        awaitPassage(true);
+        awaitPassage(false);
+        caller.setTcpNoDelay(true);
+        callee.setTcpNoDelay(true);
+        callee.connect(new InetSocketAddress(PRIVATE_HOST, port));
+        background(() -> copy(callee, caller, false));
+        copy(caller, callee, true);
+      }
+    }
+
+    private void copy(Socket from, Socket to, boolean toCallee)
+        throws IOException, InterruptedException {
+      byte[] buffer = new byte[BUFFER_BYTES];
+      try {
+        int bytes;
+        while ((bytes = from.getInputStream().read(buffer)) >= 0) {
+          awaitPassage(toCallee);
+          to.getOutputStream().write(buffer, 0, bytes);
+        }
+      } finally {
+        awaitPassage(toCallee);
+        to.close();
+      }
+    }
+
+    private void awaitPassage(boolean toCallee) throws InterruptedException {
+      Cut current = cut;
+      if (current == null) {
+        return;
+      }
+      boolean isCallee = current.ports().contains(port);
+      boolean isCaller = isOpenedBy.computeIfAbsent(current.pid(), this::findCaller);
+      Direction direction = isCallee == toCallee ? Direction.INCOMING : Direction.OUTGOING;
+      if (isCallee != isCaller
+          && (current.direction() == Direction.BOTH || current.direction() == direction)) {
+        awaitEnd(current);
+      }
+    }
+
+    /** Returns whether the caller's socket belongs to a process. */
+    private boolean findCaller(long pid) {
+      String local = String.format(Locale.ROOT, ":%04X", caller.getPort());
+      String remote = String.format(Locale.ROOT, ":%04X", port);
+      try {
+        Set<String> sockets = socketsOf(pid);
+        for (String table : List.of("tcp6", "tcp")) {
+          Path file = Path.of("/proc/net", table);
+          for (String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
+            // The columns are: slot, local address, remote address, six others, inode.
+            String[] columns = line.strip().split(" +", -1);
+            if (columns[1].endsWith(local) && columns[2].endsWith(remote)) {
+              // A closed socket has no owner. It is the last word of a caller that gave up.
+              return columns[9].equals("0") || sockets.contains("socket:[" + columns[9] + "]");
+            }
+          }
+        }
+        return false;
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+
+  private static Set<String> socketsOf(long pid) throws IOException {
+    Set<String> targets = new HashSet<>();
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(Path.of("/proc/" + pid + "/fd"))) {
+      for (Path file : files) {
+        try {
+          targets.add(Files.readSymbolicLink(file).toString());
+        } catch (IOException expected) {
+          // The descriptor has just been closed.
+        }
+      }
+    }
+    return targets;
+  }
+}

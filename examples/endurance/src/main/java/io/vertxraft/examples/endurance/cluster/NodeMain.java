@@ -1,0 +1,86 @@
+package io.vertxraft.examples.endurance.cluster;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.vertx.core.DeploymentOptions;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxBuilder;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.spi.cluster.ClusterManager;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+
+/**
+ * An application node. It writes {@link Event}s to standard output, and takes the commands {@code
+ * lock NAME} and {@code ha} from standard input. It leaves the cluster at SIGTERM or the end of its
+ * input.
+ */
+public final class NodeMain {
+  private NodeMain() {}
+
+  /**
+   * Runs a node.
+   *
+   * @param arguments the {@link Manager}, this node's number, the number of nodes, and the event
+   *     bus port, or 0 to configure nothing
+   */
+  public static void main(String[] arguments) throws IOException, ReflectiveOperationException {
+    Manager manager = Manager.valueOf(arguments[0]);
+    int port = Integer.parseInt(arguments[3]);
+    VertxOptions options =
+        new VertxOptions().setEventLoopPoolSize(2).setHAEnabled(manager == Manager.RAFT);
+    VertxBuilder builder = Vertx.builder().with(options);
+    if (port != 0) {
+      options
+          .getEventBusOptions()
+          .setHost(Links.PRIVATE_HOST)
+          .setPort(port)
+          .setClusterPublicHost(Links.PUBLIC_HOST)
+          .setClusterPublicPort(port);
+      builder.withClusterManager(
+          Class.forName(manager.className())
+              .asSubclass(ClusterManager.class)
+              .getConstructor()
+              .newInstance());
+    }
+    try {
+      Vertx vertx = builder.buildClustered().await();
+      Runtime.getRuntime().addShutdownHook(new Thread(() -> vertx.close().await()));
+      NodeLoad load =
+          new NodeLoad(manager, Integer.parseInt(arguments[1]), Integer.parseInt(arguments[2]));
+      vertx.deployVerticle(load).await();
+      Event.emit(Event.Type.READY, new JsonObject());
+      obey(vertx, load);
+    } catch (RuntimeException e) {
+      e.printStackTrace(System.err);
+    }
+    System.exit(1);
+  }
+
+  private static void obey(Vertx vertx, NodeLoad load) throws IOException {
+    BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
+    for (String line = input.readLine(); line != null; line = input.readLine()) {
+      if (line.equals("ha")) {
+        vertx.deployVerticle(HaVerticle.class.getName(), new DeploymentOptions().setHa(true));
+      } else {
+        load.contendFor(line.substring("lock ".length()));
+      }
+    }
+  }
+
+  /** Reports its start. */
+  public static final class HaVerticle extends VerticleBase {
+    /** Called by Vert.x. */
+    public HaVerticle() {}
+
+    @Override
+    public Future<?> start() {
+      Event.emit(Event.Type.HA, new JsonObject());
+      return Future.succeededFuture();
+    }
+  }
+}
