@@ -148,6 +148,9 @@ class EndpointsTest extends LiveStory {
     assertThat(onBoth("safe-to-stop", "n2")).isEqualTo(ExitCodes.NO_LEADER);
     assertThat(onBoth("safe-to-stop", "n2", "--wait", "60")).isZero();
     assertThat(onBoth("safe-to-stop")).isEqualTo(ExitCodes.USAGE);
+    assertThat(onBoth("safe-to-stop", "")).isEqualTo(ExitCodes.USAGE);
+    assertThat(err()).contains("a member id is empty");
+    assertThat(onBoth("what-if", "--down", "")).isEqualTo(ExitCodes.USAGE);
   }
 
   @Test

@@ -3,16 +3,20 @@ package io.vertxraft.console;
 import static io.vertxraft.impl.text.Text.format;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftEventType;
 import io.vertxraft.RaftRole;
+import io.vertxraft.RaftStatus;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -21,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("looking back in time")
 @Timeout(60)
@@ -85,6 +90,32 @@ class ConsoleHistoryTest {
 
     assertThat(server.get(path + "?nodes=n1,n3").status()).isEqualTo(409);
     assertThat(server.get(path + "?nodes=n9").status()).isEqualTo(400);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"safe-to-stop?nodes=n1", "what-if?down=n1"})
+  void aMemberThatHasJustStoppedIsNotCountedAsSafe(String query) {
+    server = ConsoleServer.healthy(fast().setLeaseMs(60_000));
+    String path = "/raft/api/v1/" + query;
+    ConsoleServer.until(() -> server.get(path).json().getBoolean("safe"));
+
+    long stoppedNanos = System.nanoTime();
+    server.node.answers("n3", () -> Promise.<RaftStatus>promise().future());
+    for (RaftStatus status : List.of(Reports.follower("n1", "n2", 7), Reports.leader("n2", 7))) {
+      server.node.answers(
+          status.getNodeId(), () -> Future.succeededFuture(withSilentN3(status, stoppedNanos)));
+    }
+
+    assertThat(server.get(path).json().getBoolean("safe")).isFalse();
+  }
+
+  private static RaftStatus withSilentN3(RaftStatus healthy, long sinceNanos) {
+    long silentMs = 100 + (System.nanoTime() - sinceNanos) / 1_000_000;
+    RaftStatus status = new RaftStatus(healthy.toJson());
+    status.getFollowers().stream()
+        .filter(follower -> follower.getNodeId().equals("n3"))
+        .forEach(follower -> follower.setLastContactAgeMs(silentMs));
+    return status.setContacts(List.of());
   }
 
   @Test

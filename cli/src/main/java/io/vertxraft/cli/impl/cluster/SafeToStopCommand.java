@@ -47,6 +47,9 @@ public final class SafeToStopCommand extends ConsoleCommand {
     if (waitSeconds < 0) {
       throw usageError(format("--wait is %d: use 0 or more seconds", waitSeconds));
     }
+    if (members.stream().anyMatch(String::isBlank)) {
+      throw usageError(WhatIfCommand.EMPTY_ID);
+    }
     if (members.isEmpty() && console.hasSeveralEndpoints()) {
       throw usageError("the member is missing: with several endpoints, name the member to stop");
     }

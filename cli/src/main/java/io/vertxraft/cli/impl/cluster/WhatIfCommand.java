@@ -22,6 +22,9 @@ import picocli.CommandLine.Option;
     },
     mixinStandardHelpOptions = true)
 public final class WhatIfCommand extends ConsoleCommand {
+  /** An unset variable in a script must not yield "safe" for another member, or for none. */
+  static final String EMPTY_ID = "a member id is empty: name the members to stop";
+
   @Option(
       names = "--down",
       split = "[,\\s]+",
@@ -34,6 +37,9 @@ public final class WhatIfCommand extends ConsoleCommand {
 
   @Override
   int execute(ConsoleClient console, PrintWriter out) {
+    if (down.stream().anyMatch(String::isBlank)) {
+      throw usageError(EMPTY_ID);
+    }
     JsonObject answer =
         console.get("what-if", down.isEmpty() ? Map.of() : Map.of("down", String.join(",", down)));
     if (json()) {

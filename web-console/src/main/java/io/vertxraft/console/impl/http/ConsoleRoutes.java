@@ -10,10 +10,8 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertxraft.RaftStatus;
-import io.vertxraft.console.WhatIf;
 import io.vertxraft.console.impl.actions.MemberSettings;
 import io.vertxraft.console.impl.text.WrongParameter;
-import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 
@@ -48,8 +46,8 @@ final class ConsoleRoutes {
     get(API + "outages", outages::json);
     get(API + "outages.txt", outages::text);
     get(API + "outages.html", outages::page);
-    get(API + "what-if", this::whatIf);
-    get(API + "safe-to-stop", this::safeToStop);
+    get(API + "what-if", request -> StopRoutes.whatIf(console, request));
+    get(API + "safe-to-stop", request -> StopRoutes.safeToStop(console, request));
     get(API + "series", history::series);
     get(API + "members", this::members);
     get(API + "settings", this::settings);
@@ -233,39 +231,5 @@ final class ConsoleRoutes {
                         Responses.error(request, 503, String.valueOf(done.cause().getMessage()));
                       }
                     }));
-  }
-
-  private void whatIf(RoutingContext request) {
-    List<String> ids = QueryParameters.list(request, "down");
-    console.withFrame(
-        request,
-        (frame, extra) -> {
-          try {
-            Responses.json(request, 200, WhatIf.without(frame.view(), ids).toJson());
-          } catch (IllegalArgumentException e) {
-            Responses.badRequest(request, new WrongParameter("down", e.getMessage()));
-          }
-        });
-  }
-
-  /** Samples again, because a script may ask right after it has stopped another member. */
-  private void safeToStop(RoutingContext request) {
-    List<String> named = QueryParameters.list(request, "nodes");
-    List<String> ids = named.isEmpty() ? List.of(console.node().nodeId()) : named;
-    Context own = request.vertx().getOrCreateContext();
-    console.onNewFrame(
-        request,
-        frame ->
-            own.runOnContext(
-                v -> {
-                  try {
-                    WhatIf whatIf = WhatIf.without(frame.view(), ids);
-                    Responses.json(request, whatIf.isSafe() ? 200 : 409, whatIf.toJson());
-                  } catch (IllegalArgumentException e) {
-                    Responses.badRequest(
-                        request,
-                        new WrongParameter("nodes", e.getMessage().replaceFirst("^down", "nodes")));
-                  }
-                }));
   }
 }
