@@ -13,6 +13,11 @@ import io.vertxraft.RaftNode;
 import io.vertxraft.RaftRole;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.ReplicaVerdict;
+import io.vertxraft.impl.quorum.MemberCondition;
+import io.vertxraft.impl.quorum.MemberVerdict;
+import io.vertxraft.impl.quorum.Observation;
+import io.vertxraft.impl.quorum.QuorumVerdict;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
@@ -41,7 +46,8 @@ public final class RaftHealth {
   /**
    * Returns a procedure that is up while the member can serve reads and writes: it is running, is
    * not isolated, has replayed its log and knows a leader. A leader must also have applied the
-   * first entry of its term.
+   * first entry of its term. A member that has lost data is down until it counts for the quorum
+   * again, so that a rolling restart does not proceed to the next one.
    */
   public static Handler<Promise<Status>> readiness(RaftNode node) {
     return promise -> node.status().map(RaftHealth::ready).onComplete(promise);
@@ -129,7 +135,15 @@ public final class RaftHealth {
           "is the leader of term %d, but has not yet applied the term's first entry",
           status.getTerm());
     }
-    return null;
+    return hasLostData(status) ? "has lost data, and does not count for the quorum yet" : null;
+  }
+
+  private static boolean hasLostData(RaftStatus status) {
+    String id = status.getNodeId();
+    QuorumVerdict verdict =
+        QuorumVerdict.of(id, List.of(Observation.of(status)), 0, follower -> MemberCondition.UP);
+    MemberVerdict own = verdict.member(id).orElseThrow();
+    return own.condition() == MemberCondition.DATA_LOST || verdict.isRecovering(own);
   }
 
   private static String whyLeaderless(RaftStatus status) {

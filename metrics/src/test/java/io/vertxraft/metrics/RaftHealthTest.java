@@ -6,6 +6,8 @@ import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonArray;
 import io.vertx.ext.healthchecks.Status;
+import io.vertxraft.ConfigurationStatus;
+import io.vertxraft.Member;
 import io.vertxraft.NodeState;
 import io.vertxraft.PeerContact;
 import io.vertxraft.RaftAlarm;
@@ -74,12 +76,6 @@ class RaftHealthTest {
             false,
             "n2 is starting"),
         Arguments.of(
-            "a damaged follower serves, by passing on",
-            Scripted.follower().setDamage("entries from 12 on"),
-            true,
-            true,
-            "n2 is ready: follower of n1 in term 7"),
-        Arguments.of(
             "a failed one",
             Scripted.leader().setState(NodeState.FAILED).setFailure("the disk is broken"),
             false,
@@ -91,6 +87,28 @@ class RaftHealthTest {
             false,
             false,
             "n1 was closed"));
+  }
+
+  @Test
+  void aMemberThatHasLostDataIsReadyOnlyWhenItVotesAgain() {
+    RaftAlarm forgot = new RaftAlarm().setCode(RaftAlarm.DISK_FORGOT).setText("it is empty");
+    ConfigurationStatus demoted =
+        new ConfigurationStatus().setVoters(List.of("n1")).setNextVoters(List.of("n1", "n2"));
+    List<Member> members = List.of(Member.parse("n1=a:1"), Member.parse("n2=b:1"));
+    RaftStatus learner = Scripted.follower().setMembers(members).setConfiguration(demoted);
+
+    for (RaftStatus status :
+        List.of(
+            Scripted.follower().setDamage("entries from 12 on"),
+            Scripted.follower().setAlarms(List.of(forgot)),
+            learner)) {
+      assertThat(ask(RaftHealth::liveness, status).isOk()).isTrue();
+      Status ready = ask(RaftHealth::readiness, status);
+      assertThat(ready.isOk()).isFalse();
+      assertThat(ready.getData().getString("explanation")).startsWith("n2 has lost data");
+    }
+    learner.setConfiguration(demoted.setNextVoters(List.of("n1")));
+    assertThat(ask(RaftHealth::readiness, learner).isOk()).isTrue();
   }
 
   static Stream<Arguments> leaderless() {
