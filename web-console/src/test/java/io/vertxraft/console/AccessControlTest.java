@@ -186,6 +186,19 @@ class AccessControlTest {
   }
 
   @Test
+  void bundleDownloadsAreAudited() {
+    serve();
+
+    assertThat(get(AccessRole.WRITE, "diagnostics.zip").status()).isEqualTo(403);
+    assertThat(get(AccessRole.ADMIN, "diagnostics.zip").status()).isEqualTo(200);
+
+    ConsoleServer.until(() -> audit().size() == 2);
+    assertThat(audit().stream().map(JsonObject.class::cast))
+        .map(e -> e.getString("action") + " " + e.getString("outcome") + " " + e.getString("who"))
+        .containsExactly("bundle DENIED will (127.0.0.1)", "bundle DONE ada (127.0.0.1)");
+  }
+
+  @Test
   void anAuditFileThatCannotBeWrittenIsAWarning() throws IOException {
     Files.writeString(directory.resolve("audit"), "a file in place of the directory");
     serve();

@@ -155,6 +155,9 @@ class DeploymentTest {
     assertThat(get(url + "api/v1/state").statusCode()).isEqualTo(401);
     assertThat(get(url + "../metrics").statusCode()).isEqualTo(401);
     assertThat(get(url + "../health/live").statusCode()).isEqualTo(200);
+    assertThat(get(url + "../health").body()).doesNotContain("explanation");
+    assertThat(get(url + "../health", "Authorization", "Bearer " + TOKEN).body())
+        .contains("explanation");
     assertThat(get(url + "api/v1/capabilities", "Authorization", "Bearer " + TOKEN).body())
         .contains("\"readOnly\":false");
   }

@@ -133,9 +133,9 @@ final class ConsoleServer {
             .describe("raft", all.getRaft()::toJson);
     if (options.isActions()) {
       builder.enableActions(access);
-      if (data != null) {
-        builder.auditFile(data.resolve(AUDIT_FILE));
-      }
+    }
+    if (data != null) {
+      builder.auditFile(data.resolve(AUDIT_FILE));
     }
     if (options.isShowPayloads()) {
       builder.showPayloads(ConsoleServer::describe);
@@ -145,8 +145,8 @@ final class ConsoleServer {
     router.get("/").handler(request -> request.redirect("raft/"));
     router.route("/raft/*").subRouter(console.router());
     router.get("/metrics").handler(access.require(AccessRole.MONITOR)).handler(this::scrape);
-    router.get("/health").handler(health(RaftHealth.readiness(node)));
-    router.get("/health/live").handler(health(RaftHealth.liveness(node)));
+    router.get("/health").handler(health(RaftHealth.readiness(node), access));
+    router.get("/health/live").handler(health(RaftHealth.liveness(node), access));
     return router;
   }
 
@@ -166,15 +166,21 @@ final class ConsoleServer {
     vertx.executeBlocking(() -> registry.scrape(), false).onComplete(request::end, request::fail);
   }
 
-  private Handler<RoutingContext> health(Handler<Promise<Status>> procedure) {
+  /** Probes need no credentials, but only callers with a role see the details. */
+  private Handler<RoutingContext> health(Handler<Promise<Status>> procedure, AccessControl access) {
     HealthChecks checks = HealthChecks.create(vertx).register("raft", HEALTH_TIMEOUT_MS, procedure);
     return request ->
         checks
             .checkStatus()
             .onComplete(
                 result -> {
-                  request.response().setStatusCode(CheckResult.isUp(result) ? 200 : 503);
-                  request.json(result.toJson());
+                  boolean isUp = CheckResult.isUp(result);
+                  String outcome = isUp ? "UP" : "DOWN";
+                  request.response().setStatusCode(isUp ? 200 : 503);
+                  request.json(
+                      access.identify(request.request()).has(AccessRole.MONITOR)
+                          ? result.toJson()
+                          : JsonObject.of("status", outcome, "outcome", outcome));
                 },
                 request::fail);
   }

@@ -3,6 +3,7 @@ package io.vertxraft.examples.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
 import io.vertxraft.RaftException;
 import io.vertxraft.SnapshotActivity;
 import io.vertxraft.SnapshotOutcome;
@@ -12,6 +13,7 @@ import io.vertxraft.examples.kv.Http.Answer;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Snapshots as an operator asks for them and watches them. */
 class KvAdminTest extends HttpStory {
@@ -32,6 +34,24 @@ class KvAdminTest extends HttpStory {
     assertThat(answer.json().getString("outcome")).isEqualTo("TAKEN");
     assertThat(answer.json().getInteger("lastIndex")).isEqualTo(1_234);
     assertThat(answer.json().getInteger("bytes")).isEqualTo(5_678);
+  }
+
+  @Test
+  @Timeout(60)
+  void a_snapshot_is_audited() throws IOException {
+    node.snapshot = Future.succeededFuture(new SnapshotResult().setLastIndex(1_234));
+
+    post();
+
+    JsonArray entries = new JsonArray();
+    while (entries.isEmpty()) {
+      entries = http.get("/raft/api/v1/audit").json().getJsonArray("entries");
+    }
+    assertThat(entries.getJsonObject(0).getMap())
+        .containsEntry("action", "snapshot")
+        .containsEntry("who", "127.0.0.1")
+        .containsEntry("outcome", "DONE")
+        .containsEntry("text", "took a snapshot at log index 1234");
   }
 
   @Test

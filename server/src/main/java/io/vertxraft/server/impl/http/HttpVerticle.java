@@ -199,12 +199,14 @@ public final class HttpVerticle extends VerticleBase {
     readOnly(router, "/health", health);
     readOnly(router, "/health/live", health::live);
     readOnly(router, "/metrics", roles.require(AccessRole.MONITOR, this::scrape));
+    console = console(services);
+    SnapshotRoute route = new SnapshotRoute(vertx, node, responses, console);
     Handler<RoutingContext> snapshot =
         services.adminActions()
-            ? new SnapshotRoute(vertx, node, responses)
+            ? route
             : context -> reject(context, 403, "admin actions are turned off by --admin-actions");
+    router.post(SnapshotRoute.PATH).handler(route::auditDenial);
     router.route(SnapshotRoute.PATH).handler(roles.require(AccessRole.ADMIN, snapshot));
-    console = console(services);
     router.route("/raft/*").subRouter(console.router());
     addFallbacks(router);
     return router;

@@ -11,12 +11,15 @@ import io.vertxraft.RaftException;
 import io.vertxraft.RaftNode;
 import io.vertxraft.SnapshotOutcome;
 import io.vertxraft.SnapshotResult;
+import io.vertxraft.console.RaftConsole;
 import io.vertxraft.console.impl.access.CrossSite;
+import io.vertxraft.console.impl.http.AuditedRequest;
 import java.util.Locale;
 
 /** The resource {@code /admin/snapshot}: a POST takes a snapshot of this member's state. */
 final class SnapshotRoute implements Handler<RoutingContext> {
   static final String PATH = "/admin/snapshot";
+  private static final String ACTION = "snapshot";
 
   /** A longer snapshot continues after the response, because clients and proxies time out. */
   private static final long ANSWER_AFTER_MS = 20_000;
@@ -24,11 +27,19 @@ final class SnapshotRoute implements Handler<RoutingContext> {
   private final Vertx vertx;
   private final RaftNode node;
   private final Responses responses;
+  private final RaftConsole console;
 
-  SnapshotRoute(Vertx vertx, RaftNode node, Responses responses) {
+  SnapshotRoute(Vertx vertx, RaftNode node, Responses responses, RaftConsole console) {
+    this.console = console;
     this.vertx = vertx;
     this.node = node;
     this.responses = responses;
+  }
+
+  /** Precedes the role check of a POST. */
+  void auditDenial(RoutingContext context) {
+    AuditedRequest.recordIfDenied(console, context, ACTION);
+    context.next();
   }
 
   @Override
@@ -40,11 +51,11 @@ final class SnapshotRoute implements Handler<RoutingContext> {
       responses.problem(
           request, Problem.rejected(403, "cross-origin snapshot requests are not allowed"));
     } else {
-      snapshot(request);
+      snapshot(request, AuditedRequest.begin(console, context, ACTION));
     }
   }
 
-  private void snapshot(HttpServerRequest request) {
+  private void snapshot(HttpServerRequest request, AuditedRequest audit) {
     Future<SnapshotResult> taken = node.snapshot();
     long timer =
         vertx.setTimer(
@@ -61,22 +72,23 @@ final class SnapshotRoute implements Handler<RoutingContext> {
     taken.onComplete(
         result -> {
           vertx.cancelTimer(timer);
-          answer(request, result);
+          answer(request, result, audit);
         },
         failure -> {
           vertx.cancelTimer(timer);
+          audit.end("FAILED", String.valueOf(failure.getMessage()));
           responses.problem(request, problemOf(failure));
         });
   }
 
-  private void answer(HttpServerRequest request, SnapshotResult result) {
+  private void answer(HttpServerRequest request, SnapshotResult result, AuditedRequest audit) {
     if (result.getOutcome() == SnapshotOutcome.TAKEN) {
+      audit.end("DONE", "took a snapshot at log index " + result.getLastIndex());
       responses.json(request, 200, result.toJson());
     } else {
-      responses.problem(
-          request,
-          Problem.rejected(
-              409, String.format(Locale.ROOT, "%s: %s", result.getOutcome(), result.getDetail())));
+      String why = String.format(Locale.ROOT, "%s: %s", result.getOutcome(), result.getDetail());
+      audit.end("REFUSED", why);
+      responses.problem(request, Problem.rejected(409, why));
     }
   }
 

@@ -8,7 +8,6 @@ import io.vertx.ext.web.RoutingContext;
 import io.vertxraft.Backup;
 import io.vertxraft.Consistency;
 import io.vertxraft.RaftException.Rejected;
-import io.vertxraft.console.impl.actions.AuditLog;
 import io.vertxraft.console.impl.text.Words;
 import io.vertxraft.console.impl.text.WrongParameter;
 import java.util.Set;
@@ -23,14 +22,13 @@ final class BackupRoute {
   private final ConsoleImpl console;
   private final RoutingContext request;
   private final JsonObject parameters;
-  private final String who;
-  private final long beganNanos = System.nanoTime();
+  private final AuditedRequest audit;
 
   BackupRoute(ConsoleImpl console, RoutingContext request, JsonObject parameters, String who) {
     this.console = console;
     this.request = request;
     this.parameters = parameters;
-    this.who = who;
+    this.audit = new AuditedRequest(console, ACTION, parameters, who);
   }
 
   void respond() {
@@ -54,7 +52,7 @@ final class BackupRoute {
         format("a backup at log index %d, %s", backup.lastIndex(), Words.bytes(backup.bytes()));
     if (response.closed()) {
       backup.close();
-      audit("FAILED", "the client left before " + what + ", was ready");
+      audit.end("FAILED", "the client left before " + what + ", was ready");
       return;
     }
     request.addEndHandler(ended -> backup.close());
@@ -68,13 +66,14 @@ final class BackupRoute {
         .pipe()
         .endOnFailure(false)
         .to(response)
-        .onSuccess(sent -> audit("DONE", "sent " + what))
+        .onSuccess(sent -> audit.end("DONE", "sent " + what))
         .onFailure(
             cause -> {
               backup.close();
               // Without its last chunk, no HTTP client takes the response for complete.
               response.reset();
-              audit("FAILED", format("%s, was not sent completely: %s", what, cause.getMessage()));
+              audit.end(
+                  "FAILED", format("%s, was not sent completely: %s", what, cause.getMessage()));
             });
   }
 
@@ -88,15 +87,7 @@ final class BackupRoute {
         why += "; without a quorum, only a local backup is possible (raftctl backup --local)";
       }
     }
-    audit(status == 500 ? "FAILED" : "REFUSED", why);
+    audit.end(status == 500 ? "FAILED" : "REFUSED", why);
     Responses.error(request, status, why);
-  }
-
-  private void audit(String outcome, String text) {
-    long durationMs = (System.nanoTime() - beganNanos) / 1_000_000;
-    AuditLog.Entry entry =
-        new AuditLog.Entry(who, ACTION, parameters, "", outcome, text, durationMs);
-    console.onFrame(
-        request, frame -> console.audit().add(frame.groupId(), console.node().nodeId(), entry));
   }
 }

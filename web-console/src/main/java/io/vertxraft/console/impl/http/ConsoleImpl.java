@@ -36,6 +36,7 @@ import io.vertxraft.impl.context.Contexts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -174,6 +175,16 @@ public final class ConsoleImpl implements RaftConsole {
   /** Confined to {@link #context()}. */
   AuditLog audit() {
     return audit;
+  }
+
+  /** Adds an audit entry, even after closing, which a download may outlast. Thread-safe. */
+  void audit(AuditLog.Entry entry) {
+    Future.succeededFuture()
+        .compose(v -> node.status())
+        .map(RaftStatus::getGroupId)
+        .timeout(1, TimeUnit.SECONDS)
+        .otherwise("unknown")
+        .onSuccess(groupId -> audit.whenLoaded(v -> audit.add(groupId, node.nodeId(), entry)));
   }
 
   /** Returns the caller's name and role, and the security warnings. Thread-safe. */

@@ -24,6 +24,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The history and diagnostic bundle routes. */
 final class HistoryRoutes {
+  /** The action under which bundle downloads are audited. */
+  static final String BUNDLE = "bundle";
+
   private static final int FRAMES_DEFAULT = 120;
   private static final int FRAMES_MAX = 600;
 
@@ -224,15 +227,19 @@ final class HistoryRoutes {
       Responses.error(request, 503, "another bundle is being created; retry in 2 s");
       return;
     }
+    AuditedRequest audit = AuditedRequest.begin(console, request, BUNDLE);
     console
         .bundle("requested from the console")
         .onComplete(
             done -> {
               packing.set(false);
               if (done.failed()) {
-                Responses.error(request, 503, String.valueOf(done.cause().getMessage()));
+                String why = String.valueOf(done.cause().getMessage());
+                audit.end("FAILED", why);
+                Responses.error(request, 503, why);
                 return;
               }
+              audit.end("DONE", "created a bundle of " + Words.bytes(done.result().length()));
               String name =
                   format(
                       "raft-%s-%s.zip",

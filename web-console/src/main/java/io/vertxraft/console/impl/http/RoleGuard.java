@@ -10,8 +10,8 @@ import io.vertx.ext.web.RoutingContext;
 import io.vertxraft.console.AccessControl;
 import io.vertxraft.console.AccessRole;
 import io.vertxraft.console.Caller;
-import io.vertxraft.console.impl.access.Denial;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Decides which role each console route needs. GET and HEAD need monitor unless they are listed
@@ -30,6 +30,8 @@ final class RoleGuard {
           "audit", AccessRole.ADMIN,
           "diagnostics", AccessRole.ADMIN,
           "backup", AccessRole.ADMIN);
+
+  private static final Set<String> DOWNLOADS = Set.of(BackupRoute.ACTION, HistoryRoutes.BUNDLE);
 
   private RoleGuard() {}
 
@@ -52,6 +54,9 @@ final class RoleGuard {
     router
         .post(API + "backup")
         .handler(request -> auditDenial(request, console, BackupRoute.ACTION));
+    router
+        .get(API + "diagnostics.zip")
+        .handler(request -> auditDenial(request, console, HistoryRoutes.BUNDLE));
     router.route().handler(request -> access.require(roleOfMethod(request)).handle(request));
     ENDPOINTS.forEach((name, role) -> router.route(API + name + "*").handler(access.require(role)));
     if (access.isEnabled()) {
@@ -65,16 +70,9 @@ final class RoleGuard {
     return reads ? AccessRole.MONITOR : AccessRole.ADMIN;
   }
 
-  /** Audits only known users, so that strangers cannot push entries out of the log. */
   private static void auditDenial(RoutingContext request, ConsoleImpl console, String action) {
-    Caller caller = console.setup().security().caller(request);
-
-    if (caller.role() != null
-        && !caller.has(AccessRole.ADMIN)
-        && (action.equals(BackupRoute.ACTION) || console.actions().find(action) != null)) {
-      String why = Denial.of(request.request(), caller, AccessRole.ADMIN).message();
-      console.onFrame(
-          request, frame -> console.actions().denied(action, caller.toString(), why, frame));
+    if (DOWNLOADS.contains(action) || console.actions().find(action) != null) {
+      AuditedRequest.recordIfDenied(console, request, action);
     }
     request.next();
   }
