@@ -10,7 +10,7 @@ import java.util.List;
 enum InjectedBug {
   DEADLINE_FROM_THE_ANSWER(
       Rule.EXCLUSION,
-      1,
+      10,
       edit("client.SessionDeadline", "proven = sending;", "proven = Sending.now(scheduler);")),
 
   TIMEOUT_DECIDED_BY_THE_CLIENT(
@@ -23,7 +23,7 @@ enum InjectedBug {
 
   TIME_JUMPS_AFTER_A_PAUSE(
       Rule.SESSION,
-      1,
+      15,
       edit(
           "runtime.command.LogClock",
           "Math.min(gapNanosMax, nowNanos - readAtNanos)",
@@ -31,12 +31,12 @@ enum InjectedBug {
 
   FULL_TABLE_EVICTS(
       Rule.SESSION,
-      1,
+      5,
       edit("coordination.impl.host.Voter", "OverflowPolicy.REJECT", "OverflowPolicy.EVICT")),
 
   NO_RESYNC_AFTER_A_SNAPSHOT(
       Rule.VIEW,
-      1,
+      2,
       edit(
           "coordination.impl.state.CoordinationStateMachine",
           "events.reset(reader.lastIndex());",
@@ -52,7 +52,7 @@ enum InjectedBug {
 
   CLIENT_KEEPS_ITS_SEED_LIST(
       Rule.REPLACEMENT,
-      1,
+      3,
       edit("coordination.impl.client.Connection", "channel.updateMembers(group, members);", "")),
 
   /** The TTLs are static, so that replicas still agree after one has loaded a snapshot. */
