@@ -92,6 +92,19 @@ class CoordinationOptionsTest {
   }
 
   @Test
+  void aBlankOrUnknownSettingDoesNotMeanDevelopmentMode() throws IOException {
+    assertThat(load(Map.of("VERTX_RAFT_MEMBERS", ""), Map.of())).isPresent();
+    assertThat(load(Map.of("VERTX_RAFT_CLUSTER_CONFIG", " "), Map.of())).isPresent();
+    assertThat(load(Map.of(), Map.of("vertx.raft.settings", "prod.json"))).isPresent();
+    assertThatThrownBy(
+            () ->
+                load(
+                    Map.of("VERTX_RAFT_CLUSTER_CONFIG", "missing.json"),
+                    Map.of("vertx.raft.cluster.config", "")))
+        .hasMessageContaining("'missing.json'");
+  }
+
+  @Test
   void aNamedFileIsReadFromTheFileSystemOrTheClassPath() throws IOException {
     Path file =
         Files.writeString(classPath.resolve("prod.properties"), "node-name=a\nraft.group-id=g");

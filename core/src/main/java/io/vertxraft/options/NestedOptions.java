@@ -93,13 +93,17 @@ final class NestedOptions {
   void readSettings(String kind, String prefix, Map<String, String> settings, String skipped) {
     for (Map.Entry<String, String> setting : new TreeMap<>(settings).entrySet()) {
       String key = setting.getKey();
-      if (!key.regionMatches(true, 0, prefix, 0, prefix.length())
-          || key.equals(skipped)
-          || setting.getValue().isBlank()) {
+      if (!key.regionMatches(true, 0, prefix, 0, prefix.length()) || key.equals(skipped)) {
         continue;
       }
       String name = key.substring(prefix.length());
       String path = paths.get(OptionNames.plain(name));
+      if (setting.getValue().isBlank()) {
+        if (path != null) {
+          markConfigured();
+        }
+        continue;
+      }
       String meant = path == null ? OptionNames.nearest(name, paths.values()) : null;
       if (meant != null) {
         throw new IllegalArgumentException(
@@ -130,6 +134,13 @@ final class NestedOptions {
   private void merge(JsonObject json) {
     JsonObject read = reader.read(json);
     result = result == null ? read : result.mergeIn(read, true);
+  }
+
+  /** Records a setting that gives no value, such as a variable that a template has left blank. */
+  void markConfigured() {
+    if (result == null) {
+      result = new JsonObject();
+    }
   }
 
   /** Returns the options, or null if no source has any. */

@@ -103,11 +103,15 @@ public final class OutsideOptions {
     NestedOptions options = new NestedOptions(type);
     String prefix = variable("", name.replace('.', '-')) + "_";
     String fileVariable = variable("", fileProperty.replace('.', '-'));
-    String file = properties.getOrDefault(fileProperty, environment.get(fileVariable));
+    String byProperty = properties.getOrDefault(fileProperty, "");
+    String file = byProperty.isBlank() ? environment.get(fileVariable) : byProperty;
     boolean isNamed = file != null && !file.isBlank();
     options.readFile(isNamed ? file.strip() : resource, isNamed ? fileProperty : null, loader);
     options.readSettings("environment variable", prefix, environment, fileVariable);
     options.readSettings("system property", name + ".", properties, fileProperty);
+    if (file != null || properties.keySet().stream().anyMatch(key -> key.startsWith(name + "."))) {
+      options.markConfigured();
+    }
     return options.result();
   }
 
