@@ -76,7 +76,8 @@ public interface Coordination {
    *
    * @param timeoutMs the longest wait; 0 to get the lock only if it is free
    * @return the lock, which the caller must {@linkplain CoordinationLock#release() release}. Fails
-   *     with {@code LOCK_TIMEOUT}, at most one second after the timeout
+   *     with {@code LOCK_TIMEOUT}, at most one second after the timeout. The request is withdrawn
+   *     if the calling verticle is undeployed before it gets the lock
    */
   Future<CoordinationLock> lock(String name, long timeoutMs);
 
@@ -85,7 +86,9 @@ public interface Coordination {
 
   /**
    * Acquires a lock, runs an action, and releases the lock when the action's future completes or
-   * the action throws. The action is not interrupted if the lock is lost.
+   * the action throws. The action is not interrupted if the lock is lost. If the calling verticle
+   * is undeployed, the action has {@link CoordinationOptions#getStopTimeoutMs()} to complete before
+   * the lock is released.
    *
    * @return the outcome of the action
    */

@@ -8,8 +8,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
+import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.ThreadingModel;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -124,6 +126,84 @@ class CoordinationTest {
     assertThat(failure(a.withLock("l", 60_000, lock -> null))).hasMessageContaining("null");
     assertThat(result(b.<String>withLock("l", 60_000, lock -> Future.succeededFuture(lock.name()))))
         .isEqualTo("l");
+  }
+
+  @Test
+  void theLockRequestOfAnUndeployedVerticleIsWithdrawn() {
+    for (ThreadingModel model : List.of(ThreadingModel.EVENT_LOOP, ThreadingModel.WORKER)) {
+      CoordinationLock held = result(b.lock(model.name(), 30_000));
+      Deployable waiting =
+          context -> {
+            a.lock(model.name(), 600_000).onSuccess(lock -> events.add("granted"));
+            return a.counter("fence").incrementAndGet();
+          };
+      String id =
+          result(vertx.deployVerticle(waiting, new DeploymentOptions().setThreadingModel(model)));
+
+      result(vertx.undeploy(id));
+      result(held.release());
+
+      result(b.lock(model.name(), 30_000));
+      assertThat(events).isEmpty();
+    }
+  }
+
+  @Test
+  void withLockReleasesIfItsVerticleIsUndeployedAndTheActionNeverCompletes() {
+    CoordinationOptions options =
+        new CoordinationOptions()
+            .setClusterName(cluster)
+            .setSessionTimeoutMs(600_000)
+            .setStopTimeoutMs(20);
+    Coordination c = CoordinationImpl.owning(vertx, CoordinationHost.development(options, false));
+    Promise<CoordinationLock> held = Promise.promise();
+    Deployable holder =
+        context -> {
+          c.withLock(
+              "l",
+              60_000,
+              lock -> {
+                held.complete(lock);
+                return Promise.<Void>promise().future();
+              });
+          return held.future();
+        };
+
+    result(vertx.undeploy(result(vertx.deployVerticle(holder))));
+
+    result(b.lock("l", 30_000));
+    assertThat(held.future().result().isValid()).isFalse();
+  }
+
+  @Test
+  void aSingletonStopsAlthoughItsChildFailsToStop() {
+    Deployable child =
+        new VerticleBase() {
+          @Override
+          public Future<?> stop() {
+            return Future.failedFuture("stuck");
+          }
+        };
+    Deployable parent =
+        new VerticleBase() {
+          @Override
+          public Future<?> start() {
+            return vertx.deployVerticle(child);
+          }
+
+          @Override
+          public Future<?> stop() {
+            return Future.succeededFuture(events.add("stop a"));
+          }
+        };
+    Singleton first = result(a.singleton("mailer", () -> parent));
+    until(first::isActive);
+    Singleton second = result(b.singleton("mailer", () -> new Mailer("b")));
+
+    result(first.close());
+
+    until(second::isActive);
+    assertThat(events).containsExactly("stop a", "start b true");
   }
 
   @Test

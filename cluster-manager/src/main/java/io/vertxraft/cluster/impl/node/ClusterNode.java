@@ -30,8 +30,8 @@ import io.vertxraft.coordination.impl.api.CoordinationImpl;
 import io.vertxraft.coordination.impl.client.CoordinationClient;
 import io.vertxraft.coordination.impl.client.Grant;
 import io.vertxraft.coordination.impl.codec.Bytes;
-import io.vertxraft.coordination.impl.codec.LockKind;
 import io.vertxraft.coordination.impl.host.CoordinationHost;
+import io.vertxraft.coordination.impl.host.LockCall;
 import io.vertxraft.impl.context.Contexts;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.spi.RaftScheduler;
@@ -281,8 +281,7 @@ public final class ClusterNode {
   }
 
   public void lock(String name, long timeoutMs, Completable<Lock> promise) {
-    calls
-        .call(name.length(), client -> client.lock(LockKind.LOCK, name, timeoutMs, 0).result())
+    LockCall.acquire(host, vertx, name, timeoutMs, 0)
         .<Lock>map(grant -> () -> release(grant))
         .onComplete(promise);
   }

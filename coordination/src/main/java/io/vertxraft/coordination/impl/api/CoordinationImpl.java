@@ -1,6 +1,5 @@
 package io.vertxraft.coordination.impl.api;
 
-import static io.vertxraft.impl.text.Text.format;
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
@@ -24,13 +23,13 @@ import io.vertxraft.coordination.LockOptions;
 import io.vertxraft.coordination.ScheduledJob;
 import io.vertxraft.coordination.Singleton;
 import io.vertxraft.coordination.impl.client.CoordinationClient;
-import io.vertxraft.coordination.impl.codec.LockKind;
 import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Page;
 import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.codec.Reply;
 import io.vertxraft.coordination.impl.host.Callers;
 import io.vertxraft.coordination.impl.host.CoordinationHost;
+import io.vertxraft.coordination.impl.host.LockCall;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.context.CloseHook;
 import io.vertxraft.impl.context.Contexts;
@@ -204,19 +203,8 @@ public final class CoordinationImpl implements Coordination {
 
   private Future<LockImpl> acquire(String name, long timeoutMs, long lockDelayMs) {
     requireNonNull(name, "name");
-    return host.call(
-        vertx,
-        name.length(),
-        client -> {
-          if (timeoutMs < 0) {
-            throw new CoordinationException(
-                Reason.INVALID, format("timeoutMs is %d; expected 0 or more", timeoutMs));
-          }
-          return client
-              .lock(LockKind.LOCK, name, timeoutMs, lockDelayMs)
-              .result()
-              .map(grant -> new LockImpl(this, name, grant));
-        });
+    return LockCall.acquire(host, vertx, name, timeoutMs, lockDelayMs)
+        .map(grant -> new LockImpl(this, name, grant));
   }
 
   @Override
@@ -231,9 +219,21 @@ public final class CoordinationImpl implements Coordination {
     requireNonNull(action, "action");
     return acquire(name, options.getTimeoutMs(), options.getLockDelayMs())
         .compose(
-            lock ->
-                Callers.guarded(() -> action.apply(lock))
-                    .eventually(() -> lock.release(RELEASE_WAIT_MS).otherwiseEmpty()));
+            lock -> {
+              Promise<Void> unwatched = Promise.promise();
+              CloseHook.addToCallingVerticle(
+                  () -> {
+                    lock.releaseAfterStopTimeout();
+                    unwatched.tryComplete();
+                  },
+                  unwatched.future());
+              return Callers.guarded(() -> action.apply(lock))
+                  .eventually(
+                      () -> {
+                        unwatched.tryComplete();
+                        return lock.release(RELEASE_WAIT_MS).otherwiseEmpty();
+                      });
+            });
   }
 
   @Override

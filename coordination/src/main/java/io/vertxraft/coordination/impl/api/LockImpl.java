@@ -4,14 +4,18 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertxraft.coordination.Coordination;
 import io.vertxraft.coordination.CoordinationException;
 import io.vertxraft.coordination.CoordinationException.Reason;
 import io.vertxraft.coordination.CoordinationLock;
 import io.vertxraft.coordination.impl.client.Grant;
+import io.vertxraft.logging.Logs;
 import io.vertxraft.spi.RaftScheduler;
 
 /** A grant as the application sees it. */
 final class LockImpl implements CoordinationLock {
+  private static final System.Logger LOG = Logs.of(Coordination.class);
+
   private final CoordinationImpl owner;
   private final String name;
   private final Grant grant;
@@ -66,6 +70,26 @@ final class LockImpl implements CoordinationLock {
               });
           return bounded.future();
         });
+  }
+
+  /** Bounds the action of an undeployed verticle, whose timers and handlers may never run again. */
+  void releaseAfterStopTimeout() {
+    long timeoutMs = owner.host().client().settings().stopTimeoutMs();
+    owner
+        .host()
+        .run(client -> Future.succeededFuture(client.after(timeoutMs, this::releaseOverdue)));
+  }
+
+  private void releaseOverdue() {
+    if (!grant.hasEnded()) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          format(
+              "releasing %s: its verticle is undeployed, and the action has not completed within"
+                  + " stopTimeoutMs",
+              this));
+      grant.release();
+    }
   }
 
   private CoordinationException unanswered(long timeoutMs) {

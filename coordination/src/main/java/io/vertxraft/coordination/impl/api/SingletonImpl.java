@@ -90,7 +90,12 @@ public final class SingletonImpl extends Leadership implements Singleton {
       // If somebody else is undeploying it already, the call fails before the verticle has stopped.
       return stopped.future().isComplete()
           ? stopped.future()
-          : vertx.undeploy(id).eventually(stopped::future);
+          : vertx.undeploy(id).recover(this::undeployAgain).eventually(stopped::future);
+    }
+
+    /** Vert.x leaves a verticle running if a child fails to stop, but then forgets that child. */
+    private Future<Void> undeployAgain(Throwable cause) {
+      return vertx.undeploy(id).transform(done -> Future.failedFuture(cause));
     }
   }
 
