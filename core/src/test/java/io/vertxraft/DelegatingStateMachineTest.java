@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.Future;
+import java.lang.reflect.Array;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
@@ -39,7 +40,9 @@ class DelegatingStateMachineTest {
                           long.class,
                           8L,
                           CommandValidator.class,
-                          CommandValidator.NONE)
+                          CommandValidator.NONE,
+                          Changes.class,
+                          Changes.NONE)
                       .getOrDefault(method.getReturnType(), Future.succeededFuture());
                 });
     StateMachine wrapper = new Wrapper(inside);
@@ -48,7 +51,12 @@ class DelegatingStateMachineTest {
             .filter(method -> !Modifier.isStatic(method.getModifiers()))
             .toList();
     for (Method method : methods) {
-      method.invoke(wrapper, new Object[method.getParameterCount()]);
+      // A new array holds the default value of its element type.
+      method.invoke(
+          wrapper,
+          Arrays.stream(method.getParameterTypes())
+              .map(type -> Array.get(Array.newInstance(type, 1), 0))
+              .toArray());
     }
     assertThat(reached).containsExactlyElementsOf(methods.stream().map(Method::getName).toList());
     assertThat(wrapper.wantsSessionEnds()).isTrue();
