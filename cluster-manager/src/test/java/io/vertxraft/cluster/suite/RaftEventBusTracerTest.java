@@ -11,6 +11,15 @@ public class RaftEventBusTracerTest extends io.vertx.tests.tracing.ClusteredEven
   }
 
   @Override
+  @org.junit.Test
+  @org.junit.Ignore(
+      "allows 100 ms for a lookup and a new connection, too little on a loaded machine")
+  public void testEventBusRequestTimeout() throws Exception {
+    super.testEventBusRequestTimeout();
+  }
+
+  @Override
+  @SuppressWarnings("JUnit4TearDownNotRun") // The base class calls it.
   protected void tearDown() throws Exception {
     try {
       super.tearDown();

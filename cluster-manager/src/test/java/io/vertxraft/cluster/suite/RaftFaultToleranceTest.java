@@ -9,6 +9,11 @@ import java.util.stream.Collectors;
 public class RaftFaultToleranceTest extends io.vertx.tests.eventbus.FaultToleranceTest {
   private final CoordinationOptions cluster = SharedVoters.newCluster();
 
+  public RaftFaultToleranceTest() {
+    // Three JVMs must start within this time.
+    timeoutMs = 180_000;
+  }
+
   @Override
   protected ClusterManager getClusterManager() {
     return new RaftClusterManager(cluster);
