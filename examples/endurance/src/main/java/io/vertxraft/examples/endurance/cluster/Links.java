@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,7 +36,11 @@ final class Links implements AutoCloseable {
     INCOMING
   }
 
-  private record Cut(long pid, List<Integer> ports, Direction direction) {}
+  /** A connection by its two ports. */
+  private record Ends(int local, int remote) {}
+
+  /** A cut, with the connections that its process had at the time {@code at}. */
+  private record Cut(long pid, List<Integer> ports, Direction direction, long at, Set<Ends> open) {}
 
   private interface Task {
     void run() throws IOException, InterruptedException;
@@ -66,7 +69,7 @@ final class Links implements AutoCloseable {
 
   /** Cuts the connections that a process has opened or opens, and those to its ports. */
   void cut(long pid, List<Integer> ports, Direction direction) {
-    cut = new Cut(pid, List.copyOf(ports), direction);
+    cut = new Cut(pid, List.copyOf(ports), direction, System.nanoTime(), connectionsOf(pid));
   }
 
   synchronized void heal() {
@@ -107,6 +110,7 @@ final class Links implements AutoCloseable {
     private final Socket caller;
     private final Socket callee = new Socket();
     private final int port;
+    private final long acceptedAt = System.nanoTime();
     private final Map<Long, Boolean> isOpenedBy = new ConcurrentHashMap<>();
 
     Connection(Socket caller, int port) {
@@ -149,7 +153,7 @@ final class Links implements AutoCloseable {
         return;
       }
       boolean isCallee = current.ports().contains(port);
-      boolean isCaller = isOpenedBy.computeIfAbsent(current.pid(), this::findCaller);
+      boolean isCaller = isOpenedBy.computeIfAbsent(current.pid(), pid -> isCaller(current));
       Direction direction = isCallee == toCallee ? Direction.INCOMING : Direction.OUTGOING;
       if (isCallee != isCaller
           && (current.direction() == Direction.BOTH || current.direction() == direction)) {
@@ -157,28 +161,36 @@ final class Links implements AutoCloseable {
       }
     }
 
-    /** Returns whether the caller's socket belongs to a process. */
-    private boolean findCaller(long pid) {
-      String local = String.format(Locale.ROOT, ":%04X", caller.getPort());
-      String remote = String.format(Locale.ROOT, ":%04X", port);
-      try {
-        Set<String> sockets = socketsOf(pid);
-        for (String table : List.of("tcp6", "tcp")) {
-          Path file = Path.of("/proc/net", table);
-          for (String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
-            // The columns are: slot, local address, remote address, six others, inode.
-            String[] columns = line.strip().split(" +", -1);
-            if (columns[1].endsWith(local) && columns[2].endsWith(remote)) {
-              // A closed socket has no owner. It is the last word of a caller that gave up.
-              return columns[9].equals("0") || sockets.contains("socket:[" + columns[9] + "]");
-            }
+    private boolean isCaller(Cut current) {
+      // Reading /proc for every established connection would stall the other processes' links.
+      Set<Ends> open = acceptedAt < current.at() ? current.open() : connectionsOf(current.pid());
+      return open.contains(new Ends(caller.getPort(), port));
+    }
+  }
+
+  private static Set<Ends> connectionsOf(long pid) {
+    try {
+      Set<String> sockets = socketsOf(pid);
+      Set<Ends> connections = new HashSet<>();
+      for (String table : List.of("tcp6", "tcp")) {
+        Path file = Path.of("/proc/net", table);
+        for (String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
+          // The columns are: slot, local address, remote address, six others, inode.
+          String[] columns = line.strip().split(" +", -1);
+          // A closed socket has no owner. It is the last word of a caller that gave up.
+          if (columns[9].equals("0") || sockets.contains("socket:[" + columns[9] + "]")) {
+            connections.add(new Ends(portOf(columns[1]), portOf(columns[2])));
           }
         }
-        return false;
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
       }
+      return connections;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
+  }
+
+  private static int portOf(String address) {
+    return Integer.parseInt(address.substring(address.indexOf(':') + 1), 16);
   }
 
   private static Set<String> socketsOf(long pid) throws IOException {

@@ -65,8 +65,8 @@ final class PeerScenarios extends Scenarios {
 
   private void cut(Links.Direction direction) throws IOException, InterruptedException {
     Event lock = giveLockTo(HOLDER);
-    long cut = now();
     cluster.cut(HOLDER, direction);
+    long cut = now();
     sleep(settings.fault());
     long healed = now();
     cluster.heal();

@@ -228,8 +228,8 @@ final class RaftScenarios extends Scenarios {
 
   private void cut(Links.Direction direction) throws IOException, InterruptedException {
     Holder holder = prepareHolder();
-    long cut = now();
     cluster.cut(holder.node(), direction);
+    long cut = now();
     sleep(settings.fault());
     long healed = now();
     cluster.heal();
