@@ -1,5 +1,6 @@
 package io.vertxraft.examples.benchmark;
 
+import io.vertxraft.examples.benchmark.cluster.ClusterCommand;
 import io.vertxraft.examples.harness.WorkDirectory;
 import picocli.CommandLine;
 
@@ -25,6 +26,7 @@ public final class BenchMain {
         .addSubcommand("app", new PartCommand.App())
         .addSubcommand("kv", new ServerCommand.LargeState())
         .addSubcommand("members", new ServerCommand.Members())
+        .addSubcommand("cluster", new ClusterCommand())
         .addSubcommand("jmh", new MicroCommand())
         .setCaseInsensitiveEnumValuesAllowed(true);
   }

@@ -13,9 +13,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** The node processes of one manager, on loopback. Not thread-safe. */
-public final class NodeCluster implements AutoCloseable {
+final class NodeCluster implements AutoCloseable {
   /** The number of members that form the cluster. */
-  public static final int SIZE = 3;
+  static final int SIZE = 3;
 
   private static final String HOST = "127.0.0.1";
   private static final long FORM_SECONDS = 120;
@@ -28,14 +28,14 @@ public final class NodeCluster implements AutoCloseable {
   private final List<NodeProcess> nodes = new ArrayList<>();
 
   /** Chooses ports and starts nothing. */
-  public NodeCluster(Manager manager, Path directory, List<String> jvmOptions) {
+  NodeCluster(Manager manager, Path directory, List<String> jvmOptions) {
     this.manager = manager;
     this.directory = directory;
     this.jvmOptions = List.copyOf(jvmOptions);
   }
 
   /** Returns a free port whose failure detector's port is free too. */
-  public static int freePort() {
+  private static int freePort() {
     while (true) {
       int port = FreePorts.next();
       if (isFree(port + NodeSetup.DETECTOR_PORT_OFFSET)) {
@@ -53,7 +53,7 @@ public final class NodeCluster implements AutoCloseable {
   }
 
   /** Launches the three members at once, and waits until each sees all. */
-  public void start() throws IOException, InterruptedException {
+  void start() throws IOException, InterruptedException {
     for (int i = 0; i < SIZE; i++) {
       launch(NodeSetup.memberName(i), ports.get(i));
     }
@@ -61,7 +61,7 @@ public final class NodeCluster implements AutoCloseable {
   }
 
   /** Adds a node that has no voter, and waits until each node sees all. */
-  public NodeProcess add(String name) throws IOException, InterruptedException {
+  NodeProcess add(String name) throws IOException, InterruptedException {
     NodeProcess node = launch(name, freePort());
     awaitAll();
     return node;
@@ -89,12 +89,12 @@ public final class NodeCluster implements AutoCloseable {
   }
 
   /** Returns the cluster's manager. */
-  public Manager manager() {
+  Manager manager() {
     return manager;
   }
 
   /** Returns the nodes in the order of their launch. */
-  public List<NodeProcess> nodes() {
+  List<NodeProcess> nodes() {
     return List.copyOf(nodes);
   }
 

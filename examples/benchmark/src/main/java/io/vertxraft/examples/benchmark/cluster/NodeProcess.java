@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Controls the process of a {@link NodeMain}. Thread-safe. */
-public final class NodeProcess implements AutoCloseable {
+final class NodeProcess implements AutoCloseable {
   private static final String MAIN = NodeSetup.class.getPackageName() + ".NodeMain";
   private static final long REPLY_SECONDS = 120;
 
@@ -34,24 +34,16 @@ public final class NodeProcess implements AutoCloseable {
   private volatile boolean ended;
 
   /** Starts a node without waiting for it. Commands wait until it has joined. */
-  public NodeProcess(NodeSetup setup, List<String> jvmOptions) throws IOException {
-    this(setup, Launcher.of(command(setup, jvmOptions)));
-  }
-
-  /** Starts a node with a launcher that wraps its {@link #command}. */
-  public NodeProcess(NodeSetup setup, Launcher launcher) throws IOException {
+  NodeProcess(NodeSetup setup, List<String> jvmOptions) throws IOException {
     this.setup = setup;
     log = Files.createDirectories(setup.directory()).resolve("node.log");
-    process = launcher.startPiped(log);
+    List<String> command =
+        JavaCommand.of(setup.manager().libraries(), jvmOptions, MAIN, setup.arguments());
+    process = Launcher.of(command).startPiped(log);
     input = new PrintStream(process.stdin(), true, UTF_8);
     Thread reader = new Thread(this::read, "replies of " + setup.name());
     reader.setDaemon(true);
     reader.start();
-  }
-
-  /** Returns the command line of a node. */
-  public static List<String> command(NodeSetup setup, List<String> jvmOptions) {
-    return JavaCommand.of(setup.manager().libraries(), jvmOptions, MAIN, setup.arguments());
   }
 
   private void read() {
@@ -86,7 +78,7 @@ public final class NodeProcess implements AutoCloseable {
   }
 
   /** Sends a command and its arguments, which must not contain spaces. */
-  public CompletableFuture<String> ask(Object... words) {
+  CompletableFuture<String> ask(Object... words) {
     String id = Long.toString(ids.incrementAndGet());
     CompletableFuture<String> reply = new CompletableFuture<>();
     pending.put(id, reply);
@@ -102,22 +94,22 @@ public final class NodeProcess implements AutoCloseable {
   }
 
   /** Sends a command and waits for its reply. */
-  public String call(Object... words) {
+  String call(Object... words) {
     return await(ask(words));
   }
 
   /** Waits up to two minutes for a reply, and throws a {@code CompletionException} on failure. */
-  public static String await(CompletableFuture<String> reply) {
+  static String await(CompletableFuture<String> reply) {
     return reply.orTimeout(REPLY_SECONDS, TimeUnit.SECONDS).join();
   }
 
   /** Returns how the node was started. */
-  public NodeSetup setup() {
+  NodeSetup setup() {
     return setup;
   }
 
-  /** Returns the process, for signals and its log. */
-  public ManagedProcess process() {
+  /** Returns the process. */
+  ManagedProcess process() {
     return process;
   }
 

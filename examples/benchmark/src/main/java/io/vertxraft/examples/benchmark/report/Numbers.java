@@ -5,15 +5,16 @@ import java.util.Locale;
 import java.util.stream.DoubleStream;
 
 /** Numbers as people read them. */
-final class Numbers {
+public final class Numbers {
   private Numbers() {}
 
-  static String grouped(double value) {
+  /** A whole number with separators: {@code 10,000}. */
+  public static String grouped(double value) {
     return String.format(Locale.ROOT, "%,.0f", value);
   }
 
   /** Three significant digits or so: {@code 0.71}, {@code 12.4}, {@code 1,240}. */
-  static String brief(double value) {
+  public static String brief(double value) {
     if (Double.isNaN(value)) {
       return "-";
     }
@@ -22,7 +23,7 @@ final class Numbers {
   }
 
   /** NaN if there are none. */
-  static double median(DoubleStream values) {
+  public static double median(DoubleStream values) {
     double[] sorted = values.sorted().toArray();
     if (sorted.length == 0) {
       return Double.NaN;

@@ -2,65 +2,70 @@ package io.vertxraft.examples.benchmark.cluster.node;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.eventbus.DeliveryOptions;
-import io.vertx.core.eventbus.Message;
-import io.vertx.core.shareddata.Lock;
 import io.vertx.core.spi.cluster.ClusterManager;
-import java.util.HashMap;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryMXBean;
 import java.util.List;
-import java.util.Map;
+import java.util.function.IntUnaryOperator;
 
-/** The commands of a node. They use only the Vert.x API, and run on one event loop. */
+/** The commands of a node, whose arguments are counts and milliseconds. Confined to one context. */
 final class NodeCommands {
   private final Vertx vertx;
   private final ClusterManager manager;
   private final NodeSetup setup;
-  private final Map<String, Lock> held = new HashMap<>();
+  private final BusLoads bus;
+  private LockLoads locks;
 
   NodeCommands(Vertx vertx, ClusterManager manager, NodeSetup setup) {
-    this.vertx = vertx;
     this.manager = manager;
+    this.vertx = vertx;
     this.setup = setup;
+    this.bus = new BusLoads(vertx.eventBus(), setup.name());
   }
 
-  Future<?> run(String command, List<String> arguments) {
-    return switch (command) {
-      case "id" -> Future.succeededFuture(manager.getNodeId());
+  Future<?> run(List<String> words) {
+    IntUnaryOperator number = index -> Integer.parseInt(words.get(index));
+    return switch (words.get(0)) {
       case "nodes" -> Future.succeededFuture(manager.getNodes().size());
-      case "lock" -> lock(arguments.get(0), Long.parseLong(arguments.get(1)));
-      case "unlock" -> unlock(arguments.get(0));
-      case "consume" -> consume(arguments.get(0));
-      case "request" -> request(arguments.get(0), Long.parseLong(arguments.get(1)));
-      default -> Future.failedFuture("unknown command " + command);
+      case "cycle" -> locks().cycle(number.applyAsInt(1), number.applyAsInt(2));
+      case "contend" -> locks().contend(number.applyAsInt(1), number.applyAsInt(2));
+      case "hold" -> locks().hold();
+      case "queue" -> locks().queue(number.applyAsInt(1));
+      case "release" -> locks().release();
+      case "register-each" -> bus.registerEach(number.applyAsInt(1));
+      case "register-all" -> bus.registerAll(number.applyAsInt(1));
+      case "unregister-all" -> bus.unregisterAll();
+      case "echo" -> bus.echo(words.get(1));
+      case "request" -> bus.request(words.get(1), number.applyAsInt(2));
+      case "log-index" -> RaftManagers.logIndex(vertx);
+      case "heap" -> vertx.executeBlocking(NodeCommands::heapAfterGc);
+      case "join-idle" ->
+          vertx
+              .executeBlocking(() -> RaftManagers.join(setup, number.applyAsInt(1)))
+              .compose(all -> all);
+      default -> Future.failedFuture("unknown command " + words.get(0));
     };
   }
 
-  private Future<Void> lock(String name, long timeoutMs) {
-    return vertx
-        .sharedData()
-        .getLockWithTimeout(name, timeoutMs)
-        .onSuccess(lock -> held.put(name, lock))
-        .mapEmpty();
-  }
-
-  private Future<Void> unlock(String name) {
-    Lock lock = held.remove(name);
-    if (lock == null) {
-      return Future.failedFuture("this node does not hold " + name);
+  private LockLoads locks() {
+    if (locks == null) {
+      try {
+        Holders holders = new Holders(setup.directory().resolveSibling("holders"));
+        locks = new LockLoads(vertx, setup.name(), holders);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
     }
-    lock.release();
-    return Future.succeededFuture();
+    return locks;
   }
 
-  /** Registers a consumer that replies with the node's name. */
-  private Future<Void> consume(String address) {
-    return vertx.eventBus().consumer(address, message -> message.reply(setup.name())).completion();
-  }
-
-  private Future<Object> request(String address, long timeoutMs) {
-    return vertx
-        .eventBus()
-        .request(address, "", new DeliveryOptions().setSendTimeout(timeoutMs))
-        .map(Message::body);
+  private static long heapAfterGc() {
+    MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
+    // The second collection frees what the cleaners of the first have released.
+    memory.gc();
+    memory.gc();
+    return memory.getHeapMemoryUsage().getUsed();
   }
 }

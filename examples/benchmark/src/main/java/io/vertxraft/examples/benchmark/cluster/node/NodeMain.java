@@ -59,7 +59,7 @@ public final class NodeMain {
       context.runOnContext(
           ignored ->
               Future.succeededFuture()
-                  .compose(nothing -> commands.run(words.get(1), words.subList(2, words.size())))
+                  .compose(nothing -> commands.run(words.subList(1, words.size())))
                   .onComplete(
                       result -> reply(words.get(0), OK, result == null ? "" : result),
                       cause -> reply(words.get(0), "failed", cause)));
