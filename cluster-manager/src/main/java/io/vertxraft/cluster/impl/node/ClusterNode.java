@@ -288,7 +288,7 @@ public final class ClusterNode {
 
   private void release(Grant grant) {
     if (calls.refusal() == null) {
-      host.run(client -> grant.release());
+      host.runWithNextCall(client -> grant.release());
     }
   }
 

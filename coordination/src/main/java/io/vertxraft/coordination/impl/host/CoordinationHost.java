@@ -50,6 +50,7 @@ public final class CoordinationHost {
   private final Vertx vertx;
   private final Context context;
   private final RaftScheduler scheduler;
+  private final TaskOrder tasks;
   private final CoordinationClient client;
   private final AtomicInteger calls = new AtomicInteger();
   private final AtomicLong callBytes = new AtomicLong();
@@ -74,6 +75,7 @@ public final class CoordinationHost {
     this.vertx = PrivateVertx.acquire();
     this.context = Contexts.newEventLoop(vertx);
     this.scheduler = new VertxScheduler(vertx, context);
+    this.tasks = new TaskOrder(scheduler);
     this.client =
         new CoordinationClient(
             scheduler,
@@ -218,8 +220,16 @@ public final class CoordinationHost {
   /** Runs an action on the client's context, whatever the load: for releases and closing. */
   public <T> Future<T> run(Function<CoordinationClient, Future<T>> action) {
     Promise<T> done = Promise.promise();
-    scheduler.execute(() -> guarded(action).onComplete(done));
+    tasks.execute(() -> guarded(action).onComplete(done));
     return done.future();
+  }
+
+  /**
+   * Runs an action whose result nobody waits for. On an event loop, it shares a log entry with a
+   * call that follows in the same task, such as the next acquisition after a release.
+   */
+  public <T> void runWithNextCall(Function<CoordinationClient, Future<T>> action) {
+    tasks.executeWithNext(() -> guarded(action));
   }
 
   /**
@@ -241,7 +251,7 @@ public final class CoordinationHost {
           new CoordinationException(
               Reason.OVERLOADED, pending + " wait for the group; try again later"));
     } else {
-      scheduler.execute(
+      tasks.execute(
           () ->
               guarded(action)
                   .onComplete(
@@ -268,7 +278,7 @@ public final class CoordinationHost {
 
   /** Closes the client, then the voter, then the threads. Never fails. Idempotent. */
   public Future<Void> close() {
-    scheduler.execute(
+    tasks.execute(
         () -> {
           if (!closing) {
             closing = true;
