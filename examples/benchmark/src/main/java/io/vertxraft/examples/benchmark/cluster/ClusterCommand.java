@@ -72,6 +72,12 @@ public final class ClusterCommand implements Callable<Integer> {
   private int consumers;
 
   @Option(
+      names = "--register-seconds",
+      defaultValue = "120",
+      description = "Time limit for registering them (${DEFAULT-VALUE}).")
+  private int registerSeconds;
+
+  @Option(
       names = "--idle-nodes",
       defaultValue = "100",
       description = "Nodes that join for the measure 'idle' (${DEFAULT-VALUE}).")
@@ -116,6 +122,7 @@ public final class ClusterCommand implements Callable<Integer> {
         within("--millis", loadMs, 10, 60_000),
         within("--warm-up", warmUpSeconds, 0, 3_600) * 1_000,
         within("--consumers", consumers, 1, 100_000),
+        within("--register-seconds", registerSeconds, 1, 3_600),
         within("--idle-nodes", idleNodes, 1, 1_000),
         jvmOptions,
         Files.createTempDirectory(parent, "raft-bench-"));

@@ -50,7 +50,7 @@ final class FreshClusters {
     if (plan.has(Measure.MEMORY) && isFirst && !isRepeat) {
       NodeProcess node = cluster.add("extra");
       memory(node, "idle");
-      node.call("register-all", plan.consumers());
+      plan.registerAll(node);
       memory(node, Numbers.grouped(plan.consumers()) + " consumers");
     }
   }

@@ -91,16 +91,16 @@ final class WarmClusters implements AutoCloseable {
     }
   }
 
-  /** A cluster that fails a turn is left out of the remaining rounds of that measure. */
+  /** A cluster that fails a turn is killed, because its backlog would slow the others down. */
   private void rounds(Measure measure, Turn turn) throws InterruptedException {
-    List<NodeCluster> remaining = new ArrayList<>(plan.has(measure) ? clusters : List.of());
-    for (int round = 0; round < plan.rounds(); round++) {
-      for (NodeCluster cluster : List.copyOf(remaining)) {
+    for (int round = 0; plan.has(measure) && round < plan.rounds(); round++) {
+      for (NodeCluster cluster : List.copyOf(clusters)) {
         try {
           turn.take(cluster, round % SIZE);
         } catch (RuntimeException e) {
           results.fail(measure.toString(), cluster.manager(), e);
-          remaining.remove(cluster);
+          clusters.remove(cluster);
+          cluster.close();
         }
       }
     }
@@ -122,7 +122,7 @@ final class WarmClusters implements AutoCloseable {
   }
 
   private void registerAll(NodeCluster cluster, int from) {
-    long nanos = numbers(node(cluster, from).call("register-all", plan.consumers()))[0];
+    long nanos = plan.registerAll(node(cluster, from));
     String title = Numbers.grouped(plan.consumers()) + " registrations at once, ms";
     results.add(title, LOWER, cluster.manager(), nanos / 1e6);
     node(cluster, from).call("unregister-all");
