@@ -1,7 +1,9 @@
 package io.vertxraft.cluster.suite;
 
+import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertxraft.cluster.RaftClusterManager;
+import io.vertxraft.cluster.Waiting;
 import io.vertxraft.coordination.CoordinationOptions;
 
 public class RaftNodeInfoTest extends io.vertx.tests.eventbus.NodeInfoTest {
@@ -10,5 +12,13 @@ public class RaftNodeInfoTest extends io.vertx.tests.eventbus.NodeInfoTest {
   @Override
   protected ClusterManager getClusterManager() {
     return new RaftClusterManager(cluster);
+  }
+
+  /** The test assumes that the first node has already heard of the second. */
+  @Override
+  protected void startNodes(int count) {
+    super.startNodes(count);
+    ClusterManager first = ((VertxInternal) vertices[0]).clusterManager();
+    Waiting.until("the first node sees all", () -> first.getNodes().size() == count);
   }
 }
