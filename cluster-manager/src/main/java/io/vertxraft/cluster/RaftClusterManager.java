@@ -198,7 +198,10 @@ public final class RaftClusterManager implements ClusterManager {
     }
   }
 
-  /** Returns a map whose methods block for up to {@code callTimeoutMs}. Vert.x HA uses it. */
+  /**
+   * Returns a map for Vert.x HA, whose methods block for up to {@code callTimeoutMs} and throw once
+   * this node is suspended.
+   */
   @Override
   public <K, V> Map<K, V> getSyncMap(String name) {
     if (node == null) {

@@ -95,6 +95,17 @@ class SharedDataTest extends ClusterTestBase {
   }
 
   @Test
+  void aSyncMapStopsBlockingWhenTheNodeIsSuspended() {
+    TestNode node = node(shortLived(), new VertxOptions());
+    Map<String, String> map = node.manager.getSyncMap("map");
+    node.channel.partition(true);
+
+    assertThatThrownBy(() -> map.get("key")).hasMessageStartingWith("this node is suspended");
+    assertThatThrownBy(() -> map.put("key", "value"))
+        .hasMessageStartingWith("this node is suspended");
+  }
+
+  @Test
   void callsCompleteOnTheCallersContext() {
     TestNode node = node();
     Context caller = node.vertx.getOrCreateContext();

@@ -5,11 +5,13 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxException;
 import io.vertxraft.Consistency;
 import io.vertxraft.coordination.CoordinationException;
 import io.vertxraft.coordination.CoordinationException.Reason;
+import io.vertxraft.coordination.impl.client.ClientListener;
 import io.vertxraft.coordination.impl.client.CoordinationClient;
 import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Page;
@@ -18,7 +20,10 @@ import io.vertxraft.coordination.impl.codec.Reply;
 import io.vertxraft.coordination.impl.host.CoordinationHost;
 import io.vertxraft.impl.context.CallerFutures;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
@@ -27,13 +32,16 @@ import java.util.function.Function;
  * Passes the calls of an application to the group. A read waits for this node's earlier write to
  * the same item, which it could otherwise overtake. Thread-safe.
  */
-public final class GroupCalls {
+public final class GroupCalls implements ClientListener {
   private final Vertx vertx;
   private final CoordinationHost host;
   private volatile CoordinationException refusal;
 
   /** The latest unanswered write to each item. Confined to the client's context. */
   private final Map<Object, Future<Reply>> writes = new HashMap<>();
+
+  /** The outcomes that blocked threads wait for. Confined to the client's context. */
+  private final Set<Promise<?>> blocking = new LinkedHashSet<>();
 
   public GroupCalls(Vertx vertx, CoordinationHost host) {
     this.vertx = vertx;
@@ -99,7 +107,7 @@ public final class GroupCalls {
     }
     long timeoutMs = host.options().getCallTimeoutMs();
     try {
-      return host.run(action)
+      return host.run(client -> untilSuspended(client, action))
           .toCompletionStage()
           .toCompletableFuture()
           .get(timeoutMs, MILLISECONDS);
@@ -117,5 +125,30 @@ public final class GroupCalls {
       throw new CoordinationException(
           Reason.OUTCOME_UNKNOWN, "interrupted while waiting for the group", e);
     }
+  }
+
+  /**
+   * Vert.x HA holds its monitor during a blocking call. If that outlasted the session, HA would
+   * stop its verticles long after other nodes have started them.
+   */
+  private <T> Future<T> untilSuspended(
+      CoordinationClient client, Function<CoordinationClient, Future<T>> action) {
+    if (client.isSuspended()) {
+      return Future.failedFuture(suspension(Reason.UNAVAILABLE));
+    }
+    Promise<T> outcome = Promise.promise();
+    action.apply(client).onComplete(outcome::tryComplete, outcome::tryFail);
+    blocking.add(outcome);
+    return outcome.future().andThen(done -> blocking.remove(outcome));
+  }
+
+  @Override
+  public void suspended() {
+    List.copyOf(blocking).forEach(outcome -> outcome.tryFail(suspension(Reason.OUTCOME_UNKNOWN)));
+  }
+
+  private static CoordinationException suspension(Reason reason) {
+    return new CoordinationException(
+        reason, "this node is suspended: check that it can reach a quorum of the voters");
   }
 }

@@ -110,6 +110,7 @@ public final class ClusterNode {
   }
 
   private Future<Void> connect(CoordinationClient client) {
+    client.addListener(calls);
     client.addListener(own);
     client.addListener(membership);
     client.addListener(addresses);
