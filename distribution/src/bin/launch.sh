@@ -1,5 +1,6 @@
 #!/bin/sh
 # Runs lib/NAME.jar, where NAME is the name of this script. JAVA_HOME selects the JDK; JAVA_OPTS adds JVM options.
+# shellcheck disable=SC3067 # dash, bash, ksh and BusyBox all have test -O.
 set -eu
 unset CDPATH
 

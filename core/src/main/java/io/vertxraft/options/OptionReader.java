@@ -222,7 +222,9 @@ public final class OptionReader {
       for (String key : typed.fieldNames()) {
         Option exact = shape().exact(key);
         Option option = exact != null ? exact : similar(key);
-        if (option == null) {
+        if (option == null && isVertxTlsName(key)) {
+          result.put(key, typed.getValue(key));
+        } else if (option == null) {
           unknown(key);
         } else if (exact == null && typed.getValue(option.name()) != null) {
           warnings.add(format("%s is overridden by %s", key, option.name()));
@@ -253,6 +255,14 @@ public final class OptionReader {
       return option == null && mode == Mode.STRICT && hasUnit
           ? shape().similar(key + "Ms")
           : option;
+    }
+
+    /** The constructors of options with TLS settings translate the names that Vert.x uses. */
+    private boolean isVertxTlsName(String key) {
+      return mode == Mode.STRICT
+          && shape().exact("trustOptions") != null
+          && OptionNames.plain(key)
+              .matches("((pem|pfx)(keycert|trust)|keystore|truststore)options");
     }
 
     private void unknown(String key) {

@@ -329,7 +329,10 @@ public final class Explainer {
 
   private String followerText(FollowerReport follower, String leaderId) {
     String id = follower.nodeId();
-    String lag = Words.count(follower.lagEntries(), "entry", "entries");
+    String lag =
+        follower.isLagKnown()
+            ? Words.count(follower.lagEntries(), "entry", "entries")
+            : "an unknown number of entries";
     return switch (follower.state()) {
       case HEALTHY, CATCHING_UP ->
           !follower.isLagKnown()
