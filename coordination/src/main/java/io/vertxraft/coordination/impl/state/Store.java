@@ -62,6 +62,11 @@ final class Store {
   private final TreeSet<Due> timers =
       new TreeSet<>(Comparator.comparingLong(Due::timeMs).thenComparingLong(Due::revision));
   private TreePMap<Key, Stored> records = TreePMap.empty();
+
+  /** The last lookup. An operation usually reads a record and then replaces or removes it. */
+  private Key foundKey;
+
+  private Stored found;
   private long bytes;
   private long hashes;
 
@@ -103,7 +108,7 @@ final class Store {
 
   /** Returns the item with a key, or null. */
   <T extends Item> T get(Key key, Class<T> type) {
-    Stored stored = records.get(key);
+    Stored stored = find(key);
     return stored == null ? null : type.cast(stored.item);
   }
 
@@ -146,13 +151,14 @@ final class Store {
   }
 
   void put(Key key, Item item) {
-    Stored old = records.get(key);
+    Stored old = find(key);
     if (old != null) {
       unindex(key, old);
     }
     Out encoded = encode(key, item);
     Stored stored = new Stored(item, encoded.hash(), encoded.length() + RECORD_OVERHEAD_BYTES);
     records = records.plus(key, stored);
+    found = stored;
     hashes += stored.hash;
     bytes += stored.bytes;
     if (item.dueMs() != Item.NEVER) {
@@ -172,16 +178,25 @@ final class Store {
 
   /** Removes a record, and returns whether it existed. A node goes after all that it owns. */
   boolean remove(Key key) {
-    Stored old = records.get(key);
+    Stored old = find(key);
     if (old == null) {
       return false;
     }
     unindex(key, old);
     records = records.minus(key);
+    found = null;
     if (old.item instanceof Item.Node) {
       sessions.remove(old.item.sessionId());
     }
     return true;
+  }
+
+  private Stored find(Key key) {
+    if (key != foundKey) {
+      foundKey = key;
+      found = records.get(key);
+    }
+    return found;
   }
 
   private void unindex(Key key, Stored old) {
