@@ -20,6 +20,7 @@ jobs:
           - long size
           - root java-engine cluster browser
           - endurance
+          - runbook fuzz
           - arm64 oldest-vertx
     steps:
       - uses: actions/checkout@v5
