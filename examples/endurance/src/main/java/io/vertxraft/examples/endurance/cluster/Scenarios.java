@@ -129,12 +129,12 @@ abstract class Scenarios {
         .reduce(0, Math::max);
   }
 
-  /** Waits until every request that is under way has been answered or has timed out. */
+  /** Waits until every request that is in flight has been answered or has timed out. */
   static void drainRequests() throws InterruptedException {
     sleep(SETTLE.plusMillis(NodeLoad.REQUEST_TIMEOUT_MS));
   }
 
-  /** Restarts the nodes in turn, and reports the requests that were under way and failed. */
+  /** Restarts the nodes in turn, and reports the requests that were in flight and failed. */
   List<Restart> restartOneByOne() throws IOException, InterruptedException {
     List<Restart> restarts = new ArrayList<>();
     long from = now();
@@ -161,7 +161,7 @@ abstract class Scenarios {
     return restarts;
   }
 
-  /** Returns the failures that were not under way while a node was stopping. */
+  /** Returns the failures that were not in flight while a node was stopping. */
   List<Event> failuresOutside(List<Restart> restarts) {
     Predicate<Event> isFailure =
         e -> e.failed() && (e.type() == Event.Type.RETURN || e.isRequestTo(NodeLoad.ANY_NODE));
