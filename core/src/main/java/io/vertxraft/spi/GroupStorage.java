@@ -40,8 +40,8 @@ public interface GroupStorage {
   Future<Void> requireVoters(Set<String> voters);
 
   /**
-   * Returns the random id assigned to the storage at creation, which distinguishes it from a wiped
-   * storage or another node's.
+   * Returns the random id assigned to the storage or to this replica at creation, which
+   * distinguishes it from a wiped storage, another node's, or a deleted replica of the same group.
    *
    * @return 0 if there is none; the group then assumes that disks are never wiped or restored
    */

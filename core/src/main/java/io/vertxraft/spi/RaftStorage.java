@@ -25,6 +25,22 @@ public interface RaftStorage {
   Future<GroupStorage> open(GroupIdentity identity, Executor context);
 
   /**
+   * Opens the catalogue of replicas, which a host needs to create, list and delete groups. Like
+   * {@link #open}, this assigns the storage to a node and locks it until {@link #close}.
+   *
+   * @param context the serial context on which the catalogue is called and completes its futures
+   * @return the catalogue, completed on {@code context}. By default, fails with an {@link
+   *     UnsupportedOperationException}
+   */
+  default Future<GroupCatalog> catalog(String clusterId, String nodeId, Executor context) {
+    return Future.failedFuture(
+        new UnsupportedOperationException(
+            getClass().getName()
+                + " cannot list or delete groups: implement RaftStorage.catalog, or give the host"
+                + " a LevelDbStorage"));
+  }
+
+  /**
    * Completes all pending writes and releases all resources. Later calls on groups that are still
    * open fail. Idempotent.
    */

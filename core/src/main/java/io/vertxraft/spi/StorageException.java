@@ -59,6 +59,21 @@ public final class StorageException extends VertxException {
             group, new TreeSet<>(known), new TreeSet<>(given)));
   }
 
+  /**
+   * Creates the exception for a group that is opened after its replica was {@linkplain
+   * GroupCatalog#bury buried}.
+   *
+   * @param group the group and its location
+   */
+  public static StorageException buried(String group) {
+    return new StorageException(
+        Kind.WRONG_OWNER,
+        format(
+            "%s was destroyed or moved to another node: create it again through a RaftHost, or use"
+                + " another groupId",
+            group));
+  }
+
   /** Returns the kind of failure. */
   public Kind kind() {
     return kind;

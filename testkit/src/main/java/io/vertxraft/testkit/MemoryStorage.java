@@ -2,6 +2,7 @@ package io.vertxraft.testkit;
 
 import io.vertx.core.Future;
 import io.vertxraft.impl.memory.InMemoryStorage;
+import io.vertxraft.spi.GroupCatalog;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.RaftStorage;
@@ -33,6 +34,11 @@ public final class MemoryStorage implements RaftStorage {
   @Override
   public Future<GroupStorage> open(GroupIdentity identity, Executor context) {
     return storage.open(identity, context);
+  }
+
+  @Override
+  public Future<GroupCatalog> catalog(String clusterId, String nodeId, Executor context) {
+    return storage.catalog(clusterId, nodeId, context);
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.vertx.core.Promise;
 import io.vertxraft.protocol.CorruptEntryException;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.LogEntry;
+import io.vertxraft.spi.GroupCatalog;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.RaftStorage;
@@ -22,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -48,10 +48,8 @@ public final class InMemoryStorage implements RaftStorage {
 
   /** The data that survives {@link #reopen()}. Its monitor guards all state. */
   private static final class Data {
-    final Map<String, MemoryLog> logs = new HashMap<>();
-    final Map<String, MemorySnapshots.Files> snapshotFiles = new HashMap<>();
-    final long incarnation = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
-    GroupIdentity owner;
+    final MemoryGroups stored = new MemoryGroups();
+    String owner;
     InMemoryStorage lockedBy;
   }
 
@@ -63,42 +61,55 @@ public final class InMemoryStorage implements RaftStorage {
   @Override
   public Future<GroupStorage> open(GroupIdentity identity, Executor context) {
     synchronized (data) {
-      StorageException refusal = refusal(identity);
-      if (refusal != null) {
-        return failed(refusal, context);
+      try {
+        lock(identity.clusterId(), identity.nodeId());
+        if (groups.containsKey(identity.groupId())) {
+          throw new StorageException(
+              Kind.LOCKED, format("%s is already open: close it first", identity));
+        }
+        MemoryGroup group =
+            new MemoryGroup(identity, context, data.stored.open(identity.groupId()));
+        groups.put(identity.groupId(), group);
+        return succeeded(group, context);
+      } catch (StorageException e) {
+        return failed(e, context);
       }
-      data.owner = identity;
-      data.lockedBy = this;
-      MemoryLog log = data.logs.computeIfAbsent(identity.groupId(), id -> new MemoryLog());
-      MemorySnapshots.Files files =
-          data.snapshotFiles.computeIfAbsent(identity.groupId(), id -> new MemorySnapshots.Files());
-      MemoryGroup group = new MemoryGroup(identity, context, log, files);
-      groups.put(identity.groupId(), group);
-      return succeeded(group, context);
     }
   }
 
-  private StorageException refusal(GroupIdentity identity) {
-    if (closed) {
-      return closed("the storage");
+  @Override
+  public Future<GroupCatalog> catalog(String clusterId, String nodeId, Executor context) {
+    synchronized (data) {
+      try {
+        lock(
+            GroupIdentity.requireId("clusterId", clusterId),
+            GroupIdentity.requireId("nodeId", nodeId));
+        return succeeded(new Catalog(context), context);
+      } catch (StorageException | IllegalArgumentException e) {
+        return failed(e, context);
+      }
     }
-    GroupIdentity owner = data.owner;
-    if (owner != null
-        && !(owner.clusterId().equals(identity.clusterId())
-            && owner.nodeId().equals(identity.nodeId()))) {
-      return new StorageException(
+  }
+
+  private void lock(String clusterId, String nodeId) {
+    if (closed) {
+      throw closed("the storage");
+    }
+    String owner = format("node '%s' of cluster '%s'", nodeId, clusterId);
+    if (data.owner != null && !data.owner.equals(owner)) {
+      throw new StorageException(
           Kind.WRONG_OWNER,
           format(
               "this in-memory storage belongs to %s and cannot be opened as %s: use another"
                   + " storage",
-              owner, identity));
+              data.owner, owner));
     }
-    if (groups.containsKey(identity.groupId())
-        || (data.lockedBy != null && data.lockedBy != this)) {
-      return new StorageException(
-          Kind.LOCKED, format("%s is already open: close it first", identity));
+    if (data.lockedBy != null && data.lockedBy != this) {
+      throw new StorageException(
+          Kind.LOCKED, format("the storage of %s is already open: close it first", owner));
     }
-    return null;
+    data.owner = owner;
+    data.lockedBy = this;
   }
 
   @Override
@@ -130,24 +141,115 @@ public final class InMemoryStorage implements RaftStorage {
     return promise.future();
   }
 
+  /** An open catalogue. */
+  private final class Catalog implements GroupCatalog {
+    private final Executor context;
+    private final List<Replica> replicas = data.stored.replicas();
+    private final List<Tombstone> tombstones = data.stored.tombstones();
+    private final byte[] hostRecord = data.stored.hostRecord;
+
+    Catalog(Executor context) {
+      this.context = context;
+    }
+
+    @Override
+    public List<Replica> replicas() {
+      return replicas;
+    }
+
+    @Override
+    public List<Tombstone> tombstones() {
+      return tombstones;
+    }
+
+    @Override
+    public byte[] hostRecord() {
+      return hostRecord;
+    }
+
+    @Override
+    public Future<Replica> create(String groupId, byte[] record) {
+      return call(() -> data.stored.create(groupId, record));
+    }
+
+    @Override
+    public Future<Void> update(String groupId, byte[] record) {
+      return change(() -> data.stored.update(groupId, record));
+    }
+
+    @Override
+    public Future<Void> putHostRecord(byte[] record) {
+      return change(() -> data.stored.hostRecord = GroupCatalog.requireRecord(record));
+    }
+
+    @Override
+    public Future<Void> bury(String groupId, byte[] tombstone) {
+      return change(() -> data.stored.bury(groupId, tombstone));
+    }
+
+    @Override
+    public Future<Void> delete(String groupId) {
+      return change(() -> data.stored.delete(requireClosed(groupId)));
+    }
+
+    @Override
+    public Future<Void> discard(String groupId) {
+      return change(() -> data.stored.discard(requireClosed(groupId)));
+    }
+
+    @Override
+    public long stalledNanos() {
+      return 0;
+    }
+
+    private String requireClosed(String groupId) {
+      if (groups.containsKey(groupId)) {
+        throw new IllegalStateException(format("group '%s' is open: close it first", groupId));
+      }
+      return groupId;
+    }
+
+    private Future<Void> change(Runnable change) {
+      return call(
+          () -> {
+            change.run();
+            return null;
+          });
+    }
+
+    private <T> Future<T> call(Supplier<T> operation) {
+      synchronized (data) {
+        if (closed) {
+          return failed(closed("the storage"), context);
+        }
+        try {
+          return succeeded(operation.get(), context);
+        } catch (IllegalArgumentException | IllegalStateException e) {
+          return failed(e, context);
+        }
+      }
+    }
+  }
+
   /** An open group. */
   private final class MemoryGroup implements GroupStorage {
     private final GroupIdentity identity;
     private final Executor context;
     private final MemoryLog log;
+    private final long incarnation;
     private final RecoveredLog recovered;
     private final EntryCodec codec;
     private final MemorySnapshots snapshots;
     private boolean open = true;
 
-    MemoryGroup(
-        GroupIdentity identity, Executor context, MemoryLog log, MemorySnapshots.Files files) {
+    MemoryGroup(GroupIdentity identity, Executor context, MemoryGroups.Stored stored) {
       this.identity = identity;
       this.context = context;
-      this.log = log;
+      this.log = stored.log;
+      this.incarnation = stored.incarnation;
       this.recovered = log.recovered();
       this.codec = new EntryCodec(identity.groupId());
-      this.snapshots = new MemorySnapshots(files, this::call);
+      this.snapshots = new MemorySnapshots(stored.files, this::call);
     }
 
     void end() {
@@ -171,7 +273,7 @@ public final class InMemoryStorage implements RaftStorage {
 
     @Override
     public long incarnation() {
-      return data.incarnation;
+      return incarnation;
     }
 
     @Override
