@@ -50,6 +50,8 @@ import io.vertx.core.VertxException;
  *       <td>yes, on another member</td></tr>
  *   <tr><td>Rejected</td><td>REPAIR_FAILED</td><td>the state was not replaced</td>
  *       <td>when the stated cause is fixed</td></tr>
+ *   <tr><td>Rejected</td><td>GROUP_NOT_FOUND, GROUP_DESTROYED</td><td>the group does not exist</td>
+ *       <td>after creating the group</td></tr>
  *   <tr><td>Unknown</td><td>LEADERSHIP_LOST, DEADLINE, NODE_STOPPED, FORWARD_LOST</td><td>the
  *       command was appended or sent, but no result arrived</td><td>a {@link RaftSession} retries
  *       automatically; otherwise call {@link RaftNode#resolve} if {@link Unknown#index()} is known,
@@ -135,7 +137,11 @@ public abstract sealed class RaftException extends VertxException {
       /** The session table is full, and its {@link OverflowPolicy} refuses further sessions. */
       SESSIONS_FULL,
       /** An operator has put the group into {@linkplain RaftNode#setReadOnly read-only mode}. */
-      READ_ONLY
+      READ_ONLY,
+      /** No node of the cluster holds a group of this id. */
+      GROUP_NOT_FOUND,
+      /** The group has been destroyed, and its data is gone. */
+      GROUP_DESTROYED
     }
 
     private final Reason reason;

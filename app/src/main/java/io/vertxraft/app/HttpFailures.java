@@ -19,8 +19,9 @@ public final class HttpFailures {
 
   /**
    * Responds with {@code {"error": code, "message": text}}. The status is 422 for a refusal, 413 or
-   * 400 for a write that is too large or invalid, 503 for other rejections, which are safe to
-   * retry, and 500 if the outcome is unknown. Other failures go to the next handler.
+   * 400 for a write that is too large or invalid, 404 or 410 for a group that is unknown or
+   * destroyed, 503 for other rejections, which are safe to retry, and 500 if the outcome is
+   * unknown. Other failures go to the next handler.
    */
   public static void respond(RoutingContext context) {
     Throwable failure = context.failure();
@@ -33,6 +34,8 @@ public final class HttpFailures {
           switch (rejected.reason()) {
             case TOO_LARGE -> 413;
             case INVALID_COMMAND, SKIPPED -> 400;
+            case GROUP_NOT_FOUND -> 404;
+            case GROUP_DESTROYED -> 410;
             default -> 503;
           };
       end(context, status, rejected.reasonName());

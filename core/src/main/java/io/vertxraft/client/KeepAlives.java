@@ -81,7 +81,8 @@ final class KeepAlives {
   private void answered(SessionDeadline.Sending sending, Throwable cause) {
     inFlight = false;
     if (cause instanceof Rejected rejected
-        && rejected.reason() == Rejected.Reason.SESSION_EXPIRED) {
+        && (rejected.reason() == Rejected.Reason.SESSION_EXPIRED
+            || rejected.reason() == Rejected.Reason.GROUP_DESTROYED)) {
       expired.accept(rejected);
     } else if (cause == null) {
       failures = 0;

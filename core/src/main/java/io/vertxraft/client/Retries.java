@@ -108,7 +108,9 @@ final class Retries {
           INVALID_COMMAND,
           VERSION_UNSUPPORTED,
           SESSIONS_FULL,
-          READ_ONLY ->
+          READ_ONLY,
+          GROUP_NOT_FOUND,
+          GROUP_DESTROYED ->
           end(call, null, undecided(call, rejected));
       case SESSION_EXPIRED -> {
         if (call.maybe == null) {

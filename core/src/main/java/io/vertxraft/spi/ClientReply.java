@@ -40,6 +40,8 @@ public record ClientReply(
           "VERSION_UNSUPPORTED",
           "SESSIONS_FULL",
           "READ_ONLY",
+          "GROUP_NOT_FOUND",
+          "GROUP_DESTROYED",
           "REPLY_FORGOTTEN");
 
   /** Creates a reply without a group identity. */
