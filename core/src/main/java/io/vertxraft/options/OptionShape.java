@@ -47,7 +47,10 @@ final class OptionShape {
 
   private OptionShape(Class<?> type) {
     for (Method method : type.getMethods()) {
-      boolean isSetter = method.getName().startsWith("set") && method.getParameterCount() == 1;
+      boolean isSetter =
+          method.getName().startsWith("set")
+              && method.getParameterCount() == 1
+              && !method.isVarArgs();
       // A function has no JSON form.
       if (isSetter
           && !method.getParameterTypes()[0].isAnnotationPresent(FunctionalInterface.class)) {

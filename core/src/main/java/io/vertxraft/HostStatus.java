@@ -1,0 +1,122 @@
+package io.vertxraft;
+
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.impl.json.JsonLists;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The state of one {@link RaftHost}. Reading it wakes no group.
+ *
+ * @param nodeId the host's node id
+ * @param replicas the number of its replicas in each state
+ * @param leaders the number of groups that it leads
+ * @param wakeUps how often its replicas have left quiescence since it started, by cause
+ * @param budget the use of its limits
+ * @param alarms its problems with other nodes: one per node and cause, not one per group
+ * @param operations the progress of the drain, decommissions and rebalance that it runs
+ * @param nodes all nodes that it knows, including itself, by id
+ */
+public record HostStatus(
+    String nodeId,
+    Map<GroupState, Integer> replicas,
+    int leaders,
+    Map<String, Long> wakeUps,
+    Budget budget,
+    List<RaftAlarm> alarms,
+    List<DrainReport> operations,
+    List<NodeInfo> nodes) {
+  /** Copies the collections. */
+  public HostStatus {
+    replicas = GroupState.withAll(replicas);
+    wakeUps = Collections.unmodifiableMap(new TreeMap<>(wakeUps));
+    alarms = List.copyOf(alarms);
+    operations = List.copyOf(operations);
+    nodes = List.copyOf(nodes);
+  }
+
+  /** Reads the JSON form. */
+  public static HostStatus fromJson(JsonObject json) {
+    return new HostStatus(
+        json.getString("nodeId"),
+        GroupState.counts(json.getJsonObject("replicas")),
+        json.getInteger("leaders", 0),
+        JsonLists.longs(json.getJsonObject("wakeUps")),
+        Budget.fromJson(json.getJsonObject("budget")),
+        JsonLists.objects(json.getJsonArray("alarms"), RaftAlarm::new),
+        JsonLists.objects(json.getJsonArray("operations"), DrainReport::fromJson),
+        JsonLists.objects(json.getJsonArray("nodes"), NodeInfo::fromJson));
+  }
+
+  /** Returns the JSON form. */
+  public JsonObject toJson() {
+    return new JsonObject()
+        .put("nodeId", nodeId)
+        .put("replicas", JsonLists.object(replicas))
+        .put("leaders", leaders)
+        .put("wakeUps", JsonLists.object(wakeUps))
+        .put("budget", budget.toJson())
+        .put("alarms", JsonLists.array(alarms, RaftAlarm::toJson))
+        .put("operations", JsonLists.array(operations, DrainReport::toJson))
+        .put("nodes", JsonLists.array(nodes, NodeInfo::toJson));
+  }
+
+  /** Returns the number of the host's replicas in all states. */
+  public int replicaCount() {
+    return replicas.values().stream().mapToInt(Integer::intValue).sum();
+  }
+
+  /**
+   * The use of a host's limits.
+   *
+   * @param groupsMax the limit on replicas
+   * @param memoryBytesMax the limit on the sum of the next two
+   * @param proposalBytes the bytes reserved for pending commands
+   * @param cacheBytes the bytes reserved for log caches
+   * @param overloads how many commands the memory limit has rejected since the host started
+   * @param snapshotSaves the snapshot saves in progress
+   * @param snapshotSavesQueued the snapshot saves that wait
+   * @param snapshotInstalls the snapshot installs in progress
+   * @param snapshotInstallsQueued the snapshot installs that wait
+   */
+  public record Budget(
+      int groupsMax,
+      long memoryBytesMax,
+      long proposalBytes,
+      long cacheBytes,
+      long overloads,
+      int snapshotSaves,
+      int snapshotSavesQueued,
+      int snapshotInstalls,
+      int snapshotInstallsQueued) {
+    /** Reads the JSON form. */
+    public static Budget fromJson(JsonObject json) {
+      return new Budget(
+          json.getInteger("groupsMax", 0),
+          json.getLong("memoryBytesMax", 0L),
+          json.getLong("proposalBytes", 0L),
+          json.getLong("cacheBytes", 0L),
+          json.getLong("overloads", 0L),
+          json.getInteger("snapshotSaves", 0),
+          json.getInteger("snapshotSavesQueued", 0),
+          json.getInteger("snapshotInstalls", 0),
+          json.getInteger("snapshotInstallsQueued", 0));
+    }
+
+    /** Returns the JSON form. */
+    public JsonObject toJson() {
+      return new JsonObject()
+          .put("groupsMax", groupsMax)
+          .put("memoryBytesMax", memoryBytesMax)
+          .put("proposalBytes", proposalBytes)
+          .put("cacheBytes", cacheBytes)
+          .put("overloads", overloads)
+          .put("snapshotSaves", snapshotSaves)
+          .put("snapshotSavesQueued", snapshotSavesQueued)
+          .put("snapshotInstalls", snapshotInstalls)
+          .put("snapshotInstallsQueued", snapshotInstallsQueued);
+    }
+  }
+}

@@ -1,0 +1,129 @@
+package io.vertxraft;
+
+import io.vertx.core.Future;
+
+/**
+ * Runs the replicas of many Raft groups on one node. The groups share the node's storage,
+ * connections, event loops and memory, and idle groups send no messages.
+ *
+ * <p>All methods are thread-safe. Futures complete on the caller's Vert.x context if there is one.
+ * Invalid arguments fail the future with an {@link IllegalArgumentException}, and a refused
+ * operation fails it with {@link RaftException.Rejected}; neither changes anything.
+ */
+public interface RaftHost {
+  /** Returns this node's id. */
+  String nodeId();
+
+  /** Returns a copy of the options. */
+  RaftHostOptions options();
+
+  /**
+   * Listens for peers, even without groups, and reopens the stored replicas. A replica that cannot
+   * start is reported as {@link GroupState#FAILED} and does not fail the host.
+   */
+  Future<Void> start();
+
+  /** Closes all replicas. The caller closes the storage and the transport afterwards. */
+  Future<Void> close();
+
+  /**
+   * Creates a group on its founders, which must all be up and need not include this node. Repeating
+   * an identical request resumes an interrupted creation; a conflicting request is refused.
+   *
+   * @param groupId 1 to 64 characters of {@code A-Z a-z 0-9 . _ -}
+   */
+  Future<Void> createGroup(String groupId, GroupOptions options);
+
+  /**
+   * Destroys a group permanently, from any node. Each replica deletes its data; a replica that is
+   * offline does so when it returns. The id can then be used for a new group.
+   */
+  Future<Void> destroyGroup(String groupId);
+
+  /**
+   * Moves a group's replica between two nodes, from any node. The group stays available, and the
+   * source deletes its data once its removal is committed.
+   */
+  Future<Void> moveReplica(String groupId, String from, String to);
+
+  /** Stops this node's replica of a group. It keeps its data and remains a member. */
+  Future<Void> stopReplica(String groupId);
+
+  /** Starts this node's stopped or failed replica of a group with a new state machine. */
+  Future<Void> startReplica(String groupId);
+
+  /**
+   * Returns the commands and reads of a group, whether or not this node has a replica. Calls fail
+   * if the group does not exist.
+   */
+  RaftCommands group(String groupId);
+
+  /** Returns this node's running replica of a group, or null. */
+  RaftNode replica(String groupId);
+
+  /**
+   * Lists a page of the groups of the cluster or of this node, without waking any. Nodes that do
+   * not answer are {@linkplain GroupPage#unreachable() reported} and do not fail the call.
+   */
+  Future<GroupPage> listGroups(GroupFilter filter);
+
+  /** Returns this host's status. It contacts no other node. */
+  Future<HostStatus> status();
+
+  /** Returns the status of any node; fails if that node does not answer. */
+  Future<HostStatus> nodeStatus(String nodeId);
+
+  /** {@linkplain #drain(DrainOptions) Drains} this node and waits until that has finished. */
+  default Future<DrainReport> drain() {
+    return drain(new DrainOptions());
+  }
+
+  /**
+   * Drains a node, which must be up. It transfers its leaderships, receives no new replicas and
+   * campaigns last until it is {@linkplain #undrain() undrained}, also after a restart. It keeps
+   * voting, and still leads a group that no other node can lead.
+   */
+  Future<DrainReport> drain(DrainOptions options);
+
+  /** {@linkplain #undrain(String) Undrains} this node. */
+  default Future<Void> undrain() {
+    return undrain(nodeId());
+  }
+
+  /**
+   * Ends a node's drain and cancels its decommission. Replicas that have moved stay where they are.
+   */
+  Future<Void> undrain(String nodeId);
+
+  /**
+   * {@linkplain #decommission(DrainOptions) Decommissions} this node and waits until it is empty.
+   */
+  default Future<DrainReport> decommission() {
+    return decommission(new DrainOptions());
+  }
+
+  /**
+   * Drains a node and moves its replicas, four at a time, to the nodes with the fewest replicas.
+   * The node may be down, provided that its groups have a quorum without it. The operation resumes
+   * after a restart. It is refused if a replica has no node to go to. The empty node leaves the
+   * node list once it is down.
+   */
+  Future<DrainReport> decommission(DrainOptions options);
+
+  /** {@linkplain #rebalance(DrainOptions) Rebalances} and waits until that has finished. */
+  default Future<DrainReport> rebalance() {
+    return rebalance(new DrainOptions());
+  }
+
+  /**
+   * Moves replicas, four at a time, from the fullest nodes to the emptiest until their numbers
+   * differ by at most one. Use it after adding nodes. Nodes that are down or drained take no part.
+   * The operation resumes after a restart of this node.
+   *
+   * @param options must not name a node
+   */
+  Future<DrainReport> rebalance(DrainOptions options);
+
+  /** Cancels the rebalance on every node that is up. Moves that have started are completed. */
+  Future<Void> cancelRebalance();
+}

@@ -1,0 +1,369 @@
+package io.vertxraft;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.codegen.annotations.DataObject;
+import io.vertx.codegen.annotations.GenIgnore;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.impl.json.JsonLists;
+import io.vertxraft.options.NumericOption;
+import io.vertxraft.options.OptionReader;
+import io.vertxraft.options.OptionTable;
+import io.vertxraft.spi.GroupIdentity;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+
+/** The identity, node list and limits of a {@link RaftHost}, and the defaults of its groups. */
+@DataObject
+public class RaftHostOptions {
+  /** Default {@link #getGroupsMax()}: {@value}. */
+  public static final int DEFAULT_GROUPS_MAX = 10_000;
+
+  /** Default {@link #getQuiesceAfterMs()}, which means twice the election timeout: {@value}. */
+  public static final long DEFAULT_QUIESCE_AFTER_MS = -1;
+
+  /** Default {@link #getSnapshotSavesMax()}: {@value}. */
+  public static final int DEFAULT_SNAPSHOT_SAVES_MAX = 2;
+
+  /** Default {@link #getSnapshotInstallsMax()}: {@value}. */
+  public static final int DEFAULT_SNAPSHOT_INSTALLS_MAX = 2;
+
+  /** Default {@link #getCampaignsMax()}: {@value}. */
+  public static final int DEFAULT_CAMPAIGNS_MAX = 128;
+
+  private static final OptionTable TABLE = OptionTable.of(RaftHostOptions.class);
+  private static final OptionReader READER = OptionReader.strict(RaftHostOptions.class);
+
+  private String clusterId = RaftOptions.DEFAULT_CLUSTER_ID;
+  private String nodeId;
+  private List<Member> nodes = new ArrayList<>();
+  private RaftOptions groupDefaults = new RaftOptions();
+
+  @NumericOption(min = 1, max = 1_000_000, help = "Replicas on this node; more are refused.")
+  private int groupsMax = DEFAULT_GROUPS_MAX;
+
+  @NumericOption(
+      min = 1024 * 1024,
+      orZero = true,
+      help = "Bytes of pending commands and log caches of all groups; 0: a quarter of the heap.")
+  private long memoryBytesMax;
+
+  @NumericOption(
+      min = -1,
+      max = 86_400_000,
+      help =
+          "Idle time until a group stops its heartbeats; 0: never; -1: twice the election timeout.")
+  private long quiesceAfterMs = DEFAULT_QUIESCE_AFTER_MS;
+
+  @NumericOption(min = 1, max = 1_000, help = "Concurrent snapshot saves; others wait.")
+  private int snapshotSavesMax = DEFAULT_SNAPSHOT_SAVES_MAX;
+
+  @NumericOption(min = 1, max = 1_000, help = "Concurrent snapshot installs; others wait.")
+  private int snapshotInstallsMax = DEFAULT_SNAPSHOT_INSTALLS_MAX;
+
+  @NumericOption(
+      min = 1,
+      max = 1_000_000,
+      help = "Concurrent elections and introductions started by this node; others wait.")
+  private int campaignsMax = DEFAULT_CAMPAIGNS_MAX;
+
+  @NumericOption(max = 1_024, help = "Event loops that the replicas share; 0: one per processor.")
+  private int eventLoops;
+
+  private boolean balanceLeaders = true;
+
+  /** Creates default options. */
+  public RaftHostOptions() {}
+
+  /** Copies options. */
+  public RaftHostOptions(RaftHostOptions other) {
+    clusterId = other.clusterId;
+    nodeId = other.nodeId;
+    nodes = new ArrayList<>(other.nodes);
+    groupDefaults = new RaftOptions(other.groupDefaults);
+    groupsMax = other.groupsMax;
+    memoryBytesMax = other.memoryBytesMax;
+    quiesceAfterMs = other.quiesceAfterMs;
+    snapshotSavesMax = other.snapshotSavesMax;
+    snapshotInstallsMax = other.snapshotInstallsMax;
+    campaignsMax = other.campaignsMax;
+    eventLoops = other.eventLoops;
+    balanceLeaders = other.balanceLeaders;
+  }
+
+  /**
+   * Reads options from JSON; absent properties keep their defaults.
+   *
+   * @throws IllegalArgumentException if a key is unknown or a value has the wrong type
+   */
+  public RaftHostOptions(JsonObject json) {
+    JsonObject values = JsonLists.withoutNulls(READER.read(json));
+    clusterId = values.getString("clusterId", clusterId);
+    nodeId = values.getString("nodeId", nodeId);
+    nodes = JsonLists.objects(values.getJsonArray("nodes"), Member::new);
+    groupDefaults = new RaftOptions(values.getJsonObject("groupDefaults", new JsonObject()));
+    groupsMax = values.getInteger("groupsMax", groupsMax);
+    memoryBytesMax = values.getLong("memoryBytesMax", memoryBytesMax);
+    quiesceAfterMs = values.getLong("quiesceAfterMs", quiesceAfterMs);
+    snapshotSavesMax = values.getInteger("snapshotSavesMax", snapshotSavesMax);
+    snapshotInstallsMax = values.getInteger("snapshotInstallsMax", snapshotInstallsMax);
+    campaignsMax = values.getInteger("campaignsMax", campaignsMax);
+    eventLoops = values.getInteger("eventLoops", eventLoops);
+    balanceLeaders = values.getBoolean("balanceLeaders", balanceLeaders);
+  }
+
+  /** Returns the JSON form that {@link #RaftHostOptions(JsonObject)} reads. */
+  public JsonObject toJson() {
+    return JsonLists.withoutNulls(
+        new JsonObject()
+            .put("clusterId", clusterId)
+            .put("nodeId", nodeId)
+            .put("nodes", JsonLists.array(nodes, Member::toJson))
+            .put("groupDefaults", groupDefaults.toJson())
+            .put("groupsMax", groupsMax)
+            .put("memoryBytesMax", memoryBytesMax)
+            .put("quiesceAfterMs", quiesceAfterMs)
+            .put("snapshotSavesMax", snapshotSavesMax)
+            .put("snapshotInstallsMax", snapshotInstallsMax)
+            .put("campaignsMax", campaignsMax)
+            .put("eventLoops", eventLoops)
+            .put("balanceLeaders", balanceLeaders));
+  }
+
+  /**
+   * Validates every option.
+   *
+   * @return this
+   * @throws IllegalArgumentException with the first invalid option, its value and the allowed
+   *     values
+   */
+  public RaftHostOptions validate() {
+    GroupIdentity.requireId("clusterId", clusterId);
+    GroupIdentity.requireId("nodeId", nodeId);
+    if (nodes.stream().noneMatch(node -> node.getNodeId().equals(nodeId))) {
+      throw new IllegalArgumentException(
+          format("nodeId '%s' is not among the nodes %s: add it with its address", nodeId, nodes));
+    }
+    requireDistinctNodes();
+    TABLE.validate(this);
+    if (!groupDefaults.getMembers().isEmpty()) {
+      throw new IllegalArgumentException(
+          "groupDefaults.members is set, but each group has its own members: use nodes instead");
+    }
+    Member self = self().withPriority(Member.DEFAULT_PRIORITY);
+    forGroup(RaftOptions.DEFAULT_GROUP_ID, List.of(self), new GroupOptions());
+    return this;
+  }
+
+  private void requireDistinctNodes() {
+    HashSet<String> seen = new HashSet<>();
+    for (Member node : nodes) {
+      String address = "address " + node.getHost() + ":" + node.getPort();
+      for (String name : List.of("id '" + node.getNodeId() + "'", address)) {
+        if (!seen.add(name)) {
+          throw new IllegalArgumentException(format("nodes lists the %s twice", name));
+        }
+      }
+    }
+  }
+
+  private Member self() {
+    return nodes.stream().filter(node -> node.getNodeId().equals(nodeId)).findFirst().orElseThrow();
+  }
+
+  /**
+   * Returns the options of this node's replica of a group: the {@linkplain #getGroupDefaults()
+   * defaults} with the group's overrides and this node's identity.
+   *
+   * @param members the group's initial members, which do not include a node that joins later
+   * @throws IllegalArgumentException if an override or the result is invalid
+   */
+  @GenIgnore
+  public RaftOptions forGroup(String groupId, List<Member> members, GroupOptions group) {
+    RaftOptions options =
+        group
+            .applyTo(groupDefaults)
+            .setClusterId(clusterId)
+            .setGroupId(groupId)
+            .setNodeId(nodeId)
+            .setMembers(members);
+    if (options.getAddress() == null
+        && members.stream().noneMatch(member -> member.getNodeId().equals(nodeId))) {
+      String host = self().getHost();
+      options.setAddress((host.contains(":") ? "[" + host + "]" : host) + ":" + self().getPort());
+    }
+    return options.validate();
+  }
+
+  /** Returns {@link #getQuiesceAfterMs()} with the default resolved; 0 if groups never quiesce. */
+  @GenIgnore
+  public long effectiveQuiesceAfterMs() {
+    return quiesceAfterMs < 0 ? 2 * groupDefaults.getElectionTimeoutMs() : quiesceAfterMs;
+  }
+
+  /** Returns {@link #getMemoryBytesMax()} with the default resolved. */
+  @GenIgnore
+  public long effectiveMemoryBytesMax() {
+    return memoryBytesMax == 0 ? Runtime.getRuntime().maxMemory() / 4 : memoryBytesMax;
+  }
+
+  /** Returns the cluster id. Nodes of other clusters are rejected. */
+  public String getClusterId() {
+    return clusterId;
+  }
+
+  /** Sets {@linkplain #getClusterId() the cluster id}. */
+  public RaftHostOptions setClusterId(String clusterId) {
+    this.clusterId = clusterId;
+    return this;
+  }
+
+  /** Returns this node's id. There is no default. */
+  public String getNodeId() {
+    return nodeId;
+  }
+
+  /** Sets {@linkplain #getNodeId() the node id}. */
+  public RaftHostOptions setNodeId(String nodeId) {
+    this.nodeId = nodeId;
+    return this;
+  }
+
+  /**
+   * Returns the nodes of the cluster with their addresses and election priorities, including this
+   * node. The others learn of a new node when it contacts them.
+   */
+  public List<Member> getNodes() {
+    return nodes;
+  }
+
+  /** Sets {@linkplain #getNodes() the nodes}. */
+  public RaftHostOptions setNodes(List<Member> nodes) {
+    this.nodes = new ArrayList<>(nodes);
+    return this;
+  }
+
+  /** Adds one of the {@linkplain #getNodes() nodes}. */
+  public RaftHostOptions addNode(Member node) {
+    nodes.add(node);
+    return this;
+  }
+
+  /**
+   * Returns the options of every group, unless {@link GroupOptions#getOverrides()} replaces them.
+   * Their timing also applies to the host. Their cluster, group and node ids are ignored.
+   */
+  public RaftOptions getGroupDefaults() {
+    return groupDefaults;
+  }
+
+  /** Sets {@linkplain #getGroupDefaults() the defaults of the groups}. */
+  public RaftHostOptions setGroupDefaults(RaftOptions groupDefaults) {
+    this.groupDefaults = new RaftOptions(groupDefaults);
+    return this;
+  }
+
+  /** Returns the limit on replicas on this node. It applies when a replica is added. */
+  public int getGroupsMax() {
+    return groupsMax;
+  }
+
+  /** Sets {@linkplain #getGroupsMax() the limit on replicas}. */
+  public RaftHostOptions setGroupsMax(int groupsMax) {
+    this.groupsMax = groupsMax;
+    return this;
+  }
+
+  /**
+   * Returns the limit on the pending commands and log caches of all replicas, in bytes; 0 (the
+   * default) means a quarter of the heap. At the limit the caches shrink, and then the groups with
+   * the most pending bytes reject commands as overloaded.
+   */
+  public long getMemoryBytesMax() {
+    return memoryBytesMax;
+  }
+
+  /** Sets {@linkplain #getMemoryBytesMax() the memory limit}. */
+  public RaftHostOptions setMemoryBytesMax(long memoryBytesMax) {
+    this.memoryBytesMax = memoryBytesMax;
+    return this;
+  }
+
+  /**
+   * Returns how long a group must be idle before it stops its heartbeats, in milliseconds. 0
+   * disables quiescence, and -1 (the default) means twice the election timeout.
+   */
+  public long getQuiesceAfterMs() {
+    return quiesceAfterMs;
+  }
+
+  /** Sets {@linkplain #getQuiesceAfterMs() the idle time}. */
+  public RaftHostOptions setQuiesceAfterMs(long quiesceAfterMs) {
+    this.quiesceAfterMs = quiesceAfterMs;
+    return this;
+  }
+
+  /** Returns how many replicas may save a snapshot at a time. */
+  public int getSnapshotSavesMax() {
+    return snapshotSavesMax;
+  }
+
+  /** Sets {@linkplain #getSnapshotSavesMax() the limit on saves}. */
+  public RaftHostOptions setSnapshotSavesMax(int snapshotSavesMax) {
+    this.snapshotSavesMax = snapshotSavesMax;
+    return this;
+  }
+
+  /** Returns how many replicas may install a snapshot from a peer at a time. */
+  public int getSnapshotInstallsMax() {
+    return snapshotInstallsMax;
+  }
+
+  /** Sets {@linkplain #getSnapshotInstallsMax() the limit on installs}. */
+  public RaftHostOptions setSnapshotInstallsMax(int snapshotInstallsMax) {
+    this.snapshotInstallsMax = snapshotInstallsMax;
+    return this;
+  }
+
+  /** Returns how many replicas may campaign or introduce themselves at a time. */
+  public int getCampaignsMax() {
+    return campaignsMax;
+  }
+
+  /** Sets {@linkplain #getCampaignsMax() the limit on campaigns}. */
+  public RaftHostOptions setCampaignsMax(int campaignsMax) {
+    this.campaignsMax = campaignsMax;
+    return this;
+  }
+
+  /** Returns the number of event loops that the replicas share; 0 for one per processor. */
+  public int getEventLoops() {
+    return eventLoops;
+  }
+
+  /** Sets {@linkplain #getEventLoops() the number of event loops}. */
+  public RaftHostOptions setEventLoops(int eventLoops) {
+    this.eventLoops = eventLoops;
+    return this;
+  }
+
+  /**
+   * Returns whether this node transfers leaderships to nodes that lead fewer groups. A drained node
+   * transfers them in any case.
+   */
+  public boolean isBalanceLeaders() {
+    return balanceLeaders;
+  }
+
+  /** Sets {@linkplain #isBalanceLeaders() whether to balance leaders}. */
+  public RaftHostOptions setBalanceLeaders(boolean balanceLeaders) {
+    this.balanceLeaders = balanceLeaders;
+    return this;
+  }
+
+  @Override
+  public String toString() {
+    return toJson().encode();
+  }
+}
