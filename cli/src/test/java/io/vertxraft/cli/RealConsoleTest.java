@@ -190,6 +190,7 @@ class RealConsoleTest {
 
   @Test
   void an_operator_looks_around() throws Exception {
+    awaitOutput("Healthy", "n1", "status");
     assertThat(raftctl("n1", "watch", "--count", "3")).as("%s%s", out, err).isZero();
     assertThat(out.toString()).contains("Healthy: " + leader() + " has led term");
 
@@ -473,6 +474,7 @@ class RealConsoleTest {
   void one_of_several_groups_is_found_by_its_name() {
     awaitOutput("Healthy", "all", "status", "--group", "orders");
     awaitOutput("healthy", "all", "groups");
+    awaitOutput("Healthy", "n1", "status");
     assertThat(raftctl("all", "groups")).as("%s%s", out, err).isZero();
     assertThat(out.toString()).contains("orders");
     assertThat(raftctl("all", "status", "--group", "orders")).as("%s%s", out, err).isZero();

@@ -73,16 +73,15 @@ class AccessControlTest {
     stop();
     access = await(AccessControl.create(vertx, options));
     server =
-        new ConsoleServer(
-                builder ->
-                    builder
-                        .options(ConsoleServer.quick())
-                        .accessControl(access)
-                        .enableActions(access)
-                        .showPayloads(Buffer::toString)
-                        .securityWarnings(() -> List.of("the door is open"))
-                        .auditFile(directory.resolve("audit/log.jsonl")))
-            .saysThatAllIsWell();
+        ConsoleServer.healthy(
+            builder ->
+                builder
+                    .options(ConsoleServer.quick())
+                    .accessControl(access)
+                    .enableActions(access)
+                    .showPayloads(Buffer::toString)
+                    .securityWarnings(() -> List.of("the door is open"))
+                    .auditFile(directory.resolve("audit/log.jsonl")));
   }
 
   private static RequestOptions as(AccessRole role, RequestOptions request) {

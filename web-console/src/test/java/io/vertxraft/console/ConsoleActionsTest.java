@@ -41,17 +41,16 @@ class ConsoleActionsTest {
   private volatile String who = "ana";
 
   private final ConsoleServer server =
-      new ConsoleServer(
-              builder ->
-                  builder
-                      .options(ConsoleServer.quick())
-                      .enableActions(
-                          (request, action) ->
-                              who == null
-                                  ? Future.failedFuture("you are not an operator")
-                                  : Future.succeededFuture(who))
-                      .action(unplug))
-          .saysThatAllIsWell();
+      ConsoleServer.healthy(
+          builder ->
+              builder
+                  .options(ConsoleServer.quick())
+                  .enableActions(
+                      (request, action) ->
+                          who == null
+                              ? Future.failedFuture("you are not an operator")
+                              : Future.succeededFuture(who))
+                  .action(unplug));
 
   @AfterEach
   void close() {

@@ -18,6 +18,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -80,6 +82,28 @@ class ConsoleHistoryTest {
     assertThat(server.get(path).json().getJsonArray("series").getJsonObject(0).getJsonArray("max"))
         .contains(3.0);
     assertThat(server.get("/raft/api/v1/series?range=2d").status()).isEqualTo(400);
+  }
+
+  @Test
+  void votersWhoseFirstReportIsOnItsWayAreNotChartedAsDown() {
+    Promise<Void> connected = Promise.promise();
+    RaftConsoleOptions options = fast().setRecordAlways(true).setSilentAfterMs(600_000);
+    server =
+        new ConsoleServer(
+            builder -> builder.options(options),
+            node ->
+                node.says(Reports.follower("n1", "n2", 7))
+                    .answers("n2", () -> connected.future().map(Reports.leader("n2", 7)))
+                    .answers("n3", () -> connected.future().map(Reports.follower("n3", "n2", 7))));
+    ConsoleServer.until(() -> overview().getLong("firstMs") != null);
+    Waits.await(server.onConsole(connected::tryComplete));
+    String path = "/raft/api/v1/series?range=24h&names=votersUp";
+    Supplier<JsonArray> series = () -> server.get(path).json().getJsonArray("series");
+    ConsoleServer.until(() -> !series.get().isEmpty());
+
+    assertThat(series.get().getJsonObject(0).getJsonArray("min"))
+        .filteredOn(Objects::nonNull)
+        .containsOnly(3.0);
   }
 
   @Test
@@ -211,17 +235,16 @@ class ConsoleHistoryTest {
   @Test
   void aBundleHoldsThePictureItsPastAndNoSecret() throws Exception {
     server =
-        new ConsoleServer(
-                builder ->
-                    builder
-                        .options(fast().setSilentAfterMs(30_000))
-                        .describe(
-                            "raft",
-                            () ->
-                                new JsonObject()
-                                    .put("electionTimeoutMs", 1_000)
-                                    .put("keyStorePassword", "hunter2")))
-            .saysThatAllIsWell();
+        ConsoleServer.healthy(
+            builder ->
+                builder
+                    .options(fast().setSilentAfterMs(30_000))
+                    .describe(
+                        "raft",
+                        () ->
+                            new JsonObject()
+                                .put("electionTimeoutMs", 1_000)
+                                .put("keyStorePassword", "hunter2")));
     server.stream("", null).next();
     ConsoleServer.until(() -> overview().getJsonArray("moments").size() > 3);
     emit(7, "why");

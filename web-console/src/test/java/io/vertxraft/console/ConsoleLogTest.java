@@ -31,8 +31,7 @@ class ConsoleLogTest {
 
   private void serve(EntryDecoder decoder) {
     server =
-        new ConsoleServer(builder -> decoder == null ? builder : builder.showPayloads(decoder))
-            .saysThatAllIsWell();
+        ConsoleServer.healthy(builder -> decoder == null ? builder : builder.showPayloads(decoder));
     RaftStatus status =
         Reports.follower("n1", "n2", 7)
             .setFirstIndex(10)

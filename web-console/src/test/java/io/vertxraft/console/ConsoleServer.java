@@ -24,6 +24,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -61,6 +62,12 @@ final class ConsoleServer implements AutoCloseable {
   }
 
   ConsoleServer(UnaryOperator<RaftConsoleBuilder> setup) {
+    this(setup, unscripted -> {});
+  }
+
+  /** Scripts the node first, because a recording console polls it as soon as it is built. */
+  ConsoleServer(UnaryOperator<RaftConsoleBuilder> setup, Consumer<ScriptedNode> script) {
+    script.accept(node);
     vertx.exceptionHandler(uncaught::add);
     console = (ConsoleImpl) setup.apply(RaftConsole.builder(vertx, node)).build();
     Router router = Router.router(vertx);
@@ -86,12 +93,22 @@ final class ConsoleServer implements AutoCloseable {
   }
 
   static ConsoleServer healthy(RaftConsoleOptions options) {
-    return new ConsoleServer(options).saysThatAllIsWell();
+    return healthy(builder -> builder.options(options));
+  }
+
+  static ConsoleServer healthy(UnaryOperator<RaftConsoleBuilder> setup) {
+    return new ConsoleServer(setup, node -> Stream.of(allIsWell()).forEach(node::says));
+  }
+
+  private static RaftStatus[] allIsWell() {
+    return new RaftStatus[] {
+      Reports.follower("n1", "n2", 7), Reports.leader("n2", 7), Reports.follower("n3", "n2", 7)
+    };
   }
 
   /** The group n1, n2, n3, in which n2 leads. */
   ConsoleServer saysThatAllIsWell() {
-    says(Reports.follower("n1", "n2", 7), Reports.leader("n2", 7), Reports.follower("n3", "n2", 7));
+    says(allIsWell());
     return this;
   }
 

@@ -16,8 +16,8 @@ class ConsoleTablesTest {
   private static final String LOCKS = "/raft/api/v1/tables/locks";
 
   private static ConsoleServer serving(ConsoleTable table) {
-    return new ConsoleServer(b -> b.options(ConsoleServer.quick()).table("Coordination", table))
-        .saysThatAllIsWell();
+    return ConsoleServer.healthy(
+        b -> b.options(ConsoleServer.quick()).table("Coordination", table));
   }
 
   private static List<String> locks(JsonObject page) {
@@ -57,12 +57,11 @@ class ConsoleTablesTest {
   void a_row_action_has_a_dry_run_and_is_audited() {
     LocksTable table = new LocksTable().with("a", "ann").with("b", null);
     try (ConsoleServer server =
-        new ConsoleServer(
-                b ->
-                    b.options(ConsoleServer.quick())
-                        .enableActions((request, action) -> Future.succeededFuture("root"))
-                        .table("Coordination", table))
-            .saysThatAllIsWell()) {
+        ConsoleServer.healthy(
+            b ->
+                b.options(ConsoleServer.quick())
+                    .enableActions((request, action) -> Future.succeededFuture("root"))
+                    .table("Coordination", table))) {
       JsonObject page = server.get(LOCKS).json();
       assertThat(actions(page, 0)).containsExactly("release");
       assertThat(actions(page, 1)).isEmpty();

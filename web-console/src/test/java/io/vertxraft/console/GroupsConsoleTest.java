@@ -87,10 +87,9 @@ class GroupsConsoleTest {
   void theListPollsEachMemberAndIsCached() {
     serve(3, fast());
     Set<Long> surveys = new HashSet<>();
-    for (int i = 0; i < 5; i++) {
-      surveys.add(server.get("/raft/api/v1/groups").json().getLong("timeMs"));
-    }
-    assertThat(surveys).hasSizeLessThan(5);
+    // Until a response repeats an earlier survey.
+    ConsoleServer.until(
+        () -> !surveys.add(server.get("/raft/api/v1/groups").json().getLong("timeMs")));
     assertThat(nodes.values())
         .allSatisfy(node -> assertThat(node.questions).hasValue(4 * surveys.size()));
     assertThat(server.openCount()).isZero();

@@ -17,7 +17,9 @@ const GROUP = {
   commitP50Ms: (frame) => frame.summary?.commitP50Ms,
   commitP99Ms: (frame) => frame.summary?.commitP99Ms,
   maxLagEntries: (frame) => frame.summary?.maxLagEntries,
-  votersUp: (frame) => frame.quorum?.votersUp,
+  // A member whose first report is still due is neither up nor down.
+  votersUp: (frame) => (frame.members.some((member) => !member.status && !member.error && member.unansweredMs === 0)
+    ? null : frame.quorum?.votersUp),
   inFlightBytes: (frame) => frame.members.find((member) => member.nodeId === frame.leaderId)?.status?.proposalBytesInFlight
     + frame.followers.reduce((sum, follower) => sum + follower.bytesInFlight, 0),
 };

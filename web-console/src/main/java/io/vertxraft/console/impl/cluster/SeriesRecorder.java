@@ -6,6 +6,7 @@ import io.vertxraft.ProcessStatus;
 import io.vertxraft.RaftStage;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.StageStatus;
+import io.vertxraft.console.MemberReport;
 import io.vertxraft.impl.quorum.MemberVerdict;
 import java.util.HashMap;
 import java.util.List;
@@ -34,7 +35,9 @@ public final class SeriesRecorder {
     Overview overview = frame.overview();
     JsonObject summary = frame.summary();
     KEY_FIGURES.forEach(name -> store.add(timeMs, name, null, summary.getNumber(name)));
-    store.add(timeMs, "votersUp", null, overview.verdict().tally().up());
+    if (frame.view().members().stream().noneMatch(SeriesRecorder::isAwaited)) {
+      store.add(timeMs, "votersUp", null, overview.verdict().tally().up());
+    }
     overview
         .verdict()
         .leader()
@@ -47,6 +50,11 @@ public final class SeriesRecorder {
       sink.accept("roundTripMs", overview.roundTripMs(member).orElse(null));
       overview.current(member).ifPresent(status -> add(status, sink));
     }
+  }
+
+  /** Returns whether a member's first report is still due, so that it is neither up nor down. */
+  private static boolean isAwaited(MemberReport member) {
+    return member.status() == null && member.error() == null && member.unansweredMs() == 0;
   }
 
   private static long inFlightBytes(RaftStatus leader) {
