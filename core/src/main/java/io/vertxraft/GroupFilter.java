@@ -61,7 +61,7 @@ public class GroupFilter {
     groupId = values.getString("groupId", groupId);
     idContains = values.getString("idContains", idContains);
     JsonLists.strings(values.getJsonArray("states"))
-        .forEach(name -> states.add(GroupState.valueOf(name)));
+        .forEach(name -> states.add(GroupState.parse(name)));
     nodeId = values.getString("nodeId", nodeId);
     leaderId = values.getString("leaderId", leaderId);
     local = values.getBoolean("local", local);

@@ -1,8 +1,11 @@
 package io.vertxraft;
 
+import static io.vertxraft.impl.text.Text.format;
+
 import io.vertx.core.json.JsonObject;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 
 /** The condition of a group or of one replica, worst first. */
@@ -21,6 +24,21 @@ public enum GroupState {
   ACTIVE,
   /** The group is healthy and idle. It sends no messages until it is needed. */
   QUIESCENT;
+
+  /**
+   * Returns the state with this name, in any case and with hyphens or underscores.
+   *
+   * @throws IllegalArgumentException if there is none
+   */
+  public static GroupState parse(String name) {
+    for (GroupState state : values()) {
+      if (state.name().equalsIgnoreCase(name.replace('-', '_'))) {
+        return state;
+      }
+    }
+    throw new IllegalArgumentException(
+        format("state is '%s'; expected one of %s", name, List.of(values())));
+  }
 
   /** Returns whether the state needs no attention. */
   public boolean isHealthy() {

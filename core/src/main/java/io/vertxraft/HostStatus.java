@@ -18,6 +18,7 @@ import java.util.TreeMap;
  * @param alarms its problems with other nodes: one per node and cause, not one per group
  * @param operations the progress of the drain, decommissions and rebalance that it runs
  * @param nodes all nodes that it knows, including itself, by id
+ * @param attributes what it {@linkplain RaftHost#advertise advertises}
  */
 public record HostStatus(
     String nodeId,
@@ -27,7 +28,8 @@ public record HostStatus(
     Budget budget,
     List<RaftAlarm> alarms,
     List<DrainReport> operations,
-    List<NodeInfo> nodes) {
+    List<NodeInfo> nodes,
+    Map<String, String> attributes) {
   /** Copies the collections. */
   public HostStatus {
     replicas = GroupState.withAll(replicas);
@@ -35,6 +37,7 @@ public record HostStatus(
     alarms = List.copyOf(alarms);
     operations = List.copyOf(operations);
     nodes = List.copyOf(nodes);
+    attributes = Collections.unmodifiableMap(new TreeMap<>(attributes));
   }
 
   /** Reads the JSON form. */
@@ -47,7 +50,8 @@ public record HostStatus(
         Budget.fromJson(json.getJsonObject("budget")),
         JsonLists.objects(json.getJsonArray("alarms"), RaftAlarm::new),
         JsonLists.objects(json.getJsonArray("operations"), DrainReport::fromJson),
-        JsonLists.objects(json.getJsonArray("nodes"), NodeInfo::fromJson));
+        JsonLists.objects(json.getJsonArray("nodes"), NodeInfo::fromJson),
+        JsonLists.texts(json.getJsonObject("attributes")));
   }
 
   /** Returns the JSON form. */
@@ -60,7 +64,8 @@ public record HostStatus(
         .put("budget", budget.toJson())
         .put("alarms", JsonLists.array(alarms, RaftAlarm::toJson))
         .put("operations", JsonLists.array(operations, DrainReport::toJson))
-        .put("nodes", JsonLists.array(nodes, NodeInfo::toJson));
+        .put("nodes", JsonLists.array(nodes, NodeInfo::toJson))
+        .put("attributes", JsonLists.object(attributes));
   }
 
   /** Returns the number of the host's replicas in all states. */

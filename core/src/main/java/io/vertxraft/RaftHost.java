@@ -1,6 +1,8 @@
 package io.vertxraft;
 
 import io.vertx.core.Future;
+import io.vertxraft.spi.ClientReply;
+import io.vertxraft.spi.ClientRequest;
 
 /**
  * Runs the replicas of many Raft groups on one node. The groups share the node's storage,
@@ -67,7 +69,29 @@ public interface RaftHost {
    */
   Future<GroupPage> listGroups(GroupFilter filter);
 
-  /** Returns this host's status. It contacts no other node. */
+  /**
+   * Handles a request for any group from a client that is not a member. Intended for client
+   * transports.
+   *
+   * @return the reply; never fails, because errors are part of the reply
+   */
+  Future<ClientReply> serve(String groupId, ClientRequest request);
+
+  /**
+   * Publishes an attribute in this host's {@linkplain HostStatus#attributes() status}, which the
+   * other nodes can read. Attributes are not replicated or persisted. May be called before the
+   * start.
+   *
+   * @param name the attribute, such as {@link RaftStatus#CONSOLE_URL}
+   * @param value its value, or null to remove it
+   * @throws IllegalArgumentException if there would be more than 32 attributes, or the name and
+   *     value together exceed 2,000 characters
+   */
+  void advertise(String name, String value);
+
+  /**
+   * Returns this host's status. It contacts no other node, and fails unless the host is running.
+   */
   Future<HostStatus> status();
 
   /** Returns the status of any node; fails if that node does not answer. */

@@ -65,7 +65,8 @@ class RaftHostOptionsTest {
             new HostStatus.Budget(1, 2, 3, 4, 5, 6, 7, 8, 9),
             List.of(),
             List.of(report),
-            List.of(new NodeInfo("n1", "h:1", true, 1, 2, 3, true, false)));
+            List.of(new NodeInfo("n1", "h:1", true, 1, 2, 3, true, false)),
+            Map.of("a", "b"));
 
     assertThat(GroupPage.fromJson(wire(page.toJson()))).isEqualTo(page);
     assertThat(HostStatus.fromJson(wire(status.toJson()))).isEqualTo(status);

@@ -509,8 +509,8 @@ public final class OptionReader {
         return element(key, option, object(key, text));
       }
       for (String part : OptionText.list(text)) {
-        all.add(
-            option.element() == String.class ? part : OptionShape.parse(option.element(), part));
+        boolean isText = option.element() == String.class || option.element().isEnum();
+        all.add(isText ? part : OptionShape.parse(option.element(), part));
       }
       return all;
     }

@@ -8,17 +8,19 @@ import java.util.TreeMap;
 /**
  * The attributes that a node advertises. Bounded, because every status carries them. Thread-safe.
  */
-final class Attributes {
+public final class Attributes {
   private static final int COUNT_MAX = 32;
   private static final int CHARS_MAX = 2_000;
 
   private volatile Map<String, String> all = Map.of();
 
-  Map<String, String> all() {
+  /** Returns the attributes. */
+  public Map<String, String> all() {
     return all;
   }
 
-  synchronized void put(String name, String value) {
+  /** Sets an attribute, or removes it if the value is null. */
+  public synchronized void put(String name, String value) {
     Map<String, String> next = new TreeMap<>(all);
     if (value == null) {
       next.remove(name);

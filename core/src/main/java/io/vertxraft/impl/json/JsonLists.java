@@ -19,10 +19,10 @@ public final class JsonLists {
     return array;
   }
 
-  /** Returns an object of numbers, in the order of the map. */
-  public static JsonObject object(Map<?, ? extends Number> numbers) {
+  /** Returns an object of numbers or strings, in the order of the map. */
+  public static JsonObject object(Map<?, ?> values) {
     JsonObject json = new JsonObject();
-    numbers.forEach((key, number) -> json.put(key.toString(), number));
+    values.forEach((key, value) -> json.put(key.toString(), value));
     return json;
   }
 
@@ -60,5 +60,14 @@ public final class JsonLists {
       json.fieldNames().forEach(name -> numbers.put(name, json.getLong(name)));
     }
     return numbers;
+  }
+
+  /** Reads an object of strings. */
+  public static Map<String, String> texts(JsonObject json) {
+    Map<String, String> texts = new TreeMap<>();
+    if (json != null) {
+      json.fieldNames().forEach(name -> texts.put(name, json.getString(name)));
+    }
+    return texts;
   }
 }
