@@ -11,6 +11,8 @@ import java.util.TreeMap;
  * The state of one {@link RaftHost}. Reading it wakes no group.
  *
  * @param nodeId the host's node id
+ * @param state whether the host is starting, running, stopped or has failed as a whole
+ * @param failure why the host has failed, or null. The failure of one replica does not count
  * @param replicas the number of its replicas in each state
  * @param leaders the number of groups that it leads
  * @param wakeUps how often its replicas have left quiescence since it started, by cause
@@ -22,6 +24,8 @@ import java.util.TreeMap;
  */
 public record HostStatus(
     String nodeId,
+    NodeState state,
+    String failure,
     Map<GroupState, Integer> replicas,
     int leaders,
     Map<String, Long> wakeUps,
@@ -44,6 +48,8 @@ public record HostStatus(
   public static HostStatus fromJson(JsonObject json) {
     return new HostStatus(
         json.getString("nodeId"),
+        NodeState.valueOf(json.getString("state")),
+        json.getString("failure"),
         GroupState.counts(json.getJsonObject("replicas")),
         json.getInteger("leaders", 0),
         JsonLists.longs(json.getJsonObject("wakeUps")),
@@ -58,6 +64,8 @@ public record HostStatus(
   public JsonObject toJson() {
     return new JsonObject()
         .put("nodeId", nodeId)
+        .put("state", state.name())
+        .put("failure", failure)
         .put("replicas", JsonLists.object(replicas))
         .put("leaders", leaders)
         .put("wakeUps", JsonLists.object(wakeUps))
@@ -78,7 +86,7 @@ public record HostStatus(
    *
    * @param groupsMax the limit on replicas
    * @param memoryBytesMax the limit on the sum of the next two
-   * @param proposalBytes the bytes reserved for pending commands
+   * @param proposalBytes the bytes of pending commands
    * @param cacheBytes the bytes reserved for log caches
    * @param overloads how many commands the memory limit has rejected since the host started
    * @param snapshotSaves the snapshot saves in progress

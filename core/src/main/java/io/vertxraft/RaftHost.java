@@ -90,7 +90,8 @@ public interface RaftHost {
   void advertise(String name, String value);
 
   /**
-   * Returns this host's status. It contacts no other node, and fails unless the host is running.
+   * Returns this host's status. It contacts no other node, and also answers before the start and
+   * after the close.
    */
   Future<HostStatus> status();
 

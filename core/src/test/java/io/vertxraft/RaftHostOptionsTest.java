@@ -59,6 +59,8 @@ class RaftHostOptionsTest {
     HostStatus status =
         new HostStatus(
             "n1",
+            NodeState.FAILED,
+            "why",
             page.counts(),
             1,
             Map.of("command", 4L),

@@ -5,7 +5,9 @@ import io.vertxraft.protocol.LogEntry;
 
 /** The newest entries of the log, contiguous, in a ring that grows by doubling. */
 final class EntryCache {
-  private LogEntry[] ring = new LogEntry[64];
+  private static final int SLOTS_MIN = 64;
+
+  private LogEntry[] ring = new LogEntry[SLOTS_MIN];
   private long firstIndex;
   private long nextIndex;
   private long bytes;
@@ -38,7 +40,7 @@ final class EntryCache {
 
   void append(LogEntry entry) {
     if (nextIndex - firstIndex == ring.length) {
-      grow();
+      resize(ring.length * 2);
     }
     ring[slot(nextIndex++)] = entry;
     bytes += entry.encodedBytes();
@@ -96,12 +98,20 @@ final class EntryCache {
     slice = LogEntries.none();
   }
 
-  private void grow() {
-    LogEntry[] larger = new LogEntry[ring.length * 2];
-    for (long index = firstIndex; index < nextIndex; index++) {
-      larger[(int) (index & (larger.length - 1))] = get(index);
+  /** Replaces a ring that is mostly empty by a smaller one. */
+  void trim() {
+    int slots = Math.max(SLOTS_MIN, 4 * Integer.highestOneBit((int) (nextIndex - firstIndex)));
+    if (slots < ring.length) {
+      resize(slots);
     }
-    ring = larger;
+  }
+
+  private void resize(int slots) {
+    LogEntry[] resized = new LogEntry[slots];
+    for (long index = firstIndex; index < nextIndex; index++) {
+      resized[(int) (index & (slots - 1))] = get(index);
+    }
+    ring = resized;
   }
 
   private int slot(long index) {

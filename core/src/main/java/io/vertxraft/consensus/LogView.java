@@ -279,6 +279,14 @@ public final class LogView {
     evictDurable(cacheBytesMax);
   }
 
+  /** Frees memory for other groups. Entries that are not durable yet stay cached. */
+  public void shrinkCache(long bytesMax) {
+    if (cache.bytes() > bytesMax) {
+      evictDurable(bytesMax);
+      cache.trim();
+    }
+  }
+
   /** Evicts the oldest durable entries until the cache fits {@code bytesMax}. */
   void evictDurable(long bytesMax) {
     evict(bytesMax, durableIndex);

@@ -19,6 +19,7 @@ import io.vertxraft.protocol.Envelope;
 import io.vertxraft.runtime.context.CallQueue;
 import io.vertxraft.runtime.context.Completions;
 import io.vertxraft.runtime.context.Deadlines;
+import io.vertxraft.runtime.context.HostBudgets;
 import io.vertxraft.runtime.context.StageMeter;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.ArrayDeque;
@@ -49,6 +50,9 @@ public final class PendingProposals {
   /** Keep-alives have their own limit, so that commands cannot crowd them out. */
   private final ProposalBudget keepAlives = new ProposalBudget(16_384, Long.MAX_VALUE);
 
+  /** Null without a host. */
+  private final HostShare hostShare;
+
   private final BacklogPace pace;
   private final Proposal.Conditions usual;
   private final CallQueue<Proposal> queue = new CallQueue<>();
@@ -77,6 +81,12 @@ public final class PendingProposals {
   private long rejectedCount;
 
   public PendingProposals(RaftScheduler scheduler, RaftOptions options, Probe probe, Sink sink) {
+    this(scheduler, options, probe, sink, HostBudgets.NONE);
+  }
+
+  /** Creates the proposals of a replica that shares its host's memory. */
+  public PendingProposals(
+      RaftScheduler scheduler, RaftOptions options, Probe probe, Sink sink, HostBudgets host) {
     this.scheduler = scheduler;
     this.options = options;
     this.probe = probe;
@@ -84,6 +94,8 @@ public final class PendingProposals {
     this.budget =
         new ProposalBudget(
             options.getProposalsInFlightMax(), options.getProposalBytesInFlightMax());
+    this.hostShare =
+        host.memory() == null ? null : new HostShare(host.memory(), scheduler, options, budget);
     this.deadlines =
         new Deadlines<>(
             scheduler, () -> budget.count() + keepAlives.count(), this::expired, this::flush);
@@ -167,6 +179,11 @@ public final class PendingProposals {
     if (!(isKeepAlive ? keepAlives : budget).tryAcquire(entry.length)) {
       probe.reached(Mark.OVERLOADED);
       return CallerFutures.failed(scheduler, overloaded());
+    }
+    if (hostShare != null && !isKeepAlive && !hostShare.admits(entry.length)) {
+      budget.release(1, entry.length);
+      probe.reached(Mark.OVERLOADED);
+      return CallerFutures.failed(scheduler, hostShare.overloaded());
     }
     long now = scheduler.nanoTime();
     Proposal proposal =
@@ -361,6 +378,9 @@ public final class PendingProposals {
     drain();
     flush();
     deadlines.stop();
+    if (hostShare != null) {
+      hostShare.close();
+    }
   }
 
   public void succeed(Proposal proposal, Buffer reply) {

@@ -55,10 +55,10 @@ final class SnapshotDownload implements DownloadWriter.Listener {
   private final Listener listener;
   private final String leader;
   private final long term;
-  private final long startedAt;
   private final ArrayDeque<String> sources;
   private final ChunkWindow window = new ChunkWindow();
   private final SilenceTimer silence;
+  private long startedAt;
   private long minIndex;
   private String source;
   private ManifestChunks encodedManifest;
@@ -99,6 +99,7 @@ final class SnapshotDownload implements DownloadWriter.Listener {
     this.term = offer.term();
     this.minIndex = offer.minIndex();
     this.sources = new ArrayDeque<>(sources);
+    this.source = sources.get(0);
     this.startedAt = parts.scheduler().nanoTime();
     this.silence =
         new SilenceTimer(
@@ -114,6 +115,7 @@ final class SnapshotDownload implements DownloadWriter.Listener {
   }
 
   void start() {
+    startedAt = parts.scheduler().nanoTime();
     nextSource("no member to download from");
   }
 

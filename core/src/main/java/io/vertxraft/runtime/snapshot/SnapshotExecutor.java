@@ -17,6 +17,8 @@ import io.vertxraft.consensus.Effects;
 import io.vertxraft.protocol.SnapshotReply;
 import io.vertxraft.protocol.SnapshotRequest;
 import io.vertxraft.runtime.apply.Applier;
+import io.vertxraft.runtime.context.CacheLimit;
+import io.vertxraft.runtime.context.HostBudgets;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.spi.SnapshotManifest;
 import io.vertxraft.spi.SnapshotStorage;
@@ -45,6 +47,8 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
   private final SaveRequests requests = new SaveRequests();
   private final SnapshotReport report;
   private final Backups backups;
+  private final HostBudgets budgets;
+  private final CacheLimit cacheLimit;
   private SnapshotServer server;
   private SnapshotSave save;
   private long loadingSince;
@@ -79,7 +83,9 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     this.foundAtStart = List.copyOf(unreadable.values());
     this.backups = new Backups(parts, catalog, this::saveForBackup, this::foundUnreadable);
     this.compactor = new LogCompactor(parts, catalog, applier);
-    this.installer = new SnapshotInstaller(parts, catalog, this);
+    this.budgets = HostBudgets.NONE;
+    this.cacheLimit = new CacheLimit(budgets, parts.scheduler(), parts.core().log());
+    this.installer = new SnapshotInstaller(parts, catalog, this, budgets.installs());
     this.triggers =
         new SaveTriggers(
             parts.scheduler(), options, applier.sizes(), catalog.newestIndex(), this::saveIfDue);
@@ -129,6 +135,7 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     backups.stop(cause);
     triggers.stop();
     compactor.stop();
+    cacheLimit.stop();
     if (server != null) {
       server.stop();
     }
@@ -220,7 +227,7 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
 
   private void begin(String why, boolean byItself) {
     save = new SnapshotSave(parts, applier, catalog, this, why, byItself);
-    save.start();
+    save.start(budgets.saves());
   }
 
   /**
@@ -379,8 +386,9 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     }
   }
 
-  /** Cancels a download of an earlier term; called at the end of each turn. */
+  /** Limits the log cache and cancels a download of an earlier term; called after each turn. */
   public void turnEnded() {
+    cacheLimit.turnEnded();
     installer.followTerm();
     if (!borrowers.isEmpty() && !parts.core().eligibility().isIsolated()) {
       borrowers.clear();

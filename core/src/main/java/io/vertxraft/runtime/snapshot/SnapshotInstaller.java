@@ -13,6 +13,7 @@ import io.vertxraft.protocol.SnapshotReply;
 import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.PeerCalls;
+import io.vertxraft.runtime.context.Slots;
 import io.vertxraft.spi.PeerAddress;
 import io.vertxraft.spi.SnapshotManifest;
 import io.vertxraft.spi.Transport;
@@ -63,6 +64,10 @@ final class SnapshotInstaller implements SnapshotDownload.Listener {
   private final MemberContext parts;
   private final SnapshotCatalog catalog;
   private final Listener listener;
+  private final Slots slots;
+
+  /** Held, or waited for, from the start of a download until its snapshot is loaded; else null. */
+  private Slots.Ticket slot;
 
   private Transport.Endpoint endpoint;
 
@@ -85,7 +90,8 @@ final class SnapshotInstaller implements SnapshotDownload.Listener {
   /** Completed with the last index of a repair's snapshot; null if no repair is downloading. */
   private Promise<Long> repair;
 
-  SnapshotInstaller(MemberContext parts, SnapshotCatalog catalog, Listener listener) {
+  SnapshotInstaller(MemberContext parts, SnapshotCatalog catalog, Listener listener, Slots slots) {
+    this.slots = slots;
     this.parts = parts;
     this.catalog = catalog;
     this.listener = listener;
@@ -100,6 +106,7 @@ final class SnapshotInstaller implements SnapshotDownload.Listener {
 
   void stop() {
     end();
+    releaseSlot();
     failRepair(new VertxException("the member has stopped", true));
     if (peerCalls != null) {
       peerCalls.close();
@@ -154,7 +161,21 @@ final class SnapshotInstaller implements SnapshotDownload.Listener {
         new SnapshotDownload(
             parts, peerCalls, catalog, this, install.leader(), offer, sources(install));
     listener.beginning(install.leader());
-    download.start();
+    startDownload();
+  }
+
+  /** Starts the download, and with it its timeouts, as soon as one of the host's slots is free. */
+  private void startDownload() {
+    releaseSlot();
+    slot = slots.ticket(parts.scheduler(), download::start);
+    slot.enter();
+  }
+
+  private void releaseSlot() {
+    if (slot != null) {
+      slot.release();
+      slot = null;
+    }
   }
 
   /**
@@ -174,7 +195,7 @@ final class SnapshotInstaller implements SnapshotDownload.Listener {
     download =
         new SnapshotDownload(parts, peerCalls, catalog, this, source, wanted, List.of(source));
     listener.beginning(source);
-    download.start();
+    startDownload();
     return fetched.future();
   }
 
@@ -244,6 +265,13 @@ final class SnapshotInstaller implements SnapshotDownload.Listener {
 
   private void end() {
     if (download != null) {
+      releaseSlot();
+    }
+    closeDownload();
+  }
+
+  private void closeDownload() {
+    if (download != null) {
       SnapshotDownload ended = download;
       download = null;
       previous = ended;
@@ -267,7 +295,7 @@ final class SnapshotInstaller implements SnapshotDownload.Listener {
 
   @Override
   public void done(SnapshotManifest manifest) {
-    end();
+    closeDownload();
     wait = 0;
     long index = manifest.lastIndex();
     long now = parts.scheduler().nanoTime();
@@ -285,6 +313,9 @@ final class SnapshotInstaller implements SnapshotDownload.Listener {
     repair = null;
     if (fetched != null) {
       installing = index;
+    }
+    if (installing == 0) {
+      releaseSlot();
     }
     listener.arrived(manifest, installing > 0);
     if (fetched != null) {
@@ -315,6 +346,7 @@ final class SnapshotInstaller implements SnapshotDownload.Listener {
     }
     installing = 0;
     installed++;
+    releaseSlot();
     return true;
   }
 }

@@ -12,6 +12,7 @@ import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.apply.Applier;
 import io.vertxraft.runtime.context.GuardedCalls;
 import io.vertxraft.runtime.context.MemberContext;
+import io.vertxraft.runtime.context.Slots;
 import io.vertxraft.spi.RaftScheduler;
 import io.vertxraft.spi.SnapshotChunk;
 import io.vertxraft.spi.SnapshotDraft;
@@ -83,14 +84,18 @@ final class SnapshotSave implements Applier.StateCall, DraftWriter.Sink {
   private final Listener listener;
   private final String why;
   private final boolean byItself;
-  private final long startedAt;
   private final ArrayDeque<Item> queue = new ArrayDeque<>();
 
   /** The items whose appends are in flight. */
   private final List<Item> handedOver = new ArrayList<>();
 
   private final Set<String> unfinished = new TreeSet<>();
+  private Slots.Ticket slot;
+  private long startedAt;
+
+  /** Null while the save waits for a slot. */
   private RaftScheduler.Timer timer;
+
   private CallbackGuard guard;
   private DraftWriter writer;
   private SnapshotManifest head;
@@ -127,8 +132,15 @@ final class SnapshotSave implements Applier.StateCall, DraftWriter.Sink {
     this.startedAt = parts.scheduler().nanoTime();
   }
 
+  /** Starts the save as soon as one of the host's slots is free. */
+  void start(Slots slots) {
+    slot = slots.ticket(parts.scheduler(), this::run);
+    slot.enter();
+  }
+
   /** Starts the timeout, and waits for the current batch to end. */
-  void start() {
+  private void run() {
+    startedAt = parts.scheduler().nanoTime();
     long longestMs = parts.options().getSnapshots().getSaveTimeoutMs();
     timer =
         parts
@@ -393,6 +405,7 @@ final class SnapshotSave implements Applier.StateCall, DraftWriter.Sink {
     } else {
       over = true;
       timer.cancel();
+      slot.release();
       listener.saved(this, manifest);
     }
   }
@@ -409,7 +422,10 @@ final class SnapshotSave implements Applier.StateCall, DraftWriter.Sink {
       return;
     }
     over = true;
-    timer.cancel();
+    if (timer != null) {
+      timer.cancel();
+    }
+    slot.release();
     applier.forget(this);
     if (writer != null) {
       writer.giveUp(cause);

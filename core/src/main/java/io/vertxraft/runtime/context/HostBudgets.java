@@ -1,0 +1,40 @@
+package io.vertxraft.runtime.context;
+
+import io.vertxraft.HostStatus;
+import io.vertxraft.RaftHostOptions;
+
+/**
+ * The limits that all replicas of a host share. Thread-safe.
+ *
+ * @param memory the memory of pending commands and log caches; null if only the group's own limits
+ *     apply
+ * @param saves the slots for snapshot saves
+ * @param installs the slots for snapshot installs. Neither a save nor serving a snapshot waits for
+ *     one, so hosts that install from each other cannot deadlock
+ */
+public record HostBudgets(MemoryPool memory, Slots saves, Slots installs) {
+  /** The budgets of a node without a host, which limit nothing. */
+  public static final HostBudgets NONE = new HostBudgets(null, Slots.UNLIMITED, Slots.UNLIMITED);
+
+  /** Creates the budgets of a host. */
+  public static HostBudgets of(RaftHostOptions options) {
+    return new HostBudgets(
+        new MemoryPool(options.effectiveMemoryBytesMax()),
+        new Slots(options.getSnapshotSavesMax()),
+        new Slots(options.getSnapshotInstallsMax()));
+  }
+
+  /** Returns the present use of a host's budgets. */
+  public HostStatus.Budget describe(int groupsMax) {
+    return new HostStatus.Budget(
+        groupsMax,
+        memory.bytesMax(),
+        memory.proposalBytes(),
+        memory.cacheBytes(),
+        memory.overloads(),
+        saves.held(),
+        saves.queued(),
+        installs.held(),
+        installs.queued());
+  }
+}
