@@ -33,6 +33,18 @@ final class ClientRouter implements RequestSender {
     memberUnavailable = handler;
   }
 
+  /** Returns the last known leader, or null. */
+  String leaderId() {
+    return leaderId;
+  }
+
+  /** Sets the leader to try first, unless one is known. */
+  void assumeLeader(String nodeId) {
+    if (leaderId == null) {
+      leaderId = nodeId;
+    }
+  }
+
   /** Returns the identity of the group that the client is pinned to, or 0. */
   long group() {
     return group;

@@ -59,6 +59,10 @@ public final class ClientSession implements RaftSession, BoundedCommands {
   private long nextSequence = 1;
   private boolean closing;
   private boolean retriesClose = true;
+  private boolean retired;
+
+  /** The value of {@link #nextSequence} at the latest call of {@link #wasUsed}. */
+  private long checkedSequence;
 
   /** Null until the group is asked to close the session. */
   private Future<Buffer> closeRequest;
@@ -517,6 +521,29 @@ public final class ClientSession implements RaftSession, BoundedCommands {
           closed.future().onComplete(ended -> caller.execute(done::complete));
         });
     return done.future();
+  }
+
+  /** Returns whether a command has been submitted since the previous call. */
+  boolean wasUsed() {
+    boolean wasUsed = checkedSequence != nextSequence;
+    checkedSequence = nextSequence;
+    return wasUsed;
+  }
+
+  /**
+   * Closes an idle session of a client. A call that races with this is rejected as after an expiry,
+   * so the client submits it in a new session.
+   */
+  void retire() {
+    retired = true;
+    closing = true;
+    refusal = new Rejected(Rejected.Reason.SESSION_EXPIRED, "session " + id + " was idle", null);
+    keepAlives.stop();
+    closeIfDone();
+  }
+
+  boolean isRetired() {
+    return retired;
   }
 
   /** Completes a requested close once no calls are pending. */

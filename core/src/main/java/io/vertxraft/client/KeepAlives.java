@@ -46,8 +46,13 @@ final class KeepAlives {
     this.deadline = deadline;
     this.request = request;
     this.expired = expired;
+    this.intervalMs = intervalMs(options);
+  }
+
+  /** Returns the time between two keep-alives of an idle session. */
+  static long intervalMs(SessionOptions options) {
     long configuredMs = options.getKeepAliveIntervalMs();
-    this.intervalMs = configuredMs == 0 ? options.getKeptMs() / 3 : configuredMs;
+    return configuredMs == 0 ? options.getKeptMs() / 3 : configuredMs;
   }
 
   /** Sends a keep-alive if one is due, and otherwise waits until it is. */

@@ -31,13 +31,17 @@ public record MemberList(long version, List<Member> members) {
    * @throws IllegalArgumentException if it is malformed
    */
   static MemberList decode(Buffer body) {
+    return decode(body, MEMBERS_MAX);
+  }
+
+  static MemberList decode(Buffer body, int membersMax) {
     List<String> lines =
         body.length() < Long.BYTES
             ? List.of()
             : body.getString(Long.BYTES, body.length(), "UTF-8").lines().toList();
-    if (lines.isEmpty() || lines.size() > MEMBERS_MAX) {
+    if (lines.isEmpty() || lines.size() > membersMax) {
       throw new IllegalArgumentException(
-          format("the list has %d members; expected 1 to %d", lines.size(), MEMBERS_MAX));
+          format("the list has %d members; expected 1 to %d", lines.size(), membersMax));
     }
     return new MemberList(body.getLong(0), lines.stream().map(Member::parse).toList());
   }

@@ -226,14 +226,23 @@ public final class NetworkClient implements RaftClient, BoundedCommands, FeedCli
   public InOrder inOrder(ApplyOptions each) {
     return new InOrder() {
       private Future<InOrder> row;
+      private ClientSession rowSession;
 
       @Override
       public Future<Buffer> apply(Buffer command) {
         RequestTrace trace = RequestTrace.capture(scheduler);
         return withRoom(
             () -> {
-              if (row == null) {
-                row = ownSession().map(session -> session.inOrder(each));
+              // A session is retired only between calls, so the series can continue in another.
+              if (row == null || (rowSession != null && rowSession.isRetired())) {
+                rowSession = null;
+                row =
+                    ownSession()
+                        .map(
+                            session -> {
+                              rowSession = session;
+                              return session.inOrder(each);
+                            });
               }
               return row.compose(commands -> trace.run(() -> commands.apply(command)));
             });
@@ -308,6 +317,27 @@ public final class NetworkClient implements RaftClient, BoundedCommands, FeedCli
       own = ownOpening.session().map(this::adoptOwn);
     }
     return own;
+  }
+
+  /**
+   * Closes the own session if it has no calls in flight, and has had none since the previous call
+   * of this method. The next command opens another. Called on the client's context.
+   *
+   * @param evenIfUsed whether to disregard completed calls
+   */
+  void retireSession(boolean evenIfUsed) {
+    ClientSession session = ownOpened;
+    if (session == null || !session.isOpen()) {
+      return;
+    }
+    if ((!session.wasUsed() || evenIfUsed) && budget.calls() == 0) {
+      session.retire();
+    }
+  }
+
+  /** Returns whether the client has no calls or sessions. Called on the client's context. */
+  boolean isIdle() {
+    return budget.calls() == 0 && sessions.isEmpty() && questions.isEmpty();
   }
 
   private ClientSession adoptOwn(ClientSession session) {

@@ -19,6 +19,10 @@ public final class OpenQuestions {
     open.remove(call);
   }
 
+  boolean isEmpty() {
+    return open.isEmpty();
+  }
+
   /** Returns why no more calls are accepted; null while they are. */
   String end() {
     return end;

@@ -52,6 +52,7 @@ class ArchitectureTest {
   private static final Class<?>[] FACTORIES = {
     RaftNode.class,
     RaftClient.class,
+    io.vertxraft.RaftHostClient.class,
     RaftService.class,
     CommandStream.class,
     TypedCommandStream.class

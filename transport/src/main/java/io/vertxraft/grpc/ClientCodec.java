@@ -56,7 +56,13 @@ final class ClientCodec {
   }
 
   static ClientCall encode(String clusterId, String groupId, long callId, ClientRequest request) {
+    return encode(clusterId, groupId, false, callId, request);
+  }
+
+  static ClientCall encode(
+      String clusterId, String groupId, boolean routed, long callId, ClientRequest request) {
     return ClientCall.newBuilder()
+        .setRouted(routed)
         .setClusterId(clusterId)
         .setGroupId(groupId)
         .setCallId(callId)

@@ -17,10 +17,12 @@ import io.vertxraft.peer.impl.EventLoops;
 import io.vertxraft.spi.ClientChannel;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
+import io.vertxraft.spi.HostChannel;
 import io.vertxraft.spi.PeerAddress;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 
@@ -28,6 +30,10 @@ import java.util.concurrent.RejectedExecutionException;
  * Connects a remote client to the members of a group over gRPC: {@code RaftClient.create(vertx, new
  * SessionOptions(), GrpcClientChannel.create(vertx, options))}. The members must enable {@link
  * GrpcTransportOptions#setServeClients}.
+ *
+ * <p>Passed to {@link io.vertxraft.RaftHostClient#create} instead, it carries the calls of all
+ * groups of a cluster of hosts, and the option {@code groupId} is not used. A channel serves one
+ * client.
  *
  * <p>The channel connects to the seeds in its options and to the members that its client discovers.
  * A call goes to the requested member if that is connected and serving, and otherwise to any other.
@@ -38,7 +44,7 @@ import java.util.concurrent.RejectedExecutionException;
  *
  * <p>Thread-safe. Futures complete on the caller's Vert.x context.
  */
-public final class GrpcClientChannel implements ClientChannel {
+public final class GrpcClientChannel implements ClientChannel, HostChannel {
   private final Vertx vertx;
   private final GrpcClientChannelOptions options;
   private final Context context;
@@ -105,8 +111,20 @@ public final class GrpcClientChannel implements ClientChannel {
 
   @Override
   public Future<ClientReply> send(String nodeId, ClientRequest request, long timeoutMs) {
+    return submit(nodeId, null, request, timeoutMs);
+  }
+
+  @Override
+  public Future<ClientReply> send(
+      String nodeId, String groupId, ClientRequest request, long timeoutMs) {
+    return submit(nodeId, Objects.requireNonNull(groupId, "groupId"), request, timeoutMs);
+  }
+
+  private Future<ClientReply> submit(
+      String nodeId, String groupId, ClientRequest request, long timeoutMs) {
     OutgoingCall call =
-        new OutgoingCall(nodeId, request, Math.max(1, timeoutMs), EventLoops.callerPromise(vertx));
+        new OutgoingCall(
+            nodeId, groupId, request, Math.max(1, timeoutMs), EventLoops.callerPromise(vertx));
     try {
       context.runOnContext(v -> accept(call));
     } catch (RejectedExecutionException e) {
@@ -118,6 +136,16 @@ public final class GrpcClientChannel implements ClientChannel {
   @Override
   public boolean discoversMembers() {
     return options.isDiscoverMembers();
+  }
+
+  @Override
+  public boolean discoversNodes() {
+    return discoversMembers();
+  }
+
+  @Override
+  public void updateNodes(List<PeerAddress> nodes) {
+    updateMembers(0, nodes);
   }
 
   @Override
@@ -185,7 +213,7 @@ public final class GrpcClientChannel implements ClientChannel {
   private void dispatch(OutgoingCall call) {
     MemberLink link = links.choose(call);
     if (link == null) {
-      fail(call, unreachable(format("no member of group '%s' can be reached", groupId())));
+      fail(call, unreachable(nobody(call) + " can be reached"));
     } else if (link.isOpen()) {
       link.send(call);
     } else {
@@ -217,8 +245,10 @@ public final class GrpcClientChannel implements ClientChannel {
     again.forEach(this::dispatch);
   }
 
-  private String groupId() {
-    return options.getGroupId();
+  private String nobody(OutgoingCall call) {
+    return call.isRouted()
+        ? format("no node of cluster '%s'", options.getClusterId())
+        : format("no member of group '%s'", options.getGroupId());
   }
 
   private Rejected unreachable(String what) {
@@ -234,7 +264,7 @@ public final class GrpcClientChannel implements ClientChannel {
     fail(
         call,
         call.sentAs == 0
-            ? unreachable(format("no member of group '%s' accepted the call %s", groupId(), text))
+            ? unreachable(nobody(call) + " accepted the call " + text)
             : new Unknown(Unknown.Reason.FORWARD_LOST, "no answer " + text, null));
   }
 
@@ -312,6 +342,9 @@ public final class GrpcClientChannel implements ClientChannel {
 
     @Override
     public void answered(OutgoingCall call, ClientReply reply) {
+      if (call.isRouted() && reply.isMemberUnavailable()) {
+        links.leave(call.link);
+      }
       if (ended(call)) {
         call.promise.complete(reply);
       }

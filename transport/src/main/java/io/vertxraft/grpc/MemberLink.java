@@ -79,6 +79,9 @@ final class MemberLink {
   private boolean listsMembers;
   private boolean servesWatches;
 
+  /** Whether the link carries the calls of a host client. */
+  private boolean servesGroups;
+
   /** The member that last answered at this address; initially the expected one. */
   private String nodeId;
 
@@ -232,6 +235,7 @@ final class MemberLink {
       return;
     }
     call.link = this;
+    servesGroups |= call.isRouted();
     if (call.isKeepAlive()) {
       transmit(call);
     } else {
@@ -257,9 +261,11 @@ final class MemberLink {
     call.sentAs = ++lastSentAs;
     sent.put(call.sentAs, call);
     ClientRequest request = adapted(call.request);
+    String groupId = call.isRouted() ? call.groupId : options.getGroupId();
     write(
         Buffer.buffer(
-            ClientCodec.encode(options.getClusterId(), options.getGroupId(), call.sentAs, request)
+            ClientCodec.encode(
+                    options.getClusterId(), groupId, call.isRouted(), call.sentAs, request)
                 .toByteArray()));
   }
 
@@ -434,7 +440,8 @@ final class MemberLink {
         }
         return;
       }
-      health.answered(reply, call != null && !leadsTo(call.preferredId));
+      // One group's trouble must not divert the calls of the other groups that a host leads.
+      health.answered(reply, servesGroups || (call != null && !leadsTo(call.preferredId)));
       if (call != null) {
         owner.answered(call, reply);
       }

@@ -122,6 +122,17 @@ final class MemberLinks {
     return recovered;
   }
 
+  /**
+   * Directs calls without a preference to the link after this one. Other groups may keep a host's
+   * link healthy although it cannot serve one of them.
+   */
+  void leave(MemberLink link) {
+    if (links.get(turn % links.size()) == link) {
+      turn = (turn + 1) % links.size();
+      links.get(turn).connectIfDue();
+    }
+  }
+
   private MemberLink next(Predicate<MemberLink> fits) {
     return find(fits, 1);
   }

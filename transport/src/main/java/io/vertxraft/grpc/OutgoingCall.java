@@ -7,6 +7,10 @@ import io.vertxraft.spi.ClientRequest;
 /** A client's pending call to a member. Confined to the channel's context. */
 final class OutgoingCall {
   final String preferredId;
+
+  /** The group that a host client has named; null for the group of the channel's options. */
+  final String groupId;
+
   final ClientRequest request;
   final long timeoutMs;
   final long bytes;
@@ -20,12 +24,21 @@ final class OutgoingCall {
   long sentAs;
 
   OutgoingCall(
-      String preferredId, ClientRequest request, long timeoutMs, Promise<ClientReply> promise) {
+      String preferredId,
+      String groupId,
+      ClientRequest request,
+      long timeoutMs,
+      Promise<ClientReply> promise) {
     this.preferredId = preferredId;
+    this.groupId = groupId;
     this.request = request;
     this.timeoutMs = timeoutMs;
     this.bytes = ClientCodec.bytesMax(request);
     this.promise = promise;
+  }
+
+  boolean isRouted() {
+    return groupId != null;
   }
 
   boolean isMemberPoll() {
