@@ -55,6 +55,30 @@ public interface Transport {
                     identity.nodeId())));
   }
 
+  /**
+   * Registers the host of this node, which manages many groups. The transport listens from now on,
+   * even without groups. Groups {@linkplain #join join} as usual, and share the host's connections
+   * and addresses. A transport has at most one host.
+   *
+   * @param nodes the addresses of the known nodes, including this one
+   * @param context the host's serial context, on which {@code receiver} is called
+   * @return the host's endpoint. Fails if the transport cannot listen, has a host already, serves
+   *     another node, or does not support hosts
+   */
+  default Future<HostEndpoint> joinHost(
+      String clusterId,
+      String nodeId,
+      List<PeerAddress> nodes,
+      Executor context,
+      HostReceiver receiver) {
+    return Future.failedFuture(
+        new UnsupportedOperationException(
+            format(
+                "the transport of '%s', %s, does not support RaftHost: implement"
+                    + " Transport.joinHost, or use another transport",
+                nodeId, getClass().getName())));
+  }
+
   /** Closes all endpoints and connections and stops listening. Idempotent. */
   Future<Void> close();
 

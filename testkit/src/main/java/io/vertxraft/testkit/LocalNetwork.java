@@ -6,7 +6,8 @@ import io.vertxraft.spi.Transport;
 /**
  * Connects nodes in one JVM without sockets, for unit tests on real Vert.x. Messages are delivered
  * in order on the receiver's context. None is lost between members that have joined, unless their
- * link is {@linkplain #cut cut}. Thread-safe.
+ * link is {@linkplain #cut cut}. When a host or its transport is closed, the other hosts are
+ * notified that it is gone, as after a crash; isolate it first for a silent failure. Thread-safe.
  */
 public final class LocalNetwork {
   private final InMemoryNetwork network = new InMemoryNetwork();
@@ -17,8 +18,8 @@ public final class LocalNetwork {
   }
 
   /**
-   * Drops all further messages from one node to another, in all groups. Messages in the opposite
-   * direction and messages already in flight still arrive.
+   * Drops all further messages from one node to another, in all groups and between their hosts.
+   * Messages in the opposite direction and messages already in flight still arrive.
    */
   public void cut(String fromNodeId, String toNodeId) {
     network.cut(fromNodeId, toNodeId);
