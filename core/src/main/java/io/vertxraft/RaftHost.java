@@ -1,8 +1,13 @@
 package io.vertxraft;
 
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertxraft.runtime.host.RaftHosts;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
+import io.vertxraft.spi.RaftStorage;
+import io.vertxraft.spi.Transport;
+import java.util.function.Function;
 
 /**
  * Runs the replicas of many Raft groups on one node. The groups share the node's storage,
@@ -13,6 +18,22 @@ import io.vertxraft.spi.ClientRequest;
  * operation fails it with {@link RaftException.Rejected}; neither changes anything.
  */
 public interface RaftHost {
+  /**
+   * Creates a host that is not started. It is closed with the calling verticle or with Vert.x.
+   *
+   * @param stateMachines returns a new, empty state machine for a group id whenever a replica
+   *     starts; called on an event loop
+   * @throws IllegalArgumentException if the options are invalid
+   */
+  static RaftHost create(
+      Vertx vertx,
+      RaftHostOptions options,
+      RaftStorage storage,
+      Transport transport,
+      Function<String, ? extends StateMachine> stateMachines) {
+    return RaftHosts.create(vertx, options, storage, transport, stateMachines);
+  }
+
   /** Returns this node's id. */
   String nodeId();
 

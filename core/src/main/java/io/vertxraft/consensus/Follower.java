@@ -277,7 +277,7 @@ final class Follower extends Role {
                 message.sentAtNanos(),
                 now,
                 state.lossTerm(),
-                state.eligibility().features(),
+                state.eligibility().features() | state.quiescence().features(),
                 state.receiveWindow().advertisedBytes(),
                 state.eligibility().promiseNanos()));
   }

@@ -1,5 +1,7 @@
 package io.vertxraft.consensus;
 
+import java.util.List;
+
 /**
  * Leader operations other than appending: reads, the lease, leadership transfer and membership
  * changes. All may also be called on a member that is not the leader. Like those of {@link
@@ -205,5 +207,22 @@ public final class Leadership {
   /** Returns the target of the leadership transfer in progress, or null. */
   public String transferTarget() {
     return state.role() instanceof Leader leader ? leader.transfer().target() : null;
+  }
+
+  /** Returns the followers that are silent, corrupt or too slow; empty unless this member leads. */
+  public List<String> laggingFollowers(long now) {
+    if (!(state.role() instanceof Leader leader)) {
+      return List.of();
+    }
+    long timeout = state.settings().electionTimeoutNanos();
+    return leader.followers().stream()
+        .filter(
+            follower ->
+                follower.isDamaged()
+                    || follower.state() == Progress.State.SNAPSHOT
+                    || follower.lags(state.commitIndex(), timeout, now)
+                    || !leader.rounds().isAlive(follower.nodeId(), now))
+        .map(Progress::nodeId)
+        .toList();
   }
 }

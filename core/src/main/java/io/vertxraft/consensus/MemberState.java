@@ -20,6 +20,7 @@ final class MemberState {
   private final ReceiveWindow receiveWindow;
   private final ElectionWaits waits;
   private final Leadership leadership = new Leadership(this);
+  private final Quiescence quiescence = new Quiescence();
   private final Snapshots snapshots = new Snapshots(this);
   private final Introductions introductions;
   private final BootstrapGuard bootstrap;
@@ -178,6 +179,10 @@ final class MemberState {
 
   Leadership leadership() {
     return leadership;
+  }
+
+  Quiescence quiescence() {
+    return quiescence;
   }
 
   Snapshots snapshots() {

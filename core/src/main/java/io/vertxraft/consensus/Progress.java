@@ -187,6 +187,11 @@ public final class Progress {
     return applicationVersion >= 0 && (features & HeartbeatReply.READ_ONLY_MODE) == 0;
   }
 
+  /** Returns whether the follower has reported that it belongs to a host. */
+  public boolean isHosted() {
+    return (features & HeartbeatReply.HOSTED) != 0;
+  }
+
   /** Returns whether the follower reports that its disk is too full to accept entries. */
   public boolean isDiskFull() {
     return (features & HeartbeatReply.DISK_FULL) != 0;

@@ -436,6 +436,11 @@ public final class RaftCore {
     return state.leadership();
   }
 
+  /** Returns the operations that stop and restart the timers of an idle group. */
+  public Quiescence quiescence() {
+    return state.quiescence();
+  }
+
   /** Returns the snapshot and compaction operations. */
   public Snapshots snapshots() {
     return state.snapshots();

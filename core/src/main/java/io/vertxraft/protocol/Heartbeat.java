@@ -14,6 +14,8 @@ package io.vertxraft.protocol;
  *     for; 0 while the leader does not know the index, or knows of no corruption
  * @param leaseInUse whether the receiver must promise irrevocably to refuse votes for an election
  *     timeout; true if omitted, as by earlier versions
+ * @param quiesceIndex if positive, the end of the leader's log: a receiver that has committed
+ *     exactly these entries may stop its election timer. 0 if omitted, as by earlier versions
  */
 public record Heartbeat(
     long term,
@@ -21,10 +23,22 @@ public record Heartbeat(
     long commitTerm,
     long sentAtNanos,
     long healIndex,
-    boolean leaseInUse)
+    boolean leaseInUse,
+    long quiesceIndex)
     implements Message.Immediate {
   /** Creates a heartbeat of a leader whose lease is in use. */
   public Heartbeat(long term, long commitIndex, long commitTerm, long sentAtNanos, long healIndex) {
     this(term, commitIndex, commitTerm, sentAtNanos, healIndex, true);
+  }
+
+  /** Creates a heartbeat that does not request quiescence. */
+  public Heartbeat(
+      long term,
+      long commitIndex,
+      long commitTerm,
+      long sentAtNanos,
+      long healIndex,
+      boolean leaseInUse) {
+    this(term, commitIndex, commitTerm, sentAtNanos, healIndex, leaseInUse, 0);
   }
 }

@@ -11,8 +11,8 @@ package io.vertxraft.protocol;
  * @param damagedTerm the term in which the follower found that it lacks entries that it may have
  *     acknowledged, or 0. Such a follower must not be counted. It can be repaired only in a later
  *     term, which distinguishes its new acknowledgements from the old ones
- * @param features the flags {@link #CONFIGURATIONS}, {@link #READ_ONLY_MODE}, {@link #DISK_FULL}
- *     and {@link #NOT_SERVING}, and the {@link #applicationVersion()} in the upper 16 bits
+ * @param features the flags that this record defines, such as {@link #CONFIGURATIONS}, and the
+ *     {@link #applicationVersion()} in the upper 16 bits
  * @param windowBytes the limit on unacknowledged bytes that a follower with a slow disk requests; 0
  *     for none
  * @param promiseNanos how long, on its own clock, the follower votes for no other candidate after a
@@ -32,6 +32,12 @@ public record HeartbeatReply(
 
   /** The follower supports {@link Envelope.Kind#READ_ONLY} entries. */
   public static final int READ_ONLY_MODE = 1 << 1;
+
+  /** The follower belongs to a host, so it supports quiescence and the destruction of its group. */
+  public static final int HOSTED = 1 << 2;
+
+  /** The follower has accepted this heartbeat's {@link Heartbeat#quiesceIndex()}. */
+  public static final int QUIESCENT = 1 << 10;
 
   /** The follower's disk is too full to accept entries. Earlier versions never set this bit. */
   public static final int DISK_FULL = 1 << 8;

@@ -109,6 +109,7 @@ final class GroupMember {
   private final ForeignGroups foreignGroups;
   private final Fencing fencing;
   private final StartupHandshake handshake;
+  private final ViewPublisher views;
   private final TurnSequence turns;
   private final MessageReceiver receiver;
 
@@ -152,7 +153,6 @@ final class GroupMember {
             scheduler,
             this::storageFailed);
     this.health = new MemberHealth(options, scheduler, core, events, unvalidated, proposals);
-    host.watch(health::check);
     this.parts = newContext(probe);
     this.logWriter = new LogWriter(parts, this::storageFailed);
     this.logReader = new LogReader(parts, this::storageFailed);
@@ -174,7 +174,8 @@ final class GroupMember {
     this.fencing = new Fencing(parts, opened.metadata(), this::fenced, failureSink);
     this.handshake =
         new StartupHandshake(parts, identity, foreignGroups, fencing::claimedBy, failureSink);
-    this.turns = new TurnSequence(identity, effects, handshake, router, calls.memberPolls());
+    this.views = new ViewPublisher(parts, identity);
+    this.turns = new TurnSequence(identity, effects, handshake, router, calls.memberPolls(), views);
     WritePath path = new WritePath(proposals, router, logWriter, applier, snapshots);
     this.receiver =
         new MessageReceiver(parts, path, handshake, identity, health, status, failureSink);
@@ -184,6 +185,11 @@ final class GroupMember {
   /** Adds the links that lead back to earlier stages, which no constructor can be given. */
   private void connectStages(WritePath path) {
     host.connect(turns::endTurn);
+    host.watch(
+        () -> {
+          health.check();
+          views.refresh();
+        });
     logWriter.connect(effects::send, router::written);
     applier.connect(
         new ApplyResults(
@@ -200,7 +206,8 @@ final class GroupMember {
         core,
         host,
         events,
-        probe);
+        probe,
+        calls.shared());
   }
 
   private EffectExecutor newEffects() {
@@ -261,7 +268,11 @@ final class GroupMember {
     replicas.start(peers.calls());
     identity.start(endpoint);
     calls.memberPolls().attach(core);
+    if (calls.shared().isHosted()) {
+      core.quiescence().enable();
+    }
     host.start();
+    views.refresh();
     handshake.start(endpoint, peers.calls());
     peers.removal().start();
     opened.storage().roomHandler(this::roomChanged);
@@ -371,6 +382,7 @@ final class GroupMember {
     if (peers != null) {
       peers.stop();
     }
+    views.end(why == RaftEventType.FAULT, cause);
     events.publish(why, null, cause);
   }
 
@@ -593,6 +605,7 @@ final class GroupMember {
     replicas.stop(failure);
     snapshots.stateLost(failure);
     events.publish(RaftEventType.FAULT, null, where.detail());
+    views.stuck(where.detail());
     stuck.start();
   }
 }

@@ -15,6 +15,7 @@ import io.vertxraft.runtime.apply.Read;
 import io.vertxraft.runtime.command.PendingProposals;
 import io.vertxraft.runtime.command.Proposal;
 import io.vertxraft.runtime.context.EventHub;
+import io.vertxraft.runtime.context.HostServices;
 import io.vertxraft.runtime.membership.MemberPolls;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.LinkedHashSet;
@@ -28,6 +29,7 @@ import java.util.function.Function;
  * member starts and outlives it. All calls are completed when the node stops.
  */
 final class NodeCalls {
+  private final HostServices shared;
   private final PendingProposals proposals;
   private final PendingReads reads;
   private final ChangeFeeds feeds;
@@ -56,12 +58,19 @@ final class NodeCalls {
       RaftScheduler scheduler,
       RaftOptions options,
       Probe probe,
+      HostServices shared,
       Consumer<List<Proposal>> commands,
       Consumer<List<Read>> queries) {
-    this.proposals = new PendingProposals(scheduler, options, probe, commands::accept);
+    this.shared = shared;
+    this.proposals =
+        new PendingProposals(scheduler, options, probe, commands::accept, shared.budgets());
     this.reads = new PendingReads(scheduler, options, queries::accept);
     this.feeds = new ChangeFeeds(scheduler, reads);
     this.memberPolls = new MemberPolls(scheduler, options);
+  }
+
+  HostServices shared() {
+    return shared;
   }
 
   PendingProposals proposals() {

@@ -57,6 +57,7 @@ import io.vertxraft.runtime.apply.Read;
 import io.vertxraft.runtime.apply.StuckEntry;
 import io.vertxraft.runtime.command.CommandStreamImpl;
 import io.vertxraft.runtime.context.CurrentMembers;
+import io.vertxraft.runtime.context.HostServices;
 import io.vertxraft.runtime.context.StateMachineContext;
 import io.vertxraft.runtime.context.StatusBuilder;
 import io.vertxraft.runtime.context.VertxScheduler;
@@ -103,6 +104,27 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
       Transport transport,
       RaftScheduler scheduler,
       Probe probe) {
+    this(
+        options,
+        stateMachine,
+        stateMachineContext,
+        storage,
+        transport,
+        scheduler,
+        probe,
+        HostServices.NONE);
+  }
+
+  /** Creates a replica of a host, which is not started. */
+  public NodeRuntime(
+      RaftOptions options,
+      StateMachine stateMachine,
+      StateMachineContext stateMachineContext,
+      RaftStorage storage,
+      Transport transport,
+      RaftScheduler scheduler,
+      Probe probe,
+      HostServices shared) {
     this.options = new RaftOptions(options).validate();
     this.scheduler = scheduler;
     this.calls =
@@ -110,6 +132,7 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
             scheduler,
             this.options,
             probe,
+            shared,
             batch -> member().router().route(batch),
             batch -> member().readRouter().route(batch));
     this.life =
@@ -151,6 +174,11 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
   /** Returns the consensus core, or null before the node has started. */
   public RaftCore core() {
     return member() == null ? null : member().core();
+  }
+
+  /** Returns the node's context, on which {@link #core()} may be used; thread-safe. */
+  public RaftScheduler scheduler() {
+    return scheduler;
   }
 
   /** Returns the number of commands that were accepted and are still in flight. */

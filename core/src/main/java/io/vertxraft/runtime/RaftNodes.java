@@ -54,13 +54,13 @@ public final class RaftNodes {
    * Returns the caller's context if it is an event loop, otherwise a new one. Workers and virtual
    * threads may block on a reply, which would deadlock if the reply needed the same thread.
    */
-  static Context eventLoop(Vertx vertx) {
+  public static Context eventLoop(Vertx vertx) {
     Context caller = Contexts.longLived(vertx);
     return caller.isEventLoopContext() ? caller : Contexts.newEventLoop(vertx);
   }
 
   /** Returns the context whose closing closes the new object: the calling verticle's, if any. */
-  static Context owner(Vertx vertx, Context context) {
+  public static Context owner(Vertx vertx, Context context) {
     Context caller = Vertx.currentContext();
     return caller != null && caller.owner() == vertx ? caller : context;
   }

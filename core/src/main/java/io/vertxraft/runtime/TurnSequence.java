@@ -16,6 +16,7 @@ final class TurnSequence {
   private final StartupHandshake handshake;
   private final ProposalRouter router;
   private final MemberPolls memberPolls;
+  private final ViewPublisher views;
 
   /** Null until the member starts. */
   private PeerServices peers;
@@ -25,7 +26,9 @@ final class TurnSequence {
       EffectExecutor effects,
       StartupHandshake handshake,
       ProposalRouter router,
-      MemberPolls memberPolls) {
+      MemberPolls memberPolls,
+      ViewPublisher views) {
+    this.views = views;
     this.identity = identity;
     this.effects = effects;
     this.handshake = handshake;
@@ -49,6 +52,7 @@ final class TurnSequence {
       peers.membership().turnEnded();
       peers.removal().turnEnded();
       memberPolls.turnEnded();
+      views.turnEnded();
     }
   }
 }

@@ -21,6 +21,7 @@ import io.vertx.core.Future;
 import io.vertx.core.VertxException;
 import io.vertxraft.CommandStream;
 import io.vertxraft.RaftClient;
+import io.vertxraft.RaftHost;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftService;
 import io.vertxraft.TypedCommandStream;
@@ -51,6 +52,7 @@ class ArchitectureTest {
   /** Of the API, what makes things of the runtime. */
   private static final Class<?>[] FACTORIES = {
     RaftNode.class,
+    RaftHost.class,
     RaftClient.class,
     io.vertxraft.RaftHostClient.class,
     RaftService.class,

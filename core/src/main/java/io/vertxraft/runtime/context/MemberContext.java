@@ -19,6 +19,7 @@ import io.vertxraft.spi.RaftScheduler;
  * @param host runs the core in turns
  * @param events publishes events
  * @param probe the hook for tests
+ * @param shared the services of the host, if there is one
  */
 public record MemberContext(
     RaftOptions options,
@@ -29,4 +30,5 @@ public record MemberContext(
     RaftCore core,
     ConsensusHost host,
     MemberEvents events,
-    Probe probe) {}
+    Probe probe,
+    HostServices shared) {}

@@ -83,7 +83,7 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     this.foundAtStart = List.copyOf(unreadable.values());
     this.backups = new Backups(parts, catalog, this::saveForBackup, this::foundUnreadable);
     this.compactor = new LogCompactor(parts, catalog, applier);
-    this.budgets = HostBudgets.NONE;
+    this.budgets = parts.shared().budgets();
     this.cacheLimit = new CacheLimit(budgets, parts.scheduler(), parts.core().log());
     this.installer = new SnapshotInstaller(parts, catalog, this, budgets.installs());
     this.triggers =

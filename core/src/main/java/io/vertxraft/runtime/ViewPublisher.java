@@ -1,0 +1,91 @@
+package io.vertxraft.runtime;
+
+import io.vertxraft.NodeState;
+import io.vertxraft.consensus.MembershipLog;
+import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.runtime.context.MemberContext;
+import io.vertxraft.runtime.context.ReplicaView;
+import io.vertxraft.runtime.context.Supervision;
+import io.vertxraft.runtime.identity.MemberIdentity;
+import io.vertxraft.spi.RaftScheduler;
+import java.util.Objects;
+
+/** Publishes a hosted replica's {@link ReplicaView} when it changes. Confined to its context. */
+final class ViewPublisher {
+  private final RaftCore core;
+  private final RaftScheduler scheduler;
+  private final Supervision supervision;
+  private final MemberIdentity identity;
+  private ReplicaView view = ReplicaView.STARTING;
+  private String failure;
+  private boolean hasEnded;
+
+  ViewPublisher(MemberContext parts, MemberIdentity identity) {
+    this.core = parts.core();
+    this.scheduler = parts.scheduler();
+    this.supervision = parts.shared().supervision();
+    this.identity = identity;
+    this.hasEnded = !parts.shared().isHosted();
+  }
+
+  /** Publishes changes of leadership, quiescence and configuration without delay. */
+  void turnEnded() {
+    if (!hasEnded && hasChanged()) {
+      refresh();
+    }
+  }
+
+  private boolean hasChanged() {
+    MembershipLog memberships = core.log().memberships();
+    return view.term() != core.term()
+        || !Objects.equals(view.leaderId(), core.leaderId())
+        || view.ready() != core.isReady()
+        || view.quiescent() != core.quiescence().isQuiescent()
+        || view.configuration() != memberships.inForce()
+        || view.committed() != memberships.at(core.commitIndex())
+        || view.identity() != identity.origin().groupId();
+  }
+
+  /** Publishes any change, including the progress of replication. */
+  void refresh() {
+    if (hasEnded) {
+      return;
+    }
+    MembershipLog memberships = core.log().memberships();
+    ReplicaView next =
+        new ReplicaView(
+            failure == null ? NodeState.RUNNING : NodeState.FAILED,
+            identity.origin().groupId(),
+            identity.origin().incarnation(),
+            core.term(),
+            core.leaderId(),
+            core.isLeader(),
+            core.isReady(),
+            core.quiescence().isQuiescent(),
+            memberships.inForce(),
+            memberships.at(core.commitIndex()),
+            memberships.committedIndex(core.commitIndex()),
+            core.commitIndex(),
+            core.leadership().laggingFollowers(scheduler.nanoTime()),
+            failure);
+    if (!next.equals(view)) {
+      supervision.publish(next);
+    }
+    view = next;
+  }
+
+  /** Reports that the state machine has failed, while the member keeps voting. */
+  void stuck(String why) {
+    failure = why;
+    refresh();
+  }
+
+  /** Publishes the last view. */
+  void end(boolean hasFailed, String why) {
+    if (!hasEnded) {
+      hasEnded = true;
+      supervision.publish(
+          hasFailed ? view.ended(NodeState.FAILED, why) : view.ended(NodeState.STOPPED, null));
+    }
+  }
+}

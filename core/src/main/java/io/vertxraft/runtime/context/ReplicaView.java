@@ -1,0 +1,75 @@
+package io.vertxraft.runtime.context;
+
+import io.vertxraft.NodeState;
+import io.vertxraft.protocol.MembershipEntry;
+import java.util.List;
+
+/**
+ * An immutable summary of a replica for its host, which runs on another context.
+ *
+ * @param state RUNNING also while the replica is joining or removed; see {@code configuration}
+ * @param identity the group's identity, or 0 if it is not known
+ * @param leaderId the leader, or null if none is known
+ * @param leads whether this replica is the leader
+ * @param ready whether it leads and has applied an entry of its term
+ * @param configuration the configuration in force, which may be uncommitted or unknown
+ * @param committed the newest configuration that is known to be committed
+ * @param committedIndex the index of that configuration
+ * @param commitIndex the commit index, which is refreshed only once per heartbeat interval on a
+ *     leader and once per election timeout on a follower
+ * @param lagging on a leader, the followers that are silent, corrupt or not catching up in time;
+ *     refreshed likewise
+ * @param failure why the replica has failed, or null
+ */
+public record ReplicaView(
+    NodeState state,
+    long identity,
+    long incarnation,
+    long term,
+    String leaderId,
+    boolean leads,
+    boolean ready,
+    boolean quiescent,
+    MembershipEntry configuration,
+    MembershipEntry committed,
+    long committedIndex,
+    long commitIndex,
+    List<String> lagging,
+    String failure) {
+  /** The view of a replica that has not started yet. */
+  public static final ReplicaView STARTING =
+      new ReplicaView(
+          NodeState.STARTING,
+          0,
+          0,
+          0,
+          null,
+          false,
+          false,
+          false,
+          MembershipEntry.UNKNOWN,
+          MembershipEntry.UNKNOWN,
+          0,
+          0,
+          List.of(),
+          null);
+
+  /** Returns the view after the replica has stopped or failed. */
+  public ReplicaView ended(NodeState end, String why) {
+    return new ReplicaView(
+        end,
+        identity,
+        incarnation,
+        term,
+        null,
+        false,
+        false,
+        false,
+        configuration,
+        committed,
+        committedIndex,
+        commitIndex,
+        List.of(),
+        why);
+  }
+}

@@ -1,0 +1,389 @@
+package io.vertxraft.runtime.host;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertxraft.DrainOptions;
+import io.vertxraft.DrainReport;
+import io.vertxraft.GroupFilter;
+import io.vertxraft.GroupOptions;
+import io.vertxraft.GroupPage;
+import io.vertxraft.HostStatus;
+import io.vertxraft.NodeState;
+import io.vertxraft.RaftCommands;
+import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.RaftHost;
+import io.vertxraft.RaftHostOptions;
+import io.vertxraft.RaftNode;
+import io.vertxraft.StateMachine;
+import io.vertxraft.client.Replies;
+import io.vertxraft.impl.context.CallerFutures;
+import io.vertxraft.protocol.Message;
+import io.vertxraft.protocol.Origin;
+import io.vertxraft.runtime.Attributes;
+import io.vertxraft.runtime.context.GuardedCalls;
+import io.vertxraft.runtime.context.HostBudgets;
+import io.vertxraft.spi.ClientReply;
+import io.vertxraft.spi.ClientRequest;
+import io.vertxraft.spi.GroupCatalog;
+import io.vertxraft.spi.HostEndpoint;
+import io.vertxraft.spi.HostReceiver;
+import io.vertxraft.spi.RaftScheduler;
+import io.vertxraft.spi.RaftStorage;
+import io.vertxraft.spi.Transport;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Implements the host API by moving each call to the host's context and passing it to a component.
+ * It depends on neither Vert.x contexts nor real time, so the simulator runs the same code.
+ */
+public final class HostRuntime implements RaftHost {
+  /** The components of a host that has opened its catalogue and listens. */
+  private record Running(
+      HostParts parts, GroupRouter router, GroupLifecycle lifecycle, HostOperations operations) {}
+
+  private final RaftHostOptions options;
+  private final Function<String, ? extends StateMachine> stateMachines;
+  private final RaftStorage storage;
+  private final Transport transport;
+  private final HostContexts contexts;
+  private final RaftScheduler scheduler;
+  private final ReplicaTable replicas = new ReplicaTable();
+  private final Attributes attributes = new Attributes();
+  private final Promise<Void> closed = Promise.promise();
+
+  private volatile Running running;
+  private HostEndpoint endpoint;
+  private Future<Running> opened;
+  private Future<Void> started;
+  private boolean isClosing;
+
+  /** Creates a host that is not started. The options are validated and copied. */
+  public HostRuntime(
+      RaftHostOptions options,
+      Function<String, ? extends StateMachine> stateMachines,
+      RaftStorage storage,
+      Transport transport,
+      HostContexts contexts) {
+    this.options = new RaftHostOptions(options).validate();
+    this.stateMachines = Objects.requireNonNull(stateMachines, "stateMachines");
+    this.storage = Objects.requireNonNull(storage, "storage");
+    this.transport = Objects.requireNonNull(transport, "transport");
+    this.contexts = contexts;
+    this.scheduler = contexts.host();
+  }
+
+  /** Returns the host's components, or null before it has started; for observers. */
+  public HostParts parts() {
+    Running host = running;
+    return host == null ? null : host.parts();
+  }
+
+  /** Completes when the host is closed. */
+  public Future<Void> closed() {
+    return closed.future();
+  }
+
+  @Override
+  public String nodeId() {
+    return options.getNodeId();
+  }
+
+  @Override
+  public RaftHostOptions options() {
+    return new RaftHostOptions(options);
+  }
+
+  // --- start and close --------------------------------------------------------------------------
+
+  @Override
+  public Future<Void> start() {
+    return onContext(
+        () -> {
+          if (isClosing) {
+            return Future.failedFuture(notRunning());
+          }
+          if (started == null) {
+            opened =
+                storage.catalog(options.getClusterId(), nodeId(), scheduler).compose(this::listen);
+            started = opened.compose(this::startReplicas).onFailure(cause -> shutDown());
+          }
+          return started;
+        });
+  }
+
+  private Future<Running> listen(GroupCatalog catalog) {
+    HostRecord stored = new HostRecord(catalog);
+    NodeDirectory nodes = new NodeDirectory(options, stored);
+    return here(transport.joinHost(
+            options.getClusterId(), nodeId(), nodes.addresses(), scheduler, new Inbound()))
+        .map(
+            joined -> {
+              endpoint = joined;
+              HostCalls calls = new HostCalls(options, scheduler, joined);
+              HostLiveness liveness =
+                  new HostLiveness(options, scheduler, joined, calls, nodes, replicas::size);
+              NodeFactory factory =
+                  new NodeFactory(contexts, storage, transport, liveness, HostBudgets.of(options));
+              HostParts parts =
+                  new HostParts(
+                      options,
+                      scheduler,
+                      stateMachines,
+                      catalog,
+                      joined,
+                      stored,
+                      calls,
+                      nodes,
+                      liveness,
+                      replicas,
+                      factory);
+              GroupRouter router = new GroupRouter(parts);
+              GroupLifecycle lifecycle = new GroupLifecycle(parts, router);
+              running =
+                  new Running(
+                      parts,
+                      router,
+                      lifecycle,
+                      new HostOperations(parts, lifecycle, router, attributes));
+              return running;
+            });
+  }
+
+  private Future<Void> startReplicas(Running host) {
+    if (isClosing) {
+      return Future.failedFuture(notRunning());
+    }
+    // Fill the replica table before any peer or component reads it.
+    Future<Void> reopened = host.lifecycle().start();
+    Future<Void> operating = host.operations().start();
+    host.parts().liveness().start();
+    return here(Future.all(reopened, operating).mapEmpty());
+  }
+
+  @Override
+  public Future<Void> close() {
+    return onContext(this::shutDown);
+  }
+
+  private Future<Void> shutDown() {
+    if (!isClosing) {
+      isClosing = true;
+      Future<Running> host = opened == null ? Future.succeededFuture() : opened.otherwiseEmpty();
+      host.compose(parts -> parts == null ? Future.succeededFuture() : stop(parts))
+          .transform(done -> endpoint == null ? Future.succeededFuture() : here(endpoint.close()))
+          .transform(done -> contexts.close())
+          .onComplete(done -> closed.complete());
+    }
+    return closed.future();
+  }
+
+  /** Pings continue until the replicas have handed over their leaderships. */
+  private Future<Void> stop(Running host) {
+    return here(host.operations().close())
+        .transform(done -> here(host.lifecycle().close()))
+        .transform(done -> here(host.router().close()))
+        .onComplete(
+            done -> {
+              host.parts().liveness().stop();
+              host.parts().calls().close();
+            });
+  }
+
+  /** Drops the messages that arrive before the components exist; their senders repeat them. */
+  private final class Inbound implements HostReceiver {
+    @Override
+    public void receive(String from, byte[] frame) {
+      HostParts parts = parts();
+      if (parts == null || frame.length == 0) {
+        return;
+      }
+      if (frame[0] == HostFrame.PING) {
+        parts.liveness().receive(from, frame);
+      } else {
+        parts.calls().receive(from, frame);
+      }
+    }
+
+    @Override
+    public void gone(String node) {
+      if (running != null) {
+        running.parts().liveness().gone(node);
+      }
+    }
+
+    @Override
+    public void unknownGroup(String from, String groupId, Origin origin, Message message) {
+      if (running != null && !isClosing) {
+        running.lifecycle().unknownGroup(from, groupId, origin, message);
+      }
+    }
+
+    @Override
+    public Future<ClientReply> serve(String groupId, ClientRequest request) {
+      return HostRuntime.this.serve(groupId, request);
+    }
+  }
+
+  // --- the API ----------------------------------------------------------------------------------
+
+  @Override
+  public RaftCommands group(String groupId) {
+    Running host = running;
+    if (host == null) {
+      throw notRunning();
+    }
+    return host.router().group(groupId);
+  }
+
+  @Override
+  public Future<ClientReply> serve(String groupId, ClientRequest request) {
+    Running host = running;
+    return host == null
+        ? CallerFutures.bind(scheduler, Future.succeededFuture(Replies.failed(null, notRunning())))
+        : host.router().serve(groupId, request);
+  }
+
+  @Override
+  public RaftNode replica(String groupId) {
+    Replica replica = replicas.get(groupId);
+    return replica == null ? null : replica.node();
+  }
+
+  @Override
+  public void advertise(String name, String value) {
+    attributes.put(name, value);
+  }
+
+  @Override
+  public Future<HostStatus> status() {
+    return onContext(
+        () ->
+            started != null && started.succeeded() && !isClosing
+                ? running.operations().nodeStatus(nodeId())
+                : Future.succeededFuture(statusWhileNotRunning()));
+  }
+
+  private HostStatus statusWhileNotRunning() {
+    String failure =
+        started != null && started.failed() ? String.valueOf(started.cause().getMessage()) : null;
+    NodeState state = isClosing ? NodeState.STOPPED : NodeState.STARTING;
+    return new HostStatus(
+        nodeId(),
+        failure == null ? state : NodeState.FAILED,
+        failure,
+        Map.of(),
+        0,
+        Map.of(),
+        HostBudgets.of(options).describe(options.getGroupsMax()),
+        List.of(),
+        List.of(),
+        List.of(),
+        attributes.all());
+  }
+
+  @Override
+  public Future<Void> createGroup(String groupId, GroupOptions group) {
+    GroupOptions copy = new GroupOptions(group);
+    return whileRunning(host -> host.lifecycle().createGroup(groupId, copy));
+  }
+
+  @Override
+  public Future<Void> destroyGroup(String groupId) {
+    return whileRunning(host -> host.lifecycle().destroyGroup(groupId));
+  }
+
+  @Override
+  public Future<Void> moveReplica(String groupId, String from, String to) {
+    return whileRunning(host -> host.lifecycle().moveReplica(groupId, from, to));
+  }
+
+  @Override
+  public Future<Void> stopReplica(String groupId) {
+    return whileRunning(host -> host.lifecycle().stopReplica(groupId));
+  }
+
+  @Override
+  public Future<Void> startReplica(String groupId) {
+    return whileRunning(host -> host.lifecycle().startReplica(groupId));
+  }
+
+  @Override
+  public Future<GroupPage> listGroups(GroupFilter filter) {
+    GroupFilter copy = new GroupFilter(filter);
+    return whileRunning(host -> host.operations().listGroups(copy));
+  }
+
+  @Override
+  public Future<HostStatus> nodeStatus(String nodeId) {
+    return whileRunning(host -> host.operations().nodeStatus(nodeId));
+  }
+
+  @Override
+  public Future<DrainReport> drain(DrainOptions drain) {
+    DrainOptions copy = new DrainOptions(drain);
+    return whileRunning(host -> host.operations().drain(copy));
+  }
+
+  @Override
+  public Future<Void> undrain(String nodeId) {
+    return whileRunning(host -> host.operations().undrain(nodeId));
+  }
+
+  @Override
+  public Future<DrainReport> decommission(DrainOptions drain) {
+    DrainOptions copy = new DrainOptions(drain);
+    return whileRunning(host -> host.operations().decommission(copy));
+  }
+
+  @Override
+  public Future<DrainReport> rebalance(DrainOptions drain) {
+    DrainOptions copy = new DrainOptions(drain);
+    return whileRunning(host -> host.operations().rebalance(copy));
+  }
+
+  @Override
+  public Future<Void> cancelRebalance() {
+    return whileRunning(host -> host.operations().cancelRebalance());
+  }
+
+  private <T> Future<T> whileRunning(Function<Running, Future<T>> call) {
+    return onContext(
+        () ->
+            running == null || isClosing ? Future.failedFuture(notRunning()) : call.apply(running));
+  }
+
+  private Rejected notRunning() {
+    return new Rejected(
+        Rejected.Reason.SHUTTING_DOWN,
+        isClosing
+            ? format("the host %s is closed: create a new one", nodeId())
+            : format("the host %s has not started: wait for start()", nodeId()),
+        null);
+  }
+
+  /** Runs {@code call} on the host's context and completes on the caller's. */
+  private <T> Future<T> onContext(Supplier<Future<T>> call) {
+    Executor caller = scheduler.callerContext();
+    Promise<T> promise = CallerFutures.promise(scheduler);
+    scheduler.execute(
+        () ->
+            GuardedCalls.guarded(call)
+                .onComplete(
+                    (result, cause) -> caller.execute(() -> promise.complete(result, cause))));
+    return promise.future();
+  }
+
+  /** Returns a future that completes on the host's context. */
+  private <T> Future<T> here(Future<T> future) {
+    Promise<T> promise = Promise.promise();
+    future.onComplete(done -> scheduler.execute(() -> promise.handle(done)));
+    return promise.future();
+  }
+}

@@ -1,0 +1,91 @@
+package io.vertxraft.runtime.host;
+
+import io.vertxraft.RaftOptions;
+import io.vertxraft.StateMachine;
+import io.vertxraft.runtime.NodeRuntime;
+import io.vertxraft.runtime.context.HostBudgets;
+import io.vertxraft.runtime.context.HostServices;
+import io.vertxraft.runtime.context.ReplicaFate;
+import io.vertxraft.runtime.context.ReplicaView;
+import io.vertxraft.runtime.context.Supervision;
+import io.vertxraft.spi.RaftScheduler;
+import io.vertxraft.spi.RaftStorage;
+import io.vertxraft.spi.Transport;
+import java.util.function.Consumer;
+
+/**
+ * Creates the nodes of a host's replicas on its shared contexts. Confined to the host's context.
+ */
+public final class NodeFactory {
+  private final HostContexts contexts;
+  private final RaftStorage storage;
+  private final Transport transport;
+  private final HostLiveness liveness;
+  private final HostBudgets budgets;
+  private int nextLoop;
+
+  NodeFactory(
+      HostContexts contexts,
+      RaftStorage storage,
+      Transport transport,
+      HostLiveness liveness,
+      HostBudgets budgets) {
+    this.budgets = budgets;
+    this.contexts = contexts;
+    this.storage = storage;
+    this.transport = transport;
+    this.liveness = liveness;
+  }
+
+  /** Returns the storage in which the nodes open their groups. */
+  public RaftStorage storage() {
+    return storage;
+  }
+
+  /** Returns the limits that the nodes share. */
+  public HostBudgets budgets() {
+    return budgets;
+  }
+
+  /**
+   * Creates a node that is not started.
+   *
+   * @param views is given each new view of the node, in order, on the host's context. A node that
+   *     fails to start may have none
+   */
+  public NodeRuntime create(
+      RaftOptions options,
+      StateMachine stateMachine,
+      ReplicaFate fate,
+      Consumer<ReplicaView> views) {
+    int loop = nextLoop;
+    nextLoop = (nextLoop + 1) % contexts.loops().size();
+    RaftScheduler scheduler = contexts.loops().get(loop);
+    Supervision supervision =
+        new Supervision() {
+          private ReplicaView last = ReplicaView.STARTING;
+
+          @Override
+          public void publish(ReplicaView view) {
+            ReplicaView before = last;
+            last = view;
+            contexts
+                .host()
+                .execute(
+                    () -> {
+                      liveness.viewChanged(before, view);
+                      views.accept(view);
+                    });
+          }
+        };
+    return new NodeRuntime(
+        options,
+        stateMachine,
+        contexts.stateMachine(loop, options),
+        storage,
+        transport,
+        scheduler,
+        contexts.probe(options.getGroupId()),
+        new HostServices(supervision, budgets, fate));
+  }
+}

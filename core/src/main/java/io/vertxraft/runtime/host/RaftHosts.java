@@ -1,0 +1,33 @@
+package io.vertxraft.runtime.host;
+
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
+import io.vertxraft.RaftHost;
+import io.vertxraft.RaftHostOptions;
+import io.vertxraft.StateMachine;
+import io.vertxraft.impl.context.CloseHook;
+import io.vertxraft.runtime.RaftNodes;
+import io.vertxraft.spi.RaftStorage;
+import io.vertxraft.spi.Transport;
+import java.util.function.Function;
+
+/** Creates hosts. This is the host API's only dependency on the runtime. */
+public final class RaftHosts {
+  private RaftHosts() {}
+
+  /** See {@link RaftHost#create}. */
+  public static RaftHost create(
+      Vertx vertx,
+      RaftHostOptions options,
+      RaftStorage storage,
+      Transport transport,
+      Function<String, ? extends StateMachine> stateMachines) {
+    Context context = RaftNodes.eventLoop(vertx);
+    RaftHostOptions valid = new RaftHostOptions(options).validate();
+    VertxHostContexts contexts = new VertxHostContexts(vertx, context, valid.getEventLoops());
+    HostRuntime host = new HostRuntime(valid, stateMachines, storage, transport, contexts);
+    contexts.whenLeaving(host::close);
+    CloseHook.add(RaftNodes.owner(vertx, context), host::close, host.closed());
+    return host;
+  }
+}
