@@ -155,4 +155,25 @@ sealed interface DiskChange {
       return 1;
     }
   }
+
+  /** A change of the catalogue, which belongs to no volume. */
+  record Catalog(String text, Runnable durable) implements DiskChange {
+    @Override
+    public void apply(DiskImage image) {}
+
+    @Override
+    public void makeDurable(DiskVolume volume) {
+      durable.run();
+    }
+
+    @Override
+    public long hash() {
+      return ChainHash.text(text);
+    }
+
+    @Override
+    public String toString() {
+      return text;
+    }
+  }
 }

@@ -12,8 +12,10 @@ final class DiskRecord {
   final Executor context;
   final Promise<Void> promise = Promise.promise();
   final long bytes;
+  final long submittedAt;
 
-  DiskRecord(DiskVolume volume, DiskChange change, Executor context) {
+  DiskRecord(DiskVolume volume, DiskChange change, Executor context, long submittedAt) {
+    this.submittedAt = submittedAt;
     this.volume = volume;
     this.change = change;
     this.context = context;

@@ -18,6 +18,10 @@ final class DiskVolume {
   final DiskImage durable;
   final DiskImage accepted;
   final DiskShelf shelf;
+
+  /** Whether a member has opened the volume. */
+  boolean used;
+
   private final TreeMap<Long, Flip> flips = new TreeMap<>();
   private boolean lostEntries;
 
@@ -45,6 +49,7 @@ final class DiskVolume {
     copy.durable.copyFrom(durable);
     copy.accepted.copyFrom(durable);
     copy.lostEntries = true;
+    copy.used = used;
     return copy;
   }
 

@@ -1,11 +1,13 @@
 package io.vertxraft.testkit.sim;
 
+import io.vertxraft.spi.GroupCatalog;
 import io.vertxraft.testkit.LogChain;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongBinaryOperator;
 
 /** The data of all groups on a disk. */
@@ -14,10 +16,11 @@ final class DiskVolumes {
   private String lastId;
   private boolean cleared;
   private DiskVolume last;
-  private LongBinaryOperator chains = LogChain::unknownChain;
+  private Function<String, LongBinaryOperator> chains = groupId -> LogChain::unknownChain;
+  private CatalogImage catalog = new CatalogImage();
 
   /** Sets the source of the chain hashes of snapshots. Call it before any group is used. */
-  void chains(LongBinaryOperator newChains) {
+  void chains(Function<String, LongBinaryOperator> newChains) {
     chains = newChains;
   }
 
@@ -25,14 +28,14 @@ final class DiskVolumes {
   DiskVolume of(String groupId) {
     // Asked several times after each step, mostly for the only group there is.
     if (!groupId.equals(lastId)) {
-      last = volumes.computeIfAbsent(groupId, id -> empty());
+      last = volumes.computeIfAbsent(groupId, this::empty);
       lastId = groupId;
     }
     return last;
   }
 
-  private DiskVolume empty() {
-    DiskVolume volume = new DiskVolume(chains);
+  private DiskVolume empty(String groupId) {
+    DiskVolume volume = new DiskVolume(chains.apply(groupId));
     if (cleared) {
       volume.noteLoss();
     }
@@ -42,6 +45,7 @@ final class DiskVolumes {
   /** Forgets everything. */
   void clear() {
     cleared = true;
+    catalog = new CatalogImage();
     volumes.clear();
     lastId = null;
   }
@@ -50,14 +54,16 @@ final class DiskVolumes {
   DiskVolumes copy() {
     DiskVolumes copy = new DiskVolumes();
     copy.chains = chains;
-    volumes.forEach((id, volume) -> copy.volumes.put(id, volume.copy(chains)));
+    copy.catalog = catalog.copy();
+    volumes.forEach((id, volume) -> copy.volumes.put(id, volume.copy(chains.apply(id))));
     return copy;
   }
 
   /** Replaces the content with copies of another disk's volumes. */
   void replaceBy(DiskVolumes others) {
     clear();
-    others.volumes.forEach((id, volume) -> volumes.put(id, volume.copy(chains)));
+    catalog = others.catalog.copy();
+    others.volumes.forEach((id, volume) -> volumes.put(id, volume.copy(chains.apply(id))));
   }
 
   void forEach(Consumer<DiskVolume> action) {
@@ -75,5 +81,26 @@ final class DiskVolumes {
           }
         });
     return candidates.isEmpty() ? null : candidates.get((int) draw.below(candidates.size()));
+  }
+
+  /** Returns the durable content of the catalogue. */
+  CatalogImage catalog() {
+    return catalog;
+  }
+
+  /** Enters the groups that were opened without a catalogue into it. */
+  void adopt(long incarnation) {
+    volumes.forEach(
+        (id, volume) -> {
+          if (volume.used && !catalog.isBuried(id)) {
+            catalog.replicas.putIfAbsent(
+                id, new GroupCatalog.Replica(id, incarnation, new byte[0]));
+          }
+        });
+  }
+
+  void remove(String groupId) {
+    volumes.remove(groupId);
+    lastId = null;
   }
 }

@@ -9,7 +9,7 @@ import io.vertxraft.spi.GroupIdentity;
  * @param from number of the sender
  * @param to number of the receiver
  * @param identity the sender's group identity
- * @param kind kind of the message
+ * @param kind kind of the message; null for a message between hosts, which is only bytes
  * @param message the message as the sender has it: for rules and for the trace, never for the
  *     receiver
  * @param bytes the message as the receiver gets it
@@ -43,6 +43,6 @@ record Packet(
   }
 
   int lane() {
-    return kind.lane();
+    return kind == null ? 0 : kind.lane();
   }
 }

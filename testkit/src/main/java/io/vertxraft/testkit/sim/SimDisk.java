@@ -5,6 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.Future;
 import io.vertxraft.protocol.CorruptEntryException;
 import io.vertxraft.spi.EventStore;
+import io.vertxraft.spi.GroupCatalog;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.RaftStorage;
 import io.vertxraft.spi.Room;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.LongBinaryOperator;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -38,6 +40,7 @@ import java.util.function.Supplier;
 public final class SimDisk {
   private final SimLoop loop;
   private final SimRandom random;
+  private final SimRandom replicaIncarnations;
   private final String name;
   private final int owner;
   private final SimContext fallbackContext;
@@ -68,6 +71,7 @@ public final class SimDisk {
     this.name = name;
     this.owner = owner;
     this.random = loop.random("disk " + name);
+    this.replicaIncarnations = loop.random("replicas of " + name);
     this.fallbackContext = new SimContext(loop, owner);
     this.unsynced = new RecordLog(loop, random, owner);
     this.calls = new StorageCalls(loop, WorldMark.CRASH_INSIDE_STORAGE_CALL);
@@ -178,8 +182,47 @@ public final class SimDisk {
    * by index and term of their last entry. Call it before the disk is used.
    */
   public SimDisk chains(LongBinaryOperator chains) {
+    return chainsByGroup(groupId -> chains);
+  }
+
+  /** Does what {@link #chains} does, with one source per group id. */
+  public SimDisk chainsByGroup(Function<String, LongBinaryOperator> chains) {
     volumes.chains(chains);
     return this;
+  }
+
+  /** Returns a group's durable entry in the catalogue, or null if it has no replica. */
+  public GroupCatalog.Replica replica(String groupId) {
+    return catalog().replicas.get(groupId);
+  }
+
+  /** Returns the durable tombstones of the catalogue. */
+  public List<GroupCatalog.Tombstone> tombstones() {
+    return catalog().tombstones();
+  }
+
+  CatalogImage catalog() {
+    return volumes.catalog();
+  }
+
+  /** Enters the groups that plain nodes have written into the catalogue. */
+  void adoptGroups() {
+    volumes.adopt(incarnation);
+  }
+
+  long newReplicaIncarnation() {
+    return 1 + replicaIncarnations.below(Long.MAX_VALUE - 1);
+  }
+
+  /** Removes all data of a group. */
+  void erase(String groupId) {
+    volumes.remove(groupId);
+    events.remove(groupId);
+  }
+
+  /** Returns the age of the oldest write that is not durable, or 0. */
+  long stalledNanos() {
+    return pending.isEmpty() ? 0 : loop.nowNanos() - pending.peek().submittedAt;
   }
 
   /** Returns the data that is certain to survive a power loss now; empty for an unknown group. */
@@ -477,6 +520,7 @@ public final class SimDisk {
   /**
    * Recovers what the last life left un-synced. What is in the page cache only is written again.
    *
+   * @param opened null for the catalogue
    * @return completes when all that a reader finds is durable, or the storage has failed
    */
   Future<Void> recover(DiskVolume opened, Executor context) {
@@ -484,7 +528,7 @@ public final class SimDisk {
       loop.reached(WorldMark.PAGE_CACHE_WRITTEN_AGAIN);
       submit(batch.volume, batch.change, context);
     }
-    return pending.isEmpty() && !opened.shelf.shelf.isUnsure()
+    return pending.isEmpty() && (opened == null || !opened.shelf.shelf.isUnsure())
         ? Future.succeededFuture()
         : submit(opened, null, context).promise.future();
   }
@@ -507,7 +551,7 @@ public final class SimDisk {
 
   /** Queues a change, or a mark if {@code change} is null. */
   DiskRecord submit(DiskVolume volume, DiskChange change, Executor context) {
-    DiskRecord operation = new DiskRecord(volume, change, context);
+    DiskRecord operation = new DiskRecord(volume, change, context, loop.nowNanos());
     if (change != null) {
       loop.record(TraceKind.DISK_WRITE, owner, change.hash(), change.entries(), change);
     }

@@ -4,6 +4,8 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.spi.RaftStorage;
 import io.vertxraft.spi.Transport;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** A machine that runs the successive lives of one node. Its clocks and disk survive crashes. */
@@ -19,6 +21,10 @@ public final class SimMachine {
   private final SimDatabase database;
   private Consumer<String> endListener = how -> {};
   private Life life;
+
+  /** The event loops of the current life. */
+  private final List<SimScheduler> contexts = new ArrayList<>();
+
   private int lives;
 
   /** When the last life ended, by the machine's monotonic clock. */
@@ -113,11 +119,24 @@ public final class SimMachine {
     }
     lives++;
     SimScheduler scheduler = new SimScheduler(world.loop(), owner, clock, random);
+    contexts.add(scheduler);
     boolean isFirst = lives == 1;
     RaftStorage storage = disk.storage(() -> isFirst ? 0 : clock.nanoTime() - endedAt);
     life = new Life(lives, scheduler, storage, world.network().transportOf(nodeId, scheduler));
     world.loop().record(TraceKind.BOOT, owner, lives, 0, "life " + lives);
     return life;
+  }
+
+  /**
+   * Adds an event loop to the current life. It is paused and ends together with the life's
+   * scheduler.
+   *
+   * @throws IllegalStateException if the node is down
+   */
+  public SimScheduler addContext() {
+    SimScheduler added = new SimScheduler(world.loop(), life().scheduler().owner(), clock, random);
+    contexts.add(added);
+    return added;
   }
 
   /** Returns the database for a durable state machine. */
@@ -193,7 +212,8 @@ public final class SimMachine {
     if (life == null) {
       throw new IllegalStateException("node '" + nodeId + "' is already down");
     }
-    life.scheduler().kill();
+    contexts.forEach(SimScheduler::kill);
+    contexts.clear();
     life = null;
     clock.goOn();
     endedAt = clock.nanoTime();
@@ -206,7 +226,7 @@ public final class SimMachine {
         .loop()
         .record(TraceKind.FAULT, owner, Double.doubleToLongBits(clock.rate()), 0, "clock rate");
     if (life != null) {
-      life.scheduler().retime();
+      contexts.forEach(SimScheduler::retime);
       world.loop().reached(WorldMark.CLOCK_RATE_CHANGED);
     }
   }
@@ -221,7 +241,7 @@ public final class SimMachine {
    * their completions and the process's timers are deferred until the pause ends.
    */
   public void freeze(long nanos) {
-    life().scheduler().freeze(nanos);
+    freezeContexts(nanos);
     world.loop().record(TraceKind.FAULT, owner, nanos, 0, "frozen for " + nanos + " ns");
     if (nanos >= LONG_FREEZE_NANOS) {
       world.loop().reached(WorldMark.FROZEN_FOR_A_SECOND);
@@ -233,11 +253,16 @@ public final class SimMachine {
    * measure the gap. Incoming messages are deferred until it resumes.
    */
   public void sleep(long nanos) {
-    life().scheduler().freeze(nanos);
+    freezeContexts(nanos);
     disk.stall(nanos);
     clock.stop(nanos);
-    life.scheduler().retime();
+    contexts.forEach(SimScheduler::retime);
     world.loop().record(TraceKind.FAULT, owner, nanos, 1, "asleep for " + nanos + " ns");
     world.loop().reached(WorldMark.CLOCK_STOOD_STILL);
+  }
+
+  private void freezeContexts(long nanos) {
+    life().scheduler().freeze(nanos);
+    contexts.forEach(context -> context.freeze(nanos));
   }
 }

@@ -3,6 +3,7 @@ package io.vertxraft.testkit.sim;
 import io.vertxraft.grpc.proto.Envelope;
 import io.vertxraft.peer.MessageCodec;
 import io.vertxraft.peer.ProtocolException;
+import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.spi.GroupIdentity;
@@ -395,13 +396,35 @@ public final class SimNetwork {
     dispatch(packet);
   }
 
+  /** Sends a message between hosts. */
+  void send(GroupIdentity sender, int from, String to, byte[] payload) {
+    int toIndex = find(to);
+    if (toIndex >= 0) {
+      long life = stations.get(toIndex).lives;
+      Packet packet =
+          new Packet(
+              from, toIndex, sender, null, null, payload, life, sent++, Packet.Passage.FIRST);
+      record(TraceKind.SEND, packet, Wire.hash(payload));
+      dispatch(packet);
+    }
+  }
+
+  /** Returns whether a node reaches another one that runs only plain members. */
+  boolean isPlain(int from, String to) {
+    int toIndex = find(to);
+    SimTransport other = toIndex < 0 ? null : stations.get(toIndex).transport;
+    return other != null && other.isPlain() && !stations.get(from).links.get(toIndex).isCut();
+  }
+
   /** Puts a message on its link. */
   void dispatch(Packet packet) {
     stations.get(packet.from()).links.get(packet.to()).send(packet);
   }
 
   void lose(Packet packet) {
-    statistics.countDropped(packet.kind());
+    if (packet.kind() != null) {
+      statistics.countDropped(packet.kind());
+    }
     record(TraceKind.DROP, packet, 0);
   }
 
@@ -418,11 +441,14 @@ public final class SimNetwork {
    */
   boolean deliver(Packet packet, boolean sameLifeOnly) {
     Station receiver = stations.get(packet.to());
-    SimTransport.SimEndpoint endpoint =
-        receiver.transport == null ? null : receiver.transport.endpointFor(packet.identity());
-    if (endpoint == null || (sameLifeOnly && receiver.lives != packet.receiverLife())) {
+    if (receiver.transport == null || (sameLifeOnly && receiver.lives != packet.receiverLife())) {
       lose(packet);
       return false;
+    }
+    SimTransport.SimEndpoint endpoint =
+        packet.kind() == null ? null : receiver.transport.endpointFor(packet.identity());
+    if (endpoint == null) {
+      return deliver(packet, receiver.transport.hostFor(packet.identity()));
     }
     statistics.countDelivered(packet.kind());
     record(TraceKind.DELIVER, packet, 0);
@@ -437,6 +463,24 @@ public final class SimNetwork {
           "CODEC",
           packet.message() + " does not survive encoding and decoding: " + e.getMessage(),
           e);
+    }
+    return true;
+  }
+
+  /** Delivers a message between hosts, or one for a group that has not joined. */
+  private boolean deliver(Packet packet, SimHostEndpoint host) {
+    if (host == null) {
+      lose(packet);
+      return false;
+    }
+    record(TraceKind.DELIVER, packet, 0);
+    GroupIdentity sender = packet.identity();
+    if (packet.kind() == null) {
+      host.deliver(sender.nodeId(), packet.bytes().clone());
+    } else {
+      Envelope envelope = Wire.parse(packet.bytes());
+      Message message = MessageCodec.decode(envelope, new EntryCodec(sender.groupId()));
+      host.unknownGroup(sender, MessageCodec.origin(envelope), message);
     }
     return true;
   }

@@ -8,6 +8,7 @@ import io.vertxraft.protocol.CorruptEntryException;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.spi.EventStore;
+import io.vertxraft.spi.GroupCatalog;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.RaftStorage;
@@ -36,6 +37,7 @@ final class SimStorage implements RaftStorage {
   private final LongSupplier idleNanos;
   private final Map<String, SimGroup> groups = new LinkedHashMap<>();
   private final Set<String> opened = new HashSet<>();
+  private SimCatalog catalog;
   private StorageException failure;
   private Future<Void> closing;
 
@@ -80,6 +82,7 @@ final class SimStorage implements RaftStorage {
             context,
             disk.volume(identity.groupId()),
             opened.add(identity.groupId()) ? idleNanos : () -> 0);
+    group.volume.used = true;
     groups.put(identity.groupId(), group);
     Promise<GroupStorage> promise = Promise.promise();
     disk.afterLatency(
@@ -99,12 +102,59 @@ final class SimStorage implements RaftStorage {
     }
   }
 
+  @Override
+  public Future<GroupCatalog> catalog(String clusterId, String nodeId, Executor context) {
+    StorageException early = refusal();
+    StorageException refusal =
+        early != null ? early : disk.claim(this, new GroupIdentity(clusterId, "catalog", nodeId));
+    if (refusal != null) {
+      return failed(refusal, context);
+    }
+    Promise<GroupCatalog> promise = Promise.promise();
+    disk.afterLatency(
+        TraceKind.DISK_OPEN,
+        () -> disk.recover(null, context).onComplete(durable -> catalogOpened(context, promise)));
+    return promise.future();
+  }
+
+  private void catalogOpened(Executor context, Promise<GroupCatalog> promise) {
+    if (failure != null) {
+      context.execute(() -> promise.fail(failure));
+      return;
+    }
+    disk.adoptGroups();
+    catalog = new SimCatalog(disk, this, epoch, context);
+    context.execute(() -> promise.complete(catalog));
+  }
+
+  /** Returns the catalogue with all changes so far. */
+  private CatalogImage entries() {
+    return catalog == null ? disk.catalog() : catalog.accepted();
+  }
+
+  boolean isOpen(String groupId) {
+    return groups.containsKey(groupId);
+  }
+
+  boolean hasFailed() {
+    return failure != null;
+  }
+
+  /** Returns why the storage takes no calls, or null. */
+  StorageException refusal() {
+    return closing != null || !disk.isCurrent(epoch) ? closed("the storage") : failure;
+  }
+
   private StorageException refusal(GroupIdentity identity) {
     if (closing != null || !disk.isCurrent(epoch)) {
       return closed("the storage of '" + identity.nodeId() + "'");
     }
     if (failure != null) {
       return failure;
+    }
+    if (entries().isBuried(identity.groupId())) {
+      return new StorageException(
+          Kind.WRONG_OWNER, format("the replica of group '%s' was deleted", identity.groupId()));
     }
     StorageException refusal = disk.claim(this, identity);
     if (refusal == null && groups.containsKey(identity.groupId())) {
@@ -119,7 +169,7 @@ final class SimStorage implements RaftStorage {
     return new StorageException(Kind.CLOSED, what + " is closed: open it again");
   }
 
-  private static <T> Future<T> failed(Throwable cause, Executor context) {
+  static <T> Future<T> failed(Throwable cause, Executor context) {
     Promise<T> promise = Promise.promise();
     context.execute(() -> promise.fail(cause));
     return promise.future();
@@ -156,6 +206,7 @@ final class SimStorage implements RaftStorage {
     private final Executor context;
     private final DiskVolume volume;
     private final LongSupplier idle;
+    private final GroupCatalog.Replica replica;
     private final EntryCodec codec;
     private final ShelvedSnapshots snapshots;
     private RecoveredLog recovered;
@@ -166,6 +217,7 @@ final class SimStorage implements RaftStorage {
 
     SimGroup(GroupIdentity identity, Executor context, DiskVolume volume, LongSupplier idle) {
       this.idle = idle;
+      this.replica = entries().replicas.get(identity.groupId());
       this.identity = identity;
       this.context = context;
       this.volume = volume;
@@ -245,7 +297,7 @@ final class SimStorage implements RaftStorage {
 
     @Override
     public long incarnation() {
-      return disk.incarnation();
+      return replica == null ? disk.incarnation() : replica.incarnation();
     }
 
     @Override

@@ -9,6 +9,8 @@ import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.spi.GroupIdentity;
+import io.vertxraft.spi.HostEndpoint;
+import io.vertxraft.spi.HostReceiver;
 import io.vertxraft.spi.PeerAddress;
 import io.vertxraft.spi.Transport;
 import java.util.LinkedHashMap;
@@ -26,6 +28,7 @@ final class SimTransport implements Transport {
   private final int station;
   private final SimContext incarnation;
   private final Map<String, SimEndpoint> endpoints = new LinkedHashMap<>();
+  private SimHostEndpoint host;
   private boolean closed;
 
   SimTransport(
@@ -50,6 +53,42 @@ final class SimTransport implements Transport {
       context.execute(() -> promise.fail(new VertxException(refusal, true)));
     }
     return promise.future();
+  }
+
+  @Override
+  public Future<HostEndpoint> joinHost(
+      String clusterId,
+      String hostId,
+      List<PeerAddress> nodes,
+      Executor context,
+      HostReceiver receiver) {
+    if (closed || !hostId.equals(nodeId) || (host != null && host.isOpen())) {
+      return Future.failedFuture(
+          new VertxException(format("node '%s' cannot run the host '%s'", nodeId, hostId), true));
+    }
+    GroupIdentity identity = new GroupIdentity(clusterId, "host", nodeId);
+    host = new SimHostEndpoint(network, this, identity, station, context, receiver);
+    host.nodes(nodes);
+    return completeOn(context).map(host);
+  }
+
+  /** Returns the host that accepts messages from {@code sender}, or null. */
+  SimHostEndpoint hostFor(GroupIdentity sender) {
+    return host != null && host.accepts(sender) ? host : null;
+  }
+
+  boolean isAlive() {
+    return !closed && !incarnation.isKilled();
+  }
+
+  /** Returns whether the node runs members but no host. */
+  boolean isPlain() {
+    return isAlive() && host == null && !endpoints.isEmpty();
+  }
+
+  /** Returns whether one of the node's groups lists a node as a member. */
+  boolean sharesGroupWith(String other) {
+    return endpoints.values().stream().anyMatch(endpoint -> endpoint.members.contains(other));
   }
 
   private String refusal(GroupIdentity identity) {
@@ -81,7 +120,7 @@ final class SimTransport implements Transport {
     return completeOn(context);
   }
 
-  private static Future<Void> completeOn(Executor context) {
+  static Future<Void> completeOn(Executor context) {
     Promise<Void> promise = Promise.promise();
     context.execute(promise::complete);
     return promise.future();
@@ -100,6 +139,9 @@ final class SimTransport implements Transport {
   /** Reports that another node's process has ended and connections to it are refused. */
   void gone(String other) {
     if (!incarnation.isKilled()) {
+      if (host != null) {
+        host.gone(other);
+      }
       List.copyOf(endpoints.values()).forEach(endpoint -> endpoint.gone(other));
     }
   }
