@@ -92,6 +92,12 @@ public final class SimulatorMain {
   }
 
   private int run() throws IOException, InterruptedException {
+    if (options.hosts()) {
+      return new HostCommands(options, out).simulate();
+    }
+    if (options.sizingNodes() > 0) {
+      return new HostCommands(options, out).size();
+    }
     if (options.listBugs()) {
       return new BugCommands(out).list();
     }

@@ -6,12 +6,14 @@ import io.vertxraft.testkit.run.Profile;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
@@ -36,6 +38,7 @@ import picocli.CommandLine.Spec;
 final class SimulatorOptions {
   private static final Pattern RANGE = Pattern.compile("(\\d{1,18})\\.\\.(\\d{1,18})");
   private static final Pattern SPAN = Pattern.compile("(\\d{1,9})(ms|s|m|h)");
+  private static final Pattern SIZE = Pattern.compile("(\\d{1,4})x(\\d{1,7})");
   private static final int MEMBERS_MAX = 7;
   private static final double LOAD_MIN = 0.1;
   private static final double LOAD_MAX = 100_000;
@@ -145,6 +148,18 @@ final class SimulatorOptions {
       description = "inject each bug in turn and report how many seeds it takes to detect it")
   private boolean hunt;
 
+  @Option(
+      names = "--hosts",
+      description = "simulate 50 groups on five hosts instead of a single group")
+  private boolean hosts;
+
+  @Option(
+      names = "--sizing",
+      paramLabel = "NODESxGROUPS",
+      description =
+          "measure the idle traffic and the failover time of a cluster of hosts, such as 100x10000")
+  private String sizing;
+
   @Option(names = "--marks", description = "print how often each coverage mark was reached")
   private boolean marks;
 
@@ -163,6 +178,8 @@ final class SimulatorOptions {
   private long lastSeed;
   private long timeMs;
   private Profile profile;
+  private int sizingNodes;
+  private int sizingGroups;
 
   /**
    * Reads a command line.
@@ -212,6 +229,43 @@ final class SimulatorOptions {
           command.commandLine(),
           "--bug and --hunt derive all settings from the seed: remove --profile,"
               + " --members and --load");
+    }
+    validateHosts();
+  }
+
+  private void validateHosts() {
+    if (sizing != null) {
+      Matcher size = SIZE.matcher(sizing);
+      if (!size.matches()) {
+        throw invalid("--sizing", sizing, "the numbers of nodes and groups, such as 100x10000");
+      }
+      sizingNodes = Integer.parseInt(size.group(1));
+      sizingGroups = Integer.parseInt(size.group(2));
+      if (sizingNodes < 3 || sizingGroups < 1 || sizingGroups > 3_000L * sizingNodes) {
+        throw invalid("--sizing", sizing, "at least 3 nodes, and 1 to 3000 groups per node");
+      }
+    }
+    if (!hosts && sizing == null) {
+      return;
+    }
+    List<String> allowed =
+        hosts
+            ? List.of(
+                "--hosts",
+                "--seeds",
+                "--seed",
+                "--time",
+                "--threads",
+                "--failures",
+                "--marks",
+                "--require-marks")
+            : List.of("--sizing", "--seed");
+    for (OptionSpec given : command.commandLine().getParseResult().matchedOptions()) {
+      if (!allowed.contains(given.longestName())) {
+        throw new ParameterException(
+            command.commandLine(),
+            format("%s does not apply to %s: remove it", given.longestName(), allowed.get(0)));
+      }
     }
   }
 
@@ -353,5 +407,18 @@ final class SimulatorOptions {
 
   boolean marks() {
     return marks;
+  }
+
+  boolean hosts() {
+    return hosts;
+  }
+
+  /** Returns the number of nodes of the sizing run, or 0 if none is wanted. */
+  int sizingNodes() {
+    return sizingNodes;
+  }
+
+  int sizingGroups() {
+    return sizingGroups;
   }
 }

@@ -30,9 +30,14 @@ final class InvariantNames {
       case "I16" -> "Single Group";
       case "I17" -> "Group Isolation";
       case "I18" -> "Membership Change Outcome";
+      case "I19" -> "Permanent Destruction";
+      case "I20" -> "Safe Deletion";
+      case "I21" -> "Unique Incarnation";
       case "L1" -> "Linearizability";
       case "L2" -> "Liveness";
       case "L3" -> "Membership Progress";
+      case "L4" -> "Progress of Hosted Groups";
+      case "L5" -> "Quiescence";
       case "D1" -> "Determinism";
       case "R-01" -> "Command Ordering";
       case "R-06" -> "Single Outcome";

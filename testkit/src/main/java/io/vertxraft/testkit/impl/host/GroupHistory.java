@@ -1,0 +1,120 @@
+package io.vertxraft.testkit.impl.host;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertxraft.protocol.Configuration;
+import io.vertxraft.protocol.EntryType;
+import io.vertxraft.protocol.Envelope;
+import io.vertxraft.protocol.LogEntry;
+import io.vertxraft.protocol.MembershipCodec;
+import io.vertxraft.protocol.MembershipEntry;
+import io.vertxraft.testkit.oracle.AckDurability;
+import io.vertxraft.testkit.oracle.CommitLedger;
+import io.vertxraft.testkit.oracle.CommitSafety;
+import io.vertxraft.testkit.oracle.DurableBeforeSend;
+import io.vertxraft.testkit.oracle.DurableKnown;
+import io.vertxraft.testkit.oracle.ElectedByMajority;
+import io.vertxraft.testkit.oracle.ElectionSafety;
+import io.vertxraft.testkit.oracle.LeaderAppendOnly;
+import io.vertxraft.testkit.oracle.LeaderCompleteness;
+import io.vertxraft.testkit.oracle.LeaseExclusivity;
+import io.vertxraft.testkit.oracle.LogMatching;
+import io.vertxraft.testkit.oracle.MembershipInForce;
+import io.vertxraft.testkit.oracle.OneVotePerTerm;
+import io.vertxraft.testkit.oracle.OracleSuite;
+import io.vertxraft.testkit.oracle.ReplicaEquality;
+import io.vertxraft.testkit.oracle.SnapshotContent;
+import io.vertxraft.testkit.oracle.StateMachineSafety;
+import io.vertxraft.testkit.sim.SimLoop;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The oracles of one group and what it has committed. A group that reuses an id has a history of
+ * its own.
+ */
+final class GroupHistory {
+  private final String groupId;
+  private final long identity;
+  private final Map<String, ReplicaProbe> probes = new LinkedHashMap<>();
+  private final OracleSuite oracles;
+  private MembershipEntry membership = MembershipEntry.UNKNOWN;
+  private long destroyedAt;
+  private long scanned;
+
+  GroupHistory(
+      SimLoop loop, String groupId, long identity, List<String> nodeIds, Configuration initial) {
+    this.groupId = groupId;
+    this.identity = identity;
+    nodeIds.forEach(id -> probes.put(id, new ReplicaProbe(id, this)));
+    oracles = new OracleSuite(loop.seed(), loop::nowNanos, List.copyOf(probes.values()), initial);
+    OneVotePerTerm votes = new OneVotePerTerm(oracles);
+    oracles
+        .add(new ElectionSafety(oracles))
+        .add(votes)
+        .add(new ElectedByMajority(oracles, votes))
+        .add(new LeaderAppendOnly(oracles))
+        .add(new LogMatching(oracles))
+        .add(new LeaderCompleteness(oracles))
+        .add(new CommitSafety(oracles))
+        .add(new MembershipInForce(oracles))
+        .add(new StateMachineSafety(oracles))
+        .add(new AckDurability(oracles))
+        .add(new DurableBeforeSend(oracles))
+        .add(new DurableKnown(oracles))
+        .add(new LeaseExclusivity(oracles))
+        .add(new SnapshotContent(oracles))
+        .add(new ReplicaEquality(oracles));
+  }
+
+  String groupId() {
+    return groupId;
+  }
+
+  long identity() {
+    return identity;
+  }
+
+  OracleSuite oracles() {
+    return oracles;
+  }
+
+  ReplicaProbe probe(String nodeId) {
+    return probes.get(nodeId);
+  }
+
+  /** Returns the latest committed membership. */
+  MembershipEntry membership() {
+    scan();
+    return membership;
+  }
+
+  /** Returns the index of the committed entry that destroys the group, or 0. */
+  long destroyedAt() {
+    scan();
+    return destroyedAt;
+  }
+
+  private void scan() {
+    CommitLedger ledger = oracles.ledger();
+    while (scanned < ledger.lastIndex()) {
+      LogEntry entry = ledger.entryAt(++scanned);
+      if (entry.type() == EntryType.CONFIGURATION) {
+        membership = MembershipCodec.decode(entry);
+      } else if (destroyedAt == 0 && isDestruction(entry)) {
+        destroyedAt = scanned;
+      }
+    }
+  }
+
+  private static boolean isDestruction(LogEntry entry) {
+    return entry.type() == EntryType.ENVELOPE
+        && Envelope.of(entry).kind().name().startsWith("DESTROY");
+  }
+
+  @Override
+  public String toString() {
+    return format("group %s (%016x)", groupId, identity);
+  }
+}

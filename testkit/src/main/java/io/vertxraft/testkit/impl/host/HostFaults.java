@@ -1,0 +1,182 @@
+package io.vertxraft.testkit.impl.host;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertxraft.testkit.sim.SimNetwork;
+import io.vertxraft.testkit.sim.SimRandom;
+import io.vertxraft.testkit.sim.StorageCallMoment;
+import java.util.List;
+import java.util.TreeSet;
+
+/** Injects random faults of nodes, disks, clocks and the network. */
+final class HostFaults {
+  private final HostRun run;
+  private final SimHosts hosts;
+  private final SimNetwork network;
+  private final SimRandom random;
+  private boolean mayWipe;
+  private SimHost wiped;
+
+  /**
+   * @param mayWipe whether one node may lose its disk, which every group of three survives
+   */
+  HostFaults(HostRun run, boolean mayWipe) {
+    this.run = run;
+    this.hosts = run.hosts;
+    this.network = hosts.network();
+    this.random = hosts.loop().random("host faults");
+    this.mayWipe = mayWipe;
+  }
+
+  void start() {
+    long timeoutNanos = run.electionTimeoutMs * HostRun.NANOS_PER_MS;
+    boolean ordered = random.chance(0.5);
+    long delay = random.between(100_000, timeoutNanos / 50);
+    double loss = random.chance(0.5) ? 0 : random.fraction() * (ordered ? 0.01 : 0.1);
+    double duplicates = random.chance(0.5) ? 0 : random.fraction() * 0.1;
+    double late = random.chance(0.7) ? 0 : 0.01;
+    run.note(
+        format(
+            "links: ordered %s, delay %d ns, loss %.3f, duplicates %.3f, late %.2f",
+            ordered, delay, loss, duplicates, late));
+    network.eachLink(
+        link ->
+            link.ordered(ordered)
+                .delay(delay)
+                .jitter(delay / 2)
+                .dropProbability(loss)
+                .duplicateProbability(duplicates)
+                .lateReplay(late, 20 * timeoutNanos));
+    for (SimHost host : hosts.hosts()) {
+      host.machine().disk().latency(random.between(100_000, timeoutNanos / 100), 500_000);
+      host.machine().clock().setRate(0.98 + random.fraction() * 0.04);
+    }
+    run.repeat(random, random.between(1, 10) * run.electionTimeoutMs, this::strike);
+  }
+
+  /** Returns the node that has lost its disk, or null. */
+  SimHost wiped() {
+    return wiped;
+  }
+
+  private void strike() {
+    SimHost host = run.anyHost(random);
+    if (host == null) {
+      return;
+    }
+    long ms = 1 + random.exponential(3 * run.electionTimeoutMs);
+    String what = inject(host, ms);
+    run.note(format("%s: %s, %d ms", host.nodeId(), what, ms));
+  }
+
+  private String inject(SimHost host, long ms) {
+    int draw = (int) random.below(16);
+    if (draw < 7) {
+      return end(host, draw, ms);
+    }
+    if (draw < 11) {
+      return partition(host, draw - 7, ms);
+    }
+    switch (draw) {
+      case 11, 12 -> {
+        host.pause(ms);
+        return "pause";
+      }
+      case 13 -> {
+        host.stallDisk(ms);
+        return "disk stall";
+      }
+      case 14 -> {
+        host.stallLoop((int) random.below(host.loops()), ms);
+        return "event loop stall";
+      }
+      default -> {
+        host.machine().sleep(ms * HostRun.NANOS_PER_MS);
+        return "sleep";
+      }
+    }
+  }
+
+  private String end(SimHost host, int kind, long ms) {
+    for (SimReplica replica : host.replicas()) {
+      run.reachedIf(
+          replica.isQuiescent(),
+          replica.core().isLeader()
+              ? HostMark.QUIESCENT_LEADER_LOST
+              : HostMark.QUIESCENT_FOLLOWER_LOST);
+    }
+    run.later(random.chance(0.3) ? ms / 20 : ms, () -> restart(host));
+    if (kind == 0 && mayWipe) {
+      mayWipe = false;
+      wiped = host;
+      host.wipe();
+      return "wipe";
+    } else if (kind < 3) {
+      host.crash();
+      return "power cut";
+    } else if (kind < 5) {
+      host.kill();
+      return "kill";
+    } else if (kind < 6) {
+      host.machine()
+          .crashAtStorageCall(
+              (int) random.between(1, 5),
+              HostRun.pick(random, List.of(StorageCallMoment.values())));
+      return "power cut in a storage call";
+    }
+    host.machine().killInSync((int) random.between(1, 3));
+    return "kill in a sync";
+  }
+
+  private void restart(SimHost host) {
+    host.machine().cancelStorageCrash();
+    if (!host.isUp()) {
+      run.note(host.nodeId() + " starts");
+      host.start()
+          .onFailure(cause -> hosts.loop().fail("SELF", host.nodeId() + " cannot start", cause));
+    }
+  }
+
+  private String partition(SimHost host, int kind, long ms) {
+    String nodeId = host.nodeId();
+    String other = HostRun.pick(random, HostRun.NODES);
+    run.reachedIf(
+        host.replicas().stream().anyMatch(r -> r.isQuiescent() && r.core().isLeader()),
+        HostMark.QUIESCENT_LEADER_PARTITIONED);
+    run.later(ms, network::healAll);
+    switch (kind) {
+      case 0 -> {
+        network.partition(new TreeSet<>(List.of(nodeId, other)));
+        return "partition with " + other;
+      }
+      case 1 -> {
+        network.cutOneWay(nodeId, other);
+        return "cut towards " + other;
+      }
+      case 2 -> {
+        network.clogNode(nodeId, ms * HostRun.NANOS_PER_MS);
+        return "clog";
+      }
+      default -> {
+        network.isolate(nodeId);
+        return "isolation";
+      }
+    }
+  }
+
+  /** Repairs the network and the disks, waits for pauses to end, and starts all nodes. */
+  void heal() {
+    network.healAll();
+    network.forgetLate();
+    network.eachLink(link -> link.dropProbability(0).duplicateProbability(0).lateReplay(0, 1));
+    for (SimHost host : hosts.hosts()) {
+      host.machine().disk().heal();
+      host.machine().cancelStorageCrash();
+    }
+    hosts.startAll();
+    hosts.require(
+        () -> hosts.hosts().stream().noneMatch(SimHost::isPaused),
+        100 * run.electionTimeoutMs,
+        "all pauses end");
+  }
+}

@@ -1,0 +1,259 @@
+package io.vertxraft.testkit.impl.host;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.DrainOptions;
+import io.vertxraft.GroupOptions;
+import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.RaftException.Unknown;
+import io.vertxraft.runtime.NodeRuntime;
+import io.vertxraft.testkit.sim.SimRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/** Creates, destroys, moves and stops groups, and drains nodes, at random. */
+final class HostOperator {
+  private final HostRun run;
+  private final SimHosts hosts;
+  private final SimRandom random;
+  private final boolean singleReplicas;
+
+  /** The creations whose outcome is unknown. Only an identical request completes them. */
+  private final Map<String, GroupOptions> unfinished = new TreeMap<>();
+
+  /** The former places of moved replicas, by group. */
+  private final Map<String, String> vacated = new TreeMap<>();
+
+  /**
+   * @param singleReplicas whether some groups have one replica, and so cannot survive a wiped disk
+   */
+  HostOperator(HostRun run, boolean singleReplicas) {
+    this.run = run;
+    this.hosts = run.hosts;
+    this.random = hosts.loop().random("host operator");
+    this.singleReplicas = singleReplicas;
+  }
+
+  /** Starts to create all groups, and then the random operations. */
+  void start() {
+    long spreadMs = random.chance(0.5) ? 1 : 3 * run.electionTimeoutMs;
+    for (String groupId : run.groupIds) {
+      if (!groupId.equals(HostRun.MIXED_GROUP)) {
+        run.later(random.below(spreadMs), () -> withHost(host -> create(host, groupId)));
+      }
+    }
+    long meanMs = random.between(run.electionTimeoutMs / 4, 2 * run.electionTimeoutMs);
+    run.repeat(random, meanMs, () -> withHost(this::operate));
+  }
+
+  private void withHost(Consumer<SimHost> action) {
+    SimHost host = run.anyHost(random);
+    if (host != null) {
+      action.accept(host);
+    }
+  }
+
+  private void operate(SimHost host) {
+    // A few groups get most operations, so that these overlap.
+    int among = random.chance(0.6) ? 3 : run.groupIds.size();
+    String groupId = run.groupIds.get((int) random.below(Math.min(among, run.groupIds.size())));
+    long draw = random.below(100);
+    if (groupId.equals(HostRun.MIXED_GROUP)) {
+      transfer(groupId);
+    } else if (draw < 20 || live(groupId) == null) {
+      create(host, groupId);
+    } else if (draw < 35) {
+      destroy(host, groupId);
+    } else if (draw < 70) {
+      move(host, groupId);
+    } else if (draw < 83) {
+      stop(groupId);
+    } else if (draw < 94) {
+      transfer(groupId);
+    } else {
+      drain(host);
+    }
+  }
+
+  /** Returns the newest group with an id that is not destroyed, or null. */
+  private GroupHistory live(String groupId) {
+    List<GroupHistory> all = hosts.oracles().histories(groupId);
+    GroupHistory last = all.isEmpty() ? null : all.get(all.size() - 1);
+    return last == null || last.destroyedAt() != 0 ? null : last;
+  }
+
+  private void create(SimHost host, String groupId) {
+    GroupHistory existing = live(groupId);
+    if (unfinished.containsKey(groupId)) {
+      resume(host, groupId).onSuccess(done -> run.reached(HostMark.CREATION_RESUMED));
+    } else if (existing == null) {
+      boolean reused = !hosts.oracles().histories(groupId).isEmpty();
+      int size = random.chance(0.8) ? 3 : singleReplicas && random.chance(0.5) ? 1 : 5;
+      unfinished.put(groupId, founders(size));
+      resume(host, groupId).onSuccess(done -> run.reachedIf(reused, HostMark.ID_REUSED));
+    } else if (existing.membership().configuration().voters().size() >= 3) {
+      // Any three of the five nodes include a voter, which must refuse other options.
+      GroupOptions other = founders(3).setOverrides(new JsonObject().put("applyEntriesMax", 7));
+      run.note(describe(host, groupId, other), host.api().createGroup(groupId, other))
+          .onFailure(refused -> run.reached(HostMark.CONFLICTING_CREATION_REFUSED));
+    }
+  }
+
+  private Future<Void> resume(SimHost host, String groupId) {
+    GroupOptions options = unfinished.get(groupId);
+    return run.note(describe(host, groupId, options), host.api().createGroup(groupId, options))
+        .onSuccess(
+            done -> {
+              run.reached(HostMark.GROUP_CREATED);
+              run.created.add(live(groupId));
+            })
+        .andThen(
+            outcome -> {
+              if (outcome.succeeded() || isConflict(outcome.cause())) {
+                unfinished.remove(groupId, options);
+              }
+            });
+  }
+
+  private static boolean isConflict(Throwable cause) {
+    return cause instanceof Rejected rejected && rejected.reasonName().equals("GROUP_EXISTS");
+  }
+
+  private static String describe(SimHost host, String groupId, GroupOptions options) {
+    return format(
+        "%s creates %s on %s %s",
+        host.nodeId(), groupId, options.getReplicas(), options.getOverrides());
+  }
+
+  private GroupOptions founders(int count) {
+    List<String> nodes = new ArrayList<>(HostRun.NODES);
+    while (nodes.size() > count) {
+      nodes.remove((int) random.below(nodes.size()));
+    }
+    return new GroupOptions().setReplicas(nodes);
+  }
+
+  private void destroy(SimHost host, String groupId) {
+    GroupHistory target = live(groupId);
+    boolean certain = !unfinished.containsKey(groupId) && target.membership().isKnown();
+    run.note(host.nodeId() + " destroys " + groupId, host.api().destroyGroup(groupId))
+        .onSuccess(done -> hosts.oracles().afterThisStep(() -> destroyed(target, certain)));
+  }
+
+  private void destroyed(GroupHistory target, boolean certain) {
+    if (target.destroyedAt() != 0) {
+      run.destroyed.add(target);
+      run.reached(HostMark.GROUP_DESTROYED);
+      run.reachedIf(
+          hosts.hosts().stream().anyMatch(host -> !host.isUp() && host.stores(target.groupId())),
+          HostMark.DESTROYED_WHILE_A_REPLICA_IS_DOWN);
+    } else if (certain) {
+      throw hosts.violation(
+          DeletionOracle.DESTROYED,
+          "the destruction of " + target + " was acknowledged, but is not committed");
+    }
+  }
+
+  private void move(SimHost host, String groupId) {
+    Set<String> voters = live(groupId).membership().configuration().voters();
+    String from = HostRun.pick(random, List.copyOf(new TreeSet<>(voters)));
+    List<String> free = HostRun.NODES.stream().filter(node -> !voters.contains(node)).toList();
+    String former = vacated.getOrDefault(groupId, "");
+    String to = free.contains(former) && random.chance(0.7) ? former : HostRun.pick(random, free);
+    if (from == null || to == null) {
+      return;
+    }
+    String text = format("%s moves %s from %s to %s", host.nodeId(), groupId, from, to);
+    run.note(text, host.api().moveReplica(groupId, from, to))
+        .onFailure(cause -> run.reachedIf(cause instanceof Unknown, HostMark.MOVE_INTERRUPTED))
+        .onSuccess(
+            done -> {
+              run.reached(HostMark.REPLICA_MOVED);
+              run.reachedIf(to.equals(former), HostMark.REPLICA_MOVED_BACK);
+              vacated.put(groupId, from);
+            });
+  }
+
+  private void stop(String groupId) {
+    SimReplica leader = hosts.leader(groupId);
+    SimReplica replica =
+        random.chance(0.5) ? leader : HostRun.pick(random, hosts.replicas(groupId));
+    if (replica == null) {
+      return;
+    }
+    SimHost host = replica.host();
+    run.reachedIf(replica == leader && replica.isQuiescent(), HostMark.QUIESCENT_LEADER_STOPPED);
+    run.note(host.nodeId() + " stops " + groupId, host.api().stopReplica(groupId));
+    run.later(
+        random.exponential(3 * run.electionTimeoutMs),
+        () -> {
+          if (host.isHost()) {
+            run.note(host.nodeId() + " starts " + groupId, host.api().startReplica(groupId))
+                .onSuccess(done -> run.reached(HostMark.REPLICA_RESTARTED));
+          }
+        });
+  }
+
+  private void transfer(String groupId) {
+    SimReplica leader = hosts.leader(groupId);
+    NodeRuntime node = leader == null ? null : leader.host().node(groupId);
+    if (node != null) {
+      run.note(leader.nodeId() + " transfers " + groupId, node.transferLeadership())
+          .onSuccess(done -> run.reached(HostMark.LEADERSHIP_TRANSFERRED));
+    }
+  }
+
+  private void drain(SimHost host) {
+    String nodeId = HostRun.pick(random, HostRun.NODES);
+    DrainOptions options = new DrainOptions().setNodeId(nodeId);
+    long draw = random.below(10);
+    if (draw < 6) {
+      run.note(host.nodeId() + " drains " + nodeId, host.api().drain(options))
+          .onSuccess(report -> run.reached(HostMark.NODE_DRAINED));
+    } else if (draw < 8) {
+      run.note(host.nodeId() + " decommissions " + nodeId, host.api().decommission(options))
+          .onSuccess(report -> run.reached(HostMark.NODE_DECOMMISSIONED));
+    } else {
+      run.note(host.nodeId() + " rebalances", host.api().rebalance());
+    }
+    run.later(
+        random.exponential(10 * run.electionTimeoutMs),
+        () -> withHost(h -> run.note(h.nodeId() + " undrains " + nodeId, h.api().undrain(nodeId))));
+  }
+
+  /** Ends drains, starts stopped replicas and retries unfinished creations, on healthy nodes. */
+  void finish() {
+    for (String nodeId : HostRun.NODES) {
+      SimHost host = hosts.host(nodeId);
+      hosts.failureOf(host.api().undrain());
+      hosts.failureOf(host.api().cancelRebalance());
+    }
+    for (String nodeId : HostRun.NODES) {
+      SimHost host = hosts.host(nodeId);
+      for (String groupId : run.groupIds) {
+        if (host.stores(groupId) && host.replica(groupId) == null) {
+          run.note(nodeId + " starts " + groupId, host.api().startReplica(groupId));
+        }
+      }
+    }
+    for (int attempt = 0; attempt < 10 && !unfinished.isEmpty(); attempt++) {
+      List<Future<Void>> retries =
+          List.copyOf(unfinished.keySet()).stream()
+              .map(groupId -> resume(hosts.host("n1"), groupId))
+              .toList();
+      hosts.failureOf(Future.join(retries));
+      hosts.run(2 * run.electionTimeoutMs);
+    }
+    if (!unfinished.isEmpty()) {
+      throw hosts.violation(
+          SimHosts.PROGRESS, "retries do not complete the creation of " + unfinished.keySet());
+    }
+  }
+}

@@ -1,0 +1,175 @@
+package io.vertxraft.testkit.impl.host;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertxraft.protocol.MembershipEntry;
+import io.vertxraft.testkit.sim.SimRandom;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Checks that all groups recover without client traffic: after the faults, after the loss of a node
+ * while they are quiescent, and after its return.
+ */
+final class HostRecovery {
+  /** Idle groups become quiescent, unless a member does not support that. */
+  static final String QUIESCENCE = "L5";
+
+  private static final int CONVERGENCE_TIMEOUTS = 300;
+  private static final int FAILOVER_TIMEOUTS = 15;
+  private static final int PROBLEMS_SHOWN_MAX = 3;
+
+  private final HostRun run;
+  private final SimHosts hosts;
+  private final HostClients clients;
+  private final SimRandom random;
+
+  HostRecovery(HostRun run, HostClients clients) {
+    this.run = run;
+    this.hosts = run.hosts;
+    this.clients = clients;
+    this.random = hosts.loop().random("host recovery");
+  }
+
+  void check() {
+    settle("after the faults");
+    SimHost victim = hosts.host(HostRun.pick(random, HostRun.NODES));
+    List<GroupHistory> survivors = survivors(victim);
+    lose(victim);
+    await(
+        SimHosts.PROGRESS,
+        FAILOVER_TIMEOUTS,
+        "without " + victim.nodeId(),
+        group ->
+            survivors.contains(group) && !isLedWithout(group, victim) ? "has no leader" : null);
+    for (int i = 0; i < 3 && !survivors.isEmpty(); i++) {
+      String groupId = HostRun.pick(random, survivors).groupId();
+      SimReplica leader = hosts.leader(groupId);
+      if (leader != null && leader.host().isHost() && leader.host() != victim) {
+        hosts.failureOf(clients.write(leader.host(), groupId));
+      }
+    }
+    if (!victim.isUp()) {
+      await(
+          QUIESCENCE,
+          CONVERGENCE_TIMEOUTS,
+          "while " + victim.nodeId() + " is down",
+          group -> survivors.contains(group) ? restlessness(group) : null);
+      run.reached(HostMark.QUIESCENT_WITH_A_FOLLOWER_DOWN);
+    } else {
+      hosts.run(random.below(6 * run.electionTimeoutMs));
+    }
+    hosts.network().healAll();
+    hosts.startAll();
+    settle("after the return of " + victim.nodeId());
+  }
+
+  private void lose(SimHost victim) {
+    long draw = random.below(3);
+    if (draw == 0) {
+      victim.kill();
+    } else if (draw == 1) {
+      victim.crash();
+    } else {
+      hosts.network().isolate(victim.nodeId());
+    }
+    run.note(
+        victim.nodeId() + " is lost: " + List.of("kill", "power cut", "isolation").get((int) draw));
+  }
+
+  /** Returns the groups that have a quorum without a node. */
+  private List<GroupHistory> survivors(SimHost victim) {
+    return hosts.oracles().histories().stream()
+        .filter(HostRecovery::isLive)
+        .filter(
+            group -> {
+              Set<String> voters = group.membership().configuration().voters();
+              return !voters.contains(victim.nodeId()) || voters.size() >= 3;
+            })
+        .toList();
+  }
+
+  private boolean isLedWithout(GroupHistory group, SimHost victim) {
+    SimReplica leader = hosts.leader(group.groupId());
+    return leader != null && leader.host() != victim && leader.core().isReady();
+  }
+
+  private static boolean isLive(GroupHistory group) {
+    return group.destroyedAt() == 0 && group.membership().isKnown();
+  }
+
+  private void settle(String when) {
+    await(SimHosts.PROGRESS, CONVERGENCE_TIMEOUTS, when, this::disorder);
+    await(QUIESCENCE, CONVERGENCE_TIMEOUTS, when, this::restlessness);
+    // A group must not have fallen asleep in disorder.
+    await(SimHosts.PROGRESS, FAILOVER_TIMEOUTS, when, this::disorder);
+    run.note("all groups are quiescent");
+  }
+
+  /** Returns how a group differs from its committed membership and log, or null. */
+  private String disorder(GroupHistory group) {
+    String groupId = group.groupId();
+    MembershipEntry membership = group.membership();
+    if (group.destroyedAt() == 0 && !membership.isKnown()) {
+      // Its creation has not completed. If it had been acknowledged, a leader must follow.
+      return run.created.contains(group) ? "was created, but has never had a leader" : null;
+    }
+    for (SimHost host : hosts.hosts()) {
+      boolean belongs = isLive(group) && membership.member(host.nodeId()) != null;
+      SimReplica replica = host.replica(groupId);
+      if (belongs && (replica == null || replica.probe == null || replica.probe.group() != group)) {
+        return "has no running replica on " + host.nodeId();
+      }
+      if (!belongs && hosts.deletions().groupOf(host, groupId) == group) {
+        return (isLive(group) ? "has a former replica on " : "is destroyed, but stored on ")
+            + host.nodeId();
+      }
+    }
+    if (!isLive(group)) {
+      return null;
+    }
+    if (membership.isChanging() || !membership.configuration().learners().isEmpty()) {
+      return "is still changing its members";
+    }
+    return hosts.hasConverged(groupId) ? null : "has not converged";
+  }
+
+  /** Returns why a group's activity is wrong, or null. */
+  private String restlessness(GroupHistory group) {
+    if (!group.groupId().equals(HostRun.MIXED_GROUP)) {
+      return !isLive(group) || hosts.isQuiescent(group.groupId()) ? null : "is not quiescent";
+    }
+    if (hosts.replicas(group.groupId()).stream().anyMatch(SimReplica::isQuiescent)) {
+      throw hosts.violation(QUIESCENCE, group + " is quiescent, although a member cannot be");
+    }
+    run.reached(HostMark.PLAIN_MEMBER_KEEPS_ITS_GROUP_AWAKE);
+    return null;
+  }
+
+  /** Runs until no group has a problem. */
+  private void await(
+      String rule, int timeouts, String when, Function<GroupHistory, String> problemOf) {
+    long deadline = hosts.nowMs() + timeouts * run.electionTimeoutMs;
+    while (true) {
+      List<GroupHistory> troubled =
+          hosts.oracles().histories().stream()
+              .filter(group -> problemOf.apply(group) != null)
+              .limit(PROBLEMS_SHOWN_MAX)
+              .toList();
+      if (troubled.isEmpty()) {
+        return;
+      }
+      if (hosts.nowMs() >= deadline) {
+        StringBuilder text = new StringBuilder(format("%d election timeouts %s:", timeouts, when));
+        for (GroupHistory group : troubled) {
+          text.append(format(" %s %s", group, problemOf.apply(group)));
+          hosts.replicas(group.groupId()).forEach(replica -> text.append("\n  ").append(replica));
+          text.append('\n');
+        }
+        throw hosts.violation(rule, text.toString());
+      }
+      hosts.run(run.electionTimeoutMs / 2);
+    }
+  }
+}

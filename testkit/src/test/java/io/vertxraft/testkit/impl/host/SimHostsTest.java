@@ -1,0 +1,95 @@
+package io.vertxraft.testkit.impl.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertxraft.RaftHostOptions;
+import io.vertxraft.spi.GroupCatalog;
+import io.vertxraft.spi.GroupIdentity;
+import io.vertxraft.spi.GroupStorage;
+import io.vertxraft.testkit.sim.SimMachine;
+import io.vertxraft.testkit.sim.SimWorld;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
+
+/** The fixture itself: its catalogue, its network between hosts, and its determinism. */
+class SimHostsTest {
+  private static final byte[] RECORD = {1};
+
+  private final SimWorld world = new SimWorld(1, List.of("n1"));
+  private final SimMachine machine = world.machine("n1");
+
+  private <T> T await(Future<T> future) {
+    world.loop().runUntil(future::isComplete, 1_000_000_000L);
+    assertThat(future.cause()).isNull();
+    return future.result();
+  }
+
+  private GroupCatalog boot() {
+    SimMachine.Life life = machine.boot();
+    return await(life.storage().catalog("c", "n1", life.scheduler()));
+  }
+
+  private Future<GroupStorage> open() {
+    SimMachine.Life life = machine.life();
+    return life.storage().open(new GroupIdentity("c", "g", "n1"), life.scheduler());
+  }
+
+  @Test
+  void aPowerCutKeepsSyncedCatalogueChangesAndLosesSomeOthers() {
+    await(boot().create("synced", RECORD));
+    machine.crash();
+    for (int i = 0; i < 20; i++) {
+      boot().create("unsynced" + i, RECORD);
+      machine.crash();
+    }
+
+    assertThat(boot().replicas().stream().map(GroupCatalog.Replica::groupId))
+        .contains("synced")
+        .hasSizeBetween(2, 20);
+  }
+
+  @Test
+  void aReplicaThatIsCreatedAgainIsEmptyAndHasAnotherIncarnation() {
+    GroupCatalog catalog = boot();
+    long first = await(catalog.create("g", RECORD)).incarnation();
+    GroupStorage group = await(open());
+    await(group.putMetadata("key", 1));
+    await(catalog.bury("g", RECORD));
+    await(group.close());
+    await(catalog.delete("g"));
+    await(catalog.create("g", RECORD));
+
+    GroupStorage again = await(open());
+
+    assertThat(group.incarnation()).isEqualTo(first).isNotEqualTo(again.incarnation());
+    assertThat(again.metadata()).isEmpty();
+    assertThat(machine.disk().tombstones()).singleElement().matches(t -> t.deleted());
+  }
+
+  @Test
+  void hostsSeeEachOtherUntilThePowerFails() {
+    SimHosts hosts = new SimHosts(1, 3, new RaftHostOptions()).startAll();
+    BooleanSupplier seen = () -> hosts.host("n1").api().parts().liveness().isUp("n2");
+    hosts.require(seen, 1_000, "n1 sees n2");
+
+    hosts.host("n2").crash();
+
+    assertThat(hosts.runUntil(() -> !seen.getAsBoolean(), 1_500)).isTrue();
+    assertThat(hosts.traffic().hostMessages()).isPositive();
+  }
+
+  @Test
+  void plainNodesAreCheckedLikeHostedReplicas() {
+    SimHosts hosts = new SimHosts(1, 3, new RaftHostOptions());
+    hosts.hosts().forEach(host -> host.startPlain("g", "n1", "n2", "n3"));
+    hosts.require(() -> hosts.hasConverged("g"), 5_000, "g converges");
+
+    Buffer reply = hosts.await(hosts.host("n2").node("g").apply(hosts.nextCommand()));
+
+    assertThat(hosts.oracles().histories("g").get(0).oracles().ledger().lastIndex())
+        .isEqualTo(Tally.Reply.of(reply).index());
+  }
+}
