@@ -62,6 +62,21 @@ public interface HostEndpoint {
    */
   String trouble(String node);
 
+  /** Returns what {@link Transport.Endpoint#certificateTrouble} does. Thread-safe. */
+  default String certificateTrouble() {
+    return null;
+  }
+
+  /** Returns what {@link Transport.Endpoint#trustTrouble} does. Thread-safe. */
+  default String trustTrouble() {
+    return null;
+  }
+
+  /** Returns what {@link Transport.Endpoint#plainTextWarning} does. Thread-safe. */
+  default String plainTextWarning() {
+    return null;
+  }
+
   /**
    * Unregisters the host, but not its groups. No message is delivered after the future completes.
    * Idempotent.

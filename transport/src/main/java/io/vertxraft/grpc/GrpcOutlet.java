@@ -58,7 +58,7 @@ final class GrpcOutlet implements Outlet {
   public void write(List<Outgoing> batch) {
     Frame.Builder frame = Frame.newBuilder();
     for (Outgoing item : batch) {
-      frame.addEnvelopes(MessageCodec.encode(item.groupId(), item.origin(), item.message()));
+      frame.addEnvelopes(MessageCodec.encode(item));
     }
     Buffer bytes = Buffer.buffer(frame.build().toByteArray());
     window.begin(bytes.length());

@@ -47,7 +47,8 @@ final class ConsensusCodec {
           .setCommitTerm(m.commitTerm())
           .setSentAtNanos(m.sentAtNanos())
           .setHealIndex(m.healIndex())
-          .setLeaseUnused(!m.leaseInUse());
+          .setLeaseUnused(!m.leaseInUse())
+          .setQuiesceIndex(m.quiesceIndex());
     } else if (message instanceof HeartbeatReply m) {
       envelope
           .getHeartbeatReplyBuilder()
@@ -138,7 +139,8 @@ final class ConsensusCodec {
             number("commit_term", m.getCommitTerm()),
             m.getSentAtNanos(),
             number("heal_index", m.getHealIndex()),
-            !m.getLeaseUnused());
+            !m.getLeaseUnused(),
+            number("quiesce_index", m.getQuiesceIndex()));
       }
       case HEARTBEAT_REPLY -> {
         var m = envelope.getHeartbeatReply();

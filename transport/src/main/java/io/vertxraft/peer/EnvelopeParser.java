@@ -67,7 +67,7 @@ final class EnvelopeParser {
     CodedInputStream in = open(bytes);
     Envelope envelope = PARSER.parseFrom(in);
     in.checkLastTagWas(0);
-    if (envelope.getGroupId().isEmpty()) {
+    if (envelope.getGroupId().isEmpty() && !envelope.hasHostPayload()) {
       throw new ProtocolException("envelope without a group id");
     }
     return envelope;

@@ -7,16 +7,21 @@ import io.vertxraft.grpc.proto.Envelope;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
+import io.vertxraft.spi.HostEndpoint;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Decodes the frames of one direction of a stream and delivers each message to its group. A
- * malformed message, or one for a group that is not joined here, is dropped, counted and logged
- * with a rate limit, and the stream continues. Confined to the connection's context.
+ * Decodes the frames of one direction of a stream and delivers each message to its group. A message
+ * for a group that is not joined here goes to the host. Without a host it is dropped, counted and
+ * logged with a rate limit, as is a malformed message, and the stream continues. Confined to the
+ * connection's context.
  */
 public final class FrameReader {
+  /** Codecs are cheap, so the cache is simply emptied when it is full. */
+  private static final int CODECS_MAX = 256;
+
   private final GroupRegistry groups;
   private final TransportCounters counters;
   private final RateLimitedLog log;
@@ -34,6 +39,15 @@ public final class FrameReader {
 
     /** Inspects a well-formed message, and returns whether its group is to receive it. */
     boolean admits(JoinedGroup group, Origin origin, Message message);
+
+    /**
+     * Notes a message for the host, and returns whether the host is to receive it.
+     *
+     * @param fromHost whether a host has sent it, rather than a group that is not joined here
+     */
+    default boolean admitsToHost(boolean fromHost) {
+      return true;
+    }
   }
 
   /**
@@ -82,14 +96,32 @@ public final class FrameReader {
     read(EnvelopeParser.parseEnvelope(bytes));
   }
 
+  /** Reads a message between hosts. */
+  public void readHostPayload(byte[] payload) {
+    JoinedHost host = groups.host();
+    if (kind == StreamKind.SNAPSHOT) {
+      foreign("a host message on the wrong stream");
+    } else if (kind == StreamKind.CONTROL && payload.length > HostEndpoint.PAYLOAD_BYTES_MAX) {
+      malformed(new ProtocolException(format("host message of %d bytes", payload.length)));
+    } else if (source.admitsToHost(true) && host != null) {
+      host.deliver(peerId, kind, payload);
+    } else {
+      counters.droppedForeign.increment();
+    }
+  }
+
   private void read(Envelope envelope) {
+    if (envelope.hasHostPayload()) {
+      readHostPayload(envelope.getHostPayload().toByteArray());
+      return;
+    }
     read(
         envelope.getGroupId(),
         entries -> MessageCodec.decode(envelope, entries),
         () -> MessageCodec.origin(envelope));
   }
 
-  /** Reads a message, which is decoded only if its group is joined here. */
+  /** Reads a message, which is decoded only if its group or a host is joined here. */
   public void read(String groupId, Decoder decoder) {
     read(groupId, decoder, () -> Origin.NONE);
   }
@@ -100,14 +132,38 @@ public final class FrameReader {
    * @param origin supplies the sender's identities; called after the message has been decoded
    */
   public void read(String groupId, Decoder decoder, Supplier<Origin> origin) {
-    JoinedGroup group = group(groupId);
-    if (group != null) {
-      try {
-        Message message = decoder.decode(codec(group));
-        deliver(group, origin.get(), message);
-      } catch (ProtocolException e) {
-        malformed(e);
+    JoinedGroup group = groups.get(groupId);
+    try {
+      if (group == null) {
+        readUnknown(groupId, decoder, origin);
+        return;
       }
+      Message message = decoder.decode(codec(groupId));
+      Origin sender = origin.get();
+      if (belongsHere(message) && source.admits(group, sender, message)) {
+        group.deliver(peerId, sender, message, MessageCodec.bytesMax(message));
+      }
+    } catch (ProtocolException e) {
+      malformed(e);
+    }
+  }
+
+  private void readUnknown(String groupId, Decoder decoder, Supplier<Origin> origin) {
+    JoinedHost host = groups.host();
+    if (host == null && !groups.hasLeft(groupId)) {
+      foreign("for a group that is not joined here");
+      return;
+    }
+    if (host == null) {
+      counters.droppedForeign.increment();
+      return;
+    }
+    if (!Handshake.isId(groupId)) {
+      throw new ProtocolException("its group id is not valid");
+    }
+    Message message = decoder.decode(new EntryCodec(groupId));
+    if (belongsHere(message) && source.admitsToHost(false)) {
+      host.unknownGroup(peerId, groupId, origin.get(), message);
     }
   }
 
@@ -128,37 +184,20 @@ public final class FrameReader {
     framesRead++;
   }
 
-  /**
-   * Returns the group that a message is for.
-   *
-   * @return null if the message is dropped, which has been counted
-   */
-  private JoinedGroup group(String groupId) {
-    JoinedGroup group = groups.get(groupId);
-    if (group == null && groups.hasLeft(groupId)) {
-      counters.droppedForeign.increment();
-      return null;
-    }
-    if (group == null) {
-      foreign("for a group that is not joined here");
-      return null;
-    }
-    return group;
-  }
-
-  /** Delivers a message to its group, if it arrived on the right stream and direction. */
-  private void deliver(JoinedGroup group, Origin origin, Message message) {
+  /** Returns whether a message arrived on the right stream and direction; else counts it. */
+  private boolean belongsHere(Message message) {
     if (StreamKind.of(message) != kind || StreamKind.isReply(message) != replies) {
       foreign(format("of type %s on the wrong stream", message.getClass().getSimpleName()));
-      return;
+      return false;
     }
-    if (source.admits(group, origin, message)) {
-      group.deliver(peerId, origin, message, MessageCodec.bytesMax(message));
-    }
+    return true;
   }
 
-  private EntryCodec codec(JoinedGroup group) {
-    return codecs.computeIfAbsent(group.identity().groupId(), EntryCodec::new);
+  private EntryCodec codec(String groupId) {
+    if (codecs.size() > CODECS_MAX) {
+      codecs.clear();
+    }
+    return codecs.computeIfAbsent(groupId, EntryCodec::new);
   }
 
   /** Counts and logs a frame that was skipped because it exceeded the size limit. */

@@ -2,22 +2,48 @@ package io.vertxraft.peer;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.protocol.Origin;
 import io.vertxraft.spi.GroupIdentity;
+import io.vertxraft.spi.HostReceiver;
 import io.vertxraft.spi.PeerAddress;
 import io.vertxraft.spi.PeerResolver;
 import java.util.Collection;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 
-/** The groups that this node has joined. Modified by one thread and read by any. */
+/**
+ * The groups that this node has joined, and its host. Only {@link #gone} takes time in proportion
+ * to the number of groups. Thread-safe.
+ */
 public final class GroupRegistry {
+  private static final int REMEMBERED_IDS_MAX = 4_096;
+
   private final Map<String, JoinedGroup> groups = new ConcurrentHashMap<>();
-  private final Set<String> left = ConcurrentHashMap.newKeySet();
+  private final Set<JoinedGroup> withResolver = ConcurrentHashMap.newKeySet();
+  private final RecentIds left = new RecentIds(REMEMBERED_IDS_MAX);
+
+  /** The ids of the present and former members, and those that peers have named as members. */
+  private final RecentIds memberIds = new RecentIds(REMEMBERED_IDS_MAX);
+
+  private final AddressIndex members = new AddressIndex();
+
+  /** The members as they were listed when their groups joined. */
+  private final AddressIndex listed = new AddressIndex();
+
+  private final AddressIndex hostAddresses = new AddressIndex();
+  private final AtomicInteger identified = new AtomicInteger();
   private final long speaker = ThreadLocalRandom.current().nextLong();
+  private volatile JoinedHost host;
+  private volatile List<PeerAddress> hostNodes = List.of();
+
+  /** The first group or host to join, which decides the cluster and the node. */
+  private volatile GroupIdentity first;
+
+  private volatile PeerAddress own;
 
   /**
    * Returns a random number that distinguishes this transport from others with the same node id.
@@ -31,7 +57,18 @@ public final class GroupRegistry {
     return groups.get(groupId);
   }
 
-  /** Returns whether this node has left the group, which its peers may not know yet. */
+  /** Returns the receiver of the host, or null if no host has joined. */
+  public HostReceiver hostReceiver() {
+    JoinedHost present = host;
+    return present == null ? null : present.receiver();
+  }
+
+  /** Returns the host, or null. */
+  JoinedHost host() {
+    return host;
+  }
+
+  /** Returns whether this node has recently left the group, which its peers may not know yet. */
   boolean hasLeft(String groupId) {
     return left.contains(groupId);
   }
@@ -45,72 +82,168 @@ public final class GroupRegistry {
    *
    * @throws IllegalStateException if it conflicts with a group that was joined earlier
    */
-  void add(JoinedGroup group) {
-    GroupIdentity id = group.identity();
-    for (JoinedGroup other : groups.values()) {
-      GroupIdentity known = other.identity();
-      if (known.groupId().equals(id.groupId())) {
-        throw new IllegalStateException(format("group '%s' is already joined", id.groupId()));
-      }
-      if (!known.clusterId().equals(id.clusterId()) || !known.nodeId().equals(id.nodeId())) {
-        throw new IllegalStateException(
-            format("%s contradicts %s: one transport serves one node of one cluster", id, known));
-      }
-      for (PeerAddress member : group.members()) {
-        checkAddress(other, member);
-      }
+  synchronized void add(JoinedGroup group) {
+    String groupId = group.identity().groupId();
+    if (groups.containsKey(groupId)) {
+      throw new IllegalStateException(format("group '%s' is already joined", groupId));
     }
-    groups.put(id.groupId(), group);
-    left.remove(id.groupId());
+    admit(group.identity(), group.self());
+    if (host == null) {
+      group.listed().forEach(this::checkAddress);
+    }
+    listed.replace(List.of(), group.listed());
+    index(members, List.of(), group.listed());
+    if (group.resolver() != null) {
+      withResolver.add(group);
+    }
+    groups.put(groupId, group);
   }
 
-  private static void checkAddress(JoinedGroup other, PeerAddress member) {
-    // Compare with the initial list, because members may have moved since.
-    for (PeerAddress known : other.listed()) {
-      if (known.nodeId().equals(member.nodeId()) && !known.equals(member)) {
-        throw new IllegalStateException(
-            format(
-                "%s contradicts %s in group '%s': a node has one address",
-                member, known, other.identity().groupId()));
-      }
+  /**
+   * Adds the host.
+   *
+   * @throws IllegalStateException if there is one, or if it conflicts with the groups
+   */
+  synchronized void add(JoinedHost joining, List<PeerAddress> nodes) {
+    if (host != null) {
+      throw new IllegalStateException(
+          format(
+              "the transport of '%s' has a host already: give each host its own transport",
+              first.nodeId()));
+    }
+    admit(joining.identity(), joining.self());
+    own = joining.self();
+    host = joining;
+    nodes(joining, nodes);
+  }
+
+  private void admit(GroupIdentity id, PeerAddress address) {
+    if (isEmpty()) {
+      first = id;
+      own = address;
+      memberIds.clear();
+    } else if (!first.clusterId().equals(id.clusterId()) || !first.nodeId().equals(id.nodeId())) {
+      throw new IllegalStateException(
+          format("%s contradicts %s: one transport serves one node of one cluster", id, first));
     }
   }
 
-  void remove(JoinedGroup group) {
+  private void checkAddress(PeerAddress member) {
+    // Compare with the initial lists, because members may have moved since.
+    List<PeerAddress> known = listed.of(member.nodeId());
+    if (!known.isEmpty() && !known.contains(member)) {
+      JoinedGroup other =
+          all().stream().filter(g -> g.listed().contains(known.get(0))).findAny().orElseThrow();
+      throw new IllegalStateException(
+          format(
+              "%s contradicts %s in group '%s': a node has one address",
+              member, known.get(0), other.identity().groupId()));
+    }
+  }
+
+  private void index(AddressIndex index, List<PeerAddress> before, List<PeerAddress> after) {
+    index.replace(before, after);
+    after.forEach(member -> memberIds.add(member.nodeId()));
+  }
+
+  synchronized void remove(JoinedGroup group) {
     if (groups.remove(group.identity().groupId(), group)) {
       left.add(group.identity().groupId());
+      listed.replace(group.listed(), List.of());
+      members.replace(group.members(), List.of());
+      withResolver.remove(group);
+      identified.addAndGet(-identities(group.origin()));
     }
   }
 
-  /** Returns whether no group is joined. */
+  synchronized void remove(JoinedHost leaving) {
+    if (leaving.equals(host)) {
+      nodes(leaving, List.of());
+      host = null;
+    }
+  }
+
+  /** Replaces the nodes that a host lists, unless it has left. */
+  synchronized void nodes(JoinedHost of, List<PeerAddress> nodes) {
+    if (of.equals(host)) {
+      List<PeerAddress> copy = List.copyOf(nodes);
+      index(hostAddresses, hostNodes, copy);
+      hostNodes = copy;
+    }
+  }
+
+  /** Returns the nodes that the host lists. */
+  List<PeerAddress> hostNodes() {
+    return hostNodes;
+  }
+
+  /** Returns whether the host lists a node, and so decides its addresses. */
+  boolean isHostNode(String nodeId) {
+    return hostAddresses.has(nodeId);
+  }
+
+  /** Replaces the members of a group and their addresses. */
+  synchronized void members(JoinedGroup group, List<PeerAddress> newMembers) {
+    List<PeerAddress> before = group.members();
+    group.members(newMembers);
+    if (isJoined(group)) {
+      index(members, before, group.members());
+    }
+  }
+
+  /** Sets the origin of a group's messages. */
+  synchronized void announce(JoinedGroup group, Origin origin) {
+    if (isJoined(group)) {
+      identified.addAndGet(identities(origin) - identities(group.origin()));
+    }
+    group.announce(origin);
+  }
+
+  private static int identities(Origin origin) {
+    return origin.groupId() == 0 ? 0 : 1;
+  }
+
+  private boolean isJoined(JoinedGroup group) {
+    return group.equals(groups.get(group.identity().groupId()));
+  }
+
+  /** Records ids that another member lists as members. */
+  void addMemberIds(List<String> nodeIds) {
+    nodeIds.forEach(memberIds::add);
+  }
+
+  /** Returns the number of joined groups. */
+  int size() {
+    return groups.size();
+  }
+
+  /** Returns whether neither a group nor a host is joined. */
   boolean isEmpty() {
-    return groups.isEmpty();
+    return host == null && groups.isEmpty();
   }
 
-  /** Returns the addresses of a peer, most likely first; empty if it is not a member. */
+  /** Returns the addresses of a peer, most likely first; empty if it is not listed. */
   List<PeerAddress> addresses(String nodeId) {
-    Set<PeerAddress> all = new LinkedHashSet<>();
-    groups.values().forEach(group -> all.addAll(group.addresses(nodeId)));
-    return List.copyOf(all);
+    List<PeerAddress> ofHost = hostAddresses.of(nodeId);
+    return ofHost.isEmpty() ? members.of(nodeId) : ofHost;
   }
 
-  /** Returns this node's advertised address, or null while no group is joined. */
+  /** Returns this node's advertised address, or null while nothing is joined. */
   PeerAddress own() {
-    return groups.values().stream().map(JoinedGroup::self).findFirst().orElse(null);
+    return isEmpty() ? null : own;
   }
 
   /** Returns the peer resolver, or null. */
   PeerResolver resolver() {
-    for (JoinedGroup group : groups.values()) {
-      if (group.resolver() != null) {
-        return group.resolver();
-      }
-    }
-    return null;
+    return withResolver.stream().findAny().map(JoinedGroup::resolver).orElse(null);
   }
 
-  /** Notifies the groups that a node's process appears to have ended. */
+  /** Notifies the host and the groups that a node's process appears to have ended. */
   void gone(String nodeId) {
+    JoinedHost present = host;
+    if (present != null) {
+      present.gone(nodeId);
+    }
     for (JoinedGroup group : groups.values()) {
       if (group.hasPeer(nodeId)) {
         group.gone(nodeId);
@@ -120,16 +253,16 @@ public final class GroupRegistry {
 
   /** Returns whether any joined group knows its identity. */
   boolean hasIdentity() {
-    return groups.values().stream().anyMatch(group -> group.origin().groupId() != 0);
+    return identified.get() > 0;
   }
 
-  /** Returns whether any joined group knows an id as that of a present or former member. */
+  /** Returns whether an id is known to be that of a present or former member, not of a client. */
   boolean isMemberId(String nodeId) {
-    return groups.values().stream().anyMatch(group -> group.isMemberId(nodeId));
+    return hasPeer(nodeId) || memberIds.contains(nodeId);
   }
 
-  /** Returns whether {@code nodeId} is another member of any joined group. */
+  /** Returns whether {@code nodeId} is another node that the host or any joined group lists. */
   boolean hasPeer(String nodeId) {
-    return groups.values().stream().anyMatch(group -> group.hasPeer(nodeId));
+    return (hostAddresses.has(nodeId) || members.has(nodeId)) && !nodeId.equals(first.nodeId());
   }
 }

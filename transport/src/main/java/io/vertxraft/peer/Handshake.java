@@ -7,6 +7,7 @@ import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.PeerAddress;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The metadata that both ends of a stream exchange first, and the checks that reject clusters and
@@ -39,6 +40,12 @@ public final class Handshake {
 
   /** The key of the random number that distinguishes processes with the same node id. */
   public static final String SPEAKER = "raft-speaker";
+
+  /**
+   * The key whose presence states that the sender can read host messages. Its value is 1 if the
+   * sender runs a host, and 0 otherwise.
+   */
+  public static final String HOST = "raft-host";
 
   /** The key of the sender's group identities, as {@code group:hex,group:hex}. */
   private static final String IDENTITIES = "raft-identities";
@@ -106,30 +113,41 @@ public final class Handshake {
   public static void putRequest(
       MultiMap headers, GroupIdentity self, GroupRegistry groups, String peerId) {
     putRequest(headers, self, peerId);
-    putProcess(headers, groups);
+    putProcess(headers, groups, peerId);
     PeerAddress own = groups.own();
     if (own != null) {
       headers.set(ADDRESS, own.host() + ":" + own.port());
     }
   }
 
-  /** Adds what distinguishes this process from others that use the same node id. */
-  static void putProcess(MultiMap headers, GroupRegistry groups) {
+  /**
+   * Adds what distinguishes this process from others that use the same node id.
+   *
+   * @param peerId the other end, whose groups are stated in preference to others; null if unknown
+   */
+  static void putProcess(MultiMap headers, GroupRegistry groups, String peerId) {
     headers.set(SPEAKER, Long.toHexString(groups.speaker()));
+    headers.set(HOST, groups.host() == null ? "0" : "1");
+    Stream<JoinedGroup> shared =
+        peerId == null ? Stream.empty() : groups.all().stream().filter(g -> g.hasPeer(peerId));
     String identities =
-        groups.all().stream()
+        Stream.concat(shared, groups.all().stream())
             .filter(group -> group.origin().groupId() != 0)
+            .distinct()
+            .limit(IDENTITIES_MAX)
             .map(group -> format("%s:%x", group.identity().groupId(), group.origin().groupId()))
             .sorted()
-            .limit(IDENTITIES_MAX)
             .collect(Collectors.joining(","));
     if (!identities.isEmpty()) {
       headers.set(IDENTITIES, identities);
     }
   }
 
-  /** Records the group identities that the other end states, ignoring malformed ones. */
-  static void readIdentities(MultiMap headers, PeerProcess process) {
+  /** Records what the other end states about its host and groups, ignoring malformed parts. */
+  static void readProcess(MultiMap headers, PeerProcess process) {
+    if (headers.contains(HOST)) {
+      process.readsHostMessages("1".equals(headers.get(HOST)));
+    }
     forEachIdentity(headers, process::stated);
   }
 
@@ -259,7 +277,7 @@ public final class Handshake {
     return isId(claimed) ? "'" + claimed + "'" : "(not an id)";
   }
 
-  private static boolean isId(String claimed) {
+  static boolean isId(String claimed) {
     try {
       return claimed != null && claimed.equals(GroupIdentity.requireId("id", claimed));
     } catch (IllegalArgumentException e) {

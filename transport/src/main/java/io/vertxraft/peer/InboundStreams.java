@@ -153,7 +153,7 @@ public final class InboundStreams {
   /** Adds the handshake response for a caller that has passed {@link #check}. */
   public void putResponse(MultiMap headers) {
     Handshake.putResponse(headers, self);
-    Handshake.putProcess(headers, parts.groups());
+    Handshake.putProcess(headers, parts.groups(), null);
   }
 
   /**
@@ -278,6 +278,27 @@ public final class InboundStreams {
     }
   }
 
+  /**
+   * Sends a message of the host on the response side of a peer's stream. Any thread.
+   *
+   * @return false if there is no stream that can carry it
+   */
+  boolean sendHost(String peerId, StreamKind kind, byte[] payload) {
+    Inbound inbound = current(peerId, kind);
+    return inbound != null && inbound.replies.offerHost(payload);
+  }
+
+  /** Returns the process that has a control stream to this node, or null. Any thread. */
+  PeerProcess caller(String peerId) {
+    Inbound inbound = current(peerId, StreamKind.CONTROL);
+    return inbound == null ? null : inbound.process;
+  }
+
+  private Inbound current(String peerId, StreamKind kind) {
+    Slot slot = streams.get(new StreamId(peerId, kind));
+    return slot == null ? null : slot.current;
+  }
+
   private static Inbound recipient(Slot slot, String groupId, Message message) {
     if (!(message instanceof IntroductionReply || message instanceof StatusReply)) {
       return slot.current;
@@ -332,7 +353,34 @@ public final class InboundStreams {
               id.kind == StreamKind.SNAPSHOT ? snapshotBandwidth : Bandwidth.unlimited(),
               parts,
               id.kind + " replies to " + id.peerId);
-      this.reader = new FrameReader(parts, id.peerId, id.kind, false, this::admits);
+      this.reader = new FrameReader(parts, id.peerId, id.kind, false, new Requests());
+    }
+
+    /** Decides which of the peer's messages are delivered. */
+    private final class Requests implements FrameReader.Source {
+      @Override
+      public boolean admits(JoinedGroup group, Origin origin, Message message) {
+        return Inbound.this.admits(group, origin, message);
+      }
+
+      @Override
+      public boolean admitsToHost(boolean fromHost) {
+        if (fromHost) {
+          process.readsHostMessages(true);
+        }
+        if (isContender()) {
+          warnOfContender();
+          return false;
+        }
+        if (process.isForeign()) {
+          return false;
+        }
+        if (slot != null) {
+          // Hosts that share no group cannot tell an earlier process by its identities.
+          slot.current = Inbound.this;
+        }
+        return true;
+      }
     }
 
     /** Returns the reader for the peer's messages. */
@@ -350,7 +398,7 @@ public final class InboundStreams {
     public void open(Outlet outlet, SocketAddress caller, Consumer<String> endIt) {
       this.caller = realCaller.apply(caller);
       end = endIt;
-      replies.attach(outlet);
+      replies.attach(outlet, process.readsHostMessages());
       slot = streams.computeIfAbsent(id, ignored -> new Slot());
       slot.open.add(this);
       replaceEarlier();
@@ -466,6 +514,15 @@ public final class InboundStreams {
 
     /** A contender may learn that the group exists, and nothing else. */
     private boolean admitsFromContender(Message message) {
+      warnOfContender();
+      if (message instanceof IntroductionRequest) {
+        return true;
+      }
+      parts.counters().droppedForeign.increment();
+      return false;
+    }
+
+    private void warnOfContender() {
       parts
           .log()
           .warn(
@@ -476,11 +533,6 @@ public final class InboundStreams {
                           + " connected to the real member of that id: it is ignored; check its"
                           + " node id and its members list",
                       caller.host(), id.peerId, self));
-      if (message instanceof IntroductionRequest) {
-        return true;
-      }
-      parts.counters().droppedForeign.increment();
-      return false;
     }
 
     private void close(String why) {

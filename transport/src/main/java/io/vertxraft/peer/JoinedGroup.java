@@ -14,60 +14,33 @@ import io.vertxraft.spi.PeerResolver;
 import io.vertxraft.spi.Transport;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 
-/**
- * A group that this node has joined: its members, and the inbox that delivers messages to its
- * context. Messages that arrive while the group is busy are delivered in one task.
- */
+/** A group that this node has joined: its members, and the inbox of its context. */
 public final class JoinedGroup {
   private static final Logger LOGGER = Logs.of(JoinedGroup.class);
-
-  /** The number of messages after which the group's other tasks can run. */
-  private static final int MESSAGES_PER_TASK_MAX = 256;
 
   private final GroupIdentity identity;
   private final PeerAddress self;
   private final List<PeerAddress> listed;
-
-  /** The addresses of each member, most likely first. */
-  private volatile Map<String, List<PeerAddress>> members;
-
-  /** The ids of all present and former members seen since joining, and those peers have named. */
-  private final Set<String> memberIds = ConcurrentHashMap.newKeySet();
-
   private final PeerResolver resolver;
   private final Executor context;
   private final Transport.Receiver receiver;
-  private final long inboundBytesMax;
   private final TransportCounters counters;
-  private final Queue<Inbound> inbox = new ConcurrentLinkedQueue<>();
-  private final AtomicLong inboxBytes = new AtomicLong();
-  private final AtomicBoolean scheduled = new AtomicBoolean();
-  private final AtomicReference<State> state = new AtomicReference<>(State.IDLE);
-  private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
-  private volatile boolean left;
+  private final Inbox inbox;
+
+  /** The addresses of the members, each member's most likely one first. */
+  private volatile List<PeerAddress> members;
+
+  private volatile Set<String> peerIds;
 
   /** The group identity and incarnation that this member sends with its messages. */
   private volatile Origin origin = Origin.NONE;
-
-  private enum State {
-    IDLE,
-    RECEIVING,
-    LEFT
-  }
 
   JoinedGroup(
       GroupIdentity identity,
@@ -75,32 +48,31 @@ public final class JoinedGroup {
       PeerResolver resolver,
       Executor context,
       Transport.Receiver receiver,
-      long inboundBytesMax,
+      InboundBudget budget,
       TransportCounters counters) {
     this.identity = identity;
     this.listed = List.copyOf(members);
-    this.members = byId(members);
-    for (List<PeerAddress> addresses : this.members.values()) {
-      if (addresses.size() > 1) {
+    Map<String, PeerAddress> byId = new LinkedHashMap<>();
+    for (PeerAddress member : listed) {
+      if (byId.put(member.nodeId(), member) != null) {
         throw new IllegalArgumentException(
             format(
-                "member '%s' of group '%s' is listed twice",
-                addresses.get(0).nodeId(), identity.groupId()));
+                "member '%s' of group '%s' is listed twice", member.nodeId(), identity.groupId()));
       }
     }
-    if (!this.members.containsKey(identity.nodeId())) {
+    this.self = byId.get(identity.nodeId());
+    if (self == null) {
       throw new IllegalArgumentException(
           format(
               "node '%s' is not among the members %s of group '%s'",
-              identity.nodeId(), this.members.keySet(), identity.groupId()));
+              identity.nodeId(), byId.keySet(), identity.groupId()));
     }
-    this.self = this.members.get(identity.nodeId()).get(0);
-    this.memberIds.addAll(this.members.keySet());
+    members(listed);
     this.resolver = resolver;
     this.context = context;
     this.receiver = receiver;
-    this.inboundBytesMax = inboundBytesMax;
     this.counters = counters;
+    this.inbox = new Inbox(identity, context, budget, counters);
   }
 
   GroupIdentity identity() {
@@ -111,16 +83,9 @@ public final class JoinedGroup {
     return origin;
   }
 
+  /** Sets the origin. Called by the {@link GroupRegistry} only, which counts the identities. */
   void announce(Origin newOrigin) {
     origin = newOrigin;
-  }
-
-  private static Map<String, List<PeerAddress>> byId(List<PeerAddress> members) {
-    Map<String, List<PeerAddress>> byId = new LinkedHashMap<>();
-    for (PeerAddress member : members) {
-      byId.computeIfAbsent(member.nodeId(), id -> new ArrayList<>()).add(member);
-    }
-    return Collections.unmodifiableMap(byId);
   }
 
   PeerAddress self() {
@@ -137,35 +102,28 @@ public final class JoinedGroup {
     return listed;
   }
 
-  /** Returns the members, each with its most likely address. */
+  /** Returns the addresses of the members, of which each may have several. */
   List<PeerAddress> members() {
-    return members.values().stream().map(addresses -> addresses.get(0)).toList();
+    return members;
   }
 
-  /** Replaces the members and their addresses. Any thread. */
+  /** Replaces the members. Called by the {@link GroupRegistry} only, which indexes them. */
   void members(List<PeerAddress> newMembers) {
-    members = byId(newMembers);
-    memberIds.addAll(members.keySet());
+    Set<String> ids = new HashSet<>();
+    newMembers.forEach(member -> ids.add(member.nodeId()));
+    ids.remove(identity.nodeId());
+    members = List.copyOf(newMembers);
+    peerIds = Set.copyOf(ids);
   }
 
-  /** Records ids that another member lists as members. Any thread. */
-  void addMemberIds(List<String> nodeIds) {
-    memberIds.addAll(nodeIds);
-  }
-
-  /** Returns whether an id is known to be that of a present or former member, not of a client. */
-  boolean isMemberId(String nodeId) {
-    return memberIds.contains(nodeId);
-  }
-
-  /** Returns the addresses of a member, most likely first; empty if it is not a member. */
-  List<PeerAddress> addresses(String nodeId) {
-    return members.getOrDefault(nodeId, List.of());
+  /** Returns the ids of the other members. */
+  Set<String> peerIds() {
+    return peerIds;
   }
 
   /** Returns whether {@code nodeId} is another member of this group. */
   boolean hasPeer(String nodeId) {
-    return members.containsKey(nodeId) && !nodeId.equals(identity.nodeId());
+    return peerIds.contains(nodeId);
   }
 
   /**
@@ -173,19 +131,12 @@ public final class JoinedGroup {
    * tasks. Any thread; never throws.
    */
   void deliver(String from, Origin sender, Message message, long bytes) {
-    if (left) {
-      counters.droppedForeign.increment();
-      return;
-    }
-    long waiting = inboxBytes.addAndGet(bytes);
-    // An empty inbox admits an oversized message, because it may be an entry that is needed.
-    if (waiting > inboundBytesMax && waiting != bytes) {
-      inboxBytes.addAndGet(-bytes);
-      counters.droppedQueueFull.increment();
-      return;
-    }
-    inbox.add(new Inbound(from, sender, message, bytes));
-    schedule();
+    inbox.offer(
+        bytes,
+        () -> {
+          counters.countReceived(message);
+          receiver.receive(from, sender, message);
+        });
   }
 
   /** Notifies the group that a member's process appears to have ended. Any thread. */
@@ -193,7 +144,7 @@ public final class JoinedGroup {
     try {
       context.execute(
           () -> {
-            if (!left) {
+            if (!hasLeft()) {
               receiver.gone(member);
             }
           });
@@ -205,58 +156,10 @@ public final class JoinedGroup {
 
   /** Forwards a client's request to the group. Any thread. */
   public Future<ClientReply> serve(ClientRequest request) {
-    return left
+    return hasLeft()
         ? Future.succeededFuture(
             ClientReply.refused(format("this node has left group '%s'", identity.groupId())))
         : receiver.serve(request);
-  }
-
-  private void schedule() {
-    if (scheduled.compareAndSet(false, true)) {
-      try {
-        context.execute(this::drain);
-      } catch (RuntimeException e) {
-        // The context is stopped or overloaded. Do not throw, because the frame may also hold
-        // messages for other groups. The next message retries.
-        LOGGER.log(Level.DEBUG, () -> identity + ": its context rejects tasks", e);
-        scheduled.set(false);
-        dropWaiting();
-      }
-    }
-  }
-
-  private void dropWaiting() {
-    Inbound next;
-    while ((next = inbox.poll()) != null) {
-      inboxBytes.addAndGet(-next.bytes);
-      counters.droppedQueueFull.increment();
-    }
-  }
-
-  private void drain() {
-    // Clear the flag first: a message added from now on is either polled below or schedules a new
-    // task.
-    scheduled.set(false);
-    if (!state.compareAndSet(State.IDLE, State.RECEIVING)) {
-      return;
-    }
-    try {
-      Inbound next;
-      for (int n = 0; n < MESSAGES_PER_TASK_MAX && (next = inbox.poll()) != null; n++) {
-        inboxBytes.addAndGet(-next.bytes);
-        if (!left) {
-          counters.countReceived(next.message);
-          receiver.receive(next.from, next.sender, next.message);
-        }
-      }
-    } finally {
-      state.set(State.IDLE);
-      if (left) {
-        finishLeaving();
-      } else if (!inbox.isEmpty()) {
-        schedule();
-      }
-    }
   }
 
   /**
@@ -264,24 +167,10 @@ public final class JoinedGroup {
    * the group's context running its tasks. Any thread; may be called repeatedly.
    */
   void leave(Runnable done) {
-    left = true;
-    waiting.add(done);
-    finishLeaving();
-  }
-
-  private void finishLeaving() {
-    if (state.compareAndSet(State.IDLE, State.LEFT) || state.get() == State.LEFT) {
-      inbox.clear();
-      Runnable done;
-      while ((done = waiting.poll()) != null) {
-        done.run();
-      }
-    }
+    inbox.close(done);
   }
 
   boolean hasLeft() {
-    return left;
+    return inbox.isClosed();
   }
-
-  private record Inbound(String from, Origin sender, Message message, long bytes) {}
 }

@@ -1,5 +1,6 @@
 package io.vertxraft.peer;
 
+import com.google.protobuf.UnsafeByteOperations;
 import io.vertxraft.grpc.proto.Envelope;
 import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.EntryCodec;
@@ -25,7 +26,7 @@ import io.vertxraft.protocol.StatusReply;
  */
 public final class MessageCodec {
   /** Upper bound of everything in an envelope but ids, texts, commands, replies and entries. */
-  private static final int ENVELOPE_OVERHEAD_BYTES = 176;
+  static final int ENVELOPE_OVERHEAD_BYTES = 176;
 
   /** Upper bound of everything in an AppendEntries but its entries. */
   static final int APPEND_OVERHEAD_BYTES = ENVELOPE_OVERHEAD_BYTES + 48;
@@ -73,6 +74,15 @@ public final class MessageCodec {
     return envelope.build();
   }
 
+  /** Encodes a queued message of a group or of the host. */
+  public static Envelope encode(Outgoing item) {
+    return item.hostPayload() == null
+        ? encode(item.groupId(), item.origin(), item.message())
+        : Envelope.newBuilder()
+            .setHostPayload(UnsafeByteOperations.unsafeWrap(item.hostPayload()))
+            .build();
+  }
+
   /** Returns the sender's group identity and incarnation from an envelope. */
   public static Origin origin(Envelope envelope) {
     long group = envelope.getGroupIdentity();
@@ -113,7 +123,8 @@ public final class MessageCodec {
           INTRODUCTION_REQUEST,
           INTRODUCTION_REPLY ->
           CallCodec.decode(envelope);
-      case MESSAGE_NOT_SET -> throw new ProtocolException("envelope without a known message");
+      case HOST_PAYLOAD, MESSAGE_NOT_SET ->
+          throw new ProtocolException("envelope without a known message");
     };
   }
 
@@ -165,6 +176,11 @@ public final class MessageCodec {
           + 2 * NUMBER_BYTES_MAX * m.terms().size();
     }
     return ENVELOPE_OVERHEAD_BYTES;
+  }
+
+  /** Returns an upper bound of the encoded size of a message between hosts. */
+  static long bytesMax(byte[] hostPayload) {
+    return (long) ENVELOPE_OVERHEAD_BYTES + hostPayload.length;
   }
 
   /** Returns an upper bound of the encoded size of an entry in a message. */

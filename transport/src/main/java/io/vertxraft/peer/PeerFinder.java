@@ -92,7 +92,7 @@ final class PeerFinder {
   /** Returns the process at the other end of a connection, updated from its handshake. */
   PeerProcess process(String nodeId, MultiMap handshake) {
     PeerProcess process = announcements(nodeId).process(Handshake.speaker(handshake));
-    Handshake.readIdentities(handshake, process);
+    Handshake.readProcess(handshake, process);
     return process;
   }
 

@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class PeerProcess {
   /** How a process relates to the groups joined here, from least to most trusted. */
   enum Affiliation {
-    /** An identity differs, and none matches. */
+    /** An identity differs, and none matches. Never the case between two hosts. */
     FOREIGN,
     /** No identities can be compared: one side is empty, or the process has not stated any yet. */
     UNKNOWN,
@@ -19,9 +19,14 @@ final class PeerProcess {
     CONFIRMED
   }
 
+  /** One matching identity is sufficient, so a sample of the groups is too. */
+  private static final int IDENTITIES_MAX = 64;
+
   private final GroupRegistry groups;
   private final long speaker;
   private final Map<String, Long> identities = new ConcurrentHashMap<>();
+  private volatile boolean readsHostMessages;
+  private volatile boolean runsHost;
 
   PeerProcess(GroupRegistry groups, long speaker) {
     this.groups = groups;
@@ -34,6 +39,26 @@ final class PeerProcess {
   }
 
   /**
+   * Records that the process can read host messages.
+   *
+   * @param asHost whether it has shown that it runs a host, which may join after the handshake
+   */
+  void readsHostMessages(boolean asHost) {
+    readsHostMessages = true;
+    if (asHost) {
+      runsHost = true;
+    }
+  }
+
+  boolean readsHostMessages() {
+    return readsHostMessages;
+  }
+
+  boolean runsHost() {
+    return runsHost;
+  }
+
+  /**
    * Records the identity that the process states for a group; 0 means that it has none.
    *
    * @return whether this differs from its previous statement
@@ -43,8 +68,21 @@ final class PeerProcess {
     if (identity == (before == null ? 0 : before) || groups.get(groupId) == null) {
       return false;
     }
+    if (before == null && identities.size() >= IDENTITIES_MAX) {
+      if (isConfirmed()) {
+        return false;
+      }
+      makeSpace();
+    }
     identities.put(groupId, identity);
     return true;
+  }
+
+  /** Forgets the groups that have left, or else any one. */
+  private void makeSpace() {
+    if (!identities.keySet().removeIf(groupId -> groups.get(groupId) == null)) {
+      identities.keySet().stream().findAny().ifPresent(identities::remove);
+    }
   }
 
   /** Compares on each call, because this node may learn its own identity after the handshake. */
@@ -60,7 +98,8 @@ final class PeerProcess {
         result = Affiliation.FOREIGN;
       }
     }
-    return result;
+    // Hosts reuse group ids, and one that was offline may still hold the earlier group.
+    return runsHost && groups.host() != null ? Affiliation.UNKNOWN : result;
   }
 
   boolean isConfirmed() {

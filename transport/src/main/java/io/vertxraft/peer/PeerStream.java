@@ -236,6 +236,11 @@ final class PeerStream {
     queue.offer(groupId, origin, message);
   }
 
+  /** Sends a message of the host, and returns false if this stream cannot carry it. Any thread. */
+  boolean sendHost(byte[] payload) {
+    return queue.offerHost(payload);
+  }
+
   PeerStatus status() {
     return new PeerStatus(peer, kind, connected, connects, lastError);
   }
@@ -334,6 +339,14 @@ final class PeerStream {
     }
 
     @Override
+    public boolean admitsToHost(boolean fromHost) {
+      if (fromHost) {
+        process.readsHostMessages(true);
+      }
+      return !process.isForeign();
+    }
+
+    @Override
     public boolean admits(JoinedGroup group, Origin origin, Message message) {
       if (process.stated(group.identity().groupId(), origin.groupId())) {
         siblings.reviewAddresses();
@@ -346,7 +359,7 @@ final class PeerStream {
         return true;
       }
       if (!isForeign) {
-        group.addMemberIds(MemberInquiry.memberIds((StatusReply) message));
+        parts.groups().addMemberIds(MemberInquiry.memberIds((StatusReply) message));
       }
       return false;
     }
@@ -368,7 +381,7 @@ final class PeerStream {
     if (!kind.onDemand()) {
       outage.opened(kind);
     }
-    queue.attach(outlet);
+    queue.attach(outlet, process.readsHostMessages());
     if (kind.onDemand()) {
       watchIdle();
     }

@@ -16,6 +16,8 @@ import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.spi.EntryLimit;
 import io.vertxraft.spi.GroupIdentity;
+import io.vertxraft.spi.HostEndpoint;
+import io.vertxraft.spi.HostReceiver;
 import io.vertxraft.spi.PeerAddress;
 import io.vertxraft.spi.PeerResolver;
 import io.vertxraft.spi.Transport;
@@ -26,6 +28,8 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * The protocol-independent base of the peer transports. It joins groups, listens for peers,
@@ -33,9 +37,9 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>The transport listens at the node's own address in the members list, unless {@link
  * PeerTransportOptions#setBindHost} or {@link PeerTransportOptions#setBindPort} override it. It
- * starts when the first group joins and stops with {@link #close()}. A transport that a verticle
- * creates is closed when that verticle is undeployed or fails to start, as soon as no group uses
- * it.
+ * starts when the first group or a host joins and stops with {@link #close()}. A transport that a
+ * verticle creates is closed when that verticle is undeployed or fails to start, as soon as no
+ * group or host uses it.
  *
  * <p>Thread-safe. Futures complete on the caller's Vert.x context.
  */
@@ -47,6 +51,7 @@ public abstract class PeerTransport implements Transport {
   private final WireProtocol protocol;
   private final GroupRegistry groups;
   private final Peers peers;
+  private final InboundBudget inboundBudget;
   private final Promise<Void> closed = Promise.promise();
   private final SharedResource ownership;
 
@@ -82,9 +87,9 @@ public abstract class PeerTransport implements Transport {
     this.protocol = parts.options().isTlsOptional() ? optionalTls(protocol) : protocol;
     this.groups = parts.groups();
     this.peers = new Peers(this.vertx, this.protocol, parts);
+    this.inboundBudget = new InboundBudget(parts.options().getInboundBytesMax());
     this.vertx.addCloseHook(closeHook);
-    this.ownership =
-        SharedResource.ofCaller(() -> !groups.all().isEmpty(), this::close, closed.future());
+    this.ownership = SharedResource.ofCaller(() -> !groups.isEmpty(), this::close, closed.future());
   }
 
   private WireProtocol optionalTls(WireProtocol tls) {
@@ -128,19 +133,69 @@ public abstract class PeerTransport implements Transport {
     try {
       group =
           new JoinedGroup(
-              identity,
-              members,
-              resolver,
-              context,
-              receiver,
-              parts.options().getInboundBytesMax(),
-              parts.counters());
+              identity, members, resolver, context, receiver, inboundBudget, parts.counters());
     } catch (IllegalArgumentException e) {
       return vertx.getOrCreateContext().failedFuture(e);
     }
-    Promise<Endpoint> joined = vertx.promise();
+    return join(
+        group.identity(),
+        group.self(),
+        () -> groups.add(group),
+        () -> remove(group),
+        () -> {
+          peers.connect(group, home());
+          return new GroupEndpoint(group);
+        });
+  }
+
+  @Override
+  public final Future<HostEndpoint> joinHost(
+      String clusterId,
+      String nodeId,
+      List<PeerAddress> nodes,
+      Executor context,
+      HostReceiver receiver) {
+    List<PeerAddress> listed = List.copyOf(nodes);
+    JoinedHost host;
     try {
-      home().runOnContext(v -> join(group, joined));
+      host =
+          new JoinedHost(
+              clusterId, nodeId, listed, context, receiver, inboundBudget, parts.counters());
+    } catch (IllegalArgumentException e) {
+      return vertx.getOrCreateContext().failedFuture(e);
+    }
+    return join(
+        host.identity(),
+        host.self(),
+        () -> groups.add(host, listed),
+        () -> remove(host),
+        () -> {
+          peers.connect(host, home());
+          return new NodeEndpoint(host);
+        });
+  }
+
+  /**
+   * Joins a group or the host on the home context.
+   *
+   * @param add registers it, or throws an {@link IllegalStateException}
+   * @param remove unregisters it if the transport cannot listen
+   * @param connect connects to its peers and returns its endpoint
+   */
+  private <T> Future<T> join(
+      GroupIdentity identity,
+      PeerAddress self,
+      Runnable add,
+      Runnable remove,
+      Supplier<T> connect) {
+    Promise<T> joined = vertx.promise();
+    try {
+      home()
+          .runOnContext(
+              v ->
+                  register(identity, self, add, remove)
+                      .map(listens -> connect.get())
+                      .onComplete(joined));
     } catch (RejectedExecutionException e) {
       return Future.failedFuture(closedAlready());
     }
@@ -162,41 +217,33 @@ public abstract class PeerTransport implements Transport {
     return home;
   }
 
-  private void join(JoinedGroup group, Promise<Endpoint> joined) {
+  private Future<Void> register(
+      GroupIdentity identity, PeerAddress self, Runnable add, Runnable remove) {
     if (closing) {
-      joined.fail(closedAlready());
-      return;
+      return Future.failedFuture(closedAlready());
     }
     Future<Port> attempt;
     try {
-      groups.add(group);
-      attempt = listen(group);
+      add.run();
+      attempt = listen(identity, self);
     } catch (IllegalStateException e) {
-      joined.fail(e);
-      return;
+      return Future.failedFuture(e);
     } catch (LinkageError e) {
       // A jar is missing, which must fail the start of the member.
-      remove(group);
-      joined.fail(e);
-      return;
+      remove.run();
+      return Future.failedFuture(e);
     }
-    attempt.onComplete(
+    return attempt.transform(
         up -> {
-          if (closing) {
-            remove(group);
-            joined.fail(closedAlready());
-            return;
+          if (up.succeeded() && !closing) {
+            inbound = up.result().inbound;
+            return Future.succeededFuture();
           }
-          inbound = up.inbound;
-          peers.connect(group, home());
-          joined.complete(new GroupEndpoint(group));
-        },
-        e -> {
-          remove(group);
-          if (listening == attempt) {
+          remove.run();
+          if (up.failed() && listening == attempt) {
             listening = null;
           }
-          joined.fail(e);
+          return Future.failedFuture(up.failed() ? up.cause() : closedAlready());
         });
   }
 
@@ -205,17 +252,21 @@ public abstract class PeerTransport implements Transport {
     ownership.released();
   }
 
+  private void remove(JoinedHost host) {
+    groups.remove(host);
+    ownership.released();
+  }
+
   private static IllegalStateException closedAlready() {
     return new IllegalStateException("the transport is closed");
   }
 
   /** Starts to listen on the first call; later ones share the result. */
-  private Future<Port> listen(JoinedGroup group) {
+  private Future<Port> listen(GroupIdentity identity, PeerAddress self) {
     if (listening == null) {
       PeerTransportOptions<?> options = parts.options();
-      PeerAddress self = group.self();
       int port = options.getBindPort() == 0 ? self.port() : options.getBindPort();
-      InboundStreams streams = new InboundStreams(home(), group.identity(), parts, peers);
+      InboundStreams streams = new InboundStreams(home(), identity, parts, peers);
       WireProtocol.Listening fresh = protocol.listening(home(), streams);
       listening =
           watchCertificates()
@@ -343,6 +394,10 @@ public abstract class PeerTransport implements Transport {
     for (JoinedGroup group : List.copyOf(groups.all())) {
       parts.add(leave(group));
     }
+    JoinedHost host = groups.host();
+    if (host != null) {
+      parts.add(leave(host));
+    }
     if (listening != null) {
       // A port that could not be opened need not be closed.
       parts.add(
@@ -357,14 +412,129 @@ public abstract class PeerTransport implements Transport {
 
   private Future<Void> leave(JoinedGroup group) {
     remove(group);
+    return quietAndDisconnected(group::leave);
+  }
+
+  private Future<Void> leave(JoinedHost host) {
+    remove(host);
+    return quietAndDisconnected(host::leave);
+  }
+
+  private Future<Void> quietAndDisconnected(Consumer<Runnable> stopDelivery) {
     Promise<Void> quiet = home().promise();
-    group.leave(quiet::complete);
+    stopDelivery.accept(quiet::complete);
     Future<Void> disconnected = peers.closeUnused();
     return Future.join(quiet.future(), disconnected).mapEmpty();
   }
 
+  private Future<Void> leaveAtHome(Supplier<Future<Void>> leave) {
+    if (closed.future().isComplete()) {
+      return Future.succeededFuture();
+    }
+    Promise<Void> done = vertx.promise();
+    home().runOnContext(v -> leave.get().onComplete(done));
+    return done.future();
+  }
+
+  /** What both kinds of endpoint report about TLS. */
+  abstract class TlsReports {
+    public String certificateTrouble() {
+      return certificates.trouble();
+    }
+
+    public String trustTrouble() {
+      String unusable = parts.denyList().trouble();
+      return unusable != null ? unusable : certificates.trustTrouble(parts.denyList());
+    }
+
+    public String plainTextWarning() {
+      return optionalTlsPort == null ? null : optionalTlsPort.warning();
+    }
+  }
+
+  /** The endpoint of the host. */
+  private final class NodeEndpoint extends TlsReports implements HostEndpoint {
+    /** What a bulk message may add to the largest log entry. */
+    private static final int BULK_ROOM_BYTES = 1024;
+
+    private final JoinedHost host;
+
+    NodeEndpoint(JoinedHost host) {
+      this.host = host;
+    }
+
+    @Override
+    public void send(String node, byte[] payload) {
+      HostEndpoint.checkSize(payload);
+      send(node, StreamKind.CONTROL, payload);
+    }
+
+    @Override
+    public void sendBulk(String node, byte[] payload) {
+      if (payload.length > bulkBytesMax(node)) {
+        parts.counters().droppedTooLarge.increment();
+      } else {
+        send(node, StreamKind.BULK, payload);
+      }
+    }
+
+    /** Uses this node's own stream, or else the response side of the peer's. */
+    private void send(String node, StreamKind kind, byte[] payload) {
+      PeerStream stream = peers.stream(node, kind);
+      if (host.hasLeft()) {
+        parts.counters().droppedForeign.increment();
+      } else if ((stream == null || !stream.sendHost(payload))
+          && !inbound.sendHost(node, kind, payload)) {
+        parts.counters().droppedDisconnected.increment();
+      }
+    }
+
+    @Override
+    public int bulkBytesMax(String node) {
+      PeerStream stream = peers.stream(node, StreamKind.BULK);
+      int accepted = stream == null ? Integer.MAX_VALUE : stream.messageBytesMax();
+      return (int)
+          Math.min(
+              (long) parts.options().getMessageBytesMax() + BULK_ROOM_BYTES,
+              accepted - MessageCodec.ENVELOPE_OVERHEAD_BYTES);
+    }
+
+    @Override
+    public boolean isOlder(String node) {
+      PeerStream stream = peers.stream(node, StreamKind.CONTROL);
+      PeerProcess dialed = stream == null ? null : stream.process();
+      PeerProcess process = dialed == null ? inbound.caller(node) : dialed;
+      return process != null && !process.runsHost();
+    }
+
+    @Override
+    public void nodes(List<PeerAddress> nodes) {
+      groups.nodes(host, nodes);
+      home()
+          .runOnContext(
+              v -> {
+                if (!closing && !host.hasLeft()) {
+                  peers.connect(host, home());
+                  peers.closeUnused();
+                }
+              });
+    }
+
+    @Override
+    public String trouble(String node) {
+      return host.hasLeft()
+          ? format("the transport of '%s' is closed", host.identity().nodeId())
+          : peers.trouble(node);
+    }
+
+    @Override
+    public Future<Void> close() {
+      return leaveAtHome(() -> leave(host));
+    }
+  }
+
   /** The endpoint of one group. */
-  private final class GroupEndpoint implements Endpoint {
+  private final class GroupEndpoint extends TlsReports implements Endpoint {
     private final JoinedGroup group;
 
     GroupEndpoint(JoinedGroup group) {
@@ -397,13 +567,13 @@ public abstract class PeerTransport implements Transport {
 
     @Override
     public boolean announce(Origin origin) {
-      group.announce(origin);
+      groups.announce(group, origin);
       return true;
     }
 
     @Override
     public boolean members(List<PeerAddress> members) {
-      group.members(members);
+      groups.members(group, members);
       home()
           .runOnContext(
               v -> {
@@ -438,29 +608,8 @@ public abstract class PeerTransport implements Transport {
     }
 
     @Override
-    public String certificateTrouble() {
-      return certificates.trouble();
-    }
-
-    @Override
-    public String trustTrouble() {
-      String unusable = parts.denyList().trouble();
-      return unusable != null ? unusable : certificates.trustTrouble(parts.denyList());
-    }
-
-    @Override
-    public String plainTextWarning() {
-      return optionalTlsPort == null ? null : optionalTlsPort.warning();
-    }
-
-    @Override
     public Future<Void> close() {
-      if (closed.future().isComplete()) {
-        return Future.succeededFuture();
-      }
-      Promise<Void> done = vertx.promise();
-      home().runOnContext(v -> leave(group).onComplete(done));
-      return done.future();
+      return leaveAtHome(() -> leave(group));
     }
   }
 }

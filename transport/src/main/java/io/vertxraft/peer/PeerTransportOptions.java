@@ -352,7 +352,7 @@ public abstract class PeerTransportOptions<T extends PeerTransportOptions<T>> {
     return self();
   }
 
-  /** Returns the capacity of each send queue in messages. */
+  /** Returns the capacity of each send queue in messages. Each further group adds four. */
   public int getQueueMessagesMax() {
     return queueMessagesMax;
   }
@@ -365,7 +365,7 @@ public abstract class PeerTransportOptions<T extends PeerTransportOptions<T>> {
 
   /**
    * Returns the capacity in bytes of each group's inbox. Excess messages are dropped, so that a
-   * busy group does not block the others.
+   * busy group does not block the others. All inboxes together hold about twice as much.
    */
   public long getInboundBytesMax() {
     return inboundBytesMax;

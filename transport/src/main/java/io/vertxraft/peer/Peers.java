@@ -13,7 +13,9 @@ import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.PeerAddress;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.EnumMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -27,6 +29,9 @@ import java.util.function.Consumer;
 final class Peers {
   private static final long INQUIRY_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
+  /** The number of groups that one inquiry covers. The next one continues with the others. */
+  private static final int INQUIRY_GROUPS_MAX = 64;
+
   private final Vertx vertx;
   private final WireProtocol protocol;
   private final TransportParts parts;
@@ -35,6 +40,8 @@ final class Peers {
 
   /** When members were last asked for their member lists. Confined to the port's context. */
   private long inquiredAtNanos = System.nanoTime() - INQUIRY_PAUSE_NANOS;
+
+  private Iterator<JoinedGroup> toInquire = Collections.emptyIterator();
 
   Peers(Vertx vertx, WireProtocol protocol, TransportParts parts) {
     this.vertx = vertx;
@@ -55,18 +62,33 @@ final class Peers {
    * @param home the transport's own context
    */
   void connect(JoinedGroup group, Context home) {
-    for (PeerAddress member : group.members()) {
-      String id = member.nodeId();
-      if (group.hasPeer(id)) {
-        streams
-            .computeIfAbsent(id, ignored -> open(group.identity(), id, home))
-            .values()
-            .forEach(PeerStream::lookAgain);
+    for (String id : group.peerIds()) {
+      // A group cannot change the address of a node that the host lists.
+      if (!parts.groups().isHostNode(id) || !streams.containsKey(id)) {
+        connect(group.identity(), id, home);
       }
     }
   }
 
-  private Map<StreamKind, PeerStream> open(GroupIdentity self, String peerId, Context home) {
+  /** Opens the missing streams to the nodes that the host lists, and re-evaluates addresses. */
+  void connect(JoinedHost host, Context home) {
+    for (PeerAddress node : parts.groups().hostNodes()) {
+      connect(host.identity(), node.nodeId(), home);
+    }
+  }
+
+  private void connect(GroupIdentity self, String peerId, Context home) {
+    List<PeerAddress> known = finder.known(peerId);
+    // Empty if another thread has just removed the peer.
+    if (!known.isEmpty() && !peerId.equals(self.nodeId())) {
+      streams
+          .computeIfAbsent(peerId, ignored -> open(self, known.get(0), home))
+          .values()
+          .forEach(PeerStream::lookAgain);
+    }
+  }
+
+  private Map<StreamKind, PeerStream> open(GroupIdentity self, PeerAddress address, Context home) {
     Map<StreamKind, PeerStream> kinds = new EnumMap<>(StreamKind.class);
     PeerOutage outage = new PeerOutage();
     for (StreamKind kind : StreamKind.values()) {
@@ -81,12 +103,12 @@ final class Peers {
               context,
               peer -> protocol.dialer(EventLoops.internal(context), self, peer, kind),
               self,
-              finder.known(peerId).get(0),
+              address,
               finder,
               kind,
               parts,
               outage,
-              siblings(peerId));
+              siblings(address.nodeId()));
       kinds.put(kind, stream);
       stream.open();
     }
@@ -137,16 +159,20 @@ final class Peers {
     return stream == null || confirmed(peerId) == null ? null : stream.status().peer();
   }
 
-  /** Asks the members of all groups for their member lists, unless that was just done. */
+  /** Asks the members of the groups for their member lists, unless that was just done. */
   void inquireMembers() {
     long now = System.nanoTime();
     if (now - inquiredAtNanos < INQUIRY_PAUSE_NANOS) {
       return;
     }
     inquiredAtNanos = now;
-    for (JoinedGroup group : parts.groups().all()) {
-      for (PeerAddress member : group.members()) {
-        PeerStream stream = stream(member.nodeId(), StreamKind.CONTROL);
+    if (!toInquire.hasNext()) {
+      toInquire = parts.groups().all().iterator();
+    }
+    for (int n = 0; n < INQUIRY_GROUPS_MAX && toInquire.hasNext(); n++) {
+      JoinedGroup group = toInquire.next();
+      for (String peerId : group.peerIds()) {
+        PeerStream stream = stream(peerId, StreamKind.CONTROL);
         if (stream != null && stream.process() != null) {
           stream.send(group.identity().groupId(), group.origin(), MemberInquiry.REQUEST);
         }
@@ -156,6 +182,10 @@ final class Peers {
 
   /** Returns the address at which a peer is connected, if it has announced that address. */
   PeerAddress foundAt(String peerId) {
+    if (parts.groups().isHostNode(peerId)) {
+      // The host keeps this address, so that a move does not cost an entry in every group's log.
+      return null;
+    }
     PeerStream stream = stream(peerId, StreamKind.CONTROL);
     PeerProcess process = stream == null ? null : stream.process();
     if (process == null || (parts.groups().hasIdentity() && !process.isConfirmed())) {
@@ -204,7 +234,7 @@ final class Peers {
     streams.values().forEach(kinds -> kinds.values().forEach(PeerStream::renewTls));
   }
 
-  /** Closes the streams to peers that no joined group has any more. */
+  /** Closes the streams to peers that neither the host nor a group lists any more. */
   Future<Void> closeUnused() {
     List<Future<?>> closing = new ArrayList<>();
     for (String peerId : List.copyOf(streams.keySet())) {

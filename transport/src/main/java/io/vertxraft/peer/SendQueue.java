@@ -25,6 +25,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * the {@link Bandwidth} allow.
  *
  * <p>Without a stream, messages are dropped unless the queue has been set to {@link #hold} them.
+ * The messages of the host have a capacity of their own, so that they and the groups' messages do
+ * not displace each other.
  */
 final class SendQueue {
   private static final Logger LOGGER = Logs.of(SendQueue.class);
@@ -32,7 +34,16 @@ final class SendQueue {
   /** The minimum interval between resends of an entry that may exceed the peer's limit. */
   private static final long TRY_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(30);
 
+  /** The capacity for messages of the host; an empty queue also admits a larger one. */
+  static final long HOST_BYTES_MAX = 16L * 1024 * 1024;
+
+  /** Each group after the first adds to the capacity, because all may campaign at once. */
+  private static final int MESSAGES_PER_GROUP = 4;
+
+  private static final long BYTES_PER_GROUP = 1024;
+
   private final Context context;
+  private final GroupRegistry groups;
   private final Limits limits;
   private final TransportCounters counters;
   private final RateLimitedLog log;
@@ -40,11 +51,15 @@ final class SendQueue {
   private final Queue<Outgoing> items = new ConcurrentLinkedQueue<>();
   private final AtomicLong waitingBytes = new AtomicLong();
   private final AtomicInteger waitingMessages = new AtomicInteger();
+  private final AtomicLong waitingHostBytes = new AtomicLong();
   private final AtomicBoolean scheduled = new AtomicBoolean();
   private final Bandwidth.Lane lane;
   private final List<Outgoing> batch = new ArrayList<>();
   private volatile Outlet stream;
   private volatile Runnable wanted;
+
+  /** Whether the peer at the other end of the stream can read host messages. */
+  private volatile boolean carriesHosts;
 
   /** Messages up to this size are never split. */
   private volatile long wholeBytesMax;
@@ -80,6 +95,7 @@ final class SendQueue {
   SendQueue(
       Context context, Limits limits, Bandwidth bandwidth, TransportParts parts, String name) {
     this.context = context;
+    this.groups = parts.groups();
     this.limits = limits;
     this.counters = parts.counters();
     this.log = parts.log();
@@ -109,21 +125,45 @@ final class SendQueue {
     }
   }
 
+  /**
+   * Queues a message of the host, or drops it if the queue is full. Any thread.
+   *
+   * @return false if there is no stream that can carry it
+   */
+  boolean offerHost(byte[] payload) {
+    if (stream == null || !carriesHosts) {
+      return false;
+    }
+    Outgoing item = Outgoing.ofHost(payload);
+    long waiting = waitingHostBytes.addAndGet(item.bytesMax());
+    enqueue(
+        item, waiting <= Math.max(HOST_BYTES_MAX, limits.bytesMax) || waiting == item.bytesMax());
+    return true;
+  }
+
   private void add(String groupId, Origin origin, Message message, long bytes) {
     // Status traffic may use only half of the queue, because the protocol needs the rest.
     int share = StreamKind.isDispensable(message) ? 2 : 1;
+    long further = Math.max(0, groups.size() - 1);
     boolean messagesFit =
-        waitingMessages.incrementAndGet() <= Math.max(1, limits.messagesMax / share);
+        waitingMessages.incrementAndGet()
+            <= Math.max(1, (limits.messagesMax + further * MESSAGES_PER_GROUP) / share);
     long waiting = waitingBytes.addAndGet(bytes);
     // An entry that is larger than the queue must still be able to reach the peer.
-    boolean bytesFit = waiting <= limits.bytesMax / share || (share == 1 && waiting == bytes);
-    if (!messagesFit || !bytesFit) {
-      release(bytes);
+    boolean bytesFit =
+        waiting - further * BYTES_PER_GROUP / share <= limits.bytesMax / share
+            || (share == 1 && waiting == bytes);
+    enqueue(new Outgoing(groupId, origin, message, bytes), messagesFit && bytesFit);
+  }
+
+  private void enqueue(Outgoing item, boolean fits) {
+    if (fits) {
+      items.add(item);
+      schedule();
+    } else {
+      release(item);
       counters.droppedQueueFull.increment();
-      return;
     }
-    items.add(new Outgoing(groupId, origin, message, bytes));
-    schedule();
   }
 
   private void schedule() {
@@ -142,8 +182,11 @@ final class SendQueue {
   /**
    * Starts writing to {@code opened}, beginning with the held messages. Drops messages that were
    * queued by a race while nothing was held. Call on the connection's context.
+   *
+   * @param toHosts whether the peer can read host messages
    */
-  void attach(Outlet opened) {
+  void attach(Outlet opened, boolean toHosts) {
+    carriesHosts = toHosts;
     if (wanted == null) {
       clear();
     }
@@ -200,7 +243,7 @@ final class SendQueue {
     long dropped = 0;
     Outgoing item;
     while ((item = items.poll()) != null) {
-      release(item.bytesMax());
+      release(item);
       dropped++;
     }
     // Count last, so that a message offered after this is visible is not dropped too.
@@ -235,7 +278,7 @@ final class SendQueue {
     while ((head = items.peek()) != null && !to.isFull() && lane.admits(head.bytesMax())) {
       gather(lane.isLimited() ? 0 : to.batchBytes());
       if (batch.isEmpty()) {
-        // Cleared in the meantime by a sender that found the event loop shutting down.
+        // Nothing to send was left, for example because the event loop is shutting down.
         return;
       }
       batchesWritten++;
@@ -281,7 +324,9 @@ final class SendQueue {
             format(
                     "%s of %d bytes exceeds the known limit of %s, %d: if it is dropped there,"
                         + " upgrade",
-                    large.message().getClass().getSimpleName(),
+                    large.message() == null
+                        ? "a host message"
+                        : large.message().getClass().getSimpleName(),
                     large.bytesMax(),
                     name,
                     to.messageBytesMax())
@@ -297,15 +342,24 @@ final class SendQueue {
       if (item == null) {
         break;
       }
-      release(item.bytesMax());
+      release(item);
+      if (item.hostPayload() != null && !carriesHosts) {
+        // Queued for an earlier stream by a race.
+        counters.droppedDisconnected.increment();
+        continue;
+      }
       bytes += item.bytesMax();
       batch.add(item);
       counters.countSent(item.message());
     }
   }
 
-  private void release(long bytes) {
-    waitingBytes.addAndGet(-bytes);
-    waitingMessages.decrementAndGet();
+  private void release(Outgoing item) {
+    if (item.hostPayload() != null) {
+      waitingHostBytes.addAndGet(-item.bytesMax());
+    } else {
+      waitingBytes.addAndGet(-item.bytesMax());
+      waitingMessages.decrementAndGet();
+    }
   }
 }

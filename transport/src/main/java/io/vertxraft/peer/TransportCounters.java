@@ -27,6 +27,7 @@ public final class TransportCounters {
   private final LongAdder snapshotBytesReceived = new LongAdder();
   final LongAdder snapshotRepliesDelayed = new LongAdder();
 
+  /** Counts a message of a group, or of the host if it is null. */
   void countSent(Message message) {
     sent.increment();
     if (message instanceof SnapshotReply reply) {
@@ -34,6 +35,7 @@ public final class TransportCounters {
     }
   }
 
+  /** Counts a message of a group, or of the host if it is null. */
   void countReceived(Message message) {
     received.increment();
     if (message instanceof SnapshotReply reply) {

@@ -54,6 +54,7 @@ final class FrameParser {
             reader.read(group(content), unused -> heartbeat(content), () -> origin(content));
         case FrameType.HEARTBEAT_REPLY ->
             reader.read(group(content), unused -> heartbeatReply(content), () -> origin(content));
+        case FrameType.HOST -> reader.readHostPayload(ByteBufUtil.getBytes(content));
         default -> throw new ProtocolException(format("frame of the unknown type %d", type));
       }
     } catch (ProtocolException e) {
@@ -132,7 +133,8 @@ final class FrameParser {
         number("commit_term", in.readLong()),
         in.readLong(),
         number("heal_index", in.readLong()),
-        isLeaseInUse(in));
+        isLeaseInUse(in),
+        behindOrigin(in, 1, "quiesce_index"));
   }
 
   /** Reads the lease flag after the origin, which members of earlier versions omit. */

@@ -9,6 +9,7 @@ final class FrameType {
   static final byte HEARTBEAT_REPLY = 4;
   static final byte PING = 5;
   static final byte PONG = 6;
+  static final byte HOST = 7;
 
   private FrameType() {}
 }

@@ -45,7 +45,10 @@ final class FrameWriter {
           .writeLong(m.commitTerm())
           .writeLong(m.sentAtNanos())
           .writeLong(m.healIndex());
-      if (m.leaseInUse()) {
+      if (m.quiesceIndex() != 0) {
+        fullOrigin(out, item.origin());
+        out.writeByte(m.leaseInUse() ? 0 : LEASE_UNUSED).writeLong(m.quiesceIndex());
+      } else if (m.leaseInUse()) {
         origin(out, item.origin());
       } else {
         fullOrigin(out, item.origin());
@@ -65,6 +68,8 @@ final class FrameWriter {
         out.writeInt(m.features());
         origin(out, item.origin());
       }
+    } else if (item.hostPayload() != null) {
+      out.writeByte(FrameType.HOST).writeBytes(item.hostPayload());
     } else {
       envelope(out, MessageCodec.encode(item.groupId(), item.origin(), message));
     }

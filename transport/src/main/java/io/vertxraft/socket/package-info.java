@@ -25,7 +25,8 @@
  * answers with {@code raft-status} and {@code raft-message} and closes the connection. The opener
  * sends nothing else before it has verified the answer. Both ends may add {@code raft-speaker}, a
  * random number of their process, and {@code raft-identities}, the identities of their groups as
- * {@code group:hex,group:hex}. Unknown keys are ignored.
+ * {@code group:hex,group:hex}. {@code raft-host} is 1 if the sender runs a host, and 0 if it only
+ * knows host messages. Unknown keys are ignored.
  *
  * <pre>
  * type  content
@@ -40,6 +41,7 @@
  *                           u32 features
  *  5    ping                nothing; sent by the opener
  *  6    pong                nothing; the listener's answer
+ *  7    host message        the payload; sent only to a peer whose greeting has raft-host
  *
  * group                     u8 length, and the group's id in ASCII
  * </pre>
@@ -48,7 +50,8 @@
  * identity and the u64 incarnation of the sender's directory. It is omitted if both are 0 and
  * nothing follows. Earlier versions omit the origin and the features.
  *
- * <p>After the origin, a heartbeat has a u8 of 1 if the leader's lease is not in use. A heartbeat
+ * <p>After the origin, a heartbeat has a u8 of 1 if the leader's lease is not in use. If it asks
+ * the follower to quiesce, that u8 is always present, and a u64 with the index follows. A heartbeat
  * reply has a u64 with the sender's window in bytes and a u64 with its lease promise in
  * nanoseconds. Earlier versions omit the promise, and the window if it is 0.
  *

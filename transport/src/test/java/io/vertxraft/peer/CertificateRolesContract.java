@@ -24,14 +24,30 @@ public abstract class CertificateRolesContract extends ContractTest {
   private final PeerAddress n3 = address("n3");
 
   private TestNode join(String node, String certificate, PeerAddress... members) {
-    PeerTransport transport =
-        transport(
-            o ->
-                o.setConnectTimeoutMs(20_000)
-                    .setReconnectDelayMaxMs(100)
-                    .setKeyCertOptions(Certificates.key(certificate))
-                    .setTrustOptions(Certificates.trust("raftctl", "app", "cn", "uri")));
-    return TestNode.join(vertx, transport, "c", "g", node, members);
+    return TestNode.join(vertx, tls(certificate), "c", "g", node, members);
+  }
+
+  private PeerTransport tls(String certificate) {
+    return transport(
+        o ->
+            o.setConnectTimeoutMs(20_000)
+                .setReconnectDelayMaxMs(100)
+                .setKeyCertOptions(Certificates.key(certificate))
+                .setTrustOptions(Certificates.trust("raftctl", "app", "cn", "uri")));
+  }
+
+  @Test
+  void a_host_accepts_an_unlisted_node_only_with_a_member_certificate() {
+    TestHost host = new TestHost(vertx, tls("roleless-n1"), "n1", n1);
+    TestHost stated = new TestHost(vertx, tls("member-n5"), "n5", n1, address("n5"));
+    TestHost roleless = new TestHost(vertx, tls("roleless-n2"), "n2", n1, n2);
+
+    host.reach(stated);
+    TestNode.until(
+        vertx, () -> String.valueOf(roleless.endpoint.trouble("n1")).contains("the member role"));
+
+    host.endpoint.nodes(List.of(n1, n2));
+    roleless.reach(host);
   }
 
   @ParameterizedTest

@@ -82,7 +82,9 @@ public final class GoldenMessages {
                       MembershipEntry.Member.voter("n1", 5, "h1", 7100, 1),
                       MembershipEntry.Member.voter(
                           "n2", MembershipEntry.Member.ABSENT, "h2", 7100, 1))),
-              List.of("n1")));
+              List.of("n1")),
+          new Heartbeat(7, 300, 7, -5, 0, true, 300),
+          new Heartbeat(7, 300, 7, -5, 0, false, 300));
 
   private GoldenMessages() {}
 

@@ -57,7 +57,15 @@ public final class RandomMessages {
       case 4 -> append(random.nextInt(20), 200);
       case 5 ->
           new AppendEntriesReply(number(), random.nextBoolean(), number(), number(), number());
-      case 6 -> new Heartbeat(number(), number(), number(), random.nextLong(), number());
+      case 6 ->
+          new Heartbeat(
+              number(),
+              number(),
+              number(),
+              random.nextLong(),
+              number(),
+              random.nextBoolean(),
+              random.nextBoolean() ? 0 : number());
       case 7 ->
           new HeartbeatReply(
               number(),

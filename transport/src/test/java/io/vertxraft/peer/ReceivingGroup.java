@@ -23,7 +23,7 @@ public final class ReceivingGroup {
                 null,
                 Runnable::run,
                 (from, message) -> received.add(message),
-                1L << 40,
+                new InboundBudget(1L << 40),
                 parts.counters()));
   }
 

@@ -63,7 +63,7 @@ class RefusedTasksTest {
             Bandwidth.unlimited(),
             parts,
             "n2");
-    queue.attach(new Nowhere());
+    queue.attach(new Nowhere(), false);
     get(vertx.close());
 
     queue.offer("g", Origin.NONE, new Heartbeat(1, 1, 1, 1, 0));
@@ -91,7 +91,7 @@ class RefusedTasksTest {
             null,
             context,
             (from, message) -> received.add(message),
-            1_000_000,
+            new InboundBudget(1_000_000),
             counters));
   }
 

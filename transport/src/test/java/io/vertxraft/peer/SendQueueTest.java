@@ -79,7 +79,7 @@ class SendQueueTest {
     List<Message> written = new CopyOnWriteArrayList<>();
     Context context = vertx.getOrCreateContext();
     SendQueue queue = queue(1_000_000, 1_000, context);
-    context.runOnContext(v -> queue.attach(narrow(written)));
+    context.runOnContext(v -> queue.attach(narrow(written), false));
     EntryCodec codec = new EntryCodec("g");
     AppendEntries large =
         new AppendEntries(

@@ -1,0 +1,18 @@
+package io.vertxraft.grpc;
+
+import io.vertxraft.peer.HostContract;
+import io.vertxraft.peer.PeerTransport;
+import io.vertxraft.peer.PeerTransportOptions;
+import java.util.function.Consumer;
+
+class GrpcHostTest extends HostContract {
+  @Override
+  protected PeerTransport transport(Consumer<PeerTransportOptions<?>> settings) {
+    return Grpc.transport(vertx, settings);
+  }
+
+  @Override
+  protected Class<?> logger() {
+    return GrpcTransport.class;
+  }
+}
