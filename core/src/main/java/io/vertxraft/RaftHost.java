@@ -76,10 +76,31 @@ public interface RaftHost {
   Future<Void> startReplica(String groupId);
 
   /**
-   * Returns the commands and reads of a group, whether or not this node has a replica. Calls fail
-   * if the group does not exist.
+   * Returns the commands and reads of a group, whether or not this node has a replica. The result
+   * is cheap to create, and stays valid while replicas move or stop.
+   *
+   * <p>A call goes straight to the local replica, as with {@link RaftNode#apply}. If there is none,
+   * or it has no leader, the call is retried through any replica until {@code applyTimeoutMs}. A
+   * command is applied at most once, and fails with {@link RaftException.Unknown} if it may have
+   * been. Calls fail with {@code GROUP_NOT_FOUND} or {@code GROUP_DESTROYED} if the group does not
+   * exist.
+   *
+   * <p>Commands from one context keep their order unless one is retried, or the local replica
+   * starts or stops. A {@linkplain RaftCommands#commandStream() stream} always keeps it.
+   *
+   * @throws IllegalArgumentException if the id is not a valid group id
    */
   RaftCommands group(String groupId);
+
+  /**
+   * Creates a client of all groups that calls this host directly, without a channel. Unlike {@link
+   * #group}, it applies every command exactly once across failovers, and has sessions, feeds and
+   * watches. It is closed with the host, and with the calling verticle.
+   *
+   * @param options the timeouts and limits, which apply to each group separately
+   * @throws IllegalArgumentException if an option is invalid
+   */
+  RaftHostClient client(SessionOptions options);
 
   /** Returns this node's running replica of a group, or null. */
   RaftNode replica(String groupId);

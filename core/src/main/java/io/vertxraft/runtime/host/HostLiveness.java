@@ -101,6 +101,11 @@ public final class HostLiveness implements NodeLiveness {
     return peer == null ? nodeId.equals(options.getNodeId()) : peer.isUp();
   }
 
+  /** Returns the random number of this host's process, as its pings announce it. */
+  long ownEpoch() {
+    return epoch;
+  }
+
   /** Adds a listener for changes of a peer's state or process. */
   public void onChange(Consumer<PeerHost> listener) {
     listeners.add(listener);

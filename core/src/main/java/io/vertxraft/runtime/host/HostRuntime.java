@@ -14,8 +14,10 @@ import io.vertxraft.NodeState;
 import io.vertxraft.RaftCommands;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftHost;
+import io.vertxraft.RaftHostClient;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftNode;
+import io.vertxraft.SessionOptions;
 import io.vertxraft.StateMachine;
 import io.vertxraft.client.Replies;
 import io.vertxraft.impl.context.CallerFutures;
@@ -57,6 +59,7 @@ public final class HostRuntime implements RaftHost {
   private final ReplicaTable replicas = new ReplicaTable();
   private final Attributes attributes = new Attributes();
   private final Promise<Void> closed = Promise.promise();
+  private final HostAccess access;
 
   private volatile Running running;
   private HostEndpoint endpoint;
@@ -77,6 +80,7 @@ public final class HostRuntime implements RaftHost {
     this.transport = Objects.requireNonNull(transport, "transport");
     this.contexts = contexts;
     this.scheduler = contexts.host();
+    this.access = new HostAccess(this.options, scheduler, replicas, this::serve);
   }
 
   /** Returns the host's components, or null before it has started; for observers. */
@@ -177,6 +181,7 @@ public final class HostRuntime implements RaftHost {
       isClosing = true;
       Future<Running> host = opened == null ? Future.succeededFuture() : opened.otherwiseEmpty();
       host.compose(parts -> parts == null ? Future.succeededFuture() : stop(parts))
+          .transform(done -> access.close())
           .transform(done -> endpoint == null ? Future.succeededFuture() : here(endpoint.close()))
           .transform(done -> contexts.close())
           .onComplete(done -> closed.complete());
@@ -235,11 +240,12 @@ public final class HostRuntime implements RaftHost {
 
   @Override
   public RaftCommands group(String groupId) {
-    Running host = running;
-    if (host == null) {
-      throw notRunning();
-    }
-    return host.router().group(groupId);
+    return access.group(groupId);
+  }
+
+  @Override
+  public RaftHostClient client(SessionOptions sessionOptions) {
+    return access.client(sessionOptions);
   }
 
   @Override
