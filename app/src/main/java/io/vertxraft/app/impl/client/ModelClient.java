@@ -11,6 +11,7 @@ import io.vertx.core.streams.ReadStream;
 import io.vertxraft.ApplyOptions;
 import io.vertxraft.Consistency;
 import io.vertxraft.RaftClient;
+import io.vertxraft.RaftCommands;
 import io.vertxraft.app.Event;
 import io.vertxraft.app.Query;
 import io.vertxraft.app.RemoteApp;
@@ -35,15 +36,34 @@ public final class ModelClient implements RemoteApp {
   private final Vertx vertx;
   private final Model<?> model;
   private final RaftClient client;
-
-  /** Completes when the newest stream of future events knows where it starts. */
-  private volatile Future<?> subscribing = Future.succeededFuture();
+  private final RaftCommands writer;
+  private final Supplier<Future<Void>> closer;
+  private final Subscriptions.OfGroup subscriptions;
 
   /** Creates the typed form of a client, which it closes with itself. */
   public ModelClient(Vertx vertx, Model<?> model, RaftClient client) {
+    this(vertx, model, client, client, client::close, new Subscriptions().of(""));
+  }
+
+  /**
+   * Creates the typed form of a client.
+   *
+   * @param writer applies the writes: the client, or one of its sessions
+   * @param closer implements {@link #close}
+   */
+  public ModelClient(
+      Vertx vertx,
+      Model<?> model,
+      RaftClient client,
+      RaftCommands writer,
+      Supplier<Future<Void>> closer,
+      Subscriptions.OfGroup subscriptions) {
     this.vertx = vertx;
     this.model = model;
     this.client = client;
+    this.writer = writer;
+    this.closer = closer;
+    this.subscriptions = subscriptions;
   }
 
   @Override
@@ -61,7 +81,7 @@ public final class ModelClient implements RemoteApp {
     } catch (RuntimeException e) {
       return failed(e);
     }
-    return afterSubscriptions(() -> client.apply(command, options))
+    return afterSubscriptions(() -> writer.apply(command, options))
         .map(reply -> Replies.<R>decode(registered, reply));
   }
 
@@ -82,7 +102,7 @@ public final class ModelClient implements RemoteApp {
     } catch (RuntimeException e) {
       return failed(e);
     }
-    return afterSubscriptions(() -> client.applyAll(commands, options))
+    return afterSubscriptions(() -> writer.applyAll(commands, options))
         .map(replies -> results(types, replies));
   }
 
@@ -99,8 +119,8 @@ public final class ModelClient implements RemoteApp {
   }
 
   private <T> Future<T> afterSubscriptions(Supplier<Future<T>> call) {
-    Future<?> pending = subscribing;
-    return pending.isComplete()
+    Future<?> pending = subscriptions.pending();
+    return pending == null
         ? call.get()
         : CallerFutures.bind(pending).transform(subscribed -> call.get());
   }
@@ -130,9 +150,7 @@ public final class ModelClient implements RemoteApp {
   public <E> ReadStream<Event<E>> events(Class<E> type) {
     List<String> tags = model.eventTags(type);
     Future<Long> start = position().map(EventQuery.Position::revision);
-    synchronized (this) {
-      subscribing = subscribing.isComplete() ? start : Future.join(subscribing, start);
-    }
+    subscriptions.add(start);
     return stream(type, tags, start);
   }
 
@@ -168,7 +186,7 @@ public final class ModelClient implements RemoteApp {
 
   @Override
   public Future<Void> close() {
-    return client.close();
+    return closer.get();
   }
 
   private static <T> Future<T> failed(Throwable cause) {

@@ -45,7 +45,7 @@ public final class AppMember {
   private static final AtomicLong WORKERS = new AtomicLong();
 
   /** A task of the worker that takes longer is reported as a blocked thread. */
-  private static final long TASK_MINUTES_MAX = 10;
+  static final long TASK_MINUTES_MAX = 10;
 
   private final Vertx vertx;
   private final Context context;
