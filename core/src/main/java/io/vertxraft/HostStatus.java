@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * @param leaders the number of groups that it leads
  * @param wakeUps how often its replicas have left quiescence since it started, by cause
  * @param budget the use of its limits
- * @param alarms its problems with other nodes: one per node and cause, not one per group
+ * @param alarms its problems with other nodes and with TLS, each once and not once per group
  * @param operations the progress of the drain, decommissions and rebalance that it runs
  * @param nodes all nodes that it knows, including itself, by id
  * @param attributes what it {@linkplain RaftHost#advertise advertises}

@@ -57,6 +57,12 @@ public class RaftAlarm {
    */
   public static final String STATE_DIVERGED = "STATE_DIVERGED";
 
+  /**
+   * The {@linkplain #getPeerId() peer} of a {@link RaftHost} has another election timeout or clock
+   * drift bound, so the groups that they share do not quiesce.
+   */
+  public static final String TIMING_DIFFERS = "TIMING_DIFFERS";
+
   private String code;
   private String peerId;
   private String text;

@@ -1,51 +1,167 @@
 package io.vertxraft.runtime.host;
 
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
 import io.vertxraft.DrainOptions;
 import io.vertxraft.DrainReport;
+import io.vertxraft.DrainReport.Kind;
 import io.vertxraft.GroupFilter;
 import io.vertxraft.GroupPage;
+import io.vertxraft.GroupState;
 import io.vertxraft.HostStatus;
+import io.vertxraft.Member;
+import io.vertxraft.NodeInfo;
+import io.vertxraft.NodeState;
+import io.vertxraft.consensus.NodeLiveness;
+import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.Attributes;
+import io.vertxraft.spi.RaftScheduler;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /** Lists groups, balances leaders and drains nodes. Confined to the host's context. */
 public final class HostOperations {
+  private static final String STATUS = "status";
+
+  private final HostParts parts;
+  private final Attributes attributes;
+  private final GroupCensus census;
+  private final NodeAlarms alarms;
+  private final LeaderOffers offers;
+  private final LeaderBalancer balancer;
+  private final NodeDuties duties;
+  private final OperationCalls operations;
+  private RaftScheduler.Timer timer;
+
   HostOperations(
-      HostParts parts, GroupLifecycle lifecycle, GroupRouter router, Attributes attributes) {}
+      HostParts parts, GroupLifecycle lifecycle, GroupRouter router, Attributes attributes) {
+    this.parts = parts;
+    this.attributes = attributes;
+    this.census = new GroupCensus(parts);
+    this.alarms = new NodeAlarms(parts);
+    this.offers = new LeaderOffers(parts);
+    this.balancer = new LeaderBalancer(parts, offers);
+    this.duties =
+        new NodeDuties(
+            parts,
+            census,
+            new LeaderDrain(parts, offers),
+            step -> lifecycle.moveReplica(step.groupId(), step.from(), step.to()));
+    this.operations = new OperationCalls(parts);
+    ReplicaFeed feed = new ReplicaFeed(parts);
+    parts
+        .calls()
+        .handle(ReplicaFeed.KIND, (from, request) -> Future.succeededFuture(feed.page(request)));
+    parts.calls().handle(STATUS, (from, request) -> Future.succeededFuture(status().toJson()));
+  }
 
   Future<Void> start() {
+    balancer.start();
+    duties.start();
+    tick();
     return Future.succeededFuture();
   }
 
   Future<Void> close() {
+    if (timer != null) {
+      timer.cancel();
+    }
+    balancer.stop();
+    duties.close();
+    operations.close();
     return Future.succeededFuture();
   }
 
+  private void tick() {
+    timer = parts.scheduler().schedule(parts.electionTimeoutNanos(), this::tick);
+    long now = parts.scheduler().nanoTime();
+    census.tick(now);
+    offers.tick(now);
+    duties.tick();
+    alarms.tick(now);
+  }
+
   Future<GroupPage> listGroups(GroupFilter filter) {
-    throw new UnsupportedOperationException();
+    return census.list(filter);
   }
 
   Future<HostStatus> nodeStatus(String nodeId) {
-    throw new UnsupportedOperationException();
+    if (parts.nodeId().equals(nodeId)) {
+      return Future.succeededFuture(status());
+    }
+    operations.requireKnown(nodeId);
+    operations.requireUp(nodeId);
+    return parts.calls().call(nodeId, STATUS, new JsonObject()).map(HostStatus::fromJson);
+  }
+
+  private HostStatus status() {
+    long now = parts.scheduler().nanoTime();
+    Map<GroupState, Integer> counts = new EnumMap<>(GroupState.class);
+    for (Replica replica : parts.replicas().all().values()) {
+      counts.merge(ReplicaRow.condition(replica.view(), parts).state(), 1, Integer::sum);
+    }
+    boolean hasFailed = parts.catalog().stalledNanos() == Long.MAX_VALUE;
+    return new HostStatus(
+        parts.nodeId(),
+        hasFailed ? NodeState.FAILED : NodeState.RUNNING,
+        hasFailed
+            ? "the storage has failed: see the log, repair the disk and restart the node"
+            : null,
+        counts,
+        parts.liveness().leaders(),
+        parts.liveness().wakeUps(),
+        parts.nodeFactory().budgets().describe(parts.options().getGroupsMax()),
+        alarms.current(now),
+        duties.reports(),
+        parts.nodes().all().stream().map(node -> describe(node, now)).toList(),
+        attributes.all());
+  }
+
+  private NodeInfo describe(Member node, long now) {
+    String id = node.getNodeId();
+    String address = MembershipEntry.Member.address(node.getHost(), node.getPort());
+    HostLiveness liveness = parts.liveness();
+    PeerHost peer = liveness.peer(id);
+    if (peer == null) {
+      return new NodeInfo(
+          id,
+          address,
+          true,
+          0,
+          parts.replicas().size(),
+          liveness.leaders(),
+          liveness.isDraining(id),
+          duties.decommissions(id));
+    }
+    return new NodeInfo(
+        id,
+        address,
+        peer.isUp() || peer.state() == NodeLiveness.State.NO_HOST,
+        peer.wasHeard() ? TimeUnit.NANOSECONDS.toMillis(now - peer.lastContact()) : -1,
+        peer.replicas(),
+        peer.leaders(),
+        peer.isDraining(),
+        peer.isDecommissioning() || duties.decommissions(id));
   }
 
   Future<DrainReport> drain(DrainOptions options) {
-    throw new UnsupportedOperationException();
+    return operations.begin(Kind.DRAIN, options);
   }
 
   Future<Void> undrain(String nodeId) {
-    throw new UnsupportedOperationException();
+    return operations.undrain(nodeId);
   }
 
   Future<DrainReport> decommission(DrainOptions options) {
-    throw new UnsupportedOperationException();
+    return operations.begin(Kind.DECOMMISSION, options);
   }
 
   Future<DrainReport> rebalance(DrainOptions options) {
-    throw new UnsupportedOperationException();
+    return operations.begin(Kind.REBALANCE, options);
   }
 
   Future<Void> cancelRebalance() {
-    throw new UnsupportedOperationException();
+    return operations.cancel(Kind.REBALANCE, parts.nodeId());
   }
 }

@@ -1,0 +1,88 @@
+package io.vertxraft.runtime.host;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertxraft.GroupInfo;
+import io.vertxraft.GroupState;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Set;
+
+/** Combines what the replicas of one group know. */
+final class GroupMerge {
+  /** The best informed replica is the greatest. */
+  private static final Comparator<ReplicaRow> INFORMED =
+      Comparator.<ReplicaRow, Boolean>comparing(GroupMerge::runs)
+          .thenComparingLong(row -> row.info().term())
+          .thenComparing(ReplicaRow::leads)
+          .thenComparing(row -> !row.info().voters().isEmpty())
+          .thenComparingLong(row -> row.info().commitIndex())
+          .thenComparing(row -> row.info().leaderId() != null);
+
+  private GroupMerge() {}
+
+  private static boolean runs(ReplicaRow row) {
+    return row.info().state() != GroupState.STOPPED && row.info().state() != GroupState.FAILED;
+  }
+
+  /**
+   * Returns the group as a whole.
+   *
+   * @param rows at least one row, by node
+   * @param answered the nodes that were heard; those without a row have no replica
+   */
+  static GroupInfo of(Map<String, ReplicaRow> rows, Set<String> answered) {
+    // An id can be reused while a replica of its former group is still stopped.
+    long led =
+        rows.values().stream()
+            .filter(ReplicaRow::leads)
+            .max(INFORMED)
+            .map(ReplicaRow::identity)
+            .orElse(0L);
+    GroupInfo best =
+        rows.values().stream()
+            .filter(row -> led == 0 || row.identity() == led)
+            .max(INFORMED)
+            .orElseThrow()
+            .info();
+    String leaderId = best.leaderId();
+    if (leaderId != null
+        && answered.contains(leaderId)
+        && !(rows.containsKey(leaderId) && rows.get(leaderId).leads())) {
+      best = with(best, GroupState.NO_LEADER, null, leaderId + " no longer leads");
+    } else if (leaderId == null && best.state() == GroupState.MOVING) {
+      best = with(best, GroupState.NO_LEADER, null, "no member has answered");
+    }
+    for (Map.Entry<String, ReplicaRow> each : rows.entrySet()) {
+      GroupInfo own = each.getValue().info();
+      if (own.state() == GroupState.FAILED
+          && (best.voters().isEmpty() || ReplicaRow.hasMember(best, each.getKey()))) {
+        return with(best, GroupState.FAILED, best.leaderId(), each.getKey() + ": " + own.detail());
+      }
+    }
+    if (best.leaderId() == null || best.state() == GroupState.MOVING) {
+      return best;
+    }
+    for (String node : answered) {
+      ReplicaRow row = rows.get(node);
+      if ((row == null || !runs(row)) && ReplicaRow.hasMember(best, node)) {
+        String detail =
+            format("the replica on %s is %s", node, row == null ? "missing" : "stopped");
+        return with(best, GroupState.DEGRADED, best.leaderId(), detail);
+      }
+    }
+    return best;
+  }
+
+  private static GroupInfo with(GroupInfo group, GroupState state, String leaderId, String detail) {
+    return new GroupInfo(
+        group.groupId(),
+        state,
+        leaderId,
+        group.term(),
+        group.voters(),
+        group.learners(),
+        group.commitIndex(),
+        detail);
+  }
+}

@@ -1,0 +1,109 @@
+package io.vertxraft.runtime.host;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertxraft.RaftAlarm;
+import io.vertxraft.RaftOptions;
+import io.vertxraft.consensus.NodeLiveness;
+import io.vertxraft.logging.Logs;
+import java.lang.System.Logger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Raises the alarms that concern all groups of a host: one for each node that is down or has other
+ * timing, and those about TLS. Confined to the host's context.
+ */
+final class NodeAlarms {
+  private static final Logger LOG = Logs.of(NodeAlarms.class);
+
+  /** A shorter outage, such as a restart, raises no alarm. */
+  private static final int DOWN_TIMEOUTS = 20;
+
+  private final HostParts parts;
+
+  /** When each raised alarm was logged, by its code and node. */
+  private Map<String, Long> logged = Map.of();
+
+  NodeAlarms(HostParts parts) {
+    this.parts = parts;
+  }
+
+  List<RaftAlarm> current(long now) {
+    List<RaftAlarm> alarms = new ArrayList<>();
+    for (PeerHost peer : parts.liveness().peers()) {
+      long ageNanos = now - peer.since();
+      if (peer.state() == NodeLiveness.State.OTHER_TIMING) {
+        alarms.add(alarm(RaftAlarm.TIMING_DIFFERS, peer, ageNanos, otherTiming(peer)));
+      } else if (peer.state() == NodeLiveness.State.DOWN
+          && ageNanos >= DOWN_TIMEOUTS * parts.electionTimeoutNanos()) {
+        alarms.add(alarm(RaftAlarm.PEER_UNREACHABLE, peer, ageNanos, down(peer)));
+      }
+    }
+    addLocal(alarms, RaftAlarm.CERTIFICATE_EXPIRES, parts.endpoint().certificateTrouble(), now);
+    addLocal(alarms, RaftAlarm.CERTIFICATE_TRUST, parts.endpoint().trustTrouble(), now);
+    addLocal(alarms, RaftAlarm.TLS_OPTIONAL, parts.endpoint().plainTextWarning(), now);
+    return alarms;
+  }
+
+  private void addLocal(List<RaftAlarm> alarms, String code, String trouble, long now) {
+    if (trouble != null) {
+      long ageMs = TimeUnit.NANOSECONDS.toMillis(now - logged.getOrDefault(code, now));
+      alarms.add(new RaftAlarm().setCode(code).setText(trouble).setAgeMs(ageMs));
+    }
+  }
+
+  private static RaftAlarm alarm(String code, PeerHost peer, long ageNanos, String text) {
+    return new RaftAlarm()
+        .setCode(code)
+        .setPeerId(peer.nodeId())
+        .setAgeMs(TimeUnit.NANOSECONDS.toMillis(ageNanos))
+        .setText(text);
+  }
+
+  private String down(PeerHost peer) {
+    String trouble = parts.endpoint().trouble(peer.nodeId());
+    return format(
+        "node %s does not answer%s: start it, or decommission it if it is lost",
+        peer.nodeId(), trouble == null ? "" : " (" + trouble + ")");
+  }
+
+  private String otherTiming(PeerHost peer) {
+    RaftOptions own = parts.options().getGroupDefaults();
+    return format(
+        "node %s has electionTimeoutMs = %d and clockDriftMaxPercent = %d, but %s has %d and %d, so"
+            + " their groups do not quiesce and it does not count for leases: use the same values on all nodes",
+        peer.nodeId(),
+        peer.electionTimeoutMs(),
+        peer.clockDriftMaxPercent(),
+        parts.nodeId(),
+        own.getElectionTimeoutMs(),
+        own.getClockDriftMaxPercent());
+  }
+
+  /** Logs each alarm when it is raised and when it is cleared. */
+  void tick(long now) {
+    Map<String, Long> raised = new TreeMap<>();
+    for (RaftAlarm alarm : current(now)) {
+      String name =
+          alarm.getCode() + (alarm.getPeerId() == null ? "" : " for " + alarm.getPeerId());
+      raised.put(name, logged.getOrDefault(name, now));
+      if (!logged.containsKey(name)) {
+        log(Logger.Level.WARNING, alarm.getText());
+      }
+    }
+    for (String name : logged.keySet()) {
+      if (!raised.containsKey(name)) {
+        log(Logger.Level.INFO, "the alarm " + name + " is cleared");
+      }
+    }
+    logged = raised;
+  }
+
+  private void log(Logger.Level level, String text) {
+    LOG.log(level, () -> format("host '%s': %s", parts.nodeId(), text));
+  }
+}

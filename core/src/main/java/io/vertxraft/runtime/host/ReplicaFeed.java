@@ -1,0 +1,103 @@
+package io.vertxraft.runtime.host;
+
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/**
+ * Serves the rows of the local replicas to {@link ReplicaMirror}s, as pages of the changes since a
+ * version. A node that polls therefore receives only what has changed. Confined to the host's
+ * context.
+ */
+final class ReplicaFeed {
+  static final String KIND = "replicas";
+
+  /** More removals start a new epoch, in which the mirrors fetch everything again. */
+  static final int REMOVALS_MAX = 1_000;
+
+  private static final int PAGE_CHARS = 48 * 1024;
+
+  /** A version of a replica's row, which is null after the replica was removed. */
+  private record Version(String groupId, long number, ReplicaRow row) {}
+
+  private final HostParts parts;
+  private final Map<String, Version> byGroup = new TreeMap<>();
+  private final NavigableMap<Long, Version> byNumber = new TreeMap<>();
+  private long epoch;
+  private long latest;
+
+  ReplicaFeed(HostParts parts) {
+    this.parts = parts;
+    this.epoch = 1 + parts.scheduler().random(1L << 52);
+  }
+
+  JsonObject page(JsonObject request) {
+    if (request.getBoolean("first")) {
+      refresh();
+    }
+    long upTo = request.getLong("epoch") == epoch ? request.getLong("since") : 0;
+    JsonArray rows = new JsonArray();
+    JsonArray removed = new JsonArray();
+    int chars = 0;
+    for (Version change : byNumber.tailMap(upTo, false).values()) {
+      if (chars >= PAGE_CHARS) {
+        break;
+      }
+      upTo = change.number();
+      if (change.row() == null) {
+        removed.add(change.groupId());
+        chars += change.groupId().length();
+      } else {
+        JsonArray row = change.row().toJson();
+        rows.add(row);
+        chars +=
+            row.stream()
+                .mapToInt(field -> field instanceof String text ? text.length() + 3 : 8)
+                .sum();
+      }
+    }
+    return new JsonObject()
+        .put("epoch", epoch)
+        .put("upTo", upTo)
+        .put("more", byNumber.higherKey(upTo) != null)
+        .put("groupsMax", parts.options().getGroupsMax())
+        .put("rows", rows)
+        .put("removed", removed);
+  }
+
+  private void refresh() {
+    int present = 0;
+    for (Replica replica : parts.replicas().all().values()) {
+      present++;
+      update(replica.groupId(), ReplicaRow.of(replica.groupId(), replica.view(), parts));
+    }
+    if (byGroup.size() - present > REMOVALS_MAX) {
+      epoch++;
+      byGroup.keySet().removeIf(id -> parts.replicas().get(id) == null);
+      byNumber.values().removeIf(version -> !byGroup.containsKey(version.groupId()));
+    } else if (byGroup.size() > present) {
+      for (String id : List.copyOf(byGroup.keySet())) {
+        if (parts.replicas().get(id) == null) {
+          update(id, null);
+        }
+      }
+    }
+  }
+
+  private void update(String groupId, ReplicaRow row) {
+    Version old = byGroup.get(groupId);
+    if (old != null && Objects.equals(old.row(), row)) {
+      return;
+    }
+    if (old != null) {
+      byNumber.remove(old.number());
+    }
+    Version next = new Version(groupId, ++latest, row);
+    byGroup.put(groupId, next);
+    byNumber.put(next.number(), next);
+  }
+}

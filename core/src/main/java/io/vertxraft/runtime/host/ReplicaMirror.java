@@ -1,0 +1,101 @@
+package io.vertxraft.runtime.host;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.impl.json.JsonLists;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** A copy of one node's {@link ReplicaFeed}. Confined to the host's context. */
+final class ReplicaMirror {
+  private final HostCalls calls;
+  private final String nodeId;
+  private final Consumer<String> changed;
+  private final Map<String, ReplicaRow> rows = new TreeMap<>();
+  private long epoch;
+  private long since;
+  private int groupsMax;
+
+  /** The fetch in flight, and the one that its later callers wait for; each may be null. */
+  private Promise<Void> current;
+
+  private Promise<Void> next;
+
+  /** Creates an empty copy; {@code changed} receives the id of each group whose row changes. */
+  ReplicaMirror(HostCalls calls, String nodeId, Consumer<String> changed) {
+    this.calls = calls;
+    this.nodeId = nodeId;
+    this.changed = changed;
+  }
+
+  Map<String, ReplicaRow> rows() {
+    return rows;
+  }
+
+  int groupsMax() {
+    return groupsMax;
+  }
+
+  /** Completes when the copy includes everything that happened before this call. */
+  Future<Void> sync() {
+    if (next == null) {
+      next = Promise.promise();
+    }
+    Future<Void> synced = next.future();
+    begin();
+    return synced;
+  }
+
+  private void begin() {
+    if (current == null && next != null) {
+      current = next;
+      next = null;
+      fetch(true);
+    }
+  }
+
+  private void fetch(boolean isFirst) {
+    JsonObject request =
+        new JsonObject().put("epoch", epoch).put("since", since).put("first", isFirst);
+    calls
+        .call(nodeId, ReplicaFeed.KIND, request)
+        .map(this::apply)
+        .onComplete(
+            (more, cause) -> {
+              if (cause == null && more) {
+                fetch(false);
+              } else {
+                Promise<Void> ended = current;
+                current = null;
+                ended.complete(null, cause);
+                begin();
+              }
+            });
+  }
+
+  private boolean apply(JsonObject page) {
+    if (page.getLong("epoch") != epoch) {
+      epoch = page.getLong("epoch");
+      since = 0;
+      rows.keySet().forEach(changed);
+      rows.clear();
+    }
+    Map<String, List<String>> lists = new TreeMap<>();
+    for (Object json : page.getJsonArray("rows")) {
+      ReplicaRow row = ReplicaRow.fromJson((JsonArray) json, lists);
+      rows.put(row.info().groupId(), row);
+      changed.accept(row.info().groupId());
+    }
+    for (String id : JsonLists.strings(page.getJsonArray("removed"))) {
+      rows.remove(id);
+      changed.accept(id);
+    }
+    since = page.getLong("upTo");
+    groupsMax = page.getInteger("groupsMax");
+    return page.getBoolean("more");
+  }
+}
