@@ -20,6 +20,7 @@ import io.vertxraft.peer.TransportParts;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
 import io.vertxraft.spi.GroupIdentity;
+import io.vertxraft.spi.HostReceiver;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
@@ -92,7 +93,8 @@ final class ClientService {
               Handshake.shown(call.getClusterId()), self.nodeId(), self.clusterId()));
     }
     JoinedGroup group = groups.get(call.getGroupId());
-    if (group == null) {
+    HostReceiver host = group == null || call.getRouted() ? groups.hostReceiver() : null;
+    if (group == null && host == null) {
       return refused(
           format(
               "the call is for group %s, which is not joined by node '%s'",
@@ -108,7 +110,8 @@ final class ClientService {
     }
     counters.clientCalls.increment();
     try {
-      return group.serve(request).otherwise(ClientService::broken);
+      return (host == null ? group.serve(request) : host.serve(call.getGroupId(), request))
+          .otherwise(ClientService::broken);
     } catch (RuntimeException e) {
       return Future.succeededFuture(broken(e));
     }
