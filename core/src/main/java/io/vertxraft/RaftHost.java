@@ -1,5 +1,7 @@
 package io.vertxraft;
 
+import io.vertx.codegen.annotations.GenIgnore;
+import io.vertx.codegen.annotations.VertxGen;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertxraft.runtime.host.RaftHosts;
@@ -17,6 +19,7 @@ import java.util.function.Function;
  * Invalid arguments fail the future with an {@link IllegalArgumentException}, and a refused
  * operation fails it with {@link RaftException.Rejected}; neither changes anything.
  */
+@VertxGen
 public interface RaftHost {
   /**
    * Creates a host that is not started. It is closed with the calling verticle or with Vert.x.
@@ -25,6 +28,7 @@ public interface RaftHost {
    *     starts; called on an event loop
    * @throws IllegalArgumentException if the options are invalid
    */
+  @GenIgnore(GenIgnore.PERMITTED_TYPE)
   static RaftHost create(
       Vertx vertx,
       RaftHostOptions options,
@@ -109,6 +113,7 @@ public interface RaftHost {
    * Lists a page of the groups of the cluster or of this node, without waking any. Nodes that do
    * not answer are {@linkplain GroupPage#unreachable() reported} and do not fail the call.
    */
+  @GenIgnore(GenIgnore.PERMITTED_TYPE)
   Future<GroupPage> listGroups(GroupFilter filter);
 
   /**
@@ -117,6 +122,7 @@ public interface RaftHost {
    *
    * @return the reply; never fails, because errors are part of the reply
    */
+  @GenIgnore(GenIgnore.PERMITTED_TYPE)
   Future<ClientReply> serve(String groupId, ClientRequest request);
 
   /**
@@ -135,12 +141,15 @@ public interface RaftHost {
    * Returns this host's status. It contacts no other node, and also answers before the start and
    * after the close.
    */
+  @GenIgnore(GenIgnore.PERMITTED_TYPE)
   Future<HostStatus> status();
 
   /** Returns the status of any node; fails if that node does not answer. */
+  @GenIgnore(GenIgnore.PERMITTED_TYPE)
   Future<HostStatus> nodeStatus(String nodeId);
 
   /** {@linkplain #drain(DrainOptions) Drains} this node and waits until that has finished. */
+  @GenIgnore(GenIgnore.PERMITTED_TYPE)
   default Future<DrainReport> drain() {
     return drain(new DrainOptions());
   }
@@ -150,6 +159,7 @@ public interface RaftHost {
    * campaigns last until it is {@linkplain #undrain() undrained}, also after a restart. It keeps
    * voting, and still leads a group that no other node can lead.
    */
+  @GenIgnore(GenIgnore.PERMITTED_TYPE)
   Future<DrainReport> drain(DrainOptions options);
 
   /** {@linkplain #undrain(String) Undrains} this node. */
@@ -165,6 +175,7 @@ public interface RaftHost {
   /**
    * {@linkplain #decommission(DrainOptions) Decommissions} this node and waits until it is empty.
    */
+  @GenIgnore(GenIgnore.PERMITTED_TYPE)
   default Future<DrainReport> decommission() {
     return decommission(new DrainOptions());
   }
@@ -175,9 +186,11 @@ public interface RaftHost {
    * after a restart. It is refused if a replica has no node to go to. The empty node leaves the
    * node list once it is down.
    */
+  @GenIgnore(GenIgnore.PERMITTED_TYPE)
   Future<DrainReport> decommission(DrainOptions options);
 
   /** {@linkplain #rebalance(DrainOptions) Rebalances} and waits until that has finished. */
+  @GenIgnore(GenIgnore.PERMITTED_TYPE)
   default Future<DrainReport> rebalance() {
     return rebalance(new DrainOptions());
   }
@@ -189,6 +202,7 @@ public interface RaftHost {
    *
    * @param options must not name a node
    */
+  @GenIgnore(GenIgnore.PERMITTED_TYPE)
   Future<DrainReport> rebalance(DrainOptions options);
 
   /** Cancels the rebalance on every node that is up. Moves that have started are completed. */
