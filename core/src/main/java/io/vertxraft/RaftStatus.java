@@ -75,6 +75,7 @@ public class RaftStatus {
   private ReplicaVerdict replicaVerdict;
   private boolean isolated;
   private boolean readOnly;
+  private boolean quiescent;
 
   /** Creates an empty status. */
   public RaftStatus() {}
@@ -732,6 +733,20 @@ public class RaftStatus {
    */
   public boolean isReadOnly() {
     return readOnly;
+  }
+
+  /**
+   * Returns whether this replica of a {@link RaftHost} has stopped its timers because its group is
+   * idle. That is healthy; contact ages then come from the pings between the hosts.
+   */
+  public boolean isQuiescent() {
+    return quiescent;
+  }
+
+  /** Sets {@link #isQuiescent()}. */
+  public RaftStatus setQuiescent(boolean quiescent) {
+    this.quiescent = quiescent;
+    return this;
   }
 
   /** Sets {@link #isReadOnly()}. */

@@ -43,6 +43,12 @@ final class ClockDrift {
     anchored = false;
   }
 
+  /** Discards the reference sample and the trust. */
+  void reset() {
+    anchored = false;
+    trusted = false;
+  }
+
   /** Records that the follower read {@code clock} between {@code sentAt} and {@code receivedAt}. */
   void sample(long sentAt, long receivedAt, long clock) {
     if (!anchored || clock - anchorClock < 0) {

@@ -2,6 +2,7 @@ package io.vertxraft.consensus;
 
 import io.vertxraft.protocol.Configuration;
 import io.vertxraft.protocol.HeartbeatReply;
+import java.util.function.BooleanSupplier;
 
 /**
  * The conditions that decide whether this member may vote and lead: its lease promises, the health
@@ -22,6 +23,7 @@ public final class Eligibility {
   private boolean withoutState;
   private boolean isolated;
   private int applicationVersion;
+  private BooleanSupplier draining = () -> false;
   private boolean asked;
   private long askedUntil;
 
@@ -163,9 +165,20 @@ public final class Eligibility {
     return priorities.mayLead() && !isDamaged() && !leaving && !fenced;
   }
 
+  /** Sets the condition under which this member's host is drained, so that it campaigns last. */
+  void drainsIf(BooleanSupplier isDraining) {
+    draining = isDraining;
+  }
+
+  /** Returns whether this member has no reason to give up a leadership. */
+  boolean isFitToLead() {
+    return !shortOfRoom && !withoutState && !isolated && !leaving;
+  }
+
   /** Returns how many election timeouts this member yields to others before it campaigns. */
   int timeoutsToWait(Configuration configuration) {
-    return priorities.timeoutsToWait(configuration, shortOfRoom || withoutState || isolated);
+    return priorities.timeoutsToWait(
+        configuration, shortOfRoom || withoutState || isolated || draining.getAsBoolean());
   }
 
   /** Returns the nanoseconds for which storage has had pending writes and completed none. */

@@ -34,8 +34,11 @@ final class Follower extends Role {
   /** The log is known to match that of this term's leader up to this index. */
   private long verifiedIndex;
 
+  private final FollowerQuiescence quiescence;
+
   Follower(MemberState state, String leaderId, long now) {
     super(state);
+    this.quiescence = new FollowerQuiescence(state);
     this.leaderId = leaderId;
     this.lastLeaderContact = now;
     // A sole voter campaigns immediately.
@@ -83,6 +86,7 @@ final class Follower extends Role {
     if (!peer.equals(leaderId())) {
       return;
     }
+    quiescence.end(WakeCause.LEADER_LOST);
     Eligibility eligibility = state.eligibility();
     eligibility.endSilence();
     long owed = eligibility.silenceRemaining(now);
@@ -90,6 +94,30 @@ final class Follower extends Role {
     leaderIsGone = true;
     electionDeadline = now + owed + turn(peer);
     forgetLeader();
+  }
+
+  @Override
+  boolean isQuiescent() {
+    return quiescence.isQuiescent();
+  }
+
+  /** Restarts the election timer from the last ping, which is no heartbeat and earns no promise. */
+  @Override
+  void wake(WakeCause cause, long now) {
+    livenessChanged(now);
+    if (isQuiescent()) {
+      long heard = now - leaderSilence(now);
+      quiescence.end(cause);
+      electionDeadline = heard + state.waits().forLeader();
+      state.eligibility().keepSilent(heard);
+    }
+  }
+
+  @Override
+  void livenessChanged(long now) {
+    if (isQuiescent() && quiescence.isLost(leaderId)) {
+      onGone(leaderId, now);
+    }
   }
 
   @Override
@@ -153,9 +181,12 @@ final class Follower extends Role {
     return leaderIsSilent ? null : leaderId;
   }
 
-  /** Returns when the leader was last heard; meaningful only while a leader is known. */
-  long lastLeaderContact() {
-    return lastLeaderContact;
+  /** Returns the time since the known leader, or during quiescence its node, was last heard. */
+  long leaderSilence(long now) {
+    long silence = now - lastLeaderContact;
+    return isQuiescent()
+        ? Math.min(silence, state.quiescence().liveness().silence(leaderId, now))
+        : silence;
   }
 
   @Override
@@ -268,6 +299,7 @@ final class Follower extends Role {
     if (message.healIndex() > 0) {
       state.healBy(message.healIndex(), Math.min(verifiedIndex, state.log().durableIndex()));
     }
+    int acknowledgement = quiescence.heard(from, message) ? HeartbeatReply.QUIESCENT : 0;
     state
         .effects()
         .send(
@@ -277,7 +309,7 @@ final class Follower extends Role {
                 message.sentAtNanos(),
                 now,
                 state.lossTerm(),
-                state.eligibility().features() | state.quiescence().features(),
+                state.eligibility().features() | state.quiescence().features() | acknowledgement,
                 state.receiveWindow().advertisedBytes(),
                 state.eligibility().promiseNanos()));
   }

@@ -19,6 +19,9 @@ final class HeartbeatRounds {
   /** Send time of the latest round. It increases strictly, and so identifies the round. */
   private long lastSentAt;
 
+  /** See {@link Heartbeat#quiesceIndex()}. */
+  private long quiesceIndex;
+
   HeartbeatRounds(
       MemberState state, Map<String, Progress> followers, long firstOwnIndex, long now) {
     this.state = state;
@@ -55,7 +58,8 @@ final class HeartbeatRounds {
                   commit == 0 ? 0 : state.log().termAt(commit),
                   lastSentAt,
                   follower.isDamaged() ? healIndex() : 0,
-                  lease.isInUse()));
+                  lease.isInUse(),
+                  quiesceIndex));
     }
     confirmReads();
   }
@@ -69,6 +73,16 @@ final class HeartbeatRounds {
     return state.commitIndex() >= firstOwnIndex ? state.commitIndex() : 0;
   }
 
+  /** Sets what later rounds request, and returns the send time of the latest round. */
+  long requestQuiescence(long index) {
+    quiesceIndex = index;
+    return lastSentAt;
+  }
+
+  boolean hasReads() {
+    return reads.size() > 0;
+  }
+
   /** Records a heartbeat reply. */
   void answered(Progress follower, HeartbeatReply reply, long now) {
     if (reply.sentAtNanos() - lastSentAt > 0) {
@@ -78,6 +92,9 @@ final class HeartbeatRounds {
     follower.heard(reply.sentAtNanos(), reply.clockNanos(), reply.promiseNanos(), now);
     if (!wasSuspect && follower.isClockSuspect()) {
       state.reached(Mark.CLOCK_SUSPECTED);
+    }
+    if (state.quiescence().hasOtherTiming(follower.nodeId())) {
+      follower.distrustClock();
     }
     renewLease(now);
     confirmReads();
@@ -91,10 +108,12 @@ final class HeartbeatRounds {
         > 0;
   }
 
-  /** Returns whether a member has answered a heartbeat that was sent within an election timeout. */
+  /**
+   * Returns whether a member was {@linkplain Progress#lastSeen seen} within an election timeout.
+   */
   boolean isAlive(String id, long now) {
     return id.equals(state.nodeId())
-        || now - followers.get(id).lastContact() < state.settings().electionTimeoutNanos();
+        || now - followers.get(id).lastSeen() < state.settings().electionTimeoutNanos();
   }
 
   /**

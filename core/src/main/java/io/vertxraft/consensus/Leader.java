@@ -33,6 +33,7 @@ final class Leader extends Role {
   private final HeartbeatRounds rounds;
   private final LeadershipTransfer transfer;
   private final MembershipDriver membership;
+  private final LeaderQuiescence quiescence;
   private long nextHeartbeat;
   private AppendEntries lastBuilt;
 
@@ -50,6 +51,7 @@ final class Leader extends Role {
     this.rounds = new HeartbeatRounds(state, followers, firstOwnIndex, now);
     this.transfer = new LeadershipTransfer(state, followers, rounds);
     this.membership = new MembershipDriver(state, followers, firstOwnIndex, transfer, now);
+    this.quiescence = new LeaderQuiescence(state, this, followers, now);
   }
 
   /**
@@ -221,6 +223,34 @@ final class Leader extends Role {
         probe(follower, follower.matchIndex() + 1, "no answer to entries in flight");
       }
     }
+    quiescence.tick(now);
+    if (!isQuiescent()) {
+      rounds.sendRound(now);
+    }
+  }
+
+  LeaderQuiescence quiescence() {
+    return quiescence;
+  }
+
+  @Override
+  boolean isQuiescent() {
+    return quiescence.isQuiescent();
+  }
+
+  @Override
+  void wake(WakeCause cause, long now) {
+    quiescence.wake(cause, now);
+  }
+
+  @Override
+  void livenessChanged(long now) {
+    quiescence.livenessChanged(now);
+  }
+
+  /** Restarts the heartbeats after quiescence. */
+  void resume(long now) {
+    nextHeartbeat = now + state.settings().heartbeatNanos();
     rounds.sendRound(now);
   }
 
@@ -248,6 +278,7 @@ final class Leader extends Role {
       advanceCommit();
     }
     rounds.answered(follower, reply, now);
+    quiescence.answered(follower, reply, now);
   }
 
   /**
@@ -404,6 +435,7 @@ final class Leader extends Role {
 
   /** Fills each follower's window; called once at the end of a turn. */
   void replicate(long now) {
+    quiescence.turnEnded(now);
     if (state.chooses(Choice.EARLY_HEARTBEAT)) {
       rounds.sendRound(now);
     }

@@ -25,6 +25,7 @@ public final class Leadership {
   public void read(long id, boolean byLease, long now) {
     usesLease |= byLease;
     if (state.role() instanceof Leader leader) {
+      state.quiescence().wake(WakeCause.READ, now);
       if (byLease) {
         leader.rounds().useLease();
       }
@@ -42,9 +43,16 @@ public final class Leadership {
    * @return the reason for a refusal, or null if the transfer has started
    */
   public String transfer(String target, long now) {
+    wakeLeader(now);
     return state.role() instanceof Leader leader
         ? leader.transfer().begin(target, now)
         : state.nodeId() + " does not lead";
+  }
+
+  private void wakeLeader(long now) {
+    if (state.isLeader()) {
+      state.quiescence().wake(WakeCause.ADMINISTRATION, now);
+    }
   }
 
   /**
@@ -91,6 +99,7 @@ public final class Leadership {
    */
   public MembershipRequest.Answer changeMembers(
       MembershipRequest request, boolean dryRun, long now) {
+    wakeLeader(now);
     return state.role() instanceof Leader leader
         ? leader.changeMembers(request, dryRun, now)
         : null;
@@ -214,6 +223,7 @@ public final class Leadership {
     if (!(state.role() instanceof Leader leader)) {
       return List.of();
     }
+    state.quiescence().refreshContacts(now);
     long timeout = state.settings().electionTimeoutNanos();
     return leader.followers().stream()
         .filter(

@@ -72,8 +72,9 @@ final class LeadershipTransfer {
   }
 
   /**
-   * Returns the best successor, or null. Members that keep up come first, and the target of the
-   * last failed transfer last among them; then priority decides, then the length of the log.
+   * Returns the best successor, or null. Members that keep up come first. Last among them are the
+   * target of the last failed transfer and draining nodes; then priority decides, then the length
+   * of the log.
    */
   private Progress best(long now) {
     Progress best = null;
@@ -98,6 +99,9 @@ final class LeadershipTransfer {
 
   private int handicap(Progress follower, long now) {
     if (follower.lags(state.commitIndex(), state.settings().electionTimeoutNanos(), now)) {
+      return 3;
+    }
+    if (state.quiescence().isDraining(follower.nodeId())) {
       return 2;
     }
     boolean failed = follower.nodeId().equals(failedTarget);

@@ -52,4 +52,9 @@ final class MemberMoves {
     writtenAt = now;
     return next;
   }
+
+  /** Returns whether an address may still have to be recorded. */
+  boolean isPending() {
+    return !found.isEmpty();
+  }
 }

@@ -20,7 +20,7 @@ final class MemberState {
   private final ReceiveWindow receiveWindow;
   private final ElectionWaits waits;
   private final Leadership leadership = new Leadership(this);
-  private final Quiescence quiescence = new Quiescence();
+  private final Quiescence quiescence = new Quiescence(this);
   private final Snapshots snapshots = new Snapshots(this);
   private final Introductions introductions;
   private final BootstrapGuard bootstrap;

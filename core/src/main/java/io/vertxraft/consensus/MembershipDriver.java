@@ -358,7 +358,7 @@ final class MembershipDriver implements MemberView {
   @Override
   public long silence(String id) {
     Progress follower = followers.get(id);
-    return follower == null ? 0 : now - follower.lastContact();
+    return follower == null ? 0 : now - follower.lastSeen();
   }
 
   @Override

@@ -56,6 +56,7 @@ public final class Progress {
   private long loadingFrom;
 
   private long lastContact;
+  private long presumedAliveAt;
   private boolean contacted;
   private long roundTripNanos = -1;
 
@@ -98,6 +99,7 @@ public final class Progress {
     this.inflights = inflights;
     this.clockDrift = clockDrift;
     this.lastContact = now;
+    this.presumedAliveAt = now;
     this.lastProgress = now;
   }
 
@@ -264,6 +266,25 @@ public final class Progress {
    */
   public long lastContact() {
     return lastContact;
+  }
+
+  /**
+   * Returns {@link #lastContact()}, or a later time at which a host presumed the follower alive
+   * from its pings. It may decide when a leader steps down, but never confirms a read or a lease.
+   */
+  public long lastSeen() {
+    return presumedAliveAt - lastContact > 0 ? presumedAliveAt : lastContact;
+  }
+
+  void presumeAlive(long at) {
+    if (at - presumedAliveAt > 0) {
+      presumedAliveAt = at;
+    }
+  }
+
+  /** Excludes the follower from the lease until its clock has been measured again. */
+  void distrustClock() {
+    clockDrift.reset();
   }
 
   /** Records that the follower is closing. Replies after {@code until} come from a restart. */

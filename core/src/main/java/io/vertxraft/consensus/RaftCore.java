@@ -56,7 +56,9 @@ public final class RaftCore {
 
   /** Processes timeouts. Call at or after {@link #deadline()}; extra calls are harmless. */
   public void tick(long now) {
-    state.role().tick(now);
+    if (!state.role().isQuiescent()) {
+      state.role().tick(now);
+    }
     state.stepped(Probe.Step.TICK);
   }
 
@@ -80,6 +82,7 @@ public final class RaftCore {
       return;
     }
     state.hears(origin);
+    state.quiescence().received(message, now);
     if (message instanceof PreVoteRequest request) {
       state.role().onPreVoteRequest(from, request, now);
     } else if (message instanceof PreVoteReply reply && reply.term() <= state.term()) {
@@ -306,7 +309,7 @@ public final class RaftCore {
 
   // --- state ----------------------------------------------------------------------------------
 
-  /** Returns the time at which {@link #tick} is due. */
+  /** Returns the time at which {@link #tick} is due, unless this member is quiescent. */
   public long deadline() {
     return state.role().deadline();
   }
@@ -357,7 +360,7 @@ public final class RaftCore {
    */
   public long leaderContactAge(long now) {
     return state.role() instanceof Follower follower && follower.leaderId() != null
-        ? now - follower.lastLeaderContact()
+        ? follower.leaderSilence(now)
         : -1;
   }
 

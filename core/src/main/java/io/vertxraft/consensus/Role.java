@@ -70,6 +70,17 @@ abstract sealed class Role permits Follower, PreCandidate, Candidate, Leader {
     }
   }
 
+  /** Returns whether this role has stopped its timer. */
+  boolean isQuiescent() {
+    return false;
+  }
+
+  /** See {@link Quiescence#wake}. */
+  void wake(WakeCause cause, long now) {}
+
+  /** Called while this role is quiescent, when the {@link NodeLiveness} may have changed. */
+  void livenessChanged(long now) {}
+
   /** Handles the apparent crash of a peer. */
   void onGone(String peer, long now) {}
 

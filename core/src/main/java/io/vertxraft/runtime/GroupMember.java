@@ -18,10 +18,12 @@ import io.vertxraft.consensus.LeaseState;
 import io.vertxraft.consensus.Mark;
 import io.vertxraft.consensus.Probe;
 import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.consensus.WakeCause;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.protocol.StatusReply;
 import io.vertxraft.runtime.apply.AppliedView;
 import io.vertxraft.runtime.apply.Applier;
+import io.vertxraft.runtime.apply.Read;
 import io.vertxraft.runtime.apply.ReadRouter;
 import io.vertxraft.runtime.apply.SessionOrder;
 import io.vertxraft.runtime.apply.StuckEntry;
@@ -29,6 +31,7 @@ import io.vertxraft.runtime.apply.UnvalidatedCommands;
 import io.vertxraft.runtime.command.AppendPolicy;
 import io.vertxraft.runtime.command.LogTime;
 import io.vertxraft.runtime.command.PendingProposals;
+import io.vertxraft.runtime.command.Proposal;
 import io.vertxraft.runtime.command.ProposalRouter;
 import io.vertxraft.runtime.command.VersionGate;
 import io.vertxraft.runtime.context.CallContext;
@@ -110,6 +113,7 @@ final class GroupMember {
   private final Fencing fencing;
   private final StartupHandshake handshake;
   private final ViewPublisher views;
+  private final HostedMember hosted;
   private final TurnSequence turns;
   private final MessageReceiver receiver;
 
@@ -152,7 +156,9 @@ final class GroupMember {
             opened.storage(),
             scheduler,
             this::storageFailed);
-    this.health = new MemberHealth(options, scheduler, core, events, unvalidated, proposals);
+    this.health =
+        new MemberHealth(
+            options, scheduler, core, events, unvalidated, proposals, calls.shared().supervision());
     this.parts = newContext(probe);
     this.logWriter = new LogWriter(parts, this::storageFailed);
     this.logReader = new LogReader(parts, this::storageFailed);
@@ -175,7 +181,9 @@ final class GroupMember {
     this.handshake =
         new StartupHandshake(parts, identity, foreignGroups, fencing::claimedBy, failureSink);
     this.views = new ViewPublisher(parts, identity);
-    this.turns = new TurnSequence(identity, effects, handshake, router, calls.memberPolls(), views);
+    this.hosted = new HostedMember(parts, health, views);
+    this.turns =
+        new TurnSequence(identity, effects, handshake, router, calls.memberPolls(), hosted);
     WritePath path = new WritePath(proposals, router, logWriter, applier, snapshots);
     this.receiver =
         new MessageReceiver(parts, path, handshake, identity, health, status, failureSink);
@@ -264,15 +272,12 @@ final class GroupMember {
     router.start(endpoint, peers.calls());
     notices.start(peers.calls());
     turns.start(peers);
-    receiver.start(peers, calls.admin());
+    receiver.start(peers, calls.admin(), hosted);
     replicas.start(peers.calls());
     identity.start(endpoint);
     calls.memberPolls().attach(core);
-    if (calls.shared().isHosted()) {
-      core.quiescence().enable();
-    }
+    hosted.start(peers, this::mayQuiesce);
     host.start();
-    views.refresh();
     handshake.start(endpoint, peers.calls());
     peers.removal().start();
     opened.storage().roomHandler(this::roomChanged);
@@ -368,6 +373,7 @@ final class GroupMember {
       promiseTimer.cancel();
     }
     host.stop();
+    hosted.stop();
     logTime.stop();
     health.stop();
     logWriter.stop();
@@ -443,12 +449,14 @@ final class GroupMember {
 
   // --- requests ---------------------------------------------------------------------------------
 
-  ProposalRouter router() {
-    return router;
+  void propose(List<Proposal> batch) {
+    hosted.called();
+    router.route(batch);
   }
 
-  ReadRouter readRouter() {
-    return peers.reads();
+  void read(List<Read> batch) {
+    hosted.called();
+    peers.reads().route(batch);
   }
 
   MessageReceiver receiver() {
@@ -491,6 +499,7 @@ final class GroupMember {
   }
 
   MembershipRequests membership() {
+    core.quiescence().refreshContacts(scheduler.nanoTime());
     return peers.membership();
   }
 
@@ -519,6 +528,7 @@ final class GroupMember {
 
   /** Records that the application relies on the lease; may be called on any thread. */
   void useLease() {
+    hosted.leaseAskedFor();
     if (!isLeaseAskedFor) {
       isLeaseAskedFor = true;
       scheduler.execute(() -> host.step(raft -> raft.leadership().useLease(scheduler.nanoTime())));
@@ -558,6 +568,14 @@ final class GroupMember {
     return proposals.inFlight() == 0
         && calls.reads().inFlight() == 0
         && logWriter.writesInFlight() == 0
+        && router.isIdle();
+  }
+
+  private boolean mayQuiesce() {
+    return stuck == null
+        && !applier.isLoading()
+        && !core.eligibility().isIsolated()
+        && proposals.inFlight() == 0
         && router.isIdle();
   }
 
@@ -606,6 +624,7 @@ final class GroupMember {
     snapshots.stateLost(failure);
     events.publish(RaftEventType.FAULT, null, where.detail());
     views.stuck(where.detail());
+    hosted.wake(WakeCause.FAULT);
     stuck.start();
   }
 }

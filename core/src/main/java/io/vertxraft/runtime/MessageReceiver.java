@@ -68,6 +68,7 @@ final class MessageReceiver {
   /** Null until the member starts. */
   private PeerServices peers;
 
+  private HostedMember hosted;
   private Function<byte[], Future<Buffer>> admin;
 
   /**
@@ -96,7 +97,9 @@ final class MessageReceiver {
   }
 
   /** Starts dispatching; {@code newAdmin} executes the payloads of {@link AdminRequests}. */
-  void start(PeerServices newPeers, Function<byte[], Future<Buffer>> newAdmin) {
+  void start(
+      PeerServices newPeers, Function<byte[], Future<Buffer>> newAdmin, HostedMember newHosted) {
+    hosted = newHosted;
     admin = newAdmin;
     peers = newPeers;
   }
@@ -129,6 +132,7 @@ final class MessageReceiver {
       long now = parts.scheduler().nanoTime();
       parts.host().step(raft -> raft.receive(from, origin, raftMessage, now));
     } else if (message instanceof PeerRpc rpc && parts.core().answers(from)) {
+      hosted.exchanged(rpc);
       dispatchRpc(from, origin, rpc);
     }
   }

@@ -133,8 +133,8 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
             this.options,
             probe,
             shared,
-            batch -> member().router().route(batch),
-            batch -> member().readRouter().route(batch));
+            batch -> member().propose(batch),
+            batch -> member().read(batch));
     this.life =
         new NodeLifecycle(
             this.options,

@@ -16,7 +16,7 @@ final class TurnSequence {
   private final StartupHandshake handshake;
   private final ProposalRouter router;
   private final MemberPolls memberPolls;
-  private final ViewPublisher views;
+  private final HostedMember hosted;
 
   /** Null until the member starts. */
   private PeerServices peers;
@@ -27,8 +27,8 @@ final class TurnSequence {
       StartupHandshake handshake,
       ProposalRouter router,
       MemberPolls memberPolls,
-      ViewPublisher views) {
-    this.views = views;
+      HostedMember hosted) {
+    this.hosted = hosted;
     this.identity = identity;
     this.effects = effects;
     this.handshake = handshake;
@@ -52,7 +52,7 @@ final class TurnSequence {
       peers.membership().turnEnded();
       peers.removal().turnEnded();
       memberPolls.turnEnded();
-      views.turnEnded();
+      hosted.turnEnded();
     }
   }
 }

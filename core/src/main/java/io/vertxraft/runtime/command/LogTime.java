@@ -51,7 +51,7 @@ public final class LogTime {
 
   /** Continues from the last applied log time. */
   public void roleChanged() {
-    clock.restart(applied.logTimeMs(), scheduler.nanoTime());
+    clock.restart(applied.logTimeMs(), runningNanos());
     tickIndex = 0;
     tickMs = -TICK_GAP_MS;
     stop();
@@ -60,14 +60,22 @@ public final class LogTime {
   /** Returns the log time. It advances only while this member can append keep-alives as leader. */
   public long nowMs() {
     boolean serves = core.isReady() && !core.eligibility().isShortOfRoom();
-    long gapMsMax = Math.max(options.getElectionTimeoutMs() / 2, options.getHeartbeatIntervalMs());
+    // A quiescent leader reads the clock rarely; its host subtracts the pauses instead.
+    long gapMsMax =
+        parts.shared().isHosted()
+            ? Long.MAX_VALUE
+            : Math.max(options.getElectionTimeoutMs() / 2, options.getHeartbeatIntervalMs());
     return clock.nowMs(
-        applied.logTimeMs(),
-        scheduler.nanoTime(),
-        serves ? TimeUnit.MILLISECONDS.toNanos(gapMsMax) : 0);
+        applied.logTimeMs(), runningNanos(), serves ? TimeUnit.MILLISECONDS.toNanos(gapMsMax) : 0);
   }
 
-  /** Appends a tick if one is due. A leader ends a turn at least once per heartbeat interval. */
+  private long runningNanos() {
+    return parts.shared().supervision().runningNanos(scheduler.nanoTime());
+  }
+
+  /**
+   * Appends a tick if one is due. An awake leader ends a turn at least once per heartbeat interval.
+   */
   void turnEnded() {
     if (!core.isLeader()) {
       return;
@@ -82,7 +90,7 @@ public final class LogTime {
       Envelope.stamp(tick, now);
       tickMs = now;
       parts.host().step(raft -> tickIndex = raft.propose(List.of(tick)));
-    } else if (dueMs - now <= options.getHeartbeatIntervalMs()
+    } else if ((dueMs - now <= options.getHeartbeatIntervalMs() || core.quiescence().isQuiescent())
         && (timer == null || dueMs < timerMs)) {
       stop();
       timerMs = dueMs;

@@ -79,8 +79,7 @@ public final class VersionGate {
   }
 
   private boolean answers(Progress follower, long now) {
-    return follower.applicationVersion() >= 0
-        && now - follower.lastContact() < electionTimeoutNanos();
+    return follower.applicationVersion() >= 0 && now - follower.lastSeen() < electionTimeoutNanos();
   }
 
   /** Returns whether this leader may append a command now. */

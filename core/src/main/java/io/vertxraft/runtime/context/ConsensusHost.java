@@ -15,6 +15,16 @@ import java.util.function.Consumer;
  * future that might swallow it.
  */
 public final class ConsensusHost {
+  /** Decides when a due timeout is passed to the core. */
+  @FunctionalInterface
+  public interface Gate {
+    /** The delay of a timeout that waits for {@link #lookAtDeadline}. */
+    long UNTIL_NOTIFIED = -1;
+
+    /** Returns 0 to pass the timeout now, or else how long to wait. */
+    long delayNanos(long now);
+  }
+
   private final RaftScheduler scheduler;
   private final RaftCore core;
 
@@ -23,6 +33,7 @@ public final class ConsensusHost {
   private final SleepWatch sleep;
   private Consumer<Effects> executor;
   private Runnable watch = () -> {};
+  private Gate gate = now -> 0;
   private boolean turnOpen;
   private boolean stopped;
   private RaftScheduler.Timer timer;
@@ -40,9 +51,25 @@ public final class ConsensusHost {
     executor = newExecutor;
   }
 
-  /** Sets a periodic callback, which runs at least once every two election timeouts. */
+  /**
+   * Sets a periodic callback, which runs at least once every two election timeouts while the core
+   * is awake and its timeouts are not delayed.
+   */
   public void watch(Runnable newWatch) {
     watch = newWatch;
+  }
+
+  /** Sets the gate for timeouts; by default, none is delayed. */
+  public void gate(Gate newGate) {
+    gate = newGate;
+  }
+
+  /** Passes a due timeout to the gate again. */
+  public void lookAtDeadline() {
+    if (!stopped && core.deadline() - scheduler.nanoTime() <= 0) {
+      cancelTimer();
+      timerFired();
+    }
   }
 
   /**
@@ -90,6 +117,10 @@ public final class ConsensusHost {
   /** Stops the timer, and ignores all further events. */
   public void stop() {
     stopped = true;
+    cancelTimer();
+  }
+
+  private void cancelTimer() {
     if (timer != null) {
       timer.cancel();
       timer = null;
@@ -115,13 +146,18 @@ public final class ConsensusHost {
    * Arms the only timer. It is never postponed: deadlines mostly extend, so it rechecks on firing.
    */
   private void armTimer() {
-    long deadline = core.deadline();
+    if (core.quiescence().isQuiescent()) {
+      cancelTimer();
+    } else {
+      armTimer(core.deadline());
+    }
+  }
+
+  private void armTimer(long deadline) {
     if (stopped || (timer != null && timerDeadline - deadline <= 0)) {
       return;
     }
-    if (timer != null) {
-      timer.cancel();
-    }
+    cancelTimer();
     timerDeadline = deadline;
     timer = scheduler.schedule(Math.max(1, deadline - scheduler.nanoTime()), this::timerFired);
   }
@@ -129,10 +165,16 @@ public final class ConsensusHost {
   private void timerFired() {
     timer = null;
     lookAtClock();
-    if (core.deadline() - scheduler.nanoTime() <= 0) {
-      step(raft -> raft.tick(scheduler.nanoTime()));
-    } else {
+    long now = scheduler.nanoTime();
+    if (core.deadline() - now > 0 || core.quiescence().isQuiescent()) {
       armTimer();
+    } else {
+      long delay = gate.delayNanos(now);
+      if (delay == 0) {
+        step(raft -> raft.tick(scheduler.nanoTime()));
+      } else if (delay != Gate.UNTIL_NOTIFIED) {
+        armTimer(now + delay);
+      }
     }
     if (!stopped) {
       watch.run();

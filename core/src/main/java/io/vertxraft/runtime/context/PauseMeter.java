@@ -32,6 +32,7 @@ public final class PauseMeter {
   private final Consumer<Pause> listener;
   private final ArrayDeque<Pause> recent = new ArrayDeque<>();
   private RaftScheduler.Timer timer;
+  private Runnable checked = () -> {};
   private long dueNanos;
   private long dueWallMs;
   private long clockEpoch;
@@ -54,6 +55,11 @@ public final class PauseMeter {
     this.listener = listener;
   }
 
+  /** Sets a task that runs at each check. */
+  public void onCheck(Runnable task) {
+    checked = task;
+  }
+
   public void start() {
     clockEpoch = scheduler.clockEpoch();
     before = scheduler.processUse();
@@ -74,6 +80,7 @@ public final class PauseMeter {
   }
 
   private void fired() {
+    checked.run();
     ProcessUse use = scheduler.processUse();
     if (unexplained != null) {
       add(unexplained, reason(unexplained, use));

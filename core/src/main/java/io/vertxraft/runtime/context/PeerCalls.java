@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
 /**
@@ -60,6 +61,7 @@ public final class PeerCalls {
   private final Set<Long> administrative = new TreeSet<>();
 
   private long nextId;
+  private Consumer<PeerRpc> requested = request -> {};
 
   /**
    * Creates an instance without calls.
@@ -74,6 +76,11 @@ public final class PeerCalls {
     this.timeoutNanos = timeoutNanos;
     this.graceNanos = graceNanos;
     this.nextId = scheduler.random(1L << 23) << SEQUENCE_BITS;
+  }
+
+  /** Sets a listener for the requests that are sent. */
+  public void onRequest(Consumer<PeerRpc> listener) {
+    requested = listener;
   }
 
   /** Forwards a command to the leader; the caller enforces the deadline. */
@@ -181,7 +188,9 @@ public final class PeerCalls {
     long id = ++nextId;
     Promise<PeerRpc> promise = Promise.promise();
     calls.put(id, new Call(peer, answer, now + timeoutNanos, promise));
-    endpoint.send(peer, question.apply(id));
+    PeerRpc request = question.apply(id);
+    requested.accept(request);
+    endpoint.send(peer, request);
     return promise.future();
   }
 

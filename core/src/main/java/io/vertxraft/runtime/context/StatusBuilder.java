@@ -45,6 +45,7 @@ public final class StatusBuilder {
 
   /** Adds the consensus core's state to a status. */
   public static void addCore(RaftStatus status, RaftCore core, long roleSince, long now) {
+    core.quiescence().refreshContacts(now);
     long contactAge = core.leaderContactAge(now);
     status
         .setRole(role(core.roleKind()))
@@ -64,7 +65,11 @@ public final class StatusBuilder {
         .setLeaderLease(lease(core.leadership().lease(now), now))
         .setTransferTarget(core.leadership().transferTarget())
         .setSilenceMs(millis(core.eligibility().silenceRemaining(now)))
-        .setElectionDueMs(core.isLeader() ? -1 : Math.max(0, millis(core.deadline() - now)))
+        .setQuiescent(core.quiescence().isQuiescent())
+        .setElectionDueMs(
+            core.isLeader() || core.quiescence().isQuiescent()
+                ? -1
+                : Math.max(0, millis(core.deadline() - now)))
         .setConfiguration(configuration(core))
         .setOldestWriteAgeMs(millis(core.eligibility().oldestWriteAge(now)));
     for (Progress progress : core.followers()) {
@@ -128,7 +133,7 @@ public final class StatusBuilder {
         .setSnapshotBytesDone(progress.installBytesDone())
         .setSnapshotBytesTotal(progress.installBytesTotal())
         .setClockSuspect(progress.isClockSuspect())
-        .setLastContactAgeMs(progress.contacted() ? millis(now - progress.lastContact()) : -1)
+        .setLastContactAgeMs(progress.contacted() ? millis(now - progress.lastSeen()) : -1)
         .setRoundTripMs(roundTrip < 0 ? -1 : roundTrip / 1_000 / 1_000.0);
   }
 

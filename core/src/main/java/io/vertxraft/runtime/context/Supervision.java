@@ -1,10 +1,74 @@
 package io.vertxraft.runtime.context;
 
-/** Connects a replica with its host's node liveness. Called on the replica's context. */
+import io.vertxraft.consensus.NodeLiveness;
+import io.vertxraft.consensus.WakeCause;
+import java.util.List;
+
+/**
+ * Connects a replica with its host's node liveness, and with what the replicas of its event loop
+ * share. Called on the replica's context.
+ */
 public interface Supervision {
   /** The supervision of a node that has no host. */
   Supervision NONE = new Supervision() {};
 
+  /** The replica, as its host calls it on the replica's context. */
+  interface Supervised {
+    /** Reports that a node has gone down, come up or restarted. */
+    void livenessChanged(String nodeId);
+
+    void wake(WakeCause cause);
+
+    /** Reports a pause of the event loop. */
+    void paused(PauseMeter.Pause pause);
+
+    /** Reports that {@link #takeCampaignSlot} would now succeed. */
+    void mayCampaign();
+  }
+
+  /** Returns the host's opinion of the other nodes; null without a host. */
+  default NodeLiveness liveness() {
+    return null;
+  }
+
+  /** Returns how long a group must be idle before it quiesces; 0 for never. */
+  default long quiesceAfterNanos() {
+    return 0;
+  }
+
+  /** Registers the running member, or unregisters it if null. */
+  default void attach(Supervised member) {}
+
   /** Reports that the replica's view has changed. */
   default void publish(ReplicaView view) {}
+
+  /** Counts a wake-up. */
+  default void woke(WakeCause cause) {}
+
+  /** Returns how long timeouts are still deferred after a pause of the event loop. */
+  default long graceNanos(long now) {
+    return 0;
+  }
+
+  /** Returns a clock that does not advance during long pauses of the event loop. */
+  default long runningNanos(long now) {
+    return now;
+  }
+
+  /** Returns the recent pauses of the event loop, oldest first. */
+  default Iterable<PauseMeter.Pause> pauses(long now) {
+    return List.of();
+  }
+
+  /**
+   * Takes a slot for one campaign, or queues for one.
+   *
+   * @param isUrgent whether callers wait for a leader
+   */
+  default boolean takeCampaignSlot(boolean isUrgent) {
+    return true;
+  }
+
+  /** Frees the slot, or leaves the queue. */
+  default void releaseCampaignSlot() {}
 }

@@ -11,8 +11,10 @@ import io.vertxraft.protocol.Origin;
 import io.vertxraft.protocol.VoteReply;
 import io.vertxraft.runtime.command.PendingProposals;
 import io.vertxraft.runtime.context.MemberEvents;
+import io.vertxraft.runtime.context.PauseMeter;
 import io.vertxraft.runtime.context.StageMeter;
 import io.vertxraft.runtime.context.StateMachineCalls;
+import io.vertxraft.runtime.context.Supervision;
 import io.vertxraft.runtime.identity.StartupHandshake;
 import io.vertxraft.spi.RaftScheduler;
 import io.vertxraft.spi.Room;
@@ -43,10 +45,12 @@ public final class MemberHealth {
       RaftCore core,
       MemberEvents events,
       StateMachine stateMachine,
-      PendingProposals proposals) {
+      PendingProposals proposals,
+      Supervision supervision) {
     this.core = core;
-    this.monitor = new MemberMonitor(options, scheduler, core, events, stateMachine);
-    this.vitals = new MemberVitals(options, scheduler, events);
+    this.monitor =
+        new MemberMonitor(options, scheduler, core, events, stateMachine, supervision.liveness());
+    this.vitals = new MemberVitals(options, scheduler, events, supervision);
     this.leaderLoss =
         new LeaderLoss(
             scheduler,
@@ -75,6 +79,17 @@ public final class MemberHealth {
   /** Raises and clears alarms; must be called at least once every two election timeouts. */
   public void check() {
     monitor.look();
+  }
+
+  /** Stops the timers while the member is quiescent. */
+  public void quiescent(boolean isQuiescent) {
+    vitals.quiescent(isQuiescent);
+    monitor.quiescent(isQuiescent);
+  }
+
+  /** Reports a pause that the host has detected. */
+  public void paused(PauseMeter.Pause pause) {
+    vitals.paused(pause);
   }
 
   /** Cancels the timers and drops all alarms. */

@@ -9,6 +9,7 @@ import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.StateMachine;
+import io.vertxraft.consensus.NodeLiveness;
 import io.vertxraft.consensus.PeerTroubles;
 import io.vertxraft.consensus.Progress;
 import io.vertxraft.consensus.Quorum;
@@ -54,6 +55,9 @@ final class MemberMonitor {
   private final PeerContacts contacts;
   private final StateMachineCalls stateMachine;
 
+  /** Null without a host. A host reports dead nodes and certificates once for all groups. */
+  private final NodeLiveness nodes;
+
   /** When a leader was last known; initially the member's start time. */
   private long ledAt;
 
@@ -72,7 +76,9 @@ final class MemberMonitor {
       RaftScheduler scheduler,
       RaftCore core,
       MemberEvents events,
-      StateMachine stateMachine) {
+      StateMachine stateMachine,
+      NodeLiveness nodes) {
+    this.nodes = nodes;
     this.options = options;
     this.scheduler = scheduler;
     this.core = core;
@@ -184,7 +190,27 @@ final class MemberMonitor {
     contacts.heard(from, origin, scheduler.nanoTime());
   }
 
+  /** Checks once more before the timers stop, or accounts for the time without messages. */
+  void quiescent(boolean isQuiescent) {
+    long now = scheduler.nanoTime();
+    ledAt = now;
+    if (isQuiescent) {
+      runChecks(now);
+    } else {
+      countPings(now);
+    }
+  }
+
+  private void countPings(long now) {
+    for (String member : core.configuration().members()) {
+      contacts.pinged(member, nodes.silence(member, now), now);
+    }
+  }
+
   void describe(RaftStatus target, long now) {
+    if (core.quiescence().isQuiescent()) {
+      countPings(now);
+    }
     target.setContacts(contacts.describe(members(), now)).setAlarms(alarms.describe(now));
   }
 
@@ -200,12 +226,18 @@ final class MemberMonitor {
       // On a leader this is called with every heartbeat.
       return;
     }
+    runChecks(now);
+  }
+
+  private void runChecks(long now) {
     lookedAt = now;
     lookForLeader(now);
     List<Member> members = members();
     lookForPeers(members, now);
     lookForStrangers(now);
-    lookAtCertificates(now);
+    if (nodes == null) {
+      lookAtCertificates(now);
+    }
     lookAtDirectory(now);
     lookAtStateMachine(now);
   }
@@ -333,7 +365,7 @@ final class MemberMonitor {
       }
     }
     for (Progress follower : core.followers()) {
-      long silence = now - follower.lastContact();
+      long silence = now - follower.lastSeen();
       boolean answers = follower.contacted() && silence < electionTimeoutNanos();
       for (Member member : members) {
         if (member.getNodeId().equals(follower.nodeId())) {
@@ -354,7 +386,8 @@ final class MemberMonitor {
     String id = member.getNodeId();
     if (isWell) {
       alarms.clear(RaftAlarm.PEER_UNREACHABLE, id, () -> well + " " + id, now);
-    } else if (unreachableFor >= UNREACHABLE_TIMEOUTS * electionTimeoutNanos()) {
+    } else if (unreachableFor >= UNREACHABLE_TIMEOUTS * electionTimeoutNanos()
+        && (nodes == null || nodes.state(id) != NodeLiveness.State.DOWN)) {
       String trouble = contacts.trouble(id);
       alarms.raise(
           RaftAlarm.PEER_UNREACHABLE,

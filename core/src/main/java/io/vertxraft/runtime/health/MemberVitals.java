@@ -13,6 +13,7 @@ import io.vertxraft.runtime.context.MemberEvents;
 import io.vertxraft.runtime.context.PauseMeter;
 import io.vertxraft.runtime.context.PauseMeter.Pause;
 import io.vertxraft.runtime.context.StageMeter;
+import io.vertxraft.runtime.context.Supervision;
 import io.vertxraft.spi.ProcessUse;
 import io.vertxraft.spi.RaftScheduler;
 import io.vertxraft.spi.Room;
@@ -38,13 +39,17 @@ final class MemberVitals implements StageMeter.PaceListener {
 
   private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** The last-alive time is persisted at every so many checks. */
+  /** The last-alive time is persisted at every so many checks, unless the member is hosted. */
   private static final int LOOKS_PER_MARK = 2;
 
   private final RaftScheduler scheduler;
   private final MemberEvents events;
 
+  private final Supervision supervision;
+
+  /** Null if the host detects pauses for all replicas of the event loop. */
   private final PauseMeter pauses;
+
   private final long longPauseMs;
   private final long startTimeMs;
   private final List<Pause> gathered = new ArrayList<>();
@@ -54,25 +59,40 @@ final class MemberVitals implements StageMeter.PaceListener {
   private long toldAt;
   private boolean told;
 
-  MemberVitals(RaftOptions options, RaftScheduler scheduler, MemberEvents events) {
+  MemberVitals(
+      RaftOptions options, RaftScheduler scheduler, MemberEvents events, Supervision supervision) {
+    this.supervision = supervision;
     this.scheduler = scheduler;
     this.events = events;
     this.startTimeMs = scheduler.wallMillis();
     long periodMs =
         Math.min(PERIOD_MS_MAX, Math.max(PERIOD_MS_MIN, options.getHeartbeatIntervalMs()));
     this.longPauseMs = options.getElectionTimeoutMs() / 2;
-    this.pauses = new PauseMeter(scheduler, TimeUnit.MILLISECONDS.toNanos(periodMs), this::paused);
+    this.pauses =
+        supervision != Supervision.NONE
+            ? null
+            : new PauseMeter(scheduler, TimeUnit.MILLISECONDS.toNanos(periodMs), this::paused);
   }
 
   void start(List<MemberHealth.Stage> newStages) {
     stages = newStages;
-    pauses.start();
+    if (pauses != null) {
+      pauses.start();
+    }
     arm();
   }
 
   void stop() {
-    pauses.stop();
-    if (timer != null) {
+    if (pauses != null) {
+      pauses.stop();
+    }
+    quiescent(true);
+  }
+
+  void quiescent(boolean isQuiescent) {
+    if (!isQuiescent) {
+      arm();
+    } else if (timer != null) {
       timer.cancel();
       timer = null;
     }
@@ -84,7 +104,7 @@ final class MemberVitals implements StageMeter.PaceListener {
 
   private void look() {
     long now = scheduler.nanoTime();
-    if (++looks % LOOKS_PER_MARK == 0) {
+    if (pauses != null && ++looks % LOOKS_PER_MARK == 0) {
       events.markAlive();
     }
     stages.forEach(stage -> stage.look(now, this));
@@ -96,7 +116,7 @@ final class MemberVitals implements StageMeter.PaceListener {
 
   // --- pauses -----------------------------------------------------------------------------------
 
-  private void paused(Pause pause) {
+  void paused(Pause pause) {
     if (pause.ms() < TOLD_MS_MIN) {
       return;
     }
@@ -228,7 +248,7 @@ final class MemberVitals implements StageMeter.PaceListener {
             .setOpenFiles(use.openFiles())
             .setOpenFilesMax(use.openFilesMax())
             .setDiskFreeBytes(room.usableBytes() == Long.MAX_VALUE ? -1 : room.usableBytes());
-    Iterable<Pause> recent = pauses.recent(now);
+    Iterable<Pause> recent = pauses == null ? supervision.pauses(now) : pauses.recent(now);
     for (Pause pause : recent) {
       status
           .setPauses(status.getPauses() + 1)

@@ -62,6 +62,14 @@ final class PeerContacts {
     }
   }
 
+  /** Counts the last ping of a member's host, {@code age} nanoseconds ago, as a message. */
+  void pinged(String member, long age, long now) {
+    Contact contact = contacts.get(member);
+    if (contact != null && contact.made && age < now - contact.heardAt) {
+      contact.heardAt = now - age;
+    }
+  }
+
   private Contact of(String member) {
     return contacts.computeIfAbsent(member, id -> new Contact());
   }

@@ -7,7 +7,7 @@ import io.vertxraft.Member;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.consensus.NodeLiveness;
-import io.vertxraft.runtime.context.ReplicaView;
+import io.vertxraft.consensus.WakeCause;
 import io.vertxraft.spi.HostEndpoint;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.ArrayList;
@@ -15,9 +15,11 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 
@@ -40,11 +42,15 @@ public final class HostLiveness implements NodeLiveness {
   private final long timeoutNanos;
   private final long intervalNanos;
   private final long epoch;
+  private final StallWatch stalls;
+  private final PauseGrace grace;
+  private final LeaderDigests digests;
+  private final AtomicLongArray wakeUps = new AtomicLongArray(WakeCause.values().length);
   private final List<Consumer<PeerHost>> listeners = new ArrayList<>();
 
   private volatile Map<String, PeerHost> peers = Map.of();
   private volatile int flags;
-  private int leaders;
+  private String stall;
   private long pings;
   private RaftScheduler.Timer timer;
 
@@ -54,7 +60,9 @@ public final class HostLiveness implements NodeLiveness {
       HostEndpoint endpoint,
       HostCalls calls,
       NodeDirectory nodes,
+      StallWatch stalls,
       IntSupplier replicas) {
+    this.stalls = stalls;
     this.options = options;
     this.scheduler = scheduler;
     this.endpoint = endpoint;
@@ -64,6 +72,8 @@ public final class HostLiveness implements NodeLiveness {
     this.timeoutNanos = TimeUnit.MILLISECONDS.toNanos(timing().getElectionTimeoutMs());
     this.intervalNanos = TimeUnit.MILLISECONDS.toNanos(timing().getHeartbeatIntervalMs());
     this.epoch = 1 + scheduler.random(Long.MAX_VALUE);
+    this.grace = new PauseGrace(timing(), scheduler.nanoTime());
+    this.digests = new LeaderDigests(options.getNodeId(), calls, timeoutNanos);
     nodes.onChange(this::nodesChanged);
     nodesChanged();
     calls.handle(NODES, (from, list) -> listed(list));
@@ -74,10 +84,12 @@ public final class HostLiveness implements NodeLiveness {
   }
 
   void start() {
+    loops().forEach(ReplicaLoop::start);
     tick();
   }
 
   void stop() {
+    loops().forEach(ReplicaLoop::stop);
     if (timer != null) {
       timer.cancel();
     }
@@ -118,21 +130,39 @@ public final class HostLiveness implements NodeLiveness {
 
   /** Returns the number of groups that this node leads. */
   public int leaders() {
-    return leaders;
+    return digests.leaders();
   }
 
   /** Returns how often replicas have woken since the start, by cause. */
   public Map<String, Long> wakeUps() {
-    return Map.of();
+    Map<String, Long> counts = new TreeMap<>();
+    for (WakeCause cause : WakeCause.values()) {
+      counts.put(cause.name().toLowerCase(Locale.ROOT), wakeUps.get(cause.ordinal()));
+    }
+    return counts;
   }
 
   /** Returns why this host sends no pings, or null if it does. */
   public String stall() {
-    return null;
+    return stall;
   }
 
-  void viewChanged(ReplicaView before, ReplicaView view) {
-    leaders += (view.leads() ? 1 : 0) - (before.leads() ? 1 : 0);
+  List<ReplicaLoop> loops() {
+    return stalls.loops();
+  }
+
+  /** Thread-safe. */
+  long quiesceAfterNanos() {
+    return TimeUnit.MILLISECONDS.toNanos(options.effectiveQuiesceAfterMs());
+  }
+
+  LeaderDigests digests() {
+    return digests;
+  }
+
+  /** Thread-safe. */
+  void woke(WakeCause cause) {
+    wakeUps.incrementAndGet(cause.ordinal());
   }
 
   // --- for the replicas -------------------------------------------------------------------------
@@ -170,6 +200,10 @@ public final class HostLiveness implements NodeLiveness {
   private void tick() {
     timer = scheduler.schedule(intervalNanos, this::tick);
     long now = scheduler.nanoTime();
+    grace.ran(now);
+    if (grace.remaining(now) == 0) {
+      stall = stalls.check(now);
+    }
     for (PeerHost peer : peers()) {
       if (judge(peer, now)) {
         changed(peer);
@@ -182,6 +216,9 @@ public final class HostLiveness implements NodeLiveness {
   }
 
   private void ping(PeerHost peer, long now) {
+    if (stall != null) {
+      return;
+    }
     Ping last = peer.last();
     Ping ping =
         new Ping(
@@ -189,8 +226,8 @@ public final class HostLiveness implements NodeLiveness {
             now,
             last == null ? 0 : last.epoch(),
             last == null ? 0 : last.sentAt(),
-            0,
-            leaders,
+            digests.ledHash(peer.nodeId()),
+            leaders(),
             replicas.getAsInt(),
             flags,
             (int) timing().getElectionTimeoutMs(),
@@ -218,13 +255,16 @@ public final class HostLiveness implements NodeLiveness {
       // Answer at once, so that both sides are up after one more message.
       ping(peer, now);
     }
+    if (peer.isUp()) {
+      digests.pinged(from, ping.ledHash(), now);
+    }
   }
 
   void gone(String nodeId) {
     PeerHost peer = peer(nodeId);
     if (peer != null) {
       peer.gone();
-      if (judge(peer, scheduler.nanoTime())) {
+      if (peer.becomes(State.DOWN, scheduler.nanoTime())) {
         changed(peer);
       }
     }
@@ -232,8 +272,12 @@ public final class HostLiveness implements NodeLiveness {
 
   /** Updates a peer's state, and returns whether it has changed. */
   private boolean judge(PeerHost peer, long now) {
-    // An echo waits for up to one interval at each side.
-    if (!peer.answers(timeoutNanos, timeoutNanos + 2 * intervalNanos, now)) {
+    // An echo waits for up to one interval at each side. A stalled host sees its peers as they see
+    // it.
+    if (stall != null || !peer.answers(timeoutNanos, timeoutNanos + 2 * intervalNanos, now)) {
+      if (peer.isUp() && grace.remaining(now) > 0) {
+        return false;
+      }
       return peer.becomes(endpoint.isOlder(peer.nodeId()) ? State.NO_HOST : State.DOWN, now);
     }
     boolean isAlike =
@@ -243,6 +287,8 @@ public final class HostLiveness implements NodeLiveness {
   }
 
   private void changed(PeerHost peer) {
+    digests.peerChanged(peer.nodeId());
+    loops().forEach(loop -> loop.livenessChanged(peer.nodeId()));
     sendList(peer);
     listeners.forEach(listener -> listener.accept(peer));
   }
@@ -279,7 +325,9 @@ public final class HostLiveness implements NodeLiveness {
             id, peers.containsKey(id) ? peers.get(id) : new PeerHost(id, scheduler.nanoTime()));
       }
     }
+    List<String> left = peers.keySet().stream().filter(id -> !next.containsKey(id)).toList();
     peers = Collections.unmodifiableMap(new LinkedHashMap<>(next));
+    left.forEach(id -> loops().forEach(loop -> loop.livenessChanged(id)));
     endpoint.nodes(nodes.addresses());
   }
 }

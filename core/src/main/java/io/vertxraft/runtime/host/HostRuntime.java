@@ -132,7 +132,14 @@ public final class HostRuntime implements RaftHost {
               endpoint = joined;
               HostCalls calls = new HostCalls(options, scheduler, joined);
               HostLiveness liveness =
-                  new HostLiveness(options, scheduler, joined, calls, nodes, replicas::size);
+                  new HostLiveness(
+                      options,
+                      scheduler,
+                      joined,
+                      calls,
+                      nodes,
+                      new StallWatch(options, contexts, catalog),
+                      replicas::size);
               NodeFactory factory =
                   new NodeFactory(contexts, storage, transport, liveness, HostBudgets.of(options));
               HostParts parts =

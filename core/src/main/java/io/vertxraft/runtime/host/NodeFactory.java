@@ -62,22 +62,8 @@ public final class NodeFactory {
     nextLoop = (nextLoop + 1) % contexts.loops().size();
     RaftScheduler scheduler = contexts.loops().get(loop);
     Supervision supervision =
-        new Supervision() {
-          private ReplicaView last = ReplicaView.STARTING;
-
-          @Override
-          public void publish(ReplicaView view) {
-            ReplicaView before = last;
-            last = view;
-            contexts
-                .host()
-                .execute(
-                    () -> {
-                      liveness.viewChanged(before, view);
-                      views.accept(view);
-                    });
-          }
-        };
+        new ReplicaSupervision(
+            options.getGroupId(), liveness.loops().get(loop), liveness, contexts.host(), views);
     return new NodeRuntime(
         options,
         stateMachine,

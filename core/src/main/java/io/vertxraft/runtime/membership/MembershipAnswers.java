@@ -127,7 +127,7 @@ final class MembershipAnswers {
     long timeout = TimeUnit.MILLISECONDS.toNanos(options.getElectionTimeoutMs());
     List<String> ids = new ArrayList<>(List.of(core.nodeId()));
     for (Progress follower : core.followers()) {
-      if (follower.contacted() && now - follower.lastContact() < timeout) {
+      if (follower.contacted() && now - follower.lastSeen() < timeout) {
         ids.add(follower.nodeId());
       }
     }

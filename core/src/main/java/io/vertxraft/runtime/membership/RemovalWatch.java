@@ -64,6 +64,14 @@ public final class RemovalWatch {
     }
   }
 
+  /** Stops the timer while the member is quiescent, and so has a leader. */
+  public void quiescent(boolean isQuiescent) {
+    timer.cancel();
+    if (!isQuiescent && !stopped) {
+      start();
+    }
+  }
+
   /** Returns whether the member is running, is waiting to be added, or has been removed. */
   public NodeState state() {
     return CurrentMembers.state(parts.options(), core);

@@ -1,0 +1,160 @@
+package io.vertxraft.runtime;
+
+import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.consensus.WakeCause;
+import io.vertxraft.protocol.EntryType;
+import io.vertxraft.protocol.ForwardRequest;
+import io.vertxraft.protocol.IntroductionRequest;
+import io.vertxraft.protocol.Message;
+import io.vertxraft.protocol.ReadIndexRequest;
+import io.vertxraft.runtime.context.MemberContext;
+import io.vertxraft.runtime.context.PauseMeter;
+import io.vertxraft.runtime.context.Supervision;
+import io.vertxraft.runtime.health.MemberHealth;
+import io.vertxraft.runtime.membership.RemovalWatch;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Connects a member with its host: passes node liveness to the core, and stops the runtime's
+ * periodic timers while the core is quiescent. Does nothing without a host. Confined to the node's
+ * context.
+ */
+final class HostedMember implements Supervision.Supervised {
+  private final MemberContext parts;
+  private final RaftCore core;
+  private final Supervision supervision;
+  private final MemberHealth health;
+  private final ViewPublisher views;
+  private final CampaignGate gate;
+
+  /** Null until the member starts, and without a host. */
+  private RemovalWatch removal;
+
+  private volatile boolean isQuiescent;
+
+  /** Whether the application has asked for the lease since this was last checked. */
+  private volatile boolean wasLeaseAskedFor;
+
+  HostedMember(MemberContext parts, MemberHealth health, ViewPublisher views) {
+    this.parts = parts;
+    this.core = parts.core();
+    this.supervision = parts.shared().supervision();
+    this.health = health;
+    this.views = views;
+    this.gate = new CampaignGate(parts);
+  }
+
+  /**
+   * Starts before the first turn.
+   *
+   * @param isIdle whether nothing in the runtime needs the timers
+   */
+  void start(PeerServices peers, BooleanSupplier isIdle) {
+    if (parts.shared().isHosted()) {
+      removal = peers.removal();
+      core.quiescence().enable(supervision.liveness(), supervision.quiesceAfterNanos(), isIdle);
+      parts.host().gate(gate);
+      peers.calls().onRequest(this::exchanged);
+      supervision.attach(this);
+      views.refresh();
+    }
+  }
+
+  void stop() {
+    if (removal != null) {
+      gate.release();
+      supervision.attach(null);
+    }
+  }
+
+  void turnEnded() {
+    if (removal == null) {
+      return;
+    }
+    gate.turnEnded(parts.scheduler().nanoTime());
+    if (core.quiescence().isQuiescent() != isQuiescent) {
+      isQuiescent = !isQuiescent;
+      health.quiescent(isQuiescent);
+      removal.quiescent(isQuiescent);
+      if (!isQuiescent) {
+        supervision.woke(core.quiescence().lastCause());
+      }
+    }
+    if (wasLeaseAskedFor) {
+      wasLeaseAskedFor = false;
+      wakeLeader();
+    }
+    views.turnEnded();
+  }
+
+  /** Reports a batch of commands or reads. */
+  void called() {
+    if (removal != null) {
+      gate.called();
+    }
+  }
+
+  /** Keeps a leader awake, because only heartbeats renew its lease; may be called on any thread. */
+  void leaseAskedFor() {
+    if (parts.shared().isHosted() && !wasLeaseAskedFor) {
+      wasLeaseAskedFor = true;
+      if (isQuiescent) {
+        parts.scheduler().execute(() -> parts.host().step(raft -> {}));
+      }
+    }
+  }
+
+  private void wakeLeader() {
+    if (core.isLeader()) {
+      parts
+          .host()
+          .step(raft -> raft.quiescence().wake(WakeCause.READ, parts.scheduler().nanoTime()));
+    }
+  }
+
+  /** Wakes this member for a request that it sends or receives, unless that only observes. */
+  void exchanged(Message message) {
+    if (message instanceof ForwardRequest request) {
+      wake(
+          request.type() == EntryType.CONFIGURATION || AdminRequests.isAdmin(request)
+              ? WakeCause.ADMINISTRATION
+              : WakeCause.COMMAND);
+    } else if (message instanceof ReadIndexRequest) {
+      wake(WakeCause.READ);
+    } else if (message instanceof IntroductionRequest) {
+      wake(WakeCause.MESSAGE);
+    }
+  }
+
+  @Override
+  public void wake(WakeCause cause) {
+    if (core.quiescence().isQuiescent()) {
+      parts.host().step(raft -> raft.quiescence().wake(cause, parts.scheduler().nanoTime()));
+    }
+  }
+
+  @Override
+  public void livenessChanged(String nodeId) {
+    if (!core.configuration().isMember(nodeId) && !nodeId.equals(core.leaderId())) {
+      return;
+    }
+    if (core.quiescence().isQuiescent()) {
+      parts.host().step(raft -> raft.quiescence().livenessChanged(parts.scheduler().nanoTime()));
+      views.refresh();
+    } else if (core.leaderId() == null) {
+      parts.host().lookAtDeadline();
+    }
+  }
+
+  @Override
+  public void paused(PauseMeter.Pause pause) {
+    if (!isQuiescent) {
+      health.paused(pause);
+    }
+  }
+
+  @Override
+  public void mayCampaign() {
+    parts.host().lookAtDeadline();
+  }
+}

@@ -1,0 +1,101 @@
+package io.vertxraft.runtime.host;
+
+import io.vertxraft.RaftOptions;
+import io.vertxraft.runtime.context.PauseMeter;
+import io.vertxraft.runtime.context.Supervision.Supervised;
+import io.vertxraft.spi.RaftScheduler;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * What the replicas on one event loop share: one timer that detects pauses, and the campaign slots.
+ * Confined to that event loop unless stated otherwise.
+ */
+final class ReplicaLoop {
+  private final RaftScheduler scheduler;
+  private final long timeoutNanos;
+  private final long gapNanosMax;
+  private final PauseMeter pauses;
+  private final PauseGrace grace;
+  private final CampaignSlots<Supervised> campaigns;
+  private final Set<Supervised> members = new LinkedHashSet<>();
+
+  /** The sum of the parts of all pauses that exceeded {@link #gapNanosMax}. */
+  private long pausedNanos;
+
+  /** Creates the loop; may be called on any thread. */
+  ReplicaLoop(RaftScheduler scheduler, RaftOptions timing, int campaignsMax) {
+    long intervalNanos = TimeUnit.MILLISECONDS.toNanos(timing.getHeartbeatIntervalMs());
+    this.scheduler = scheduler;
+    this.timeoutNanos = TimeUnit.MILLISECONDS.toNanos(timing.getElectionTimeoutMs());
+    this.gapNanosMax = Math.max(timeoutNanos / 2, 2 * intervalNanos);
+    this.grace = new PauseGrace(timing, scheduler.nanoTime());
+    this.campaigns = new CampaignSlots<>(campaignsMax, scheduler, Supervised::mayCampaign);
+    this.pauses =
+        new PauseMeter(scheduler, intervalNanos, pause -> forEach(member -> member.paused(pause)));
+    pauses.onCheck(this::tick);
+  }
+
+  /** Thread-safe. */
+  RaftScheduler scheduler() {
+    return scheduler;
+  }
+
+  /** Thread-safe. */
+  void start() {
+    scheduler.execute(pauses::start);
+  }
+
+  /** Thread-safe. */
+  void stop() {
+    scheduler.execute(pauses::stop);
+  }
+
+  /** Returns whether the event loop has not run its timer for an election timeout. Thread-safe. */
+  boolean isStalled(long now) {
+    return grace.age(now) > timeoutNanos;
+  }
+
+  /** Notifies all replicas, after the new state has become visible. Thread-safe. */
+  void livenessChanged(String nodeId) {
+    scheduler.execute(() -> forEach(member -> member.livenessChanged(nodeId)));
+  }
+
+  private void forEach(Consumer<Supervised> action) {
+    List.copyOf(members).forEach(action);
+  }
+
+  private void tick() {
+    long now = scheduler.nanoTime();
+    pausedNanos = now - runningNanos(now);
+    grace.ran(now);
+    campaigns.expire(now - timeoutNanos / 4);
+  }
+
+  long runningNanos(long now) {
+    return now - pausedNanos - Math.max(0, grace.age(now) - gapNanosMax);
+  }
+
+  long graceNanos(long now) {
+    return grace.remaining(now);
+  }
+
+  Iterable<PauseMeter.Pause> pauses(long now) {
+    return pauses.recent(now);
+  }
+
+  CampaignSlots<Supervised> campaigns() {
+    return campaigns;
+  }
+
+  void add(Supervised member) {
+    members.add(member);
+  }
+
+  void remove(Supervised member) {
+    members.remove(member);
+  }
+}
