@@ -51,6 +51,14 @@ final class Committer implements WriterThread.Sink {
 
   private final List<Read> waitingReads = new ArrayList<>();
 
+  /** The callers whose changes of groups and records are not durable yet. */
+  private List<Consumer<StorageException>> unflushed = new ArrayList<>();
+
+  /** Since when changes wait for a shortage to end; null if none do. */
+  private volatile Long blockedSince;
+
+  private volatile boolean failed;
+
   /** The current shortage; null if nothing waits. */
   private StorageException shortage;
 
@@ -68,6 +76,41 @@ final class Committer implements WriterThread.Sink {
   /** Returns the bytes of waiting writes. Thread-safe. */
   long waitingBytes() {
     return waitingBytes.get();
+  }
+
+  /** Returns how long changes have been waiting, or the maximum after a failure. Thread-safe. */
+  long blockedNanos() {
+    Long since = blockedSince;
+    return failed ? Long.MAX_VALUE : since == null ? 0 : System.nanoTime() - since;
+  }
+
+  /** Calls {@code done} with null once the changes so far are durable, or with the failure. */
+  void afterFlush(Consumer<StorageException> done) {
+    unflushed.add(done);
+  }
+
+  @Override
+  public void flush() {
+    if (unflushed.isEmpty()) {
+      return;
+    }
+    StorageException failure = host.opened().flush();
+    boolean waits = failure != null && !host.opened().hasFailed();
+    if (waits) {
+      recordShortage(failure);
+    }
+    if (failure != null) {
+      reportDiskSpace();
+    }
+    if (!waits) {
+      completeUnflushed(failure);
+    }
+  }
+
+  private void completeUnflushed(StorageException failure) {
+    List<Consumer<StorageException>> callers = unflushed;
+    unflushed = new ArrayList<>();
+    callers.forEach(done -> done.accept(failure));
   }
 
   @Override
@@ -110,6 +153,7 @@ final class Committer implements WriterThread.Sink {
   /** Retries the waiting writes and reads. */
   private void retry() {
     shortage = null;
+    flush();
     while (!waiting.isEmpty() && shortage == null) {
       List<WriteJob> left = write(takeWaiting());
       for (int i = left.size() - 1; i >= 0; i--) {
@@ -223,6 +267,9 @@ final class Committer implements WriterThread.Sink {
     if (cause == null) {
       return;
     }
+    if (closing == null) {
+      completeUnflushed(cause);
+    }
     Map<LevelDbGroup, List<WriteJob>> over = new LinkedHashMap<>();
     for (WriteJob job : waiting) {
       if (closing == null || closing == job.group()) {
@@ -249,11 +296,17 @@ final class Committer implements WriterThread.Sink {
     if (group != null) {
       host.compact(group);
     }
-    return more;
+    return more || group != null;
   }
 
   private void reportDiskSpace() {
     OpenStorage opened = host.opened();
+    failed = opened.hasFailed();
+    if (shortage == null) {
+      blockedSince = null;
+    } else if (blockedSince == null) {
+      blockedSince = triedAt;
+    }
     Room room = opened.room();
     if (opened.hasFailed()) {
       // Report the failure now, because the next write may be a long time away.

@@ -24,7 +24,8 @@ final class GroupIdCase {
    * because its data must stay accessible.
    *
    * @param home the storage directory, locked by the caller
-   * @param existing the ids of the groups in that directory
+   * @param existing the ids of the groups in that directory, or at least those with the same
+   *     letters
    */
   static void check(Path home, String groupId, Set<String> existing) {
     for (String other : existing) {

@@ -3,6 +3,7 @@ package io.vertxraft.leveldb;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Promise;
+import io.vertxraft.leveldb.impl.directory.ReplicaRecord;
 import io.vertxraft.leveldb.impl.directory.StorageErrors;
 import io.vertxraft.leveldb.impl.directory.Threads;
 import io.vertxraft.leveldb.impl.log.Database;
@@ -42,21 +43,19 @@ final class GroupOpener {
     this.promise = promise;
   }
 
-  /** Starts opening the group. Runs on the writer thread. */
-  void open(OpenStorage opened) {
+  /** Continues once the group exists durably. Runs on the writer thread. */
+  void open(OpenStorage opened, GroupState state) {
     try {
-      GroupState state = opened.group(identity.groupId());
-      Database database = opened.settled();
+      // On its first opening, a group has written nothing that the database could lack.
+      Database database = state.found == null ? opened.settled() : opened.database();
+      ReplicaRecord record = opened.directory().record(state.number, state.groupId);
       GroupMeta meta = state.meta;
       RecoveredLog found = state.found;
       // On its first opening, a group has been idle since the directory was locked.
       LongSupplier idle = found == null ? () -> 0 : opened.directory()::lockedNanos;
       provenance =
           new LevelDbGroup.Provenance(
-              opened.directory().incarnation(),
-              opened.directory().groupIdentity(identity.groupId()),
-              opened.directory().metadata(identity.groupId()),
-              idle);
+              record.incarnation(), record.groupIdentity(), record.metadata(), idle);
       if (found != null) {
         state.found = null;
         lookForSnapshots(database, state, meta, found);
@@ -138,7 +137,8 @@ final class GroupOpener {
     }
   }
 
-  private void refuse(Throwable cause) {
+  /** Fails the caller's future, and allows the group to be opened again. */
+  void refuse(Throwable cause) {
     storage.notOpened(identity.groupId());
     fail(cause);
   }

@@ -4,7 +4,9 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertxraft.leveldb.impl.directory.DataDirectory;
 import io.vertxraft.leveldb.impl.directory.EventFiles;
+import io.vertxraft.leveldb.impl.directory.ReplicaRecord;
 import io.vertxraft.leveldb.impl.directory.ShortageException;
 import io.vertxraft.leveldb.impl.directory.StorageErrors;
 import io.vertxraft.leveldb.impl.directory.Threads;
@@ -39,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -50,7 +53,7 @@ final class LevelDbGroup implements GroupStorage, JournaledDatabase.Growing {
   /**
    * The identity and history of a group's data.
    *
-   * @param incarnation the incarnation of the directory
+   * @param incarnation the incarnation of the replica
    * @param groupIdentity the group identity recorded in the directory; 0 if there is none
    * @param metadata the group's metadata when it was opened
    * @param idleNanos how long the group is known to have been unused before it was opened
@@ -162,10 +165,22 @@ final class LevelDbGroup implements GroupStorage, JournaledDatabase.Growing {
 
   @Override
   public Future<Void> requireVoters(Set<String> voters) {
-    return closed != null
-        ? Future.failedFuture(storage.closedFailure())
-        : storage.inDirectory(
-            directory -> directory.requireVoters(groupId, Set.copyOf(voters)), context);
+    Set<String> ids = Set.copyOf(voters);
+    return inDirectory((directory, record) -> directory.requireVoters(record, ids));
+  }
+
+  /** Changes the group's record durably, in order with its writes. */
+  private Future<Void> inDirectory(BiConsumer<DataDirectory, ReplicaRecord> change) {
+    if (closed != null) {
+      return Future.failedFuture(storage.closedFailure());
+    }
+    return storage.change(
+        this,
+        context,
+        opened -> {
+          change.accept(opened.directory(), opened.directory().record(number, groupId));
+          return null;
+        });
   }
 
   @Override
@@ -185,9 +200,7 @@ final class LevelDbGroup implements GroupStorage, JournaledDatabase.Growing {
 
   @Override
   public Future<Void> rememberGroup(long identity) {
-    return closed != null
-        ? Future.failedFuture(storage.closedFailure())
-        : storage.inDirectory(directory -> directory.rememberGroup(groupId, identity), context);
+    return inDirectory((directory, record) -> directory.rememberGroup(record, identity));
   }
 
   @Override
@@ -197,9 +210,7 @@ final class LevelDbGroup implements GroupStorage, JournaledDatabase.Growing {
 
   @Override
   public Future<Void> putMetadata(String key, long value) {
-    return closed != null
-        ? Future.failedFuture(storage.closedFailure())
-        : storage.inDirectory(directory -> directory.putMetadata(groupId, key, value), context);
+    return inDirectory((directory, record) -> directory.putMetadata(record, key, value));
   }
 
   @Override

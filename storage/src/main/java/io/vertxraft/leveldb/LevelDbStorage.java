@@ -6,7 +6,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.context.SharedResource;
-import io.vertxraft.leveldb.impl.directory.DataDirectory;
 import io.vertxraft.leveldb.impl.directory.DiskFiles;
 import io.vertxraft.leveldb.impl.directory.FileCalls;
 import io.vertxraft.leveldb.impl.directory.FreeSpace;
@@ -21,6 +20,7 @@ import io.vertxraft.leveldb.impl.snapshot.SnapshotPaths;
 import io.vertxraft.leveldb.impl.snapshot.SnapshotSpaceGuard;
 import io.vertxraft.leveldb.impl.snapshot.SnapshotThread;
 import io.vertxraft.logging.Logs;
+import io.vertxraft.spi.GroupCatalog;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.RaftStorage;
@@ -31,10 +31,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -69,7 +71,9 @@ public final class LevelDbStorage implements RaftStorage {
   private final Map<LevelDbGroup, Runnable> closings = new ConcurrentHashMap<>();
   private final Promise<Void> released = Promise.promise();
   private final SharedResource ownership;
+  private final Deletions deletions;
   private volatile boolean closing;
+
   private volatile Room room = Room.UNLIMITED;
 
   /** Confined to the writer thread. */
@@ -85,6 +89,7 @@ public final class LevelDbStorage implements RaftStorage {
     this.reader = Threads.single("raft-log-reader " + home);
     this.compactor = Threads.single("raft-log-compactor " + home);
     this.snapshotThread = new SnapshotThread("raft-snapshots " + home);
+    this.deletions = new Deletions(this, snapshotFiles);
     this.ownership =
         SharedResource.ofCaller(() -> !openGroups.isEmpty(), this::beginClose, released.future());
   }
@@ -116,7 +121,8 @@ public final class LevelDbStorage implements RaftStorage {
   public Future<GroupStorage> open(GroupIdentity identity, Executor context) {
     Promise<GroupStorage> promise = Promise.promise();
     GroupOpener opener = new GroupOpener(this, identity, context, promise);
-    boolean accepted = writer.enqueue(new WriterThread.Task(() -> openOnWriter(identity, opener)));
+    boolean accepted =
+        writer.enqueue(new WriterThread.Step(null, () -> openOnWriter(identity, opener)));
     if (!accepted) {
       Threads.post(context, () -> promise.fail(closedFailure()));
     }
@@ -126,14 +132,7 @@ public final class LevelDbStorage implements RaftStorage {
   private void openOnWriter(GroupIdentity identity, GroupOpener opener) {
     String groupId = identity.groupId();
     try {
-      if (opened == null) {
-        opened =
-            OpenStorage.open(
-                home, options, freeSpace, identity.clusterId(), identity.nodeId(), () -> closing);
-        opened.checkDiskSpace();
-        room = opened.room();
-      }
-      opened.directory().requireOwner(identity.clusterId(), identity.nodeId());
+      openDirectory(identity.clusterId(), identity.nodeId());
       if (!openGroups.add(groupId)) {
         throw new StorageException(
             Kind.LOCKED,
@@ -146,7 +145,72 @@ public final class LevelDbStorage implements RaftStorage {
       ownership.released();
       return;
     }
-    opener.open(opened);
+    GroupState group;
+    try {
+      group = usable().groups().open(groupId);
+    } catch (Throwable e) {
+      opener.refuse(e);
+      return;
+    }
+    committer.afterFlush(
+        failure -> {
+          if (failure == null) {
+            opener.open(opened, group);
+          } else {
+            opener.refuse(failure);
+          }
+        });
+  }
+
+  /** Opens the directory unless it is open, and checks its owner. Runs on the writer thread. */
+  private void openDirectory(String clusterId, String nodeId) {
+    if (opened == null) {
+      opened = OpenStorage.open(home, options, freeSpace, clusterId, nodeId, () -> closing);
+      opened.checkDiskSpace();
+      room = opened.room();
+    }
+    opened.directory().requireOwner(clusterId, nodeId);
+  }
+
+  private OpenStorage usable() {
+    if (opened.hasFailed()) {
+      throw opened.failure();
+    }
+    return opened;
+  }
+
+  /**
+   * {@inheritDoc}
+   *
+   * <p>The first {@code create}, {@code bury} or {@code discard} converts the directory to format
+   * 7, which older releases refuse. Opening the catalogue and updating records do not.
+   */
+  @Override
+  public Future<GroupCatalog> catalog(String clusterId, String nodeId, Executor context) {
+    Promise<GroupCatalog> promise = Promise.promise();
+    step(
+        null,
+        () -> {
+          openDirectory(
+              GroupIdentity.requireId("clusterId", clusterId),
+              GroupIdentity.requireId("nodeId", nodeId));
+          return new LevelDbCatalog(this, usable(), context);
+        },
+        (catalog, failure) -> Threads.post(context, () -> promise.complete(catalog, failure)));
+    return promise.future();
+  }
+
+  Deletions deletions() {
+    return deletions;
+  }
+
+  boolean isOpen(String groupId) {
+    return openGroups.contains(groupId);
+  }
+
+  /** Implements {@link GroupCatalog#stalledNanos}. */
+  long stalledNanos() {
+    return Math.max(writer.busyNanos(), committer.blockedNanos());
   }
 
   boolean isClosing() {
@@ -236,31 +300,48 @@ public final class LevelDbStorage implements RaftStorage {
         });
   }
 
-  /** A change of the group information in the directory's identity files. */
+  /** A change of the groups or their records, made in memory on the writer thread. */
   @FunctionalInterface
-  interface DirectoryChange {
-    void apply(DataDirectory directory) throws IOException;
+  interface Change<T> {
+    T apply(OpenStorage opened) throws IOException;
   }
 
-  /** Applies a change durably and completes on {@code context}. Thread-safe. */
-  Future<Void> inDirectory(DirectoryChange change, Executor context) {
-    Promise<Void> promise = Promise.promise();
-    boolean accepted =
-        writer.enqueue(
-            new WriterThread.Task(
-                () -> {
-                  try {
-                    change.apply(opened.directory());
-                    Threads.post(context, promise::complete);
-                  } catch (Throwable e) {
-                    StorageException failure = StorageErrors.of(home, "Opening", e);
-                    Threads.post(context, () -> promise.fail(failure));
-                  }
-                }));
-    if (!accepted) {
-      Threads.post(context, () -> promise.fail(closedFailure()));
-    }
+  /**
+   * Applies a change, and completes on {@code context} when it is durable. Thread-safe.
+   *
+   * @param group the group with whose writes the change stays in order, or null
+   */
+  <T> Future<T> change(LevelDbGroup group, Executor context, Change<T> change) {
+    Promise<T> promise = Promise.promise();
+    change(
+        group,
+        change,
+        (result, failure) -> Threads.post(context, () -> promise.complete(result, failure)));
     return promise.future();
+  }
+
+  /** Applies a change, and calls {@code done} on any thread when it is durable or has failed. */
+  <T> void change(LevelDbGroup group, Change<T> change, BiConsumer<T, Throwable> done) {
+    step(group, () -> change.apply(usable()), done);
+  }
+
+  private <T> void step(LevelDbGroup group, Callable<T> body, BiConsumer<T, Throwable> done) {
+    Runnable step =
+        () -> {
+          try {
+            T result = body.call();
+            committer.afterFlush(failure -> done.accept(failure == null ? result : null, failure));
+          } catch (IllegalArgumentException | IllegalStateException | StorageException e) {
+            done.accept(null, e);
+          } catch (ShortageException e) {
+            done.accept(null, ShortageException.toStorageException(home, e));
+          } catch (Throwable e) {
+            done.accept(null, opened == null ? e : opened.fail(e));
+          }
+        };
+    if (!writer.enqueue(new WriterThread.Step(group, step))) {
+      done.accept(null, closedFailure());
+    }
   }
 
   Room room() {

@@ -17,6 +17,9 @@ final class LogTrimmer {
   /** Runs deleted per chunk. Short runs are read in full, because LevelDB has no key-only scan. */
   static final int CHUNK_RUNS = 128;
 
+  /** The number of deleted runs that triggers a LevelDB compaction. */
+  static final int COMPACTION_RUNS_MIN = 256;
+
   private LogTrimmer() {}
 
   /** Returns whether a group may have runs to delete. */

@@ -11,18 +11,14 @@ import io.vertxraft.leveldb.impl.directory.StorageErrors;
 import io.vertxraft.leveldb.impl.directory.StorageSettings;
 import io.vertxraft.leveldb.impl.log.ChangeBatch;
 import io.vertxraft.leveldb.impl.log.Database;
-import io.vertxraft.leveldb.impl.log.GroupMeta;
-import io.vertxraft.leveldb.impl.log.GroupRecord;
 import io.vertxraft.leveldb.impl.log.GroupState;
 import io.vertxraft.leveldb.impl.log.JournaledDatabase;
-import io.vertxraft.leveldb.impl.log.Keys;
 import io.vertxraft.leveldb.impl.log.Watermark;
 import io.vertxraft.leveldb.impl.log.WatermarkEntry;
 import io.vertxraft.leveldb.impl.recovery.BadSectors;
 import io.vertxraft.leveldb.impl.recovery.DatabaseRecovery;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.protocol.EntryType;
-import io.vertxraft.spi.RecoveredLog;
 import io.vertxraft.spi.Room;
 import io.vertxraft.spi.StorageException;
 import java.io.IOException;
@@ -40,15 +36,11 @@ import java.util.function.Supplier;
 final class OpenStorage implements AutoCloseable {
   private static final System.Logger LOG = Logs.of(OpenStorage.class);
 
-  /** The number of deleted runs that triggers a LevelDB compaction. */
-  private static final int COMPACTION_RUNS_MIN = 256;
-
   private final DataDirectory directory;
   private final JournaledDatabase store;
   private final Watermark watermark;
   private final DiskSpaceGuard room;
-  private final Map<String, GroupState> groups;
-  private int lastNumber;
+  private final GroupTable groups;
   private StorageException failure;
   private boolean diskSpaceUnknown;
 
@@ -57,9 +49,8 @@ final class OpenStorage implements AutoCloseable {
     this.directory = directory;
     this.store = opened.store();
     this.watermark = opened.watermark();
-    this.groups = opened.groups();
+    this.groups = new GroupTable(directory, opened, room);
     this.room = room;
-    groups.values().forEach(group -> lastNumber = Math.max(lastNumber, group.number));
   }
 
   /**
@@ -88,7 +79,9 @@ final class OpenStorage implements AutoCloseable {
       StorageSettings settings = EngineSelection.resolve(home, options);
       DatabaseRecovery.Opened opened =
           opened(closer, home, () -> new DatabaseRecovery(directory, settings, room, cancelled));
-      return new OpenStorage(directory, opened, room);
+      OpenStorage storage = new OpenStorage(directory, opened, room);
+      storage.groups.start();
+      return storage;
     } catch (Throwable e) {
       closer.close();
       throw StorageErrors.of(home, "Opening", e);
@@ -112,50 +105,38 @@ final class OpenStorage implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns a group, creating it empty if it does not exist.
-   *
-   * @throws StorageException if the storage has failed, or the group must not be opened
-   */
-  GroupState group(String groupId) throws IOException {
-    if (failure != null) {
-      throw failure;
-    }
-    GroupIdCase.check(directory.home(), groupId, groups.keySet());
-    GroupState group = groups.get(groupId);
-    if (group == null) {
-      return createGroup(groupId);
-    }
-    if (group.refusal != null) {
-      throw group.refusal;
-    }
-    return group;
+  GroupTable groups() {
+    return groups;
   }
 
-  private GroupState createGroup(String groupId) throws IOException {
-    StorageException full = room.refusal(0);
-    if (full != null) {
-      throw full;
+  /**
+   * Makes the changes of groups and their records durable.
+   *
+   * @return null on success; otherwise a failure or a shortage, as for {@link #commit}
+   */
+  StorageException flush() {
+    if (failure != null) {
+      return failure;
     }
-    GroupState group = new GroupState(lastNumber + 1, groupId, GroupMeta.EMPTY);
     try {
-      watermark.reserve(group.number);
-      ChangeBatch changes = new ChangeBatch();
-      changes.put(Keys.of(Keys.GROUP, group.number, 0), GroupRecord.encode(group.number, groupId));
-      changes.put(Keys.of(Keys.META, group.number, 0), group.meta.encode(groupId));
-      store.write(changes);
-      watermark.promise(group.number, group.promise);
-      watermark.mark(group.number, WatermarkEntry.Mark.of(group.meta));
-      watermark.sync();
+      groups.flush();
+      return null;
     } catch (ShortageException e) {
-      throw ShortageException.toStorageException(directory.home(), e);
+      return ShortageException.toStorageException(directory.home(), e);
+    } catch (IOException | RuntimeException | Error e) {
+      return fail(e);
+    }
+  }
+
+  /** Runs {@link GroupTable#eraseSome}. A failed write is final, like any other. */
+  boolean erase(GroupEraser eraser) throws ShortageException {
+    try {
+      return groups.eraseSome(eraser);
+    } catch (ShortageException | StorageException e) {
+      throw e;
     } catch (IOException | RuntimeException | Error e) {
       throw fail(e);
     }
-    group.found = RecoveredLog.empty();
-    lastNumber = group.number;
-    groups.put(groupId, group);
-    return group;
   }
 
   /**
@@ -187,8 +168,10 @@ final class OpenStorage implements AutoCloseable {
         store.settle();
       }
       if (!directory.hasMembers() && containsConfiguration(jobs)) {
-        ShortageException.repeatable(directory::expectMembers);
+        directory.expectMembers();
       }
+      // The format and the metadata of groups are durable no later than these writes.
+      groups.flush();
       // Build the changes before writing anything, so that a shortage can be retried.
       store.write(ShortageException.repeatable(() -> changes(jobs)));
       acknowledge(jobs);
@@ -269,6 +252,7 @@ final class OpenStorage implements AutoCloseable {
       }
       watermark.mark(group.number, WatermarkEntry.Mark.of(group.meta));
       store.grown(ofGroup.getKey(), group.meta.last());
+      groups.written(group);
     }
     if (promised) {
       watermark.sync();
@@ -301,16 +285,7 @@ final class OpenStorage implements AutoCloseable {
       } else {
         store.settleIfDue();
       }
-      for (GroupState group : groups.values()) {
-        if (LogTrimmer.isDue(group) && room.refusal(0) == null) {
-          LogTrimmer.trim(store, group);
-          if (!LogTrimmer.isDue(group)) {
-            store.reclaim();
-          }
-          return true;
-        }
-      }
-      return store.reclaimSparse();
+      return groups.trimSome() || store.reclaimSparse();
     } catch (ShortageException e) {
       LOG.log(System.Logger.Level.DEBUG, "maintenance is postponed", e);
     } catch (IOException | RuntimeException | Error e) {
@@ -325,13 +300,7 @@ final class OpenStorage implements AutoCloseable {
       // A compaction writes new tables before it deletes the old ones.
       return null;
     }
-    for (GroupState group : groups.values()) {
-      if (group.deletedRuns >= COMPACTION_RUNS_MIN && !LogTrimmer.isDue(group)) {
-        group.deletedRuns = 0;
-        return group;
-      }
-    }
-    return null;
+    return groups.takeCompaction();
   }
 
   /** Compacts a key range, unless the disk has filled up since that was scheduled. Any thread. */

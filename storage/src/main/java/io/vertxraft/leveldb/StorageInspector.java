@@ -2,6 +2,7 @@ package io.vertxraft.leveldb;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.leveldb.impl.directory.Catalog;
 import io.vertxraft.leveldb.impl.directory.DataDirectory;
 import io.vertxraft.leveldb.impl.directory.DiskFiles;
 import io.vertxraft.leveldb.impl.directory.Identity;
@@ -88,6 +89,8 @@ public final class StorageInspector implements AutoCloseable {
 
   private final Path home;
   private final Identity identity;
+  private final Catalog catalog;
+  private final Map<String, RecoveredGroup> byId = new LinkedHashMap<>();
   private final Path scratch;
   private final OwnerLock lock;
   private final List<RecoveredGroup> recovered;
@@ -99,13 +102,14 @@ public final class StorageInspector implements AutoCloseable {
       Path home, Identity identity, Path scratch, OwnerLock lock, StorageEngine engine)
       throws IOException {
     this.home = home;
-    this.identity = identity;
     this.scratch = scratch;
     this.lock = lock;
     String fileDamage = null;
     Path damaged = home.resolve(DataDirectory.DATABASE);
     String tornEnds = "";
     try {
+      catalog = Catalog.read(home, identity);
+      this.identity = identity.withVotersOf(catalog);
       Path files = DataDirectory.databaseOfNextStart(home);
       List<BadSectors.Found> bad = new BadSectors(new DiskFiles()).find(home);
       if (!bad.isEmpty()) {
@@ -137,12 +141,16 @@ public final class StorageInspector implements AutoCloseable {
         Map<Integer, WatermarkEntry> entries =
             Watermark.read(home.resolve(DataDirectory.WATERMARK));
         recovered =
-            new GroupRecovery(home, database, entries, fileDamage, tornEnds, () -> false).decide();
+            new GroupRecovery(home, catalog, database, entries, fileDamage, tornEnds, () -> false)
+                .decide();
+        // The next start removes the groups whose creation was interrupted.
+        recovered.removeIf(at -> catalog.listsGroups() && catalog.get(at.number()) == null);
       }
     } catch (Throwable e) {
       close();
       throw e;
     }
+    recovered.forEach(group -> byId.put(group.groupId(), group));
     torn = tornEnds;
     damagedFile = damaged;
   }
@@ -224,7 +232,10 @@ public final class StorageInspector implements AutoCloseable {
     return identity.nodeId();
   }
 
-  /** Returns the groups in the order of their creation. */
+  /**
+   * Returns the groups, without buried ones. Until one is deleted, they are in the order of
+   * creation.
+   */
   public List<Group> groups() {
     List<Group> groups = new ArrayList<>();
     for (RecoveredGroup group : recovered) {
@@ -255,6 +266,15 @@ public final class StorageInspector implements AutoCloseable {
                 0,
                 "it is corrupt",
                 "The next start restores it from its copy. Check the disk"));
+      }
+      if (catalog.defectiveCopy() != null) {
+        problems.add(
+            new Problem(
+                catalog.defectiveCopy(),
+                "",
+                0,
+                "it is missing, corrupt or outdated",
+                "The next start restores it from the other copy. Check the disk"));
       }
       addLogProblems(problems);
       SnapshotCheck snapshots = new SnapshotCheck(home, identity);
@@ -363,13 +383,11 @@ public final class StorageInspector implements AutoCloseable {
   }
 
   private RecoveredGroup group(String groupId) {
-    return recovered.stream()
-        .filter(group -> group.groupId().equals(groupId))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    format("there is no group '%s' in '%s'", groupId, home)));
+    RecoveredGroup group = byId.get(groupId);
+    if (group == null) {
+      throw new IllegalArgumentException(format("there is no group '%s' in '%s'", groupId, home));
+    }
+    return group;
   }
 
   private void scan(

@@ -4,7 +4,9 @@ import io.vertxraft.leveldb.impl.directory.SafeLog;
 import io.vertxraft.logging.Logs;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -15,14 +17,25 @@ import java.util.function.BooleanSupplier;
  * needs no timer. Other tasks run in queue order between the writes.
  */
 final class WriterThread {
-  /** An element of the queue: a {@link WriteJob} or a {@link Task}. */
+  /** An element of the queue: a {@link WriteJob}, a {@link Step} or a {@link Task}. */
   interface Job {}
 
   /** Other work for the writer thread, which runs after the writes queued before it. */
   record Task(Runnable body) implements Job {}
 
+  /**
+   * A change in memory that {@link Sink#flush} makes durable. It joins a batch instead of ending
+   * it, and runs before the writes of that batch.
+   *
+   * @param group the group whose earlier writes must be committed first, or null
+   */
+  record Step(LevelDbGroup group, Runnable body) implements Job {}
+
   /** Executes batches on the writer thread. */
   interface Sink {
+    /** Makes the steps of a batch durable and completes them. */
+    void flush();
+
     /**
      * Writes and completes the jobs, of which there is at least one.
      *
@@ -52,6 +65,9 @@ final class WriterThread {
   /** How long to wait for further jobs before the writer counts as idle. */
   private static final long LULL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
+  /** Limits how long the steps of one batch delay its writes. */
+  private static final int STEPS_MAX = 1024;
+
   private final Sink sink;
   private final int batchBytesMax;
   private final int batchWritesMax;
@@ -62,6 +78,14 @@ final class WriterThread {
 
   /** The batch being written. Confined to the thread. */
   private final List<WriteJob> batch = new ArrayList<>();
+
+  /** The steps that precede {@link #batch}. Confined to the thread. */
+  private final List<Step> steps = new ArrayList<>();
+
+  /** When the thread began its current turn; valid while {@link #busy}. */
+  private volatile long busySince;
+
+  private volatile boolean busy;
 
   /** The delay before the next call of {@link Sink#idle}. Confined to the thread. */
   private long patienceNanos = IDLE_NANOS;
@@ -134,6 +158,11 @@ final class WriterThread {
     }
   }
 
+  /** Returns how long the current batch or task has been running, or 0. Thread-safe. */
+  long busyNanos() {
+    return busy ? Math.max(0, System.nanoTime() - busySince) : 0;
+  }
+
   private void run() {
     boolean more = true;
     while (more) {
@@ -148,26 +177,37 @@ final class WriterThread {
 
   /** Runs one iteration. Returns false when the writer is closed and its queue is empty. */
   private boolean takeTurn() {
+    busy = false;
     if (!awaitJobs(patienceNanos)) {
       return false;
     }
+    busySince = System.nanoTime();
+    busy = true;
     Task task = take();
-    if (batch.isEmpty() && task == null) {
+    if (batch.isEmpty() && steps.isEmpty() && task == null) {
       patienceNanos = guarded(sink::idle) ? 0 : IDLE_NANOS;
       return true;
+    }
+    if (!steps.isEmpty()) {
+      steps.forEach(step -> runGuarded(step.body()));
+      steps.clear();
+      runGuarded(sink::flush);
     }
     boolean more = !batch.isEmpty() && guarded(this::commit);
     batch.clear();
     if (task != null) {
-      more |=
-          guarded(
-              () -> {
-                task.body().run();
-                return false;
-              });
+      runGuarded(task.body());
     }
     patienceNanos = more ? 0 : LULL_NANOS;
     return true;
+  }
+
+  private void runGuarded(Runnable body) {
+    try {
+      body.run();
+    } catch (Throwable e) {
+      report(e);
+    }
   }
 
   private boolean commit() {
@@ -231,6 +271,9 @@ final class WriterThread {
         bytes += write.bytes();
       }
       queuedBytes -= bytes;
+      if (queue.peek() instanceof Step) {
+        takeWithSteps(bytes);
+      }
       if (queue.peek() instanceof Task task) {
         queue.poll();
         return task;
@@ -239,5 +282,41 @@ final class WriterThread {
     } finally {
       lock.unlock();
     }
+  }
+
+  /**
+   * Continues to fill a batch that includes steps. A step that follows a write of its group stays
+   * queued, with the group's later jobs, while the jobs of other groups pass it.
+   */
+  private void takeWithSteps(long bytesTaken) {
+    Set<LevelDbGroup> writing = new HashSet<>();
+    batch.forEach(write -> writing.add(write.group()));
+    Set<LevelDbGroup> postponed = new HashSet<>();
+    ArrayDeque<Job> later = new ArrayDeque<>();
+    long bytes = bytesTaken;
+    while (batch.size() < batchWritesMax && steps.size() + later.size() < STEPS_MAX) {
+      Job job = queue.peek();
+      if (job instanceof Step step) {
+        if (writing.contains(step.group())) {
+          postponed.add(step.group());
+          later.push(job);
+        } else {
+          steps.add(step);
+        }
+      } else if (!(job instanceof WriteJob write)) {
+        break;
+      } else if (postponed.contains(write.group())) {
+        later.push(job);
+      } else if (batch.isEmpty() || bytes + write.bytes() <= batchBytesMax) {
+        batch.add(write);
+        writing.add(write.group());
+        bytes += write.bytes();
+      } else {
+        break;
+      }
+      queue.poll();
+    }
+    queuedBytes -= bytes - bytesTaken;
+    later.forEach(queue::addFirst);
   }
 }

@@ -15,6 +15,7 @@ import io.vertxraft.leveldb.impl.snapshot.SnapshotPaths;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.HardState;
 import io.vertxraft.protocol.LogEntry;
+import io.vertxraft.spi.GroupCatalog;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.SnapshotManifest;
@@ -160,6 +161,41 @@ class GoldenFormatTest {
         Path unused = Damages.copy(home, directory.resolve("life-" + (life + 1)));
       }
       TestLog.await(storage.close());
+    }
+  }
+
+  @Test
+  void aDirectoryOfFormatSevenOpens() throws Exception {
+    unpack(golden("directory-7.zip"), directory);
+    try (TestHost host = TestHost.start(directory)) {
+      assertThat(host.replicas()).containsExactly("adopted", "g");
+      assertThat(host.catalog().hostRecord()).isEqualTo(TestHost.RECORD);
+      assertThat(host.catalog().tombstones())
+          .extracting(tombstone -> tombstone.groupId() + " " + tombstone.deleted())
+          .containsExactly("buried false", "g true");
+      host.assertFilled("adopted");
+      host.assertFilled("g");
+    }
+  }
+
+  @Test
+  void aDirectoryOfFormatSixMigratesWithItsIdentities() throws Exception {
+    unpack(golden("directory-6.zip"), directory);
+    StorageOwner before = StorageOwner.of(directory);
+    StorageOwner.Group group = before.groups().get(0);
+    LevelDbStorage storage = LevelDbStorage.create(TestLog.options(directory));
+    GroupCatalog catalog = TestLog.await(storage.catalog("vertx-raft", "n1", Runnable::run));
+    TestLog.await(catalog.putHostRecord(TestHost.RECORD));
+    assertThat(StorageOwner.of(directory)).isEqualTo(before);
+    TestLog.await(catalog.create("new", TestHost.RECORD));
+    TestLog.await(storage.close());
+    assertThat(StorageOwner.of(directory).groups())
+        .hasSize(2)
+        .contains(
+            new StorageOwner.Group(
+                "default", group.identity(), group.voters(), before.incarnation()));
+    try (StorageInspector inspector = StorageInspector.open(directory)) {
+      assertThat(inspector.problems()).isEmpty();
     }
   }
 

@@ -140,6 +140,8 @@ class LevelDbStorageTest {
   void onlyDurableEntriesCanBeRead() throws Exception {
     GroupStorage group = TestLog.open(create());
     TestLog.await(group.write(TestLog.append(1, 5, 1, 9)));
+    // The first read needs the writer, which moves the entries from the journal to the database.
+    TestLog.await(group.read(1, 5, 10_000));
     CountDownLatch hold = TestLog.holdWriter(storage);
     Future<Void> pending = group.write(new StorageWrite(null, 4, TestLog.entries(4, 8, 2, 9)));
     assertThat(catchThrowable(() -> TestLog.await(group.read(4, 4, 100))))

@@ -45,10 +45,19 @@ final class InfoCommand extends DirectoryCommand {
     for (StorageOwner.Group group : owner.groups()) {
       out.printf(
           Locale.ROOT,
-          "group %s: identity %s, initial members %s%n",
+          "group %s: identity %s, initial members %s%s%n",
           group.groupId(),
           Objects.requireNonNullElse(group.identity(), UNKNOWN),
-          String.join(", ", group.voters()));
+          String.join(", ", group.voters()),
+          group.incarnation() == null ? "" : "; incarnation " + group.incarnation());
+    }
+    for (StorageOwner.Tombstone tombstone : owner.tombstones()) {
+      out.printf(
+          Locale.ROOT,
+          "tombstone of group %s: incarnation %s, data %s%n",
+          tombstone.groupId(),
+          tombstone.incarnation(),
+          tombstone.deleted() ? "deleted" : "not deleted yet");
     }
     return ExitCodes.OK;
   }
@@ -56,11 +65,20 @@ final class InfoCommand extends DirectoryCommand {
   private static JsonObject json(StorageOwner owner) {
     JsonArray groups = new JsonArray();
     for (StorageOwner.Group group : owner.groups()) {
-      groups.add(
+      JsonObject json =
           new JsonObject()
               .put("groupId", group.groupId())
               .put("identity", group.identity())
-              .put("voters", new JsonArray(group.voters())));
+              .put("voters", new JsonArray(group.voters()));
+      groups.add(group.incarnation() == null ? json : json.put("incarnation", group.incarnation()));
+    }
+    JsonArray tombstones = new JsonArray();
+    for (StorageOwner.Tombstone tombstone : owner.tombstones()) {
+      tombstones.add(
+          new JsonObject()
+              .put("groupId", tombstone.groupId())
+              .put("incarnation", tombstone.incarnation())
+              .put("deleted", tombstone.deleted()));
     }
     return new JsonObject()
         .put("directory", owner.directory().toString())
@@ -68,6 +86,7 @@ final class InfoCommand extends DirectoryCommand {
         .put("clusterId", owner.clusterId())
         .put("nodeId", owner.nodeId())
         .put("incarnation", owner.incarnation())
-        .put("groups", groups);
+        .put("groups", groups)
+        .put("tombstones", tombstones);
   }
 }

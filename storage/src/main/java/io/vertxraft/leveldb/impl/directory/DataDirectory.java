@@ -2,19 +2,21 @@ package io.vertxraft.leveldb.impl.directory;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.logging.Logs;
 import io.vertxraft.spi.StorageException;
 import io.vertxraft.spi.StorageException.Kind;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeMap;
 
 /**
@@ -23,6 +25,9 @@ import java.util.TreeMap;
  * <p>The identity file is written before the database is created, and marked {@code ready}
  * afterwards. The next start therefore completes an interrupted creation, but never mistakes a lost
  * database for a new one.
+ *
+ * <p>The records of groups are changed in memory, and are durable after {@link #flushIdentity} and
+ * {@link #flushCatalog}.
  */
 public final class DataDirectory implements AutoCloseable {
   public static final String DATABASE = "db";
@@ -31,18 +36,19 @@ public final class DataDirectory implements AutoCloseable {
   /** The staging directory of a snapshot import. Its presence reveals an interrupted import. */
   public static final String IMPORTING = "importing";
 
+  private static final System.Logger LOG = Logs.of(DataDirectory.class);
   private static final String REBUILT = "db.rebuilt";
 
   private final Path home;
-  private Identity identity;
-  private IdentityFile numbers;
+  private final IdentityFiles identities;
+  private final Catalog catalog;
   private final OwnerLock lock;
   private final long lockedAt = System.nanoTime();
 
-  private DataDirectory(Path home, Identity identity, IdentityFile numbers, OwnerLock lock) {
+  private DataDirectory(Path home, IdentityFiles identities, Catalog catalog, OwnerLock lock) {
     this.home = home;
-    this.identity = identity;
-    this.numbers = numbers;
+    this.identities = identities;
+    this.catalog = catalog;
     this.lock = lock;
   }
 
@@ -66,8 +72,16 @@ public final class DataDirectory implements AutoCloseable {
         identity = claim(home, clusterId, nodeId);
       }
       identity.require(home, clusterId, nodeId);
+      Catalog catalog = Catalog.read(home, identity);
+      if (catalog.defectiveCopy() != null) {
+        LOG.log(
+            System.Logger.Level.WARNING,
+            "''{0}'' is incomplete and is restored from its other copy. Unless the machine has"
+                + " crashed, check the disk",
+            catalog.defectiveCopy());
+      }
       identity.ensureCopy(home);
-      return new DataDirectory(home, identity, IdentityFile.open(home), lock);
+      return new DataDirectory(home, new IdentityFiles(home, identity), catalog, lock);
     } catch (Throwable e) {
       lock.close();
       throw e;
@@ -130,13 +144,13 @@ public final class DataDirectory implements AutoCloseable {
 
   /** Returns whether the database was ever created completely. */
   public boolean ready() {
-    return identity.ready();
+    return identities.identity().ready();
   }
 
   /** Records that the database exists and must never be created again. */
   public void markReady() throws IOException {
-    identity = identity.markedReady();
-    identity.write(home);
+    identities.replace(identities.identity().markedReady());
+    identities.flush();
   }
 
   /** Syncs a directory. Does nothing on Windows, which cannot open directories. */
@@ -149,66 +163,124 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
+  /** Replaces a file of a directory, atomically and durably. */
+  static void replace(Path home, Path file, byte[] content) throws IOException {
+    Path temporary = home.resolve("identity.json.tmp");
+    try (FileChannel channel =
+        FileChannel.open(
+            temporary,
+            StandardOpenOption.CREATE,
+            StandardOpenOption.TRUNCATE_EXISTING,
+            StandardOpenOption.WRITE)) {
+      write(channel, content, 0);
+      channel.force(true);
+    }
+    Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+    sync(home);
+  }
+
+  static void write(FileChannel channel, byte[] bytes, long position) throws IOException {
+    ByteBuffer buffer = ByteBuffer.wrap(bytes);
+    while (buffer.hasRemaining()) {
+      channel.write(buffer, position + buffer.position());
+    }
+  }
+
   /** Fails unless the directory belongs to this owner. */
   public void requireOwner(String clusterId, String nodeId) {
-    identity.require(home, clusterId, nodeId);
+    identities.identity().require(home, clusterId, nodeId);
+  }
+
+  /** Returns the record of a group, from the catalogue or the JSON files. */
+  public ReplicaRecord record(int number, String groupId) {
+    return catalog.listsGroups()
+        ? catalog.get(number)
+        : catalog.withHostRecord(identities.get(number, groupId));
+  }
+
+  private void put(ReplicaRecord record) {
+    if (catalog.listsGroups()) {
+      catalog.put(record);
+    } else {
+      identities.put(record);
+    }
   }
 
   /** Records the initial voters of a new group. For a known group, fails unless they match. */
-  public void requireVoters(String groupId, Set<String> voters) throws IOException {
-    SortedSet<String> known = identity.voters().get(groupId);
-    if (known == null) {
-      Identity more = identity.withVoters(groupId, voters);
-      more.write(home);
-      identity = more;
-    } else if (!known.equals(voters)) {
+  public void requireVoters(ReplicaRecord group, Set<String> voters) {
+    if (group.voters() == null) {
+      put(group.with(group.groupIdentity(), voters.stream().sorted().toList(), group.metadata()));
+    } else if (!Set.copyOf(group.voters()).equals(voters)) {
       throw StorageException.otherVoters(
-          format("group '%s' in storage directory '%s'", groupId, home), known, voters);
+          format("group '%s' in storage directory '%s'", group.groupId(), home),
+          Set.copyOf(group.voters()),
+          voters);
     }
   }
 
-  /** Returns the random number that identifies the directory. */
-  public long incarnation() {
-    return numbers.incarnation();
-  }
-
-  /** Returns the identity of a group, or 0 if it is unknown. */
-  public long groupIdentity(String groupId) {
-    return numbers.groups().getOrDefault(groupId, 0L);
-  }
-
-  /** Stores the identity of a group durably. */
-  public void rememberGroup(String groupId, long groupIdentity) throws IOException {
-    if (groupIdentity(groupId) != groupIdentity) {
-      IdentityFile more = numbers.with(groupId, groupIdentity);
-      more.write(home);
-      numbers = more;
+  /** Records the identity of a group. */
+  public void rememberGroup(ReplicaRecord group, long groupIdentity) {
+    if (group.groupIdentity() != groupIdentity) {
+      put(group.with(groupIdentity, group.voters(), group.metadata()));
     }
   }
 
-  /** Returns what a group has stored with {@link #putMetadata}. */
-  public Map<String, Long> metadata(String groupId) {
-    return Map.copyOf(numbers.metadata().getOrDefault(groupId, Map.of()));
-  }
-
-  /** Stores one value of a group's metadata durably. */
-  public void putMetadata(String groupId, String key, long value) throws IOException {
-    IdentityFile more = numbers.withMetadata(groupId, key, value);
-    more.write(home);
-    numbers = more;
+  /** Records one value of a group's metadata. */
+  public void putMetadata(ReplicaRecord group, String key, long value) {
+    Map<String, Long> metadata = new TreeMap<>(group.metadata());
+    if (!Long.valueOf(value).equals(metadata.put(key, value))) {
+      put(group.with(group.groupIdentity(), group.voters(), Map.copyOf(metadata)));
+    }
   }
 
   /** Returns whether the format excludes releases that do not know configuration entries. */
   public boolean hasMembers() {
-    return identity.formatVersion() >= Identity.FORMAT_WITH_MEMBERS;
+    return identities.identity().formatVersion() >= Identity.FORMAT_WITH_MEMBERS;
   }
 
-  /** Upgrades the format before the first configuration entry is written. */
-  public Identity expectMembers() throws IOException {
-    Identity next = identity.withMembers();
-    next.write(home);
-    identity = next;
-    return next;
+  /** Upgrades the format, which must be flushed before the first configuration entry is written. */
+  public void expectMembers() {
+    identities.replace(identities.identity().withMembers());
+  }
+
+  /**
+   * Moves the records of all groups from the JSON files, which must be flushed, into the catalogue.
+   * The directory keeps its old format until the next {@link #flushIdentity} replaces
+   * identity.json.
+   */
+  public void migrate(List<ReplicaRecord> groups) throws IOException {
+    try {
+      catalog.adopt(groups);
+    } catch (IOException e) {
+      throw ShortageException.of(e);
+    }
+    identities.replace(identities.identity().withCatalog());
+  }
+
+  /**
+   * Makes the changes of the JSON files durable.
+   *
+   * @throws ShortageException if the call can be repeated, which then replaces the files
+   */
+  public void flushIdentity() throws IOException {
+    try {
+      identities.flush();
+    } catch (IOException e) {
+      throw ShortageException.of(e);
+    }
+  }
+
+  /** Makes the changes of the catalogue durable. Fails like {@link #flushIdentity}. */
+  public void flushCatalog() throws IOException {
+    try {
+      catalog.flush();
+    } catch (IOException e) {
+      throw ShortageException.of(e);
+    }
+  }
+
+  public Catalog catalog() {
+    return catalog;
   }
 
   public Path home() {

@@ -12,18 +12,24 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.zip.CRC32C;
 
 /**
  * Stores a member's event history in two alternating files: when one is full, the older one is
  * overwritten. Each has a header (magic and version, then a generation number) and records (length,
- * CRC32C, bytes). A third file of the same format holds the mark.
+ * CRC32C, bytes). The mark is in a third file of the same format, or in the {@link MarkFile} that
+ * groups share.
  *
  * <p>Nothing is synced, so events survive a process crash, but a power failure may lose the newest.
  * One background thread serves all groups of the process. Events are dropped if writing fails, disk
@@ -37,7 +43,12 @@ public final class EventFiles implements EventStore {
   private static final int MAGIC_AND_VERSION = 0x52455601;
   private static final int HEADER_BYTES = 12;
   private static final int RECORD_HEADER_BYTES = 8;
-  private static final int WAITING_MAX = 2_000;
+
+  /** Limits the events that wait for the writer. Each group adds at most a mark and its reads. */
+  private static final int WAITING_BYTES_MAX = 16 << 20;
+
+  private static final int TASK_BYTES = 64;
+  private static final AtomicLong WAITING_BYTES = new AtomicLong();
 
   private static final ThreadPoolExecutor WRITER =
       new ThreadPoolExecutor(
@@ -45,7 +56,7 @@ public final class EventFiles implements EventStore {
           1,
           5,
           TimeUnit.SECONDS,
-          new LinkedBlockingQueue<>(WAITING_MAX),
+          new LinkedBlockingQueue<>(),
           task -> {
             Thread thread = new Thread(task, "raft-events");
             thread.setDaemon(true);
@@ -57,7 +68,11 @@ public final class EventFiles implements EventStore {
 
   private final Path directory;
   private final List<Path> files;
+  private final int group;
   private final Path markFile;
+  private final AtomicReference<byte[]> waitingMark = new AtomicReference<>();
+  private final Queue<byte[]> waiting = new ConcurrentLinkedQueue<>();
+  private final AtomicBoolean scheduled = new AtomicBoolean();
   private final int fileBytesMax;
   private final Executor context;
   private final BooleanSupplier isDiskSpaceLow;
@@ -87,6 +102,7 @@ public final class EventFiles implements EventStore {
     this.directory = home.resolve("events");
     this.files = List.of(directory.resolve(group + ".a"), directory.resolve(group + ".b"));
     this.markFile = directory.resolve(group + ".mark");
+    this.group = group;
     this.fileBytesMax = bytesMax / 2;
     this.context = context;
     this.isDiskSpaceLow = isDiskSpaceLow;
@@ -98,30 +114,60 @@ public final class EventFiles implements EventStore {
         || isDiskSpaceLow.getAsBoolean()) {
       return;
     }
-    try {
-      WRITER.execute(() -> write(event));
-    } catch (RejectedExecutionException e) {
+    if (WAITING_BYTES.get() > WAITING_BYTES_MAX) {
       LOG.log(
           System.Logger.Level.DEBUG,
           "the disk is too slow for the event history: dropping an event");
+      return;
+    }
+    WAITING_BYTES.addAndGet(TASK_BYTES + (long) event.length);
+    waiting.add(event);
+    if (scheduled.compareAndSet(false, true)) {
+      WRITER.execute(this::writeWaiting);
+    }
+  }
+
+  private void writeWaiting() {
+    scheduled.set(false);
+    for (byte[] event = waiting.poll(); event != null; event = waiting.poll()) {
+      WAITING_BYTES.addAndGet(-TASK_BYTES - (long) event.length);
+      write(event);
     }
   }
 
   @Override
   public void mark(byte[] record) {
-    // The marks of many groups must not crowd events out of the queue.
-    if (isDiskSpaceLow.getAsBoolean() || WRITER.getQueue().size() > WAITING_MAX / 2) {
-      return;
+    if (!isDiskSpaceLow.getAsBoolean() && waitingMark.getAndSet(record) == null) {
+      WRITER.execute(() -> writeMark(waitingMark.getAndSet(null)));
     }
+  }
+
+  /** Deletes the events of a closed group, after those that are still waiting. Blocks. */
+  public static void delete(Path home, int group) {
+    EventFiles events = new EventFiles(home, group, Runnable::run, () -> false);
+    CompletableFuture.runAsync(events::deleteFiles, WRITER).join();
+  }
+
+  private void deleteFiles() {
     try {
-      WRITER.execute(() -> writeMark(record));
-    } catch (RejectedExecutionException e) {
-      leftOut(e);
+      for (Path file : List.of(files.get(0), files.get(1), markFile)) {
+        Files.deleteIfExists(file);
+      }
+    } catch (IOException e) {
+      LOG.log(System.Logger.Level.WARNING, "could not delete events in " + directory, e);
     }
   }
 
   /** Overwrites in place, because a crash after a truncation would leave no mark. */
   private void writeMark(byte[] record) {
+    try {
+      if (MarkFile.write(directory, group, record)) {
+        return;
+      }
+    } catch (IOException e) {
+      leftOut(e);
+      return;
+    }
     ByteBuffer bytes = ByteBuffer.allocate(HEADER_BYTES + RECORD_HEADER_BYTES + record.length);
     bytes.putInt(MAGIC_AND_VERSION).putLong(1);
     bytes.putInt(record.length).putInt(checksum(record)).put(record).flip();
@@ -138,15 +184,11 @@ public final class EventFiles implements EventStore {
   @Override
   public Future<List<byte[]>> read() {
     Promise<List<byte[]>> promise = Promise.promise();
-    try {
-      WRITER.execute(
-          () -> {
-            List<byte[]> found = readAll();
-            Threads.post(context, () -> promise.complete(found));
-          });
-    } catch (RejectedExecutionException e) {
-      return Future.succeededFuture(List.of());
-    }
+    WRITER.execute(
+        () -> {
+          List<byte[]> found = readAll();
+          Threads.post(context, () -> promise.complete(found));
+        });
     return promise.future();
   }
 
@@ -157,7 +199,8 @@ public final class EventFiles implements EventStore {
       Content b = content(files.get(1));
       all.addAll((a.turn() < b.turn() ? a : b).events());
       all.addAll((a.turn() < b.turn() ? b : a).events());
-      all.addAll(content(markFile).events());
+      byte[] shared = MarkFile.read(directory, group);
+      all.addAll(shared == null ? content(markFile).events() : List.of(shared));
     } catch (IOException | RuntimeException e) {
       leftOut(e);
     }
@@ -189,7 +232,9 @@ public final class EventFiles implements EventStore {
 
   /** Resumes after the last intact record, or starts the first file. */
   private void find() throws IOException {
-    Files.createDirectories(directory);
+    if (!Files.isDirectory(directory)) {
+      Files.createDirectories(directory);
+    }
     Content a = content(files.get(0));
     Content b = content(files.get(1));
     Content newest = a.turn() >= b.turn() ? a : b;
@@ -259,7 +304,7 @@ public final class EventFiles implements EventStore {
     return new Content(turn, end, events);
   }
 
-  private static int checksum(byte[] event) {
+  static int checksum(byte[] event) {
     CRC32C crc = new CRC32C();
     crc.update(event);
     return (int) crc.getValue();

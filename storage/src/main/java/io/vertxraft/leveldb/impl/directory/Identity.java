@@ -9,14 +9,9 @@ import io.vertxraft.logging.Logs;
 import io.vertxraft.spi.StorageException;
 import io.vertxraft.spi.StorageException.Kind;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -28,9 +23,11 @@ import java.util.TreeSet;
  * The owner of a storage directory, as recorded in identity.json.
  *
  * @param formatVersion {@link #FORMAT_VERSION}, or {@link #FORMAT_WITH_MEMBERS} from the first
- *     configuration entry on, which older releases would not recognize
+ *     configuration entry on, which older releases would not recognize, or {@link
+ *     #FORMAT_WITH_CATALOG} once a host has changed the set of groups
  * @param ready whether the database was ever created completely
- * @param voters the initial voters of each group that has been opened
+ * @param voters the initial voters of each group that has been opened; empty in the format with a
+ *     catalogue
  */
 public record Identity(
     int formatVersion,
@@ -40,6 +37,8 @@ public record Identity(
     SortedMap<String, SortedSet<String>> voters) {
   static final int FORMAT_VERSION = 5;
   static final int FORMAT_WITH_MEMBERS = 6;
+  static final int FORMAT_WITH_CATALOG = 7;
+  static final String VOTERS = "voters";
 
   private static final String CREATING = "creating";
   private static final String READY = "ready";
@@ -96,14 +95,15 @@ public record Identity(
 
   private static Identity decode(Path home, Path file, JsonObject identity) {
     Object version = identity.getValue("formatVersion");
-    if (!Integer.valueOf(FORMAT_VERSION).equals(version)
-        && !Integer.valueOf(FORMAT_WITH_MEMBERS).equals(version)) {
+    if (!(version instanceof Integer number)
+        || number < FORMAT_VERSION
+        || number > FORMAT_WITH_CATALOG) {
       throw new StorageException(
           // Not CORRUPT: the directory is intact and must not be discarded.
           Kind.IO_ERROR,
           format(
-              "'%s' has formatVersion %s, this version reads %d and %d: use the version that wrote it",
-              file, version, FORMAT_VERSION, FORMAT_WITH_MEMBERS));
+              "'%s' has formatVersion %s, this version reads %d to %d: use the version that wrote it",
+              file, version, FORMAT_VERSION, FORMAT_WITH_CATALOG));
     }
     Object state = identity.getValue("state");
     if (!CREATING.equals(state) && !READY.equals(state)) {
@@ -140,7 +140,7 @@ public record Identity(
   private static SortedMap<String, SortedSet<String>> readVoters(Path home, JsonObject identity) {
     SortedMap<String, SortedSet<String>> voters = new TreeMap<>();
     try {
-      JsonObject groups = identity.getJsonObject("voters", new JsonObject());
+      JsonObject groups = identity.getJsonObject(VOTERS, new JsonObject());
       for (String groupId : groups.fieldNames()) {
         SortedSet<String> ids = new TreeSet<>();
         groups.getJsonArray(groupId).forEach(id -> ids.add((String) id));
@@ -160,10 +160,24 @@ public record Identity(
     return new Identity(FORMAT_WITH_MEMBERS, clusterId, nodeId, ready, voters);
   }
 
-  Identity withVoters(String groupId, Set<String> ids) {
-    SortedMap<String, SortedSet<String>> more = new TreeMap<>(voters);
-    more.put(groupId, new TreeSet<>(ids));
-    return new Identity(formatVersion, clusterId, nodeId, ready, more);
+  Identity withCatalog() {
+    return new Identity(FORMAT_WITH_CATALOG, clusterId, nodeId, ready, new TreeMap<>());
+  }
+
+  /** Returns whether a {@link Catalog} lists the groups of the directory. */
+  public boolean hasCatalog() {
+    return formatVersion >= FORMAT_WITH_CATALOG;
+  }
+
+  /** Returns a copy that also has the initial voters of the catalogue's replicas. */
+  public Identity withVotersOf(Catalog catalog) {
+    SortedMap<String, SortedSet<String>> all = new TreeMap<>(voters);
+    for (ReplicaRecord record : catalog.records()) {
+      if (record.state() == ReplicaRecord.State.LIVE && record.voters() != null) {
+        all.put(record.groupId(), new TreeSet<>(record.voters()));
+      }
+    }
+    return new Identity(formatVersion, clusterId, nodeId, ready, all);
   }
 
   /** Returns whether the file itself, as opposed to its copy, is intact. */
@@ -182,41 +196,23 @@ public record Identity(
 
   /** Writes the file and then its copy, each atomically and durably. */
   void write(Path home) throws IOException {
-    write(home, file(home));
-    write(home, home.resolve(COPY));
+    new PaddedJson(home, file(home)).replace(toJson());
+    new PaddedJson(home, home.resolve(COPY)).replace(toJson());
   }
 
-  private void write(Path home, Path file) throws IOException {
+  JsonObject toJson() {
+    return new JsonObject()
+        .put("formatVersion", formatVersion)
+        .put("clusterId", clusterId)
+        .put("nodeId", nodeId)
+        .put("state", ready ? READY : CREATING)
+        .put(VOTERS, votersOf(voters.keySet()));
+  }
+
+  JsonObject votersOf(Set<String> groupIds) {
     JsonObject groups = new JsonObject();
-    voters.forEach((groupId, ids) -> groups.put(groupId, new JsonArray(List.copyOf(ids))));
-    JsonObject identity =
-        new JsonObject()
-            .put("formatVersion", formatVersion)
-            .put("clusterId", clusterId)
-            .put("nodeId", nodeId)
-            .put("state", ready ? READY : CREATING)
-            .put("voters", groups);
-    write(home, file, identity);
-  }
-
-  /** Writes a file of a directory, atomically and durably. */
-  static void write(Path home, Path file, JsonObject content) throws IOException {
-    Path temporary = home.resolve("identity.json.tmp");
-    byte[] bytes = (content.encodePrettily() + "\n").getBytes(StandardCharsets.UTF_8);
-    try (FileChannel channel =
-        FileChannel.open(
-            temporary,
-            StandardOpenOption.CREATE,
-            StandardOpenOption.TRUNCATE_EXISTING,
-            StandardOpenOption.WRITE)) {
-      ByteBuffer buffer = ByteBuffer.wrap(bytes);
-      while (buffer.hasRemaining()) {
-        channel.write(buffer);
-      }
-      channel.force(true);
-    }
-    Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-    DataDirectory.sync(home);
+    groupIds.forEach(id -> groups.put(id, new JsonArray(List.copyOf(voters.get(id)))));
+    return groups;
   }
 
   /**

@@ -1,7 +1,5 @@
 package io.vertxraft.leveldb.impl.directory;
 
-import static io.vertxraft.impl.text.Text.format;
-
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.logging.Logs;
@@ -11,7 +9,9 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.HexFormat;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -37,6 +37,8 @@ public record IdentityFile(
   private static final System.Logger LOG = Logs.of(IdentityFile.class);
   private static final SecureRandom RANDOM = new SecureRandom();
   private static final int HEXADECIMAL = 16;
+  static final String GROUPS = "groups";
+  static final String METADATA = "metadata";
 
   /**
    * Reads the file of a directory.
@@ -51,7 +53,7 @@ public record IdentityFile(
     try {
       JsonObject json = new JsonObject(Files.readString(file));
       SortedMap<String, Long> groups = new TreeMap<>();
-      JsonObject identities = json.getJsonObject("groups");
+      JsonObject identities = json.getJsonObject(GROUPS);
       for (String groupId : identities.fieldNames()) {
         groups.put(groupId, number(identities, groupId));
       }
@@ -72,7 +74,7 @@ public record IdentityFile(
 
   private static SortedMap<String, Map<String, Long>> metadata(JsonObject json) {
     SortedMap<String, Map<String, Long>> metadata = new TreeMap<>();
-    JsonObject byGroup = json.getJsonObject("metadata", new JsonObject());
+    JsonObject byGroup = json.getJsonObject(METADATA, new JsonObject());
     for (String groupId : byGroup.fieldNames()) {
       JsonObject stored = byGroup.getJsonObject(groupId);
       Map<String, Long> values = new TreeMap<>();
@@ -92,44 +94,38 @@ public record IdentityFile(
     if (known != null) {
       return known;
     }
-    IdentityFile made =
-        new IdentityFile(
-            1 + (RANDOM.nextLong() >>> 1) % (Long.MAX_VALUE - 1), new TreeMap<>(), new TreeMap<>());
-    made.write(home);
+    IdentityFile made = new IdentityFile(draw(), new TreeMap<>(), new TreeMap<>());
+    new PaddedJson(home, home.resolve(NAME)).replace(made.toJson());
     return made;
   }
 
-  /** Returns a copy with the identity of one more group. */
-  IdentityFile with(String groupId, long identity) {
-    SortedMap<String, Long> more = new TreeMap<>(groups);
-    more.put(groupId, identity);
-    return new IdentityFile(incarnation, more, metadata);
+  /** Returns a new random incarnation. */
+  public static long draw() {
+    return 1 + (RANDOM.nextLong() >>> 1) % (Long.MAX_VALUE - 1);
   }
 
-  /** Returns a copy with one more value in the metadata of a group. */
-  IdentityFile withMetadata(String groupId, String key, long value) {
-    Map<String, Long> values = new TreeMap<>(metadata.getOrDefault(groupId, Map.of()));
-    values.put(key, value);
-    SortedMap<String, Map<String, Long>> more = new TreeMap<>(metadata);
-    more.put(groupId, values);
-    return new IdentityFile(incarnation, groups, more);
+  JsonObject toJson() {
+    return new JsonObject()
+        .put("incarnation", Origin.text(incarnation))
+        .put(GROUPS, json(groups))
+        .put(METADATA, metadataOf(metadata.keySet()));
   }
 
-  void write(Path home) throws IOException {
+  JsonObject identitiesOf(Set<String> groupIds) {
+    Map<String, Long> some = new TreeMap<>();
+    groupIds.forEach(id -> some.put(id, groups.get(id)));
+    return json(some);
+  }
+
+  JsonObject metadataOf(Set<String> groupIds) {
     JsonObject byGroup = new JsonObject();
-    metadata.forEach((groupId, values) -> byGroup.put(groupId, json(values)));
-    Identity.write(
-        home,
-        home.resolve(NAME),
-        new JsonObject()
-            .put("incarnation", Origin.text(incarnation))
-            .put("groups", json(groups))
-            .put("metadata", byGroup));
+    groupIds.forEach(id -> byGroup.put(id, json(metadata.get(id))));
+    return byGroup;
   }
 
   private static JsonObject json(Map<String, Long> numbers) {
     JsonObject json = new JsonObject();
-    numbers.forEach((name, number) -> json.put(name, format("%016x", number)));
+    numbers.forEach((name, number) -> json.put(name, HexFormat.of().toHexDigits((long) number)));
     return json;
   }
 }

@@ -32,7 +32,8 @@ public final class StorageErrors {
 
   private StorageErrors() {}
 
-  static StorageException corrupt(Path directory, String nature) {
+  /** Returns the error for corruption that the storage cannot work around. */
+  public static StorageException corrupt(Path directory, String nature) {
     return corrupt(directory, nature, null);
   }
 

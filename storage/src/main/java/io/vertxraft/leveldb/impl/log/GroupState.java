@@ -33,5 +33,8 @@ public final class GroupState {
     this.groupId = groupId;
     this.meta = meta;
     this.promise = new WatermarkEntry.Promise(groupId, meta.sequence(), meta.hardState());
+    // A log that was never compacted or truncated to nothing has no obsolete runs.
+    boolean whole = meta.first() == 1 && (meta.last() > 0 || meta.sequence() == 0);
+    this.trimmedFor = whole ? 1 : 0;
   }
 }

@@ -1,5 +1,6 @@
 package io.vertxraft.leveldb.impl.log;
 
+import io.vertxraft.leveldb.impl.directory.GroupNumbers;
 import io.vertxraft.leveldb.impl.directory.Presence;
 import io.vertxraft.leveldb.impl.directory.ShortageException;
 import io.vertxraft.leveldb.impl.log.WatermarkEntry.Mark;
@@ -24,9 +25,10 @@ import java.util.zip.CRC32C;
  * an external record can detect that loss. It also preserves the term and vote, without which a
  * member that lost its log cannot safely continue.
  *
- * <p>Each group has four sectors of 512 bytes. Two hold its <b>promise</b> (term and vote). They
- * are written alternately and synced before a change is acknowledged, so the promise is exact
- * whatever happens to the other sectors or the database.
+ * <p>Each group has four sectors of 512 bytes, at the position of its {@linkplain GroupNumbers
+ * slot}. Two hold its <b>promise</b> (term and vote). They are written alternately and synced
+ * before a change is acknowledged, so the promise is exact whatever happens to the other sectors or
+ * the database.
  *
  * <p>The other two hold its <b>mark</b> (the acknowledged position). They are written alternately
  * after each synced batch and before its acknowledgements, but synced only once a second. A mark
@@ -55,6 +57,7 @@ public final class Watermark implements AutoCloseable {
   private static final int SECTOR_BYTES = 512;
   private static final int SECTORS_PER_GROUP = 4;
   private static final int BLOCK_BYTES = 4096;
+  private static final int NUMBER_AT = 4;
   private static final int CRC_AT = 508;
   private static final int GROUP_ID_AT = 24;
   private static final int VOTE_AT = 96;
@@ -117,20 +120,26 @@ public final class Watermark implements AutoCloseable {
     Map<Integer, WatermarkEntry> entries = new TreeMap<>();
     long sectors = (channel.size() + SECTOR_BYTES - 1) / SECTOR_BYTES;
     int groups = (int) ((sectors + SECTORS_PER_GROUP - 1) / SECTORS_PER_GROUP);
-    for (int group = 1; group <= groups; group++) {
+    for (int slot = 1; slot <= groups; slot++) {
+      ByteBuffer[] found = new ByteBuffer[SECTORS_PER_GROUP];
+      int group = 0;
+      for (int i = 0; i < found.length; i++) {
+        found[i] = sector(slot, i, i < 2 ? PROMISE_MAGIC : MARK_MAGIC);
+        group = found[i] == null ? group : Math.max(group, found[i].getInt(NUMBER_AT));
+      }
       Promise promise = null;
       Mark mark = null;
       for (int turn = 0; turn < 2; turn++) {
-        Promise promiseHere = promise(sector(group, turn, PROMISE_MAGIC));
+        Promise promiseHere = promise(owned(found[turn], group));
         if (promiseHere != null
             && (promise == null || promise.sequence() <= promiseHere.sequence())) {
           promise = promiseHere;
-          promiseTurns.put(group, 1 - turn);
+          promiseTurns.put(slot, 1 - turn);
         }
-        Mark markHere = mark(sector(group, 2 + turn, MARK_MAGIC));
+        Mark markHere = mark(owned(found[2 + turn], group));
         if (markHere != null && (mark == null || !markHere.isBefore(mark))) {
           mark = markHere;
-          markTurns.put(group, 1 - turn);
+          markTurns.put(slot, 1 - turn);
         }
       }
       if (promise != null || mark != null) {
@@ -140,17 +149,22 @@ public final class Watermark implements AutoCloseable {
     return entries;
   }
 
+  /** Returns null instead of a sector that an earlier group has left in the slot. */
+  private static ByteBuffer owned(ByteBuffer sector, int group) {
+    return sector != null && sector.getInt(NUMBER_AT) == group ? sector : null;
+  }
+
   /** Returns a sector, or null if it is invalid. */
-  private ByteBuffer sector(int group, int sector, int magic) throws IOException {
+  private ByteBuffer sector(int slot, int sector, int magic) throws IOException {
     ByteBuffer bytes = ByteBuffer.allocate(SECTOR_BYTES);
-    long at = position(group, sector);
+    long at = position(slot, sector);
     while (bytes.hasRemaining() && channel.read(bytes, at + bytes.position()) >= 0) {
       // A read may return fewer bytes than requested.
     }
     boolean intact =
         !bytes.hasRemaining()
             && bytes.getInt(0) == magic
-            && bytes.getInt(4) == group
+            && GroupNumbers.slot(bytes.getInt(NUMBER_AT)) == slot
             && bytes.getInt(CRC_AT) == checksum(bytes.array());
     return intact ? bytes : null;
   }
@@ -179,13 +193,13 @@ public final class Watermark implements AutoCloseable {
   }
 
   /**
-   * Preallocates the sectors of a group, so that later writes need no disk space.
+   * Preallocates the sectors of all slots up to this one, so that later writes need no disk space.
    *
    * @throws ShortageException if the disk is full
    */
-  public void reserve(int group) throws IOException {
+  public void reserve(int slot) throws IOException {
     long size = channel.size();
-    long end = (position(group + 1, 0) + BLOCK_BYTES - 1) / BLOCK_BYTES * BLOCK_BYTES;
+    long end = (position(slot + 1, 0) + BLOCK_BYTES - 1) / BLOCK_BYTES * BLOCK_BYTES;
     if (size < end) {
       ByteBuffer zeros = ByteBuffer.allocate((int) (end - size));
       ShortageException.repeatable(
@@ -204,9 +218,10 @@ public final class Watermark implements AutoCloseable {
     sector.putLong(promise.hardState().term());
     putId(sector, GROUP_ID_AT, promise.groupId());
     putId(sector, VOTE_AT, promise.hardState().votedFor());
-    int turn = promiseTurns.getOrDefault(group, 0);
-    write(sector, group, turn);
-    promiseTurns.put(group, 1 - turn);
+    int slot = GroupNumbers.slot(group);
+    int turn = promiseTurns.getOrDefault(slot, 0);
+    write(sector, slot, turn);
+    promiseTurns.put(slot, 1 - turn);
   }
 
   private static void putId(ByteBuffer sector, int at, String id) {
@@ -219,23 +234,24 @@ public final class Watermark implements AutoCloseable {
     ByteBuffer sector = markSector.clear();
     sector.putInt(MARK_MAGIC).putInt(group).putLong(mark.sequence());
     sector.putLong(mark.last()).putLong(mark.lastTerm());
-    int turn = markTurns.getOrDefault(group, 0);
-    write(sector, group, 2 + turn);
-    markTurns.put(group, 1 - turn);
+    int slot = GroupNumbers.slot(group);
+    int turn = markTurns.getOrDefault(slot, 0);
+    write(sector, slot, 2 + turn);
+    markTurns.put(slot, 1 - turn);
   }
 
-  private void write(ByteBuffer sector, int group, int number) throws IOException {
+  private void write(ByteBuffer sector, int slot, int number) throws IOException {
     sector.putInt(CRC_AT, checksum(sector.array()));
     sector.clear();
-    long at = position(group, number);
+    long at = position(slot, number);
     while (sector.hasRemaining()) {
       channel.write(sector, at + sector.position());
     }
     unsynced = true;
   }
 
-  private static long position(int group, int sector) {
-    return ((group - 1L) * SECTORS_PER_GROUP + sector) * SECTOR_BYTES;
+  private static long position(int slot, int sector) {
+    return ((slot - 1L) * SECTORS_PER_GROUP + sector) * SECTOR_BYTES;
   }
 
   /** Makes everything written so far durable. */

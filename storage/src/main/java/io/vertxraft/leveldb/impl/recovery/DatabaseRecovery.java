@@ -190,7 +190,8 @@ public final class DatabaseRecovery implements AutoCloseable {
   private List<RecoveredGroup> decide(
       Database source, Map<Integer, WatermarkEntry> entries, String fileDamage, String torn)
       throws IOException {
-    return new GroupRecovery(directory.home(), source, entries, fileDamage, torn, cancelled)
+    return new GroupRecovery(
+            directory.home(), directory.catalog(), source, entries, fileDamage, torn, cancelled)
         .decide();
   }
 
@@ -201,7 +202,9 @@ public final class DatabaseRecovery implements AutoCloseable {
 
   private List<RecoveredGroup> rebuild(Database source, List<RecoveredGroup> recovered)
       throws IOException {
-    if (recovered.stream().allMatch(group -> group.refusal() != null)) {
+    // With a catalogue, a host can still bury refused groups and create others.
+    if (!directory.catalog().listsGroups()
+        && recovered.stream().allMatch(group -> group.refusal() != null)) {
       throw recovered.get(0).refusal();
     }
     long bytes = source == null ? 0 : treeBytes(directory.database());

@@ -2,6 +2,8 @@ package io.vertxraft.leveldb.impl.recovery;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.leveldb.impl.directory.Catalog;
+import io.vertxraft.leveldb.impl.directory.ReplicaRecord;
 import io.vertxraft.leveldb.impl.directory.StorageErrors;
 import io.vertxraft.leveldb.impl.log.Database;
 import io.vertxraft.leveldb.impl.log.GroupRecord;
@@ -17,7 +19,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The groups that the database or the watermark knows.
+ * The groups that the database, the watermark or the catalogue knows, except buried and deleted
+ * ones.
  *
  * @param groups their ids by number
  * @param isDamaged whether the group records of the database could not be read completely
@@ -32,12 +35,34 @@ record GroupInventory(Map<Integer, String> groups, boolean isDamaged) {
    * @throws StorageException if the set of groups is uncertain
    */
   static GroupInventory take(
-      Path home, Database database, Map<Integer, WatermarkEntry> entries, String fileDamage)
+      Path home,
+      Catalog catalog,
+      Database database,
+      Map<Integer, WatermarkEntry> entries,
+      String fileDamage)
       throws IOException {
     Map<Integer, String> groups = new TreeMap<>();
     boolean isDamaged = database != null && !read(home, database, groups);
-    entries.forEach((number, entry) -> add(home, groups, number, entry));
-    if (groups.isEmpty() && (fileDamage != null || isDamaged)) {
+    groups.keySet().removeIf(catalog::isGone);
+    for (ReplicaRecord record : catalog.records()) {
+      if (record.state() == ReplicaRecord.State.LIVE) {
+        String known = groups.put(record.number(), record.groupId());
+        if (known != null && !known.equals(record.groupId())) {
+          throw StorageErrors.lostMeta(
+              home,
+              format(
+                  "group number %d is '%s' in the database, but '%s' in the catalogue",
+                  record.number(), known, record.groupId()));
+        }
+      }
+    }
+    entries.forEach(
+        (number, entry) -> {
+          if (!catalog.isGone(number)) {
+            add(home, groups, number, entry);
+          }
+        });
+    if (groups.isEmpty() && !catalog.listsGroups() && (fileDamage != null || isDamaged)) {
       throw StorageErrors.lostMeta(
           home, fileDamage == null ? "the records of its groups cannot be read" : fileDamage);
     }

@@ -2,6 +2,7 @@ package io.vertxraft.leveldb.impl.recovery;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.leveldb.impl.directory.Catalog;
 import io.vertxraft.leveldb.impl.directory.StorageErrors;
 import io.vertxraft.leveldb.impl.log.Database;
 import io.vertxraft.leveldb.impl.log.GroupCheck;
@@ -37,6 +38,7 @@ public final class GroupRecovery {
   private static final String MISSING = "its meta record is missing";
 
   private final Path home;
+  private final Catalog catalog;
   private final Database database;
   private final Map<Integer, WatermarkEntry> entries;
   private final String fileDamage;
@@ -52,12 +54,14 @@ public final class GroupRecovery {
    */
   public GroupRecovery(
       Path home,
+      Catalog catalog,
       Database database,
       Map<Integer, WatermarkEntry> entries,
       String fileDamage,
       String torn,
       BooleanSupplier cancelled) {
     this.home = home;
+    this.catalog = catalog;
     this.database = database;
     this.entries = entries;
     this.fileDamage = fileDamage;
@@ -71,13 +75,26 @@ public final class GroupRecovery {
    * @throws StorageException if the set of groups is uncertain
    */
   public List<RecoveredGroup> decide() throws IOException {
-    GroupInventory inventory = GroupInventory.take(home, database, entries, fileDamage);
+    GroupInventory inventory = GroupInventory.take(home, catalog, database, entries, fileDamage);
     List<RecoveredGroup> decided = new ArrayList<>();
     for (Map.Entry<Integer, String> group : inventory.groups().entrySet()) {
       WatermarkEntry entry = entries.getOrDefault(group.getKey(), WatermarkEntry.NONE);
-      decided.add(decide(group.getKey(), group.getValue(), entry, inventory.isDamaged()));
+      RecoveredGroup found = decide(group.getKey(), group.getValue(), entry, inventory.isDamaged());
+      requireListed(found, entry);
+      decided.add(found);
     }
     return decided;
+  }
+
+  /** Fails if a group has been used although the catalogue lacks it, which is then outdated. */
+  private void requireListed(RecoveredGroup group, WatermarkEntry entry) {
+    GroupMeta meta = group.meta();
+    boolean used =
+        meta == null ? entry.sequence() > 0 : meta.hardState().term() > 0 || meta.last() > 0;
+    if (used && catalog.listsGroups() && catalog.get(group.number()) == null) {
+      throw StorageErrors.corrupt(
+          home, format("the catalogue is outdated: it lacks group '%s'", group.groupId()));
+    }
   }
 
   private RecoveredGroup decide(
@@ -106,7 +123,8 @@ public final class GroupRecovery {
     boolean unreadable = registerDamaged || !told;
     boolean clean = fileDamage == null && torn.isEmpty() && trouble == null && !registerDamaged;
     boolean untouched = meta != null && meta.sequence() == 0 && meta.last() < meta.first();
-    if (untouched && entry == WatermarkEntry.NONE && clean) {
+    // The catalogue lists a group only after its watermark was written.
+    if (untouched && entry == WatermarkEntry.NONE && clean && catalog.get(number) == null) {
       // The process died after creating the group and before writing its watermark.
       return RecoveredGroup.untouched(number, groupId, meta);
     }

@@ -1,0 +1,70 @@
+package io.vertxraft.leveldb.impl.directory;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+
+/**
+ * The last-alive marks of many groups in one file, so that refreshing them dirties one page per 64
+ * groups instead of one each. The first groups keep their own files, which older releases read.
+ *
+ * <pre>
+ *   64 bytes per slot: u8 version (1), u32 group number, u32 CRC32C of the mark, u8 length, mark
+ * </pre>
+ */
+final class MarkFile {
+  private static final String NAME = "marks";
+  private static final int OWN_FILES = 16;
+  private static final byte VERSION = 1;
+  private static final int SLOT_BYTES = 64;
+  private static final int HEADER_BYTES = 10;
+
+  private MarkFile() {}
+
+  /** Replaces the mark of a group. Returns false if it belongs in a file of its own. */
+  static boolean write(Path directory, int group, byte[] mark) throws IOException {
+    if (group <= OWN_FILES) {
+      return false;
+    }
+    boolean fits = mark.length <= SLOT_BYTES - HEADER_BYTES;
+    ByteBuffer slot = ByteBuffer.allocate(SLOT_BYTES);
+    if (fits) {
+      slot.put(VERSION).putInt(group).putInt(EventFiles.checksum(mark));
+      slot.put((byte) mark.length).put(mark);
+    }
+    try (FileChannel channel =
+        FileChannel.open(
+            directory.resolve(NAME), StandardOpenOption.WRITE, StandardOpenOption.CREATE)) {
+      DataDirectory.write(channel, slot.array(), position(group));
+    }
+    return fits;
+  }
+
+  /** Returns the mark of a group, or null if this file has none. */
+  static byte[] read(Path directory, int group) throws IOException {
+    Path file = directory.resolve(NAME);
+    if (group <= OWN_FILES || !Files.exists(file)) {
+      return null;
+    }
+    ByteBuffer slot = ByteBuffer.allocate(SLOT_BYTES);
+    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+      channel.read(slot, position(group));
+    }
+    slot.clear();
+    if (slot.get() != VERSION || slot.getInt() != group) {
+      return null;
+    }
+    int checksum = slot.getInt();
+    int length = Byte.toUnsignedInt(slot.get());
+    byte[] mark = Arrays.copyOfRange(slot.array(), HEADER_BYTES, HEADER_BYTES + length);
+    return EventFiles.checksum(mark) == checksum ? mark : null;
+  }
+
+  private static long position(int group) {
+    return (GroupNumbers.slot(group) - 1L) * SLOT_BYTES;
+  }
+}
