@@ -35,7 +35,7 @@ groups:
           summary: "No member of {{ $labels.group }} reports metrics"
           description: "All members are down, or Prometheus cannot reach them."
       - alert: RaftMetricsAbsent
-        expr: absent_over_time(raft_term[1h])
+        expr: absent_over_time(raft_term[1h]) and absent_over_time(raft_host_leaders[1h])
         for: 5m
         labels: {severity: critical}
         annotations:
@@ -167,3 +167,85 @@ groups:
         annotations:
           summary: "{{ $labels.node }} of {{ $labels.group }} reports {{ $labels.code }}"
           description: "The manual explains each alarm code. The member's log has the full message."
+  - name: vertx-raft-hosts
+    rules:
+      - alert: RaftHostFailed
+        expr: raft_host_failed == 1
+        labels: {severity: critical}
+        annotations:
+          summary: "The host {{ $labels.node }} has failed"
+          description: "All its replicas are down. Find the cause in its log, then restart it."
+      - alert: RaftHostStuck
+        expr: raft_host_status_age_seconds > 30
+        labels: {severity: critical}
+        annotations:
+          summary: "The host {{ $labels.node }} has not updated its status for {{ $value | humanizeDuration }}"
+          description: "Its process is running, but its event loop is blocked. Take a thread dump before restarting it."
+      - alert: RaftHostsAbsent
+        expr: max by (cluster) (max_over_time(raft_host_nodes[1h])) unless max by (cluster) (raft_host_nodes)
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "No host of {{ $labels.cluster }} reports metrics"
+          description: "All hosts are down, or Prometheus cannot reach them."
+      - alert: RaftHostGroupsNoLeader
+        expr: max by (cluster) (raft_host_replicas{state="NO_LEADER"}) > 0
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: "At least {{ $value }} groups of {{ $labels.cluster }} have a replica without a leader"
+          description: "'raftctl groups --state no-leader' lists the groups whose writes are unavailable."
+      - alert: RaftHostReplicasFailed
+        expr: sum by (cluster, node) (raft_host_replicas{state="FAILED"}) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $value }} replicas on {{ $labels.node }} have failed"
+          description: "'raftctl groups --state failed' shows the causes. Fix them, then run 'raftctl groups start'."
+      - alert: RaftHostDiskShort
+        expr: raft_host_storage_shortage == 1
+        labels: {severity: critical}
+        annotations:
+          summary: "The disk of {{ $labels.node }} is low on space"
+          description: "Its replicas reject entries until disk space is freed."
+      - alert: RaftHostNodeDown
+        expr: count by (cluster, peer) (raft_host_peer_up == 0)
+        for: 30s
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.peer }} does not answer {{ $value }} nodes of {{ $labels.cluster }}"
+          description: "It is down, partitioned or stalled. Its groups tolerate one failure fewer."
+      - alert: RaftHostGroupsDegraded
+        expr: max by (cluster) (raft_host_replicas{state="DEGRADED"}) > 0 unless on (cluster) raft_host_peer_up == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "At least {{ $value }} groups of {{ $labels.cluster }} are degraded"
+          description: "All nodes are up, but replicas are stopped or do not respond. 'raftctl groups' lists them."
+      - alert: RaftHostResourceHigh
+        expr: raft_host_resource_used_ratio >= 0.8
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} uses {{ $value | humanizePercentage }} of its {{ $labels.resource }}"
+          description: "Raise the limit or reduce the usage before it runs out."
+      - alert: RaftHostAlmostFull
+        expr: sum by (cluster, node) (raft_host_replicas) / max by (cluster, node) (raft_host_replicas_max) > 0.9
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} hosts {{ $value | humanizePercentage }} of groupsMax"
+          description: "Raise groupsMax, or add nodes and run 'raftctl nodes rebalance'."
+      - alert: RaftHostOverloaded
+        expr: rate(raft_host_overloads_total[2m]) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} rejects commands for lack of memory"
+          description: "Raise memoryBytesMax, or reduce the commands in flight."
+      - alert: RaftHostAlarm
+        expr: raft_host_alarms{code!="PEER_UNREACHABLE"} > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} reports {{ $labels.code }}"
+          description: "'raftctl nodes' and the host's log have the full message."

@@ -299,3 +299,140 @@ tests:
               summary: "orders has not reached application version 2 for an hour"
               description: "A member is older or down, so commands that need this version are rejected. 'raftctl status' shows which."
       - {eval_time: 80m, alertname: RaftUpgradeIncomplete}
+
+  - name: a host whose groups are all quiescent fires nothing
+    interval: 1m
+    input_series:
+      - {series: 'raft_host_replicas{cluster="shop", node="n1", state="QUIESCENT"}', values: '5000x90'}
+      - {series: 'raft_host_replicas{cluster="shop", node="n1", state="FAILED"}', values: '0x90'}
+      - {series: 'raft_host_replicas{cluster="shop", node="n1", state="NO_LEADER"}', values: '0x90'}
+      - {series: 'raft_host_replicas{cluster="shop", node="n1", state="DEGRADED"}', values: '0x90'}
+      - {series: 'raft_host_replicas_max{cluster="shop", node="n1"}', values: '10000x90'}
+      - {series: 'raft_host_leaders{cluster="shop", node="n1"}', values: '1700x90'}
+      - {series: 'raft_host_nodes{cluster="shop", node="n1"}', values: '3x90'}
+      - {series: 'raft_host_peer_up{cluster="shop", node="n1", peer="n2"}', values: '1x90'}
+      - {series: 'raft_host_overloads_total{cluster="shop", node="n1"}', values: '7x90'}
+    alert_rule_test:
+      - {eval_time: 80m, alertname: RaftMetricsAbsent}
+      - {eval_time: 80m, alertname: RaftHostsAbsent}
+      - {eval_time: 80m, alertname: RaftHostGroupsNoLeader}
+      - {eval_time: 80m, alertname: RaftHostReplicasFailed}
+      - {eval_time: 80m, alertname: RaftHostNodeDown}
+      - {eval_time: 80m, alertname: RaftHostGroupsDegraded}
+      - {eval_time: 80m, alertname: RaftHostAlmostFull}
+      - {eval_time: 80m, alertname: RaftHostOverloaded}
+
+  - name: a dead node with 5000 replicas fires one alert
+    interval: 1m
+    input_series:
+      - {series: 'raft_host_peer_up{cluster="shop", node="n1", peer="n3"}', values: '1 0x20'}
+      - {series: 'raft_host_replicas{cluster="shop", node="n1", state="DEGRADED"}', values: '0 5000x20'}
+      - {series: 'raft_host_alarms{cluster="shop", node="n1", code="PEER_UNREACHABLE"}', values: '0 1x20'}
+      - {series: 'raft_host_peer_up{cluster="shop", node="n2", peer="n3"}', values: '1 0x20'}
+      - {series: 'raft_host_replicas{cluster="shop", node="n2", state="DEGRADED"}', values: '0 5000x20'}
+      - {series: 'raft_host_alarms{cluster="shop", node="n2", code="PEER_UNREACHABLE"}', values: '0 1x20'}
+    alert_rule_test:
+      - {eval_time: 15m, alertname: RaftHostGroupsDegraded}
+      - {eval_time: 15m, alertname: RaftHostAlarm}
+      - eval_time: 15m
+        alertname: RaftHostNodeDown
+        exp_alerts:
+          - exp_labels: {cluster: shop, peer: n3, severity: warning}
+            exp_annotations:
+              summary: "n3 does not answer 2 nodes of shop"
+              description: "It is down, partitioned or stalled. Its groups tolerate one failure fewer."
+
+  - name: each problem of a host fires its alert
+    interval: 1m
+    input_series:
+      - {series: 'raft_host_replicas{cluster="shop", node="n1", state="FAILED"}', values: '2x20'}
+      - {series: 'raft_host_replicas{cluster="shop", node="n1", state="NO_LEADER"}', values: '3x20'}
+      - {series: 'raft_host_replicas{cluster="shop", node="n1", state="DEGRADED"}', values: '90x20'}
+      - {series: 'raft_host_replicas_max{cluster="shop", node="n1"}', values: '100x20'}
+      - {series: 'raft_host_peer_up{cluster="shop", node="n1", peer="n2"}', values: '1x20'}
+      - {series: 'raft_host_failed{cluster="shop", node="n1"}', values: '1x20'}
+      - {series: 'raft_host_status_age_seconds{cluster="shop", node="n1"}', values: '45x20'}
+      - {series: 'raft_host_storage_shortage{cluster="shop", node="n1"}', values: '1x20'}
+      - {series: 'raft_host_resource_used_ratio{cluster="shop", node="n1", resource="disk"}', values: '0.85x20'}
+      - {series: 'raft_host_overloads_total{cluster="shop", node="n1"}', values: '0+10x20'}
+      - {series: 'raft_host_alarms{cluster="shop", node="n1", code="TLS_OPTIONAL"}', values: '1x20'}
+      - {series: 'raft_host_nodes{cluster="shop", node="n1"}', values: '3x2'}
+    alert_rule_test:
+      - {eval_time: 20s, alertname: RaftHostGroupsNoLeader}
+      - eval_time: 15m
+        alertname: RaftHostGroupsNoLeader
+        exp_alerts:
+          - exp_labels: {cluster: shop, severity: critical}
+            exp_annotations:
+              summary: "At least 3 groups of shop have a replica without a leader"
+              description: "'raftctl groups --state no-leader' lists the groups whose writes are unavailable."
+      - eval_time: 15m
+        alertname: RaftHostGroupsDegraded
+        exp_alerts:
+          - exp_labels: {cluster: shop, severity: warning}
+            exp_annotations:
+              summary: "At least 90 groups of shop are degraded"
+              description: "All nodes are up, but replicas are stopped or do not respond. 'raftctl groups' lists them."
+      - eval_time: 15m
+        alertname: RaftHostReplicasFailed
+        exp_alerts:
+          - exp_labels: {cluster: shop, node: n1, severity: critical}
+            exp_annotations:
+              summary: "2 replicas on n1 have failed"
+              description: "'raftctl groups --state failed' shows the causes. Fix them, then run 'raftctl groups start'."
+      - eval_time: 15m
+        alertname: RaftHostAlmostFull
+        exp_alerts:
+          - exp_labels: {cluster: shop, node: n1, severity: warning}
+            exp_annotations:
+              summary: "n1 hosts 95% of groupsMax"
+              description: "Raise groupsMax, or add nodes and run 'raftctl nodes rebalance'."
+      - eval_time: 15m
+        alertname: RaftHostFailed
+        exp_alerts:
+          - exp_labels: {cluster: shop, node: n1, severity: critical}
+            exp_annotations:
+              summary: "The host n1 has failed"
+              description: "All its replicas are down. Find the cause in its log, then restart it."
+      - eval_time: 15m
+        alertname: RaftHostStuck
+        exp_alerts:
+          - exp_labels: {cluster: shop, node: n1, severity: critical}
+            exp_annotations:
+              summary: "The host n1 has not updated its status for 45s"
+              description: "Its process is running, but its event loop is blocked. Take a thread dump before restarting it."
+      - eval_time: 15m
+        alertname: RaftHostDiskShort
+        exp_alerts:
+          - exp_labels: {cluster: shop, node: n1, severity: critical}
+            exp_annotations:
+              summary: "The disk of n1 is low on space"
+              description: "Its replicas reject entries until disk space is freed."
+      - eval_time: 15m
+        alertname: RaftHostResourceHigh
+        exp_alerts:
+          - exp_labels: {cluster: shop, node: n1, resource: disk, severity: warning}
+            exp_annotations:
+              summary: "n1 uses 85% of its disk"
+              description: "Raise the limit or reduce the usage before it runs out."
+      - eval_time: 15m
+        alertname: RaftHostOverloaded
+        exp_alerts:
+          - exp_labels: {cluster: shop, node: n1, severity: warning}
+            exp_annotations:
+              summary: "n1 rejects commands for lack of memory"
+              description: "Raise memoryBytesMax, or reduce the commands in flight."
+      - eval_time: 15m
+        alertname: RaftHostAlarm
+        exp_alerts:
+          - exp_labels: {cluster: shop, node: n1, code: TLS_OPTIONAL, severity: warning}
+            exp_annotations:
+              summary: "n1 reports TLS_OPTIONAL"
+              description: "'raftctl nodes' and the host's log have the full message."
+      - eval_time: 15m
+        alertname: RaftHostsAbsent
+        exp_alerts:
+          - exp_labels: {cluster: shop, severity: critical}
+            exp_annotations:
+              summary: "No host of shop reports metrics"
+              description: "All hosts are down, or Prometheus cannot reach them."

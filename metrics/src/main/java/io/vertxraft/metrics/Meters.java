@@ -3,7 +3,6 @@ package io.vertxraft.metrics;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.micrometer.core.instrument.Counter;
-import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -191,24 +190,7 @@ final class Meters {
 
   private <T> void addOfSample(
       List<Meter> meters, Metric<T> metric, Tags of, Function<Sample, T> measured) {
-    java.util.function.ToDoubleFunction<Sample> value =
-        now -> metric.value().applyAsDouble(measured.apply(now));
-    meters.add(
-        switch (metric.kind()) {
-          case GAUGE ->
-              Gauge.builder(metric.name(), sample, value)
-                  .description(metric.about())
-                  .baseUnit(metric.unit())
-                  .tags(of)
-                  .strongReference(true)
-                  .register(registry);
-          case COUNTER ->
-              FunctionCounter.builder(metric.name(), sample, value)
-                  .description(metric.about())
-                  .baseUnit(metric.unit())
-                  .tags(of)
-                  .register(registry);
-        });
+    meters.add(metric.register(registry, of, sample, measured));
   }
 
   private void oneOf(

@@ -1,5 +1,11 @@
 package io.vertxraft.metrics;
 
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -26,6 +32,26 @@ record Metric<T>(
 
   static <T> Metric<T> counter(String name, String about, ToDoubleFunction<? super T> value) {
     return new Metric<>(name, Kind.COUNTER, unitOf(name), about, value);
+  }
+
+  /** Registers a meter that reads the source from a holder of samples. */
+  <H> Meter register(MeterRegistry registry, Tags tags, H holder, Function<H, T> source) {
+    ToDoubleFunction<H> read = now -> value.applyAsDouble(source.apply(now));
+    return switch (kind) {
+      case GAUGE ->
+          Gauge.builder(name, holder, read)
+              .description(about)
+              .baseUnit(unit)
+              .tags(tags)
+              .strongReference(true)
+              .register(registry);
+      case COUNTER ->
+          FunctionCounter.builder(name, holder, read)
+              .description(about)
+              .baseUnit(unit)
+              .tags(tags)
+              .register(registry);
+    };
   }
 
   /** Converts milliseconds to seconds, and a negative (unknown) value to NaN. */

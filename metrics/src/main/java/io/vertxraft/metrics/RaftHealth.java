@@ -9,6 +9,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.healthchecks.Status;
 import io.vertxraft.NodeState;
 import io.vertxraft.RaftAlarm;
+import io.vertxraft.RaftHost;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftRole;
 import io.vertxraft.RaftStatus;
@@ -51,6 +52,23 @@ public final class RaftHealth {
    */
   public static Handler<Promise<Status>> readiness(RaftNode node) {
     return promise -> node.status().map(RaftHealth::ready).onComplete(promise);
+  }
+
+  /**
+   * Returns a procedure that is down if the host as a whole has failed or is closed. Failed
+   * replicas do not count, because a restart would disturb all other groups.
+   */
+  public static Handler<Promise<Status>> liveness(RaftHost host) {
+    return promise -> host.status().map(HostHealth::live).onComplete(promise);
+  }
+
+  /**
+   * Returns a procedure that is up while the host is running, unless most of its running replicas,
+   * and at least two, have no leader, as after a restart or in a partition. One failed or
+   * leaderless group never makes it down; the field {@code replicas} counts them.
+   */
+  public static Handler<Promise<Status>> readiness(RaftHost host) {
+    return promise -> host.status().map(HostHealth::ready).onComplete(promise);
   }
 
   private static Status live(RaftStatus status) {

@@ -9,11 +9,13 @@ import io.vertx.core.Vertx;
 import io.vertx.core.streams.ReadStream;
 import io.vertx.micrometer.backends.BackendRegistries;
 import io.vertxraft.RaftEvent;
+import io.vertxraft.RaftHost;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.context.CloseHook;
 import io.vertxraft.impl.context.Contexts;
+import java.util.function.Function;
 
 /**
  * Publishes a member's status through Micrometer: indexes, queues, followers, snapshots and
@@ -73,6 +75,11 @@ public final class RaftMetrics {
    * @throws IllegalArgumentException if an option is invalid
    */
   public static Future<RaftMetrics> bind(Vertx vertx, RaftNode node, RaftMetricsOptions options) {
+    return inRegistry(options, registry -> bind(vertx, node, registry, options));
+  }
+
+  private static <T> Future<T> inRegistry(
+      RaftMetricsOptions options, Function<MeterRegistry, Future<T>> bind) {
     options.validate();
     MeterRegistry registry = BackendRegistries.getNow(options.getRegistryName());
     if (registry == null) {
@@ -85,7 +92,7 @@ public final class RaftMetrics {
                           + " registry in RaftMetricsOptions",
                       options.getRegistryName()))));
     }
-    return bind(vertx, node, registry, options);
+    return bind.apply(registry);
   }
 
   /**
@@ -106,6 +113,42 @@ public final class RaftMetrics {
             first ->
                 Contexts.outsideRequest(
                     () -> new RaftMetrics(vertx, node, first, registry, intervalMs)));
+  }
+
+  /** Calls {@link #bind(Vertx, RaftHost, RaftMetricsOptions)} with default options. */
+  public static Future<RaftHostMetrics> bind(Vertx vertx, RaftHost host) {
+    return bind(vertx, host, new RaftMetricsOptions());
+  }
+
+  /**
+   * Publishes a host's metrics in a registry of Vert.x's Micrometer integration.
+   *
+   * @return a future that fails with {@link IllegalStateException} if the registry does not exist
+   * @throws IllegalArgumentException if an option is invalid
+   */
+  public static Future<RaftHostMetrics> bind(
+      Vertx vertx, RaftHost host, RaftMetricsOptions options) {
+    return inRegistry(options, registry -> bind(vertx, host, registry, options));
+  }
+
+  /**
+   * Publishes a host's metrics in the given registry, ignoring {@link
+   * RaftMetricsOptions#getRegistryName()}.
+   *
+   * @param host may be started later
+   * @return a future that completes when the metrics are registered, or fails with {@link
+   *     IllegalStateException} if the registry already has metrics of this host
+   * @throws IllegalArgumentException if an option is invalid
+   */
+  public static Future<RaftHostMetrics> bind(
+      Vertx vertx, RaftHost host, MeterRegistry registry, RaftMetricsOptions options) {
+    RaftMetricsOptions copy = new RaftMetricsOptions(options.validate());
+    return host.status()
+        .map(
+            first ->
+                Contexts.outsideRequest(
+                    () -> new RaftHostMetrics(vertx, host, first, registry, copy)))
+        .compose(metrics -> metrics.refresh().otherwiseEmpty().map(metrics));
   }
 
   /**

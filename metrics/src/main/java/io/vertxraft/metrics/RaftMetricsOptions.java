@@ -1,10 +1,14 @@
 package io.vertxraft.metrics;
 
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.micrometer.MicrometerMetricsOptions;
 import io.vertxraft.options.NumericOption;
 import io.vertxraft.options.OptionReader;
 import io.vertxraft.options.OptionTable;
+import io.vertxraft.spi.GroupIdentity;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Options of {@link RaftMetrics}. */
 public class RaftMetricsOptions {
@@ -24,6 +28,8 @@ public class RaftMetricsOptions {
   @NumericOption(min = 50, max = 3_600_000, orZero = true)
   private long sampleIntervalMs = DEFAULT_SAMPLE_INTERVAL_MS;
 
+  private List<String> groups = List.of();
+
   /** Creates options with the default values. */
   public RaftMetricsOptions() {}
 
@@ -31,6 +37,7 @@ public class RaftMetricsOptions {
   public RaftMetricsOptions(RaftMetricsOptions other) {
     registryName = other.registryName;
     sampleIntervalMs = other.sampleIntervalMs;
+    groups = other.groups;
   }
 
   /** Reads options from JSON; absent properties keep their defaults. */
@@ -38,13 +45,16 @@ public class RaftMetricsOptions {
     JsonObject json = READER.read(typed);
     registryName = json.getString("registryName", registryName);
     sampleIntervalMs = json.getLong("sampleIntervalMs", sampleIntervalMs);
+    JsonArray listed = json.getJsonArray("groups");
+    groups = listed == null ? groups : listed.stream().map(String::valueOf).toList();
   }
 
   /** Returns the JSON form that {@link #RaftMetricsOptions(JsonObject)} reads. */
   public JsonObject toJson() {
     return new JsonObject()
         .put("registryName", registryName)
-        .put("sampleIntervalMs", sampleIntervalMs);
+        .put("sampleIntervalMs", sampleIntervalMs)
+        .put("groups", new JsonArray(new ArrayList<>(groups)));
   }
 
   /**
@@ -58,6 +68,7 @@ public class RaftMetricsOptions {
       throw new IllegalArgumentException(
           "registryName is missing: use the one in the MicrometerMetricsOptions of your Vertx");
     }
+    groups.forEach(id -> GroupIdentity.requireId("a group in groups", id));
     TABLE.validate(this);
     return this;
   }
@@ -84,6 +95,20 @@ public class RaftMetricsOptions {
   /** Sets {@link #getSampleIntervalMs()}. */
   public RaftMetricsOptions setSampleIntervalMs(long sampleIntervalMs) {
     this.sampleIntervalMs = sampleIntervalMs;
+    return this;
+  }
+
+  /**
+   * Returns the ids of a host's groups that have their own metrics while the host runs a replica of
+   * them. Each adds about 200 series per replica. Empty by default.
+   */
+  public List<String> getGroups() {
+    return groups;
+  }
+
+  /** Sets {@link #getGroups()}. */
+  public RaftMetricsOptions setGroups(List<String> groups) {
+    this.groups = List.copyOf(groups);
     return this;
   }
 

@@ -37,6 +37,8 @@ class DocumentsTest {
         .toCompletionStage()
         .toCompletableFuture()
         .get(20, TimeUnit.SECONDS);
+    RaftMetrics.bind(vertx, new ScriptedHost(1).host(), registry, new RaftMetricsOptions())
+        .await(20, TimeUnit.SECONDS);
     for (String line : registry.scrape().lines().filter(l -> !l.startsWith("#")).toList()) {
       names.add(line.substring(0, line.indexOf('{')));
       Matcher label = LABELS.matcher(line);

@@ -1,0 +1,64 @@
+package io.vertxraft.metrics;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.healthchecks.Status;
+import io.vertxraft.GroupState;
+import io.vertxraft.HostStatus;
+import io.vertxraft.NodeState;
+import io.vertxraft.RaftAlarm;
+import java.util.Map;
+
+/** Judges the liveness and readiness of a host. */
+final class HostHealth {
+  private HostHealth() {}
+
+  static Status live(HostStatus status) {
+    return answer(status, ended(status), "is alive");
+  }
+
+  static Status ready(HostStatus status) {
+    String ended = ended(status);
+    return answer(status, ended == null ? notYet(status) : ended, "is ready");
+  }
+
+  private static String ended(HostStatus status) {
+    return switch (status.state()) {
+      case FAILED -> "has failed: " + status.failure();
+      case STOPPED -> "was closed";
+      case STARTING, RUNNING, WAITING, REMOVED -> null;
+    };
+  }
+
+  private static String notYet(HostStatus status) {
+    if (status.state() != NodeState.RUNNING) {
+      return "is starting";
+    }
+    Map<GroupState, Integer> replicas = status.replicas();
+    int running =
+        status.replicaCount() - replicas.get(GroupState.FAILED) - replicas.get(GroupState.STOPPED);
+    int leaderless = replicas.get(GroupState.NO_LEADER);
+    return leaderless > 1 && 2 * leaderless > running
+        ? format("is not ready: %d of its %d running replicas have no leader", leaderless, running)
+        : null;
+  }
+
+  private static Status answer(HostStatus status, String trouble, String well) {
+    String figures = format(": replicas %d, leaders %d", status.replicaCount(), status.leaders());
+    JsonObject data =
+        new JsonObject()
+            .put("node", status.nodeId())
+            .put("state", status.state().name())
+            .put("replicas", status.toJson().getValue("replicas"))
+            .put("leaders", status.leaders())
+            .put(
+                "explanation",
+                status.nodeId() + " " + (trouble == null ? well + figures : trouble));
+    if (!status.alarms().isEmpty()) {
+      data.put("alarms", new JsonArray(status.alarms().stream().map(RaftAlarm::getText).toList()));
+    }
+    return trouble == null ? Status.OK(data) : Status.KO(data);
+  }
+}

@@ -1,0 +1,135 @@
+package io.vertxraft.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.ext.healthchecks.Status;
+import io.vertxraft.GroupState;
+import io.vertxraft.NodeState;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The metrics and health checks of a host. */
+class HostMetricsTest {
+  private final Vertx vertx = Vertx.vertx();
+  private final MeterRegistry registry = new SimpleMeterRegistry();
+
+  @AfterEach
+  void close() {
+    get(vertx.close());
+  }
+
+  private static <T> T get(Future<T> future) {
+    return future.timeout(60, TimeUnit.SECONDS).await();
+  }
+
+  private RaftHostMetrics bind(ScriptedHost host, MeterRegistry into, String... groups) {
+    RaftMetricsOptions options =
+        new RaftMetricsOptions().setSampleIntervalMs(0).setGroups(List.of(groups));
+    return get(
+        RaftMetrics.bind(vertx, host.host(), into, new RaftMetricsOptions(options.toJson())));
+  }
+
+  private double value(String name, String... tags) {
+    return registry.get(name).tags(tags).meter().measure().iterator().next().getValue();
+  }
+
+  @Test
+  void the_number_of_series_is_the_same_for_10_and_10000_groups() {
+    MeterRegistry few = new SimpleMeterRegistry();
+    bind(new ScriptedHost(10), few);
+    bind(new ScriptedHost(10_000), registry);
+
+    assertThat(registry.getMeters().size()).isEqualTo(few.getMeters().size()).isBetween(20, 60);
+    assertThat(registry.getMeters()).allMatch(meter -> meter.getId().getTag("group") == null);
+  }
+
+  @Test
+  void the_meters_follow_the_status_until_the_host_is_closed() {
+    ScriptedHost host = new ScriptedHost(10);
+    RaftHostMetrics metrics = bind(host, registry);
+
+    assertThat(value("raft.host.replicas", "state", "QUIESCENT", "cluster", "shop", "node", "n1"))
+        .isEqualTo(10);
+    assertThat(value("raft.host.leaders")).isEqualTo(4);
+    assertThat(value("raft.host.wakeups", "cause", "COMMAND")).isEqualTo(9);
+    assertThat(value("raft.host.memory.cache.bytes")).isEqualTo(200);
+    assertThat(value("raft.host.nodes.up")).isEqualTo(2);
+    assertThat(value("raft.host.peer.up", "peer", "n3")).isZero();
+    assertThat(value("raft.host.storage.shortage")).isZero();
+    assertThatThrownBy(() -> bind(host, registry))
+        .hasMessageContaining("already has metrics of this host");
+
+    host.nodes = List.of(ScriptedHost.node("n1", true), ScriptedHost.node("n4", true));
+    get(metrics.refresh());
+    assertThat(registry.get("raft.host.peer.up").gauges())
+        .map(gauge -> gauge.getId().getTag("peer"))
+        .containsExactly("n4");
+    host.state = NodeState.STOPPED;
+    get(metrics.refresh());
+    assertThat(registry.getMeters()).isEmpty();
+  }
+
+  @Test
+  void a_listed_group_has_its_own_metrics_while_a_replica_runs() {
+    ScriptedHost host = new ScriptedHost(10);
+    RaftHostMetrics metrics = bind(host, registry, "g3", "later");
+    assertThat(registry.get("raft.term").gauges())
+        .map(gauge -> gauge.getId().getTag("group"))
+        .containsExactly("g3");
+
+    host.start("g3", 8);
+    host.start("later", 1);
+    get(metrics.refresh());
+    assertThat(value("raft.term", "group", "g3")).isEqualTo(8);
+    host.replicas.remove("g3");
+    get(metrics.refresh());
+    assertThat(registry.get("raft.term").gauges())
+        .map(gauge -> gauge.getId().getTag("group"))
+        .containsExactly("later");
+    metrics.close();
+    assertThat(registry.getMeters()).isEmpty();
+    assertThatThrownBy(() -> bind(host, registry, "g*"))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining("g*");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "RUNNING, 0, 0, 0, true, true, n1 is ready",
+    "RUNNING, 9, 1, 0, true, true, n1 is ready",
+    "RUNNING, 0, 1, 0, true, true, n1 is ready",
+    "RUNNING, 0, 0, 1, true, true, n1 is ready",
+    "RUNNING, 5, 0, 5, true, true, n1 is ready",
+    "RUNNING, 4, 3, 5, true, false, 5 of its 9 running replicas have no leader",
+    "STARTING, 0, 0, 0, true, false, n1 is starting",
+    "FAILED, 9, 0, 0, false, false, n1 has failed: the disk is gone",
+    "STOPPED, 0, 0, 0, false, false, n1 was closed"
+  })
+  void one_group_decides_neither_liveness_nor_readiness(
+      NodeState state,
+      int quiescent,
+      int failed,
+      int leaderless,
+      boolean lives,
+      boolean ready,
+      String explanation) {
+    ScriptedHost host = new ScriptedHost(quiescent);
+    host.state = state;
+    host.states.putAll(Map.of(GroupState.FAILED, failed, GroupState.NO_LEADER, leaderless));
+
+    Status readiness = get(Future.future(RaftHealth.readiness(host.host())));
+    assertThat(get(Future.future(RaftHealth.liveness(host.host()))).isOk()).isEqualTo(lives);
+    assertThat(readiness.isOk()).isEqualTo(ready);
+    assertThat(readiness.getData().getString("explanation")).contains(explanation);
+  }
+}
