@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.Router;
+import io.vertxraft.RaftHost;
 import io.vertxraft.RaftNode;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -44,7 +45,7 @@ public interface RaftConsole {
 
   /** Returns a builder for a single-group console with optional features such as actions. */
   static RaftConsoleBuilder builder(Vertx vertx, RaftNode node) {
-    return new RaftConsoleBuilder(vertx, Objects.requireNonNull(node, "node"), null);
+    return RaftConsoleBuilder.ofNode(vertx, Objects.requireNonNull(node, "node"));
   }
 
   /**
@@ -55,7 +56,24 @@ public interface RaftConsole {
    *     any thread, and the result may change. If a group has several, the first is shown
    */
   static RaftConsoleBuilder groups(Vertx vertx, Supplier<? extends Collection<RaftNode>> groups) {
-    return new RaftConsoleBuilder(vertx, null, Objects.requireNonNull(groups, "groups"));
+    return RaftConsoleBuilder.ofGroups(vertx, Objects.requireNonNull(groups, "groups"));
+  }
+
+  /** Creates a read-only console for a host, with default options. */
+  static RaftConsole create(Vertx vertx, RaftHost host) {
+    return builder(vertx, host).build();
+  }
+
+  /**
+   * Returns a builder for the console of a host. It lists the groups of the whole cluster, worst
+   * first, and the nodes, without waking a group. Each local replica has its page at {@code
+   * groups/{groupId}/}, which is sampled only while it is in use. The application's actions and
+   * tables appear on those pages.
+   *
+   * @param host may be started later
+   */
+  static RaftConsoleBuilder builder(Vertx vertx, RaftHost host) {
+    return RaftConsoleBuilder.ofHost(vertx, Objects.requireNonNull(host, "host"));
   }
 
   /** Returns the routes, which can be mounted as a sub-router under any path. */

@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.RaftHost;
 import io.vertxraft.RaftNode;
 import io.vertxraft.console.impl.actions.RaftActions;
 import io.vertxraft.console.impl.http.AppTable;
@@ -11,6 +12,7 @@ import io.vertxraft.console.impl.http.ConsoleImpl;
 import io.vertxraft.console.impl.http.ConsoleSecurity;
 import io.vertxraft.console.impl.http.ConsoleSetup;
 import io.vertxraft.console.impl.http.GroupsConsole;
+import io.vertxraft.console.impl.http.HostConsole;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -18,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
@@ -25,9 +28,7 @@ import java.util.regex.Pattern;
 public final class RaftConsoleBuilder {
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,39}");
 
-  private final Vertx vertx;
-  private final RaftNode node;
-  private final Supplier<? extends Collection<RaftNode>> groups;
+  private final Function<ConsoleSetup, RaftConsole> factory;
   private final Map<String, ConsoleAction> added = new LinkedHashMap<>();
   private final Map<String, Supplier<JsonObject>> settings = new LinkedHashMap<>();
   private final Map<String, AppTable> tables = new LinkedHashMap<>();
@@ -40,10 +41,20 @@ public final class RaftConsoleBuilder {
   private Supplier<List<String>> warnings = List::of;
   private boolean backups;
 
-  RaftConsoleBuilder(Vertx vertx, RaftNode node, Supplier<? extends Collection<RaftNode>> groups) {
-    this.vertx = vertx;
-    this.node = node;
-    this.groups = groups;
+  private RaftConsoleBuilder(Function<ConsoleSetup, RaftConsole> factory) {
+    this.factory = factory;
+  }
+
+  static RaftConsoleBuilder ofNode(Vertx vertx, RaftNode node) {
+    return new RaftConsoleBuilder(setup -> new ConsoleImpl(vertx, node, setup));
+  }
+
+  static RaftConsoleBuilder ofGroups(Vertx vertx, Supplier<? extends Collection<RaftNode>> groups) {
+    return new RaftConsoleBuilder(setup -> new GroupsConsole(vertx, groups, setup));
+  }
+
+  static RaftConsoleBuilder ofHost(Vertx vertx, RaftHost host) {
+    return new RaftConsoleBuilder(setup -> new HostConsole(vertx, host, setup));
   }
 
   /** Sets the limits and intervals. The options are copied. */
@@ -65,7 +76,8 @@ public final class RaftConsoleBuilder {
   /**
    * Keeps the audit log in a file of JSON lines, so that it survives restarts. The file is created
    * at the first entry, and at 2 MiB it replaces its predecessor, which has the suffix {@code .1}.
-   * A multi-group console puts the group id and a hyphen before the file name.
+   * A multi-group console puts the group id and a hyphen before the file name; a host's console
+   * also uses the file itself, for the actions on groups and nodes.
    */
   public RaftConsoleBuilder auditFile(Path file) {
     this.auditFile = Objects.requireNonNull(file, "file");
@@ -217,8 +229,6 @@ public final class RaftConsoleBuilder {
             List.copyOf(tables.values()),
             new ConsoleSecurity(access, auditFile, warnings),
             null);
-    return groups == null
-        ? new ConsoleImpl(vertx, node, setup)
-        : new GroupsConsole(vertx, groups, setup);
+    return factory.apply(setup);
   }
 }

@@ -169,7 +169,7 @@ final class ConsoleServer implements AutoCloseable {
     return answer.future();
   }
 
-  private static Answer answer(HttpClientResponse response, Buffer body) {
+  static Answer answer(HttpClientResponse response, Buffer body) {
     Map<String, String> headers = new HashMap<>();
     response.headers().forEach((k, v) -> headers.put(k.toLowerCase(Locale.ROOT), v));
     return new Answer(response.statusCode(), headers, body.toString());

@@ -7,6 +7,7 @@ import { FORMS } from './forms.js';
 
 /** The pause after typing before the next dry run. */
 const TYPING_MS = 350;
+const STEPS_MAX = 20;
 
 function control(parameter, value, members) {
   const { name, type, placeholder } = parameter;
@@ -50,6 +51,12 @@ function effectTable(effect) {
       rows.map((cells) => ({ key: cells[0], cells })), 'compact');
 }
 
+/** The first steps of a drain, a decommission or a rebalance. */
+function stepTable({ steps = [] }) {
+  return steps.length > 0 && table('First steps', [['Group'], ['From'], ['To', 'wrap']], steps.slice(0, STEPS_MAX).map((step, i) =>
+    ({ key: i, cells: [step.groupId, step.from, [step.to, step.problem].filter(Boolean).join(': ') || 'none'] })), 'compact');
+}
+
 export class ActionDialog {
   constructor(page) {
     this.page = page;
@@ -84,15 +91,15 @@ export class ActionDialog {
   }
 
   /** The menu item that opens the dialog, if the user can run the action. */
-  item(name, fixed, label) {
+  item(name, fixed, label, choices) {
     const form = this.find(name);
     return form && {
       label: `${label ?? form.title}…`, isDanger: form.isDanger || form.kind === 'demo',
-      run: this.page.isCurrent ? () => this.open(name, fixed) : null };
+      run: this.page.isCurrent ? () => this.open(name, fixed, choices) : null };
   }
 
-  /** Opens the dialog. Parameters that have a value in `fixed` cannot be edited. */
-  open(name, fixed) {
+  /** Opens the dialog. Parameters that have a value in `fixed` cannot be edited; `choices` narrows the offered members. */
+  open(name, fixed, choices = {}) {
     const form = this.find(name);
     const parameters = form.parameters ?? [];
     const members = this.page.newest.nodes.map((node) => node.nodeId).sort();
@@ -104,7 +111,7 @@ export class ActionDialog {
     this.confirm.textContent = form.title;
     this.confirm.className = form.isDanger ? 'button primary danger' : 'button primary';
     this.confirm.hidden = false;
-    this.fields.replaceChildren(...parameters.map((parameter) => field(parameter, this.fixed, members)));
+    this.fields.replaceChildren(...parameters.map((parameter) => field(parameter, this.fixed, choices[parameter.name] ?? members)));
     this.dialog.showModal();
     this.fields.querySelector('select, input')?.focus();
     this.edited(0);
@@ -158,7 +165,7 @@ export class ActionDialog {
       this.say('bad', 'Not possible', effect?.refusal ?? answer.error ?? answer.text);
       return;
     }
-    this.say('', 'Effect', effect.text, effectTable(effect));
+    this.say('', 'Effect', effect.text, effectTable(effect), stepTable(effect));
     const isRisky = effect.toleratesAfter < effect.toleratesBefore;
     byId('action-risk').hidden = !isRisky;
     byId('action-risk').lastElementChild.textContent

@@ -104,7 +104,7 @@ function auditRow(entry) {
   };
 }
 
-function auditCard(entries, problem) {
+export function auditCard(entries, problem) {
   return [
     h('h2', {}, 'Audit log'),
     problem && h('p', { class: 'problem' }, problem),

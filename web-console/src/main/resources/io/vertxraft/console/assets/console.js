@@ -1,4 +1,4 @@
-// Entry point: fetches the capabilities, then shows the group page or the group list.
+// Entry point: fetches the capabilities, then shows the page of a group, of a host, or of a list of groups.
 
 import { get } from './api.js';
 import { warningStrips } from './banner.js';
@@ -6,6 +6,7 @@ import { byId, show } from './dom.js';
 import { GroupPage } from './group.js';
 import { Groups } from './groups.js';
 import { drawLink, drawUser } from './header.js';
+import { HostPage } from './host.js';
 
 const RETRY_MS = 3000;
 
@@ -30,7 +31,10 @@ async function begin(page) {
       if (page.bundle) {
         return;
       }
-      if (capabilities.kind === 'groups') {
+      if (capabilities.host) {
+        page.hide();
+        new HostPage(page, capabilities).read();
+      } else if (capabilities.kind === 'groups') {
         page.hide();
         showGroups(capabilities);
       } else {

@@ -172,6 +172,7 @@ export class GroupPage {
   /** Leaves the page to the group list. */
   hide() {
     this.isHidden = true;
+    this.keys.stop();
     document.body.classList.remove('waiting');
     byId('banner').hidden = true;
   }

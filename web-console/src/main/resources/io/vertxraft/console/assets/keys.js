@@ -42,12 +42,17 @@ export class Keys {
     addEventListener('keydown', (event) => this.pressed(event));
   }
 
+  /** Ends all shortcuts, for a page that shows no group. */
+  stop() {
+    this.commands = null;
+  }
+
   help() {
     this.elements.dialog.showModal();
   }
 
   pressed(event) {
-    if (event.ctrlKey || event.metaKey || event.altKey || isTaken(event.target) || document.querySelector('dialog[open]')) {
+    if (this.commands === null || event.ctrlKey || event.metaKey || event.altKey || isTaken(event.target) || document.querySelector('dialog[open]')) {
       return;
     }
     const command = this.commandOf(event);

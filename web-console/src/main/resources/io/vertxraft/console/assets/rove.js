@@ -34,3 +34,34 @@ export function rove(list, selector) {
   });
   return mark;
 }
+
+/**
+ * Makes the links and buttons of only one row of a table tab stops. The arrow keys, Home and End move between rows.
+ *
+ * @return to be called after the table was drawn
+ */
+export function roveRows(holder) {
+  let current = null;
+  const stopsOf = (row) => [...row.querySelectorAll('a, button')];
+  const rows = () => [...holder.querySelectorAll('tbody tr')].filter((row) => stopsOf(row).length > 0);
+  const mark = () => {
+    const all = rows();
+    const chosen = all.find((row) => row.dataset.key === current) ?? all[0];
+    all.forEach((row) => stopsOf(row).forEach((stop) => stop.setAttribute('tabindex', row === chosen ? '0' : '-1')));
+  };
+  holder.addEventListener('focusin', (event) => {
+    current = event.target.closest('tbody tr')?.dataset.key ?? current;
+    mark();
+  });
+  holder.addEventListener('keydown', (event) => {
+    const all = rows();
+    const at = all.indexOf(event.target.closest('tbody tr'));
+    const to = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: all.length - 1 }[event.key];
+    if (at >= 0 && to !== undefined) {
+      event.preventDefault();
+      const stops = stopsOf(all[to] ?? all[at]);
+      (stops.find((stop) => stop.nodeName === event.target.nodeName) ?? stops[0]).focus();
+    }
+  });
+  return mark;
+}

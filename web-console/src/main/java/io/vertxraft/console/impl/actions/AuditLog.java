@@ -135,7 +135,7 @@ public final class AuditLog {
       String text,
       long durationMs) {}
 
-  /** Records an entry and returns its sequence number. */
+  /** Records an entry and returns its sequence number. The group is null for a whole node. */
   public long add(String groupId, String nodeId, Entry entry) {
     newest++;
     JsonObject json =
@@ -160,8 +160,8 @@ public final class AuditLog {
         Level.INFO,
         () ->
             format(
-                "group '%s' on node '%s': %s by '%s' %s %s: %s",
-                groupId,
+                "%snode '%s': %s by '%s' %s %s: %s",
+                groupId == null ? "" : "group '" + Words.plain(groupId) + "' on ",
                 nodeId,
                 entry.action(),
                 json.getString("who"),

@@ -52,6 +52,12 @@ public record ConsoleSetup(
         groupsHref);
   }
 
+  /** Returns a copy with other options. */
+  ConsoleSetup with(RaftConsoleOptions other) {
+    return new ConsoleSetup(
+        other, authorizer, actions, backups, decoder, settings, tables, security, groupsHref);
+  }
+
   boolean hasActions() {
     return authorizer != null;
   }

@@ -26,11 +26,8 @@ import io.vertxraft.console.impl.text.WrongParameter;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.context.Contexts;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -45,28 +42,17 @@ public final class GroupsConsole implements RaftConsole {
   private static final int LIMIT_MAX = 200;
   private static final int SEARCH_CHARS_MAX = 100;
 
-  private final Vertx vertx;
   private final ConsoleSetup setup;
   private final Context context;
   private final GroupDirectory directory;
   private final GroupSurvey survey;
   private final Router router;
-
-  /** The consoles that are open, by group, the least recently used first. */
-  private final Map<String, Open> open = new LinkedHashMap<>(16, 0.75f, true);
-
+  private final OpenGroups open;
   private volatile boolean closed;
-
-  /**
-   * An open console.
-   *
-   * @param mount routes the group's requests below {@code groups/} to it
-   */
-  private record Open(RaftNode node, ConsoleImpl console, Router mount) {}
 
   public GroupsConsole(
       Vertx vertx, Supplier<? extends Collection<RaftNode>> nodes, ConsoleSetup setup) {
-    this.vertx = vertx;
+    this.open = new OpenGroups(vertx, setup);
     this.setup = setup;
     this.context = Contexts.longLived(vertx);
     this.directory = new GroupDirectory(vertx, context, nodes);
@@ -102,13 +88,7 @@ public final class GroupsConsole implements RaftConsole {
   @Override
   public Future<Void> close() {
     closed = true;
-    return onContext(
-        () -> {
-          List<Future<Void>> closing = new ArrayList<>();
-          open.values().forEach(o -> closing.add(o.console().close()));
-          open.clear();
-          return closing.isEmpty() ? Future.succeededFuture() : Future.join(closing).mapEmpty();
-        });
+    return onContext(open::close);
   }
 
   private <T> Future<T> onContext(Supplier<Future<T>> call) {
@@ -166,42 +146,7 @@ public final class GroupsConsole implements RaftConsole {
 
   private Router mountOf(Listing listing, String groupId) {
     Known known = listing.groups().get(groupId);
-    Open present = open.get(groupId);
-    if (present != null && (known == null || present.node() != known.node())) {
-      open.remove(groupId);
-      present.console().close();
-      present = null;
-    }
-    if (known == null || closed) {
-      return null;
-    }
-    if (present == null) {
-      evictIdle();
-      present = open(known.node(), groupId);
-      open.put(groupId, present);
-    }
-    return present.mount();
-  }
-
-  /**
-   * Ids of groups need no escaping: {@code GroupIdentity} allows letters, digits and . _ - only.
-   */
-  private Open open(RaftNode node, String groupId) {
-    ConsoleImpl console = new ConsoleImpl(vertx, node, setup.within("../../", groupId));
-    Router mount = Router.router(vertx);
-    mount.route("/" + groupId + "/*").subRouter(console.router());
-    return new Open(node, console, mount);
-  }
-
-  private void evictIdle() {
-    Iterator<Open> oldestFirst = open.values().iterator();
-    while (open.size() >= setup.options().getGroupsOpenMax() && oldestFirst.hasNext()) {
-      Open oldest = oldestFirst.next();
-      if (!oldest.console().isWatched()) {
-        oldestFirst.remove();
-        oldest.console().close();
-      }
-    }
+    return open.mountOf(groupId, known == null || closed ? null : known.node());
   }
 
   /**

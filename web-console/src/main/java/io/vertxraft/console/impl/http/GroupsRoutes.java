@@ -9,7 +9,7 @@ import io.vertxraft.console.impl.text.WrongParameter;
 
 /** The routes of a multi-group console, relative to its mount path. */
 final class GroupsRoutes {
-  private static final String GROUPS = "/groups/";
+  static final String GROUPS = "/groups/";
 
   private final GroupsConsole console;
   private final Router router;
@@ -78,7 +78,7 @@ final class GroupsRoutes {
   }
 
   /** Returns the path segment after {@code groups/}. */
-  private static String groupId(RoutingContext request) {
+  static String groupId(RoutingContext request) {
     String path = request.normalizedPath();
     String mount = request.mountPoint() == null ? "" : request.mountPoint();
     int from = path.indexOf(GROUPS, Math.max(0, mount.length() - 1)) + GROUPS.length();

@@ -10,6 +10,7 @@ import io.vertx.ext.web.RoutingContext;
 import io.vertxraft.console.AccessControl;
 import io.vertxraft.console.AccessRole;
 import io.vertxraft.console.Caller;
+import io.vertxraft.console.impl.access.Denial;
 import java.util.Map;
 import java.util.Set;
 
@@ -40,6 +41,33 @@ final class RoleGuard {
     if (access != null) {
       router.route().handler(access.require(AccessRole.MONITOR));
     }
+  }
+
+  /**
+   * Protects the routes of a host's console. Each group's console adds its own guard.
+   *
+   * @param denials audits an action request of a known user who lacks the admin role
+   */
+  static void protectHost(Router router, AccessControl access, ActionRequests.Denials denials) {
+    if (access == null) {
+      return;
+    }
+    router
+        .post(API + "actions/:name")
+        .handler(
+            request -> {
+              Caller caller = access.identify(request.request());
+              if (caller.role() != null && !caller.has(AccessRole.ADMIN)) {
+                String why = Denial.of(request.request(), caller, AccessRole.ADMIN).message();
+                denials.record(request, request.pathParam("name"), why);
+              }
+              request.next();
+            });
+    protectList(router, access);
+    router
+        .route(API + "*")
+        .handler(request -> access.require(roleOfMethod(request)).handle(request));
+    ENDPOINTS.forEach((name, role) -> router.route(API + name + "*").handler(access.require(role)));
   }
 
   /** Protects the routes that are added to a group's router afterwards. */

@@ -1,0 +1,364 @@
+package io.vertxraft.console.impl.actions;
+
+import static io.vertxraft.console.impl.actions.HostAction.allow;
+import static io.vertxraft.console.impl.actions.HostAction.done;
+import static io.vertxraft.console.impl.actions.HostAction.optional;
+import static io.vertxraft.console.impl.actions.HostAction.refuse;
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.Future;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.GroupFilter;
+import io.vertxraft.GroupInfo;
+import io.vertxraft.GroupOptions;
+import io.vertxraft.GroupPage;
+import io.vertxraft.GroupState;
+import io.vertxraft.HostStatus;
+import io.vertxraft.NodeInfo;
+import io.vertxraft.RaftHost;
+import io.vertxraft.RaftHostOptions;
+import io.vertxraft.RaftNode;
+import io.vertxraft.console.ActionParameter;
+import io.vertxraft.console.impl.actions.ActionRuns.Preview;
+import io.vertxraft.console.impl.text.Words;
+import io.vertxraft.impl.quorum.MemberCondition;
+import io.vertxraft.impl.quorum.QuorumVerdict;
+import io.vertxraft.impl.quorum.StatusPoll;
+import java.util.Arrays;
+import java.util.List;
+
+/** The actions that create, stop, start, move and destroy a host's groups. */
+final class GroupActions {
+  private static final ActionParameter GROUP =
+      new ActionParameter(
+          "group",
+          "Group",
+          ActionParameter.Type.TEXT,
+          true,
+          List.of(),
+          null,
+          "the group's id: letters, digits, dots, hyphens and underscores");
+
+  private static final ActionParameter NODE =
+      optional(
+          "node",
+          "Node",
+          ActionParameter.Type.MEMBER,
+          "the replica's node, which must be the one that serves this console");
+
+  private final RaftHost host;
+  private final long silentAfterMs;
+
+  GroupActions(RaftHost host, long silentAfterMs) {
+    this.host = host;
+    this.silentAfterMs = silentAfterMs;
+  }
+
+  List<HostAction> all() {
+    return List.of(create(), stop(), start(), move(), destroy());
+  }
+
+  private static String id(JsonObject parameters) {
+    return parameters.getString("group");
+  }
+
+  private HostAction create() {
+    return new HostAction(
+        "create-group",
+        "Create group",
+        "Creates a group on the given nodes, or on those with the fewest replicas.",
+        "group",
+        List.of(
+            GROUP,
+            optional(
+                "replicas", "Nodes", ActionParameter.Type.TEXT, "node ids, separated by commas"),
+            optional(
+                "replicaCount",
+                "Number of replicas",
+                ActionParameter.Type.NUMBER,
+                "used instead of a list of nodes"),
+            optional(
+                "overrides",
+                "Options",
+                ActionParameter.Type.TEXT,
+                "a JSON object of the Raft options that differ from the host's")),
+        this::previewCreate,
+        p -> done(host.createGroup(id(p), options(p)), format("group %s was created", id(p))));
+  }
+
+  private static GroupOptions options(JsonObject parameters) {
+    JsonObject json = new JsonObject();
+    String replicas = parameters.getString("replicas", "");
+    if (!replicas.isBlank()) {
+      json.put(
+          "replicas",
+          new JsonArray(Arrays.stream(replicas.split(",")).map(String::strip).toList()));
+    }
+    if (parameters.containsKey("replicaCount")) {
+      json.put("replicaCount", parameters.getValue("replicaCount"));
+    }
+    try {
+      json.put("overrides", new JsonObject(parameters.getString("overrides", "{}")));
+    } catch (DecodeException e) {
+      throw new IllegalArgumentException(
+          "overrides is not a JSON object: use one like {\"snapshots\": {\"entries\": 5000}}", e);
+    }
+    return new GroupOptions(json).validate();
+  }
+
+  private Future<Preview> previewCreate(JsonObject parameters) {
+    String id = id(parameters);
+    GroupOptions options = options(parameters);
+    RaftHostOptions defaults = host.options();
+    defaults.forGroup(
+        id,
+        defaults.getNodes().stream()
+            .filter(node -> node.getNodeId().equals(host.nodeId()))
+            .toList(),
+        options);
+    return host.status()
+        .compose(
+            status -> {
+              for (String nodeId : options.getReplicas()) {
+                requireUp(status, nodeId);
+              }
+              return find(id, false).map(page -> allow(describeCreate(id, options, page)));
+            });
+  }
+
+  private static String describeCreate(String id, GroupOptions options, GroupPage found) {
+    if (!found.groups().isEmpty()) {
+      return format(
+          "group %s exists on %s: a request identical to its first completes its creation, and any other is refused",
+          id, Words.list(found.groups().get(0).voters()));
+    }
+    return format(
+        "group %s is created on %s",
+        id,
+        options.getReplicas().isEmpty()
+            ? "the nodes with the fewest replicas"
+            : Words.list(options.getReplicas()));
+  }
+
+  private static void requireUp(HostStatus status, String nodeId) {
+    NodeInfo node =
+        status.nodes().stream()
+            .filter(known -> known.nodeId().equals(nodeId))
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException(
+                        format("there is no node '%s': 'raftctl nodes' lists the nodes", nodeId)));
+    if (!node.up()) {
+      throw new IllegalArgumentException(
+          format("%s is down: start it or choose another node", nodeId));
+    }
+  }
+
+  private Future<GroupPage> find(String id, boolean local) {
+    return host.listGroups(new GroupFilter().setGroupId(id).setLocal(local));
+  }
+
+  private Future<GroupInfo> existing(String id) {
+    return find(id, false)
+        .map(
+            page -> {
+              if (page.groups().isEmpty()) {
+                throw new IllegalArgumentException(
+                    page.unreachable().isEmpty()
+                        ? format("there is no group '%s': 'raftctl groups' lists the groups", id)
+                        : format(
+                            "no node that answers has group '%s': start %s",
+                            id, Words.list(page.unreachable())));
+              }
+              return page.groups().get(0);
+            });
+  }
+
+  /** Returns the local replica as it sees its group. */
+  private Future<GroupInfo> local(JsonObject parameters) {
+    String self = host.nodeId();
+    String named = parameters.getString("node", self);
+    if (!named.equals(self)) {
+      throw new IllegalArgumentException(
+          format(
+              "this is the console of %s: use the console of %s to stop or start its replicas",
+              self, named));
+    }
+    String id = id(parameters);
+    return find(id, true)
+        .compose(
+            page ->
+                page.groups().isEmpty()
+                    ? existing(id)
+                        .map(
+                            group -> {
+                              throw new IllegalArgumentException(
+                                  format(
+                                      "%s has no replica of group %s: use the console of one of %s",
+                                      self, id, Words.list(group.voters())));
+                            })
+                    : Future.succeededFuture(page.groups().get(0)));
+  }
+
+  private HostAction stop() {
+    return new HostAction(
+        "stop-replica",
+        "Stop replica",
+        "Stops this node's replica of a group. It keeps its data and remains a member.",
+        "group",
+        List.of(
+            GROUP,
+            NODE,
+            optional(
+                "force",
+                "Allow loss of quorum",
+                ActionParameter.Type.FLAG,
+                "stop it even if the group becomes unavailable")),
+        p -> local(p).compose(replica -> previewStop(replica, p.getBoolean("force", false))),
+        p ->
+            done(
+                host.stopReplica(id(p)),
+                format("the replica of %s on %s was stopped", id(p), host.nodeId())));
+  }
+
+  private Future<Preview> previewStop(GroupInfo replica, boolean force) {
+    String stops = format("the replica of %s on %s stops", replica.groupId(), host.nodeId());
+    RaftNode node = host.replica(replica.groupId());
+    if (node == null) {
+      return Future.succeededFuture(allow(stops + "; it is not running now"));
+    }
+    return node.status()
+        .compose(own -> StatusPoll.of(node, own, silentAfterMs / 2))
+        .map(
+            seen ->
+                QuorumVerdict.of(
+                    host.nodeId(), seen, silentAfterMs, follower -> MemberCondition.UP))
+        .map(
+            verdict -> {
+              QuorumVerdict.Stop stop = verdict.without(List.of(host.nodeId()));
+              String left =
+                  format(
+                      "%d of %d voters remain, and %d are required",
+                      stop.tally().up(), stop.tally().voters(), stop.tally().required());
+              // Without a leader there is no availability to lose.
+              return force
+                      || stop.safety() != QuorumVerdict.Safety.UNSAFE
+                      || verdict.leader().isEmpty()
+                  ? allow(stops + "; " + left)
+                  : refuse(
+                      format(
+                          "group %s would become unavailable (%s): restore its other replicas first, or force the stop",
+                          replica.groupId(), left));
+            });
+  }
+
+  private HostAction start() {
+    return new HostAction(
+        "start-replica",
+        "Start replica",
+        "Starts this node's stopped or failed replica of a group.",
+        "group",
+        List.of(GROUP, NODE),
+        p ->
+            local(p)
+                .map(
+                    replica ->
+                        allow(
+                            format(
+                                "the replica of %s on %s %s",
+                                id(p),
+                                host.nodeId(),
+                                replica.state() == GroupState.STOPPED
+                                        || replica.state() == GroupState.FAILED
+                                    ? "starts"
+                                    : "is already running"))),
+        p ->
+            done(
+                host.startReplica(id(p)),
+                format("the replica of %s on %s is running", id(p), host.nodeId())));
+  }
+
+  private HostAction move() {
+    return new HostAction(
+        "move-replica",
+        "Move replica",
+        "Moves a group's replica to another node. The group stays available.",
+        "group",
+        List.of(
+            GROUP,
+            ActionParameter.member("from", "From", "the node that has the replica"),
+            ActionParameter.member("to", "To", "a node that has no replica of the group")),
+        this::previewMove,
+        p -> {
+          String from = p.getString("from");
+          String to = p.getString("to");
+          return done(
+              host.moveReplica(id(p), from, to),
+              format("the replica of %s has moved from %s to %s", id(p), from, to));
+        });
+  }
+
+  private Future<Preview> previewMove(JsonObject parameters) {
+    String id = id(parameters);
+    String from = parameters.getString("from");
+    String to = parameters.getString("to");
+    return host.status()
+        .compose(
+            status -> {
+              requireUp(status, to);
+              return existing(id);
+            })
+        .map(
+            group -> {
+              if (!group.voters().contains(from) && !group.learners().contains(from)) {
+                return refuse(
+                    format(
+                        "%s has no replica of group %s: choose one of %s",
+                        from, id, Words.list(group.voters())));
+              }
+              // A learner, or a voter during a change, may be left from an interrupted move.
+              if (from.equals(to)
+                  || (group.voters().contains(to) && group.state() != GroupState.MOVING)) {
+                return refuse(
+                    format("%s already has a replica of group %s: choose another node", to, id));
+              }
+              return allow(
+                  format(
+                      "%s copies group %s and replaces %s, which then deletes its replica",
+                      to, id, from));
+            });
+  }
+
+  private HostAction destroy() {
+    return new HostAction(
+        "destroy-group",
+        "Destroy group",
+        "Deletes a group and all its data on every node. This cannot be undone.",
+        "group",
+        List.of(
+            GROUP,
+            new ActionParameter(
+                "confirm",
+                "Confirmation",
+                ActionParameter.Type.TEXT,
+                true,
+                List.of(),
+                null,
+                "type the group's id to confirm")),
+        p ->
+            existing(id(p))
+                .map(
+                    group ->
+                        id(p).equals(p.getString("confirm"))
+                            ? allow(
+                                format(
+                                    "group %s and all its data on %s are deleted permanently",
+                                    id(p), Words.list(group.voters())))
+                            : refuse(
+                                format("the confirmation is not the group's id: type %s", id(p)))),
+        p -> done(host.destroyGroup(id(p)), format("group %s was destroyed", id(p))));
+  }
+}

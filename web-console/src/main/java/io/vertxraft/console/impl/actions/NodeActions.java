@@ -1,0 +1,123 @@
+package io.vertxraft.console.impl.actions;
+
+import static io.vertxraft.console.impl.actions.HostAction.allow;
+import static io.vertxraft.console.impl.actions.HostAction.done;
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.DrainOptions;
+import io.vertxraft.DrainReport;
+import io.vertxraft.RaftHost;
+import io.vertxraft.console.ActionParameter;
+import io.vertxraft.console.impl.actions.ActionRuns.Preview;
+import io.vertxraft.console.impl.actions.ReportingAction.Report;
+import io.vertxraft.console.impl.text.Words;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * The actions that drain, decommission and rebalance nodes. Each ends, and is audited, as soon as
+ * the host has stored the operation; the {@code nodes} endpoint reports its progress.
+ */
+final class NodeActions {
+  private final RaftHost host;
+
+  NodeActions(RaftHost host) {
+    this.host = host;
+  }
+
+  private static List<ActionParameter> node(String description) {
+    return List.of(ActionParameter.member("node", "Node", description));
+  }
+
+  List<HostAction> all() {
+    return List.of(
+        operation(
+            "drain",
+            "Drain node",
+            "Transfers a node's leaderships, for maintenance. It keeps its replicas and its votes.",
+            node("the node to drain"),
+            host::drain),
+        new HostAction(
+            "undrain",
+            "Undrain node",
+            "Ends a node's drain and cancels its decommission.",
+            "node",
+            node("the node to undrain"),
+            p ->
+                Future.succeededFuture(
+                    allow(
+                        format("%s accepts leaderships and replicas again", p.getString("node")))),
+            p ->
+                done(
+                    host.undrain(p.getString("node")),
+                    format("%s was undrained", p.getString("node")))),
+        operation(
+            "decommission",
+            "Decommission node",
+            "Moves all replicas off a node, so that it can be shut down permanently.",
+            node("the node to empty"),
+            host::decommission),
+        operation(
+            "rebalance",
+            "Rebalance replicas",
+            "Moves replicas from the fullest nodes to the emptiest. Use it after adding nodes.",
+            List.of(),
+            host::rebalance),
+        new HostAction(
+            "cancel-rebalance",
+            "Cancel rebalance",
+            "Cancels the rebalance. Moves that have started are completed.",
+            "node",
+            List.of(),
+            p -> Future.succeededFuture(allow("the rebalance starts no more moves")),
+            p -> done(host.cancelRebalance(), "the rebalance was cancelled")));
+  }
+
+  private static HostAction operation(
+      String name,
+      String title,
+      String description,
+      List<ActionParameter> parameters,
+      Function<DrainOptions, Future<DrainReport>> call) {
+    return new HostAction(
+        name,
+        title,
+        description,
+        "node",
+        parameters,
+        p -> call.apply(options(p).setDryRun(true)).map(NodeActions::preview),
+        p -> call.apply(options(p)).map(report -> new Report(started(report), report.toJson())));
+  }
+
+  private static DrainOptions options(JsonObject parameters) {
+    return new DrainOptions().setNodeId(parameters.getString("node")).setWaitMs(0);
+  }
+
+  private static Preview preview(DrainReport plan) {
+    Preview preview = allow(format("%s needs %s", subject(plan), steps(plan)));
+    preview.json().put("remaining", plan.remaining()).put("steps", plan.toJson().getValue("steps"));
+    return preview;
+  }
+
+  private static String started(DrainReport report) {
+    return report.finished()
+        ? subject(report) + " has finished"
+        : format("%s has started and needs %s", subject(report), steps(report));
+  }
+
+  private static String subject(DrainReport report) {
+    return switch (report.kind()) {
+      case DRAIN -> "the drain of " + report.nodeId();
+      case DECOMMISSION -> "the decommission of " + report.nodeId();
+      case REBALANCE -> "the rebalance";
+    };
+  }
+
+  private static String steps(DrainReport report) {
+    return report.kind() == DrainReport.Kind.DRAIN
+        ? Words.count(report.remaining(), "leadership transfer", "leadership transfers")
+        : Words.count(report.remaining(), "replica move", "replica moves");
+  }
+}

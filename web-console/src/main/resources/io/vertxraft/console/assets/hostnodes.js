@@ -1,0 +1,63 @@
+// The node table of a host's page, and the progress of drains, decommissions and rebalances.
+
+import { sign } from './banner.js';
+import { h, table } from './dom.js';
+import { ago, bytes, count } from './format.js';
+import { menuButton } from './menu.js';
+
+const COLUMNS = [
+  ['Node'], ['Status'], ['Address'], ['Replicas', 'number'], ['Leaders', 'number'], ['Memory budget', 'number'], ['Last contact', 'number'],
+];
+
+function status(node) {
+  const duty = node.decommissioning ? (node.replicas === 0 ? 'decommissioned' : 'decommissioning')
+    : node.draining && (node.leaders === 0 ? 'drained' : 'draining');
+  const kind = node.up ? (duty ? 'warning' : 'ok') : 'critical';
+  return h('span', { class: `status ${kind}` }, sign(kind, 14), `${node.up ? 'Up' : 'Down'}${duty ? `, ${duty}` : ''}`);
+}
+
+function row(page, node, canAct) {
+  const { nodeId, budget } = node;
+  const url = page.consoleOf(nodeId);
+  const contact = node.contactAgeMs < 0 ? 'never' : ago(node.contactAgeMs);
+  return {
+    key: nodeId,
+    cells: [
+      url ? h('a', { href: url }, nodeId) : nodeId, status(node), node.address, count(node.replicas), count(node.leaders),
+      budget ? `${bytes(budget.proposalBytes + budget.cacheBytes)} of ${bytes(budget.memoryBytesMax)}` : '–',
+      nodeId === page.capabilities.nodeId ? 'this node' : contact,
+      ...canAct ? [menuButton(`Actions for node ${nodeId}`, { 'data-act': 'host-node-menu', 'data-node': nodeId })] : [],
+    ],
+  };
+}
+
+/** The nodes, those that are down first. */
+export function nodesCard(page) {
+  const canAct = page.capabilities.actions.length > 0;
+  const nodes = page.newest.nodes.toSorted((a, b) => Number(a.up) - Number(b.up));
+  return [
+    h('div', { class: 'card-head' }, h('h2', {}, 'Nodes'), page.actions.button('rebalance')),
+    table('Node list', canAct ? [...COLUMNS, ['Actions', 'row-menu']] : COLUMNS, nodes.map((node) => row(page, node, canAct))),
+  ];
+}
+
+export function nodeItems(page, nodeId) {
+  const node = page.newest.nodes.find((known) => known.nodeId === nodeId);
+  const item = (name) => page.actions.item(name, { node: nodeId });
+  return [item(node.draining || node.decommissioning ? 'undrain' : 'drain'), item('decommission')];
+}
+
+function strip(page, operation) {
+  const { kind, nodeId, done, remaining, steps } = operation;
+  const title = { DRAIN: `Draining ${nodeId}`, DECOMMISSION: `Decommissioning ${nodeId}`, REBALANCE: 'Rebalancing' }[kind];
+  const stuck = steps.find((step) => step.problem);
+  return h('div', { class: 'change', 'data-key': `${kind} ${nodeId} ${operation.runsOn}` },
+    h('p', { class: 'change-text' }, `${title}: ${count(done)} of ${count(done + remaining)} ${kind === 'DRAIN' ? 'transfers' : 'moves'} done`,
+      stuck && h('small', {}, `${stuck.groupId}: ${stuck.problem}`)),
+    h('progress', { class: 'bar', max: Math.max(1, done + remaining), value: done, 'aria-label': title }),
+    kind === 'REBALANCE' ? page.actions.button('cancel-rebalance', 'Cancel') : page.actions.button('undrain', 'Cancel', { node: nodeId }));
+}
+
+export function operationStrips(page) {
+  return page.newest.operations.filter((operation) => !operation.finished).map((operation) => strip(page, operation));
+}

@@ -1,0 +1,339 @@
+package io.vertxraft.console;
+
+import static io.vertxraft.console.Waits.await;
+import static io.vertxraft.impl.text.Text.format;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.RequestOptions;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Router;
+import io.vertxraft.GroupState;
+import io.vertxraft.NodeState;
+import io.vertxraft.console.ConsoleServer.Answer;
+import io.vertxraft.console.impl.http.HostConsole;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayName("the console of a host")
+@Timeout(60)
+class HostConsoleTest {
+  private static final String SECRET = "-secret-0123456789";
+
+  private final Vertx vertx = Vertx.vertx();
+  private final Context clientContext = vertx.getOrCreateContext();
+  private final HttpClient client = vertx.createHttpClient();
+  private ScriptedHost host;
+  private HostConsole console;
+  private int port;
+
+  @AfterEach
+  void close() {
+    await(console.close());
+    await(vertx.close());
+  }
+
+  private void serve(int groups, UnaryOperator<RaftConsoleBuilder> setup) {
+    host = new ScriptedHost(groups);
+    console = (HostConsole) setup.apply(RaftConsole.builder(vertx, host.host())).build();
+    Router router = Router.router(vertx);
+    router.route("/raft/*").subRouter(console.router());
+    port =
+        await(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1")).actualPort();
+  }
+
+  private void serveWithActions() {
+    serve(10, builder -> builder.enableActions((request, action) -> Future.succeededFuture("ana")));
+  }
+
+  private RequestOptions to(String path) {
+    return new RequestOptions().setHost("127.0.0.1").setPort(port).setURI("/raft/" + path);
+  }
+
+  private RequestOptions action(String name) {
+    return to("api/v1/actions/" + name)
+        .setMethod(HttpMethod.POST)
+        .putHeader("Content-Type", "application/json")
+        .putHeader("X-Raft-Console", "1");
+  }
+
+  private Answer send(RequestOptions options, String body) {
+    Promise<Answer> answer = Promise.promise();
+    clientContext.runOnContext(
+        v ->
+            client
+                .request(options)
+                .compose(request -> request.send(body.replace('\'', '"')))
+                .compose(
+                    response -> response.body().map(text -> ConsoleServer.answer(response, text)))
+                .onComplete(answer));
+    return await(answer.future());
+  }
+
+  private Answer get(String path) {
+    return send(to(path), "");
+  }
+
+  private static List<Object> column(JsonObject body, String list, String field) {
+    return body.getJsonArray(list).stream().map(row -> ((JsonObject) row).getValue(field)).toList();
+  }
+
+  private List<Object> ids(String query) {
+    return column(get("api/v1/groups?" + query).json(), "groups", "groupId");
+  }
+
+  @Test
+  void tenThousandGroupsAreListedWorstFirstInSmallResponsesWithoutTouchingAReplica() {
+    serve(10_000, builder -> builder);
+    host.set("g09000", GroupState.DEGRADED, "n3 is down");
+    host.set("g09001", GroupState.NO_LEADER, null);
+
+    Answer first = get("api/v1/groups");
+    assertThat(column(first.json(), "groups", "groupId"))
+        .hasSize(50)
+        .startsWith("g09001", "g09000", "g00007");
+    assertThat(column(first.json(), "groups", "href")).startsWith(null, "groups/g09000/");
+    assertThat(first.json().getJsonObject("counts").getMap())
+        .isEqualTo(Map.of("HEALTHY", 9_998, "DEGRADED", 1, "NO_LEADER", 1));
+    assertThat(ids("limit=1&after=" + first.json().getString("next")))
+        .isEqualTo(ids("limit=1&offset=50"))
+        .hasSize(1);
+    assertThat(ids("state=no-leader,DEGRADED&node=n1")).containsExactly("g09000");
+    assertThat(ids("search=0900&sort=name&limit=2")).containsExactly("g00900", "g09000");
+    assertThat(first.body().length()).isLessThan(15_000);
+    assertThat(get("api/v1/nodes").body().length()).isLessThan(5_000);
+    assertThat(get("api/v1/health").status()).isEqualTo(503);
+    assertThat(host.replicas.values())
+        .isNotEmpty()
+        .allSatisfy(node -> assertThat(node.questions).hasValue(0));
+    assertThat(await(console.openCount())).isZero();
+  }
+
+  @Test
+  void quiescentGroupsAreHealthyAndViewersShareAListing() {
+    serve(10, builder -> builder);
+    Set<Long> taken = new HashSet<>();
+    ConsoleServer.until(() -> !taken.add(get("api/v1/groups").json().getLong("timeMs")));
+
+    assertThat(host.listings).hasValue(taken.size());
+    Answer health = get("api/v1/health");
+    assertThat(health.status()).isEqualTo(200);
+    assertThat(health.json().getString("headline")).isEqualTo("10 groups on 5 nodes");
+    assertThat(send(action("rebalance"), "{}").status()).isEqualTo(404);
+  }
+
+  @Test
+  void wrongListParametersAreNamed() {
+    serve(1, builder -> builder);
+    for (String query : List.of("state=asleep", "limit=201", "offset=9990", "sort=size")) {
+      Answer answer = get("api/v1/groups?" + query);
+      assertThat(answer.status()).isEqualTo(400);
+      assertThat(query).startsWith(answer.json().getString("parameter"));
+    }
+  }
+
+  @Test
+  void aDeadNodeHasOneOutageReport() {
+    serve(10_000, builder -> builder);
+    host.down.add("n3");
+    get("api/v1/outages");
+
+    JsonObject ongoing = get("api/v1/outages").json();
+    assertThat(column(ongoing, "outages", "toMs")).containsExactly((Object) null);
+    assertThat(ongoing.encode())
+        .contains("n3 has been down for", "6,000 replicas and led 2,000 groups");
+    assertThat(get("api/v1/health").status()).isEqualTo(429);
+    host.down.clear();
+    assertThat(column(get("api/v1/outages").json(), "outages", "toMs"))
+        .hasSize(1)
+        .doesNotContainNull();
+  }
+
+  @Test
+  void groupPagesAreBoundedAndPollOnlyWhileInUse() {
+    serve(
+        50,
+        builder ->
+            builder.options(ConsoleServer.quick().setRecordAlways(true).setGroupsOpenMax(2)));
+    for (String id : List.of("g00000", "g00005", "g00010")) {
+      assertThat(get("groups/" + id + "/api/v1/health").status()).isEqualTo(200);
+    }
+
+    assertThat(await(console.openCount())).isEqualTo(2);
+    ConsoleServer.until(() -> !get("groups/g00010/api/v1/history").json().getBoolean("recording"));
+    for (String id : List.of("g00005", "g00010")) {
+      Promise<EventReader> watching = Promise.promise();
+      clientContext.runOnContext(
+          v ->
+              EventReader.open(client, to("groups/" + id + "/api/v1/stream")).onComplete(watching));
+      await(watching.future());
+    }
+    ConsoleServer.until(
+        () -> get("groups/g00015/api/v1/health").body().contains("groupsOpenMax = 2"));
+    host.set("g00005", GroupState.STOPPED, null);
+    ConsoleServer.until(() -> await(console.openCount()) == 1);
+  }
+
+  @Test
+  void aGroupWithoutALocalReplicaNamesTheConsolesThatHaveOne() {
+    serve(10, builder -> builder);
+
+    Answer answer = get("groups/g00002/api/v1/state");
+    assertThat(answer.status()).isEqualTo(421);
+    assertThat(answer.json().getString("error"))
+        .isEqualTo(
+            "n1 runs no replica of group g00002: use the console of n3 (http://n3.invalid/raft/) or n4 (http://n4.invalid/raft/) or n5");
+    assertThat(get("groups/g00002/").header("Location")).isEqualTo("../../?search=g00002");
+    assertThat(get("groups/nope/api/v1/state").status()).isEqualTo(404);
+    assertThat(get("groups/a%20b/").status()).isEqualTo(404);
+    assertThat(get("groups").status()).isEqualTo(404);
+  }
+
+  @Test
+  void eachActionHasADryRunThatChangesNothingAndIsAuditedWhenItRuns() {
+    serveWithActions();
+    Map<String, String> requests = new LinkedHashMap<>();
+    requests.put("create-group", "{'group':'new','replicas':'n1, n2'}");
+    requests.put("stop-replica", "{'group':'g00000'}");
+    requests.put("start-replica", "{'group':'g00000','node':'n1'}");
+    requests.put("move-replica", "{'group':'g00001','from':'n2','to':'n5'}");
+    requests.put("destroy-group", "{'group':'g00001','confirm':'g00001'}");
+    requests.put("drain", "{'node':'n2'}");
+    requests.put("undrain", "{'node':'n2'}");
+    requests.put("decommission", "{'node':'n3'}");
+    requests.put("rebalance", "{}");
+    requests.put("cancel-rebalance", "{}");
+
+    requests.forEach(
+        (name, body) ->
+            assertThat(send(action(name + "?dryRun=true"), body).body())
+                .contains("DRY_RUN", "\"refusal\":null"));
+    assertThat(host.changes).isEmpty();
+    get("api/v1/nodes");
+    requests.forEach((name, body) -> assertThat(send(action(name), body).body()).contains("DONE"));
+
+    assertThat(host.changes.get(0)).startsWith("createGroup[new").contains("[\"n1\",\"n2\"]");
+    assertThat(host.changes.subList(1, host.changes.size()))
+        .containsExactly(
+            "stopReplica[g00000]",
+            "startReplica[g00000]",
+            "moveReplica[g00001, n2, n5]",
+            "destroyGroup[g00001]",
+            "drain[n2]",
+            "undrain[n2]",
+            "decommission[n3]",
+            "rebalance[n1]",
+            "cancelRebalance[]");
+    assertThat(column(get("api/v1/audit").json(), "entries", "action"))
+        .containsExactlyElementsOf(requests.keySet());
+    assertThat(column(get("api/v1/nodes").json(), "operations", "kind"))
+        .containsExactly("REBALANCE");
+  }
+
+  @Test
+  void badRequestsChangeNothing() {
+    serveWithActions();
+    host.down.add("n5");
+    host.host().replica("g00000");
+    host.replicas.get("g00000").says(Reports.follower("n2", "n1", 7).setState(NodeState.FAILED));
+    String cases =
+        """
+        destroy-group | {'group':'g00001'} | confirm is missing
+        destroy-group | {'group':'g00001','confirm':'g00002'} | type g00001
+        destroy-group | {'group':'x','confirm':'x'} | no node that answers has group 'x'
+        create-group | {'group':'a/b'} | a/b
+        create-group | {'group':'x','replicas':'n1,n9'} | there is no node 'n9'
+        create-group | {'group':'x','replicas':'n1,n5'} | n5 is down
+        create-group | {'group':'x','overrides':'['} | not a JSON object
+        create-group | {'group':'x','overrides':'{\\'electionTimeoutMs\\':900}'} | electionTimeoutMs
+        move-replica | {'group':'g00000','from':'n4','to':'n1'} | n4 has no replica
+        move-replica | {'group':'g00000','from':'n1','to':'n2'} | n2 already has a replica
+        stop-replica | {'group':'g00001'} | n1 has no replica of group g00001
+        stop-replica | {'group':'g00000','node':'n2'} | use the console of n2
+        stop-replica | {'group':'g00000'} | would become unavailable
+        drain | {'node':'n9'} | it must be one of
+        """;
+    cases
+        .lines()
+        .map(line -> line.split(" \\| ", -1))
+        .forEach(
+            row -> {
+              Answer answer = send(action(row[0]), row[1]);
+              assertThat(answer.status()).as(answer.body()).isIn(400, 409);
+              assertThat(answer.json().getString("error")).contains(row[2]);
+            });
+    assertThat(send(action("rebalance").removeHeader("X-Raft-Console"), "{}").status())
+        .isEqualTo(403);
+    assertThat(send(action("rebalance").putHeader("Origin", "http://other.invalid"), "{}").status())
+        .isEqualTo(403);
+
+    assertThat(host.changes).isEmpty();
+    assertThat(send(action("stop-replica"), "{'group':'g00000','force':true}").status())
+        .isEqualTo(200);
+  }
+
+  @Test
+  void differentGroupsAreChangedConcurrentlyButOneGroupOnlyOnce() {
+    serveWithActions();
+    Promise<Void> created = Promise.promise();
+    host.outcome = created.future();
+    RequestOptions create = action("create-group").putHeader("Prefer", "respond-async, wait=0");
+
+    String run = "api/v1/runs/" + send(create, "{'group':'a'}").json().getString("runId");
+    assertThat(send(create, "{'group':'b'}").status()).isEqualTo(202);
+    assertThat(send(create, "{'group':'a'}").status()).isEqualTo(429);
+    created.complete();
+    ConsoleServer.until(() -> get(run).status() == 200);
+  }
+
+  @Test
+  void onlyAdminsActAndADenialIsAudited(@TempDir Path directory) throws IOException {
+    Path file =
+        Files.writeString(
+            directory.resolve("credentials"),
+            format("will write token:write%s%nada admin token:admin%s%n", SECRET, SECRET));
+    AccessControl access =
+        await(
+            AccessControl.create(
+                vertx, new AccessControlOptions().setCredentialsFile(file.toString())));
+    serve(
+        5,
+        builder ->
+            builder
+                .accessControl(access)
+                .enableActions((request, action) -> Future.succeededFuture("anybody")));
+    UnaryOperator<RequestOptions> will = r -> r.putHeader("Authorization", "Bearer write" + SECRET);
+    UnaryOperator<RequestOptions> ada = r -> r.putHeader("Authorization", "Bearer admin" + SECRET);
+
+    for (String path : List.of("api/v1/nodes", "api/v1/groups", "groups/g00000/api/v1/state")) {
+      assertThat(get(path).status()).isEqualTo(401);
+      assertThat(send(will.apply(to(path)), "").status()).isEqualTo(200);
+    }
+    assertThat(send(will.apply(to("api/v1/capabilities")), "").json().getJsonArray("actions"))
+        .isEmpty();
+    assertThat(send(will.apply(to("api/v1/audit")), "").status()).isEqualTo(403);
+    assertThat(send(will.apply(action("rebalance")), "{}").status()).isEqualTo(403);
+    assertThat(host.changes).isEmpty();
+    assertThat(send(ada.apply(action("rebalance")), "{}").status()).isEqualTo(200);
+    assertThat(column(send(ada.apply(to("api/v1/audit")), "").json(), "entries", "outcome"))
+        .containsExactly("DENIED", "DONE");
+    await(access.close());
+  }
+}

@@ -1,0 +1,88 @@
+package io.vertxraft.console.browser;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+
+import com.microsoft.playwright.Keyboard;
+import io.vertx.core.Future;
+import io.vertxraft.GroupState;
+import io.vertxraft.console.RaftConsole;
+import io.vertxraft.console.ScriptedHost;
+import java.util.List;
+import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("the page of a host with 10,000 groups")
+@BrowserTest
+class HostTest {
+  private static final String ROWS = "#host-body tbody tr";
+  private final ScriptedHost host = new ScriptedHost(10_000);
+
+  private void open(Visitor visitor, PageServer server, String name) {
+    host.set("g09995", GroupState.FAILED, "n1: <b>the state machine threw</b>");
+    host.set("g04001", GroupState.NO_LEADER, "n2 and n3 cannot elect a leader");
+    host.set("g00123", GroupState.DEGRADED, "n4 is down");
+    host.down.add("n4");
+    RaftConsole console =
+        RaftConsole.builder(server.vertx(), host.host())
+            .enableActions((request, action) -> Future.succeededFuture("ana"))
+            .build();
+    visitor.opens(server.mount(name, console));
+    assertThat(visitor.at("#host-create button")).isEnabled();
+  }
+
+  @Test
+  void onePageIsShownWorstFirstAndCanBeFilteredAndOpened(Visitor visitor, PageServer server) {
+    open(visitor, server, "host-list");
+    assertThat(visitor.at(ROWS)).hasCount(50);
+    assertThat(visitor.at(ROWS).first()).containsText("<b>the state machine threw</b>");
+    assertThat(visitor.at("#host-banner")).containsText("n4 is down; 1 group has a failed replica");
+    assertThat(visitor.at("#host-outages tbody tr")).hasCount(1);
+    assertThat(visitor.at(ROWS + "[data-key=g04001] a"))
+        .hasAttribute("href", "http://n2.invalid/raft/groups/g04001/");
+    Assertions.assertThat(visitor.at("#host *").count()).isLessThan(1_500);
+    visitor.inspects("host");
+
+    visitor.at("#host-next").click();
+    assertThat(visitor.at("#host-place")).hasText("51 to 100 of 10,000");
+    visitor.at("#host-states [data-state=ACTIVE]").click();
+    assertThat(visitor.at("#host-place")).hasText("1 to 50 of 250");
+    visitor.at("#host-states [data-key=all]").click();
+    visitor.at("#host-search").fill("g07775");
+    assertThat(visitor.at("#host-place")).hasText("1 to 1 of 1");
+    visitor.at(ROWS + " a").click();
+    assertThat(visitor.at("#group")).containsText("g07775");
+    visitor.at("#groups-link").click();
+    assertThat(visitor.at(ROWS)).hasCount(50);
+  }
+
+  @Test
+  void aGroupIsDestroyedAndANodeDrainedWithTheKeyboard(Visitor visitor, PageServer server) {
+    open(visitor, server, "host-actions");
+    Keyboard keys = visitor.page().keyboard();
+    assertThat(visitor.at(ROWS + " [tabindex='0']")).hasCount(2);
+    visitor.at(ROWS + " a").first().focus();
+    List.of("ArrowDown", "Tab", "Enter", "End", "Enter").forEach(keys::press);
+    keys.type("g0400");
+    assertThat(visitor.at("#action-outcome"))
+        .containsText("the confirmation is not the group's id");
+    assertThat(visitor.at("#action-confirm")).isDisabled();
+    keys.type("1");
+    assertThat(visitor.at("#action-confirm")).isEnabled();
+    List.of("Tab", "Tab", "Enter").forEach(keys::press);
+    assertThat(visitor.at("#action-outcome")).containsText("group g04001 was destroyed");
+    keys.press("Escape");
+    assertThat(visitor.at("#host-place")).hasText("1 to 50 of 9,999");
+
+    visitor.at("#host-nodes [data-node=n2]").focus();
+    List.of("Enter", "Enter").forEach(keys::press);
+    assertThat(visitor.at("#action-outcome")).containsText("needs 1,999 leadership transfers");
+    Assertions.assertThat(host.changes).containsExactly("destroyGroup[g04001]");
+    visitor.photographs("host-drain-plan");
+    visitor.at("#action-confirm").press("Enter");
+    assertThat(visitor.at("#host-operations")).containsText("Draining n2: 500 of 2,499 transfers");
+    assertThat(visitor.at("#host-audit tbody tr")).hasCount(2);
+    keys.press("Escape");
+    visitor.photographs("host-draining");
+  }
+}
