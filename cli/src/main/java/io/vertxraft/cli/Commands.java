@@ -9,6 +9,7 @@ import io.vertxraft.cli.impl.cluster.EntriesCommand;
 import io.vertxraft.cli.impl.cluster.ExplainCommand;
 import io.vertxraft.cli.impl.cluster.GroupsCommand;
 import io.vertxraft.cli.impl.cluster.MembersCommand;
+import io.vertxraft.cli.impl.cluster.NodesCommand;
 import io.vertxraft.cli.impl.cluster.OutagesCommand;
 import io.vertxraft.cli.impl.cluster.ReadOnlyCommand;
 import io.vertxraft.cli.impl.cluster.ReplicasCommand;
@@ -36,6 +37,7 @@ final class Commands {
           "why",
           "outages",
           "groups",
+          "nodes",
           "table",
           "coordination",
           "log",
@@ -71,6 +73,7 @@ final class Commands {
       case "why" -> WhyCommand.class;
       case "outages" -> OutagesCommand.class;
       case "groups" -> GroupsCommand.class;
+      case "nodes" -> NodesCommand.class;
       case "table" -> TableCommand.class;
       case "coordination" -> CoordinationCommand.class;
       case "log" -> EntriesCommand.class;

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 
 /** Base class of the commands that run a console action. */
 abstract class ActionCommand extends ConsoleCommand {
-  private static final int ACTION_SECONDS = 120;
+  static final int ACTION_SECONDS = 120;
 
   @Option(
       names = "--dry-run",
@@ -23,7 +23,7 @@ abstract class ActionCommand extends ConsoleCommand {
 
   @Option(
       names = {"-y", "--yes"},
-      description = "Do not ask on a terminal before fault tolerance drops.")
+      description = "Do not ask on a terminal before fault tolerance drops or a node is emptied.")
   private boolean yes;
 
   /** Returns the action's name in the console API. */
@@ -61,8 +61,20 @@ abstract class ActionCommand extends ConsoleCommand {
     return ExitCodes.OK;
   }
 
+  /** Waits for what a completed action has started, and returns the response to print. */
+  JsonObject follow(ConsoleClient console, JsonObject answer, Progress progress) {
+    return answer;
+  }
+
+  /** Prints the details of a dry run that would not be refused. */
+  void printEffect(JsonObject effect, PrintWriter out) {}
+
+  final boolean isDryRun() {
+    return dryRun;
+  }
+
   @Override
-  final ConsoleClient open(ConnectionOptions to) {
+  ConsoleClient open(ConnectionOptions to) {
     return to.open(ACTION_SECONDS);
   }
 
@@ -73,7 +85,11 @@ abstract class ActionCommand extends ConsoleCommand {
       err().println("raftctl: cancelled; nothing was changed");
       return ExitCodes.REFUSED;
     }
-    JsonObject answer = run(console);
+    Progress progress = new Progress(err());
+    JsonObject answer = run(console, progress);
+    if ("DONE".equals(answer.getString("outcome"))) {
+      answer = follow(console, answer, progress);
+    }
     if (json()) {
       print(answer, out);
     } else {
@@ -82,8 +98,7 @@ abstract class ActionCommand extends ConsoleCommand {
     return exitCode(answer);
   }
 
-  private JsonObject run(ConsoleClient console) {
-    Progress progress = new Progress(err());
+  private JsonObject run(ConsoleClient console, Progress progress) {
     try {
       return console.act(
           action(),
@@ -122,6 +137,9 @@ abstract class ActionCommand extends ConsoleCommand {
         String refusal = refusal(answer);
         out.println(
             refusal == null ? "would: " + text : "would be refused: " + PlainText.text(refusal));
+        if (refusal == null) {
+          printEffect(answer.getJsonObject("effect", new JsonObject()), out);
+        }
       }
       default -> {
         String error = answer.getString("error");

@@ -1,5 +1,7 @@
 package io.vertxraft.cli.impl.cluster;
 
+import static io.vertxraft.impl.text.Text.format;
+
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.cli.impl.http.ConnectionOptions;
 import io.vertxraft.cli.impl.http.ConsoleClient;
@@ -9,6 +11,7 @@ import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
@@ -46,6 +49,15 @@ abstract class ConsoleCommand implements Callable<Integer> {
 
   final ParameterException usageError(String message) {
     return new ParameterException(spec.commandLine(), message);
+  }
+
+  /** Refuses options before this subcommand's name, which would apply to its parent and be lost. */
+  final void requireOwnOptions() {
+    for (OptionSpec option : spec.parent().commandLine().getParseResult().matchedOptions()) {
+      if (!option.inherited()) {
+        throw usageError(format("%s must follow '%s'", option.longestName(), spec.name()));
+      }
+    }
   }
 
   @Override

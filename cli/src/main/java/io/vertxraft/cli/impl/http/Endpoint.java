@@ -14,12 +14,16 @@ import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 
 /** One console that the user has named. Sends requests to it, and explains their failures. */
 final class Endpoint {
   private static final int BODY_BYTES_MAX = 64 * 1024 * 1024;
   private static final String CAPABILITIES = "capabilities";
+  private static final Pattern HOST_ROUTES =
+      Pattern.compile(
+          "nodes|actions/((create|destroy)-group|(stop|start|move)-replica|(un)?drain|decommission|(cancel-)?rebalance)");
 
   private final Map<String, String> headers;
   private final ClientTls tls;
@@ -244,6 +248,8 @@ final class Endpoint {
                   address,
                   said,
                   reply.body() == null ? 1 : reply.body().getLong("firstIndex", 1L)));
+      // Retriable, because another of the named endpoints may have a replica of the group.
+      case 421 -> ConsoleException.unreachable(format("%s cannot answer%s", address, said));
       case 429 -> ConsoleException.refused(format("%s is busy%s", address, said));
       case 503 -> ConsoleException.unreachable(format("%s is unavailable%s", address, said));
       default -> {
@@ -280,7 +286,15 @@ final class Endpoint {
           : noConsole();
     }
     JsonObject console = capabilities(seconds);
-    if ("groups".equals(console.getString("kind"))) {
+    boolean isHost = console.getBoolean("host", false);
+    if (!isHost && HOST_ROUTES.matcher(route).matches()) {
+      return new ConsoleException(
+          ExitCodes.USAGE,
+          format(
+              "the console at %s does not belong to a RaftHost, which this command needs",
+              address));
+    }
+    if ("groups".equals(console.getString("kind")) && !HOST_ROUTES.matcher(route).matches()) {
       return new ConsoleException(
           ExitCodes.USAGE,
           format(

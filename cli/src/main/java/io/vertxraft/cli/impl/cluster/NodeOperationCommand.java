@@ -1,0 +1,150 @@
+package io.vertxraft.cli.impl.cluster;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.cli.impl.ExitCodes;
+import io.vertxraft.cli.impl.http.ConsoleClient;
+import io.vertxraft.cli.impl.http.ConsoleException;
+import io.vertxraft.cli.impl.output.PlainText;
+import io.vertxraft.cli.impl.output.Progress;
+import io.vertxraft.cli.impl.output.StatusText;
+import io.vertxraft.cli.impl.output.Table;
+import java.io.PrintWriter;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Option;
+
+/** Base class of the commands that start a drain, a decommission or a rebalance and follow it. */
+abstract class NodeOperationCommand extends HostActionCommand {
+  private static final long POLL_MS = 250;
+
+  /**
+   * How long consoles may be unavailable, or know nothing of the operation, as during a restart.
+   */
+  private static final long GRACE_SECONDS = 30;
+
+  @Option(
+      names = "--no-wait",
+      description = "Return once the operation has started; 'raftctl nodes' shows its progress.")
+  private boolean noWait;
+
+  /** Returns the name of the operation in a report, such as {@code the drain of n2}. */
+  static String subject(JsonObject report) {
+    String kind = PlainText.name(report.getString("kind"));
+    return kind.equals("rebalance")
+        ? "the rebalance"
+        : format("the %s of %s", kind, report.getString("nodeId"));
+  }
+
+  /** Returns a report's progress and its first problem. */
+  static String state(JsonObject report) {
+    int done = report.getInteger("done");
+    String figures =
+        format(
+            "%d of %d %s done",
+            done,
+            done + report.getInteger("remaining"),
+            report.getString("kind").equals("DRAIN") ? "transfers" : "moves");
+    return StatusText.objects(report.getJsonArray("steps")).stream()
+        .filter(step -> step.getString("problem") != null)
+        .findFirst()
+        .map(
+            step ->
+                format("%s; %s: %s", figures, step.getString("groupId"), step.getString("problem")))
+        .orElse(figures);
+  }
+
+  @Override
+  final JsonObject follow(ConsoleClient console, JsonObject answer, Progress progress) {
+    JsonObject report = answer.getJsonObject("result");
+    if (noWait || report.getBoolean("finished")) {
+      return answer;
+    }
+    progress.begin(answer.getString("text"));
+    long seenNanos = System.nanoTime();
+    while (!report.getBoolean("finished")) {
+      if (console.isOutOfTime()) {
+        throw new ConsoleException(
+            ExitCodes.UNREACHABLE,
+            format(
+                "%s has not finished within %d s and continues: follow it with 'raftctl nodes', or raise --timeout",
+                PlainText.text(subject(report)), console.timeoutSeconds()));
+      }
+      ConsoleClient.pause(POLL_MS);
+      JsonObject newer = poll(console, report);
+      if (newer != null) {
+        report = newer;
+        seenNanos = System.nanoTime();
+        progress.update(() -> state(newer));
+      } else if (ConsoleClient.secondsSince(seenNanos) >= GRACE_SECONDS) {
+        throw new ConsoleException(
+            ExitCodes.UNREACHABLE,
+            format(
+                "no node has reported on %s for %d s: it was cancelled, or the node that runs it is down. Check 'raftctl nodes'",
+                PlainText.text(subject(report)), GRACE_SECONDS));
+      }
+    }
+    return answer.put("result", report).put("text", subject(report) + " has finished");
+  }
+
+  /** Returns the operation's current report, or null. An unfinished one takes precedence. */
+  private static JsonObject poll(ConsoleClient console, JsonObject started) {
+    try {
+      return StatusText.objects(console.get("nodes", Map.of()).getJsonArray("operations")).stream()
+          .filter(one -> one.getString("kind").equals(started.getString("kind")))
+          .filter(one -> one.getString("nodeId").equals(started.getString("nodeId")))
+          .min(Comparator.comparing(one -> one.getBoolean("finished")))
+          .orElse(null);
+    } catch (ConsoleException e) {
+      if (e.isRetriable()) {
+        return null;
+      }
+      throw e;
+    }
+  }
+
+  @Override
+  final void printEffect(JsonObject effect, PrintWriter out) {
+    int shown = printSteps(effect, out);
+    if (effect.getInteger("remaining", 0) > shown) {
+      out.println(format("... and %d more", effect.getInteger("remaining") - shown));
+    }
+  }
+
+  /** A finished drain lists the groups that no other node can lead. */
+  @Override
+  final void printDone(JsonObject answer, PrintWriter out) {
+    super.printDone(answer, out);
+    if (isIncomplete(answer)) {
+      printSteps(answer.getJsonObject("result"), out);
+    }
+  }
+
+  @Override
+  final int exitCodeDone(JsonObject answer) {
+    return isIncomplete(answer) ? ExitCodes.UNHEALTHY : ExitCodes.OK;
+  }
+
+  private static boolean isIncomplete(JsonObject answer) {
+    JsonObject report = answer.getJsonObject("result");
+    return report.getBoolean("finished") && !report.getJsonArray("steps").isEmpty();
+  }
+
+  private static int printSteps(JsonObject report, PrintWriter out) {
+    List<JsonObject> steps = StatusText.objects(report.getJsonArray("steps"));
+    Table table = new Table("GROUP", "FROM", "TO", "PROBLEM");
+    steps.forEach(
+        step ->
+            table.row(
+                step.getString("groupId"),
+                step.getString("from"),
+                step.getString("to"),
+                step.getString("problem")));
+    if (!table.isEmpty()) {
+      table.lines().forEach(out::println);
+    }
+    return steps.size();
+  }
+}

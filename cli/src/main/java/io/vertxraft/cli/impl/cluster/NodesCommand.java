@@ -1,0 +1,212 @@
+package io.vertxraft.cli.impl.cluster;
+
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.cli.impl.ExitCodes;
+import io.vertxraft.cli.impl.http.ConnectionOptions;
+import io.vertxraft.cli.impl.http.ConsoleClient;
+import io.vertxraft.cli.impl.output.PlainText;
+import io.vertxraft.cli.impl.output.StatusText;
+import io.vertxraft.cli.impl.output.Table;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Lists and manages the nodes of a cluster of hosts. */
+@Command(
+    name = "nodes",
+    description = {
+      "Lists the nodes of a cluster of hosts, and the operations in progress.",
+      "The exit code is 0 if all is healthy, 1 if a node is down or a group is degraded, and 3 if a group has no leader."
+    },
+    subcommands = {
+      NodesCommand.Drain.class,
+      NodesCommand.Undrain.class,
+      NodesCommand.Decommission.class,
+      NodesCommand.Rebalance.class,
+      NodesCommand.CancelRebalance.class
+    },
+    mixinStandardHelpOptions = true)
+public final class NodesCommand extends ConsoleCommand {
+  NodesCommand() {}
+
+  @Override
+  ConsoleClient open(ConnectionOptions to) {
+    return to.openRoot(REQUEST_SECONDS);
+  }
+
+  @Override
+  int execute(ConsoleClient console, PrintWriter out) {
+    JsonObject answer = console.get("nodes", Map.of());
+    if (json()) {
+      print(answer, out);
+    } else {
+      out.println(
+          PlainText.name(answer.getString("health")).replace('-', ' ')
+              + ": "
+              + PlainText.text(answer.getString("headline")));
+      table(answer).lines().forEach(out::println);
+      for (JsonObject operation : StatusText.objects(answer.getJsonArray("operations"))) {
+        if (!operation.getBoolean("finished")) {
+          out.println(
+              PlainText.text(
+                  NodeOperationCommand.subject(operation)
+                      + ": "
+                      + NodeOperationCommand.state(operation)));
+        }
+      }
+      StatusText.objects(answer.getJsonArray("alarms"))
+          .forEach(alarm -> out.println("WARNING: " + PlainText.text(alarm.getString("text"))));
+    }
+    return ExitCodes.ofHealth(answer.getString("health"));
+  }
+
+  private static Table table(JsonObject answer) {
+    Table table = new Table("NODE", "STATUS", "ADDRESS", ">REPLICAS", ">LEADERS", ">CONTACT");
+    for (JsonObject node : StatusText.objects(answer.getJsonArray("nodes"))) {
+      long ageMs = node.getLong("contactAgeMs");
+      table.row(
+          node.getString("nodeId"),
+          (node.getBoolean("up") ? "up" : "down") + duty(node),
+          node.getString("address"),
+          node.getInteger("replicas"),
+          node.getInteger("leaders"),
+          ageMs < 0 ? "never" : PlainText.duration(ageMs));
+    }
+    return table;
+  }
+
+  private static String duty(JsonObject node) {
+    if (node.getBoolean("decommissioning")) {
+      return node.getInteger("replicas") == 0 ? ",decommissioned" : ",decommissioning";
+    }
+    if (node.getBoolean("draining")) {
+      return node.getInteger("leaders") == 0 ? ",drained" : ",draining";
+    }
+    return "";
+  }
+
+  /** Drains a node. */
+  @Command(
+      name = "drain",
+      description = {
+        "Transfers a node's leaderships, for maintenance.",
+        "It keeps its replicas and stays drained, also after a restart, until it is undrained."
+      },
+      mixinStandardHelpOptions = true)
+  static final class Drain extends NodeOperationCommand {
+    @Parameters(index = "0", paramLabel = "NODE", description = "The node's id.")
+    private String node;
+
+    Drain() {}
+
+    @Override
+    String action() {
+      return "drain";
+    }
+
+    @Override
+    JsonObject parameters() {
+      return new JsonObject().put("node", node);
+    }
+  }
+
+  /** Undrains a node. */
+  @Command(
+      name = "undrain",
+      description = "Ends a node's drain and cancels its decommission.",
+      mixinStandardHelpOptions = true)
+  static final class Undrain extends HostActionCommand {
+    @Parameters(index = "0", paramLabel = "NODE", description = "The node's id.")
+    private String node;
+
+    Undrain() {}
+
+    @Override
+    String action() {
+      return "undrain";
+    }
+
+    @Override
+    JsonObject parameters() {
+      return new JsonObject().put("node", node);
+    }
+  }
+
+  /** Decommissions a node. */
+  @Command(
+      name = "decommission",
+      description = "Moves all replicas off a node, so that it can be shut down permanently.",
+      mixinStandardHelpOptions = true)
+  static final class Decommission extends NodeOperationCommand {
+    @Parameters(index = "0", paramLabel = "NODE", description = "The node's id.")
+    private String node;
+
+    Decommission() {}
+
+    @Override
+    String action() {
+      return "decommission";
+    }
+
+    @Override
+    JsonObject parameters() {
+      return new JsonObject().put("node", node);
+    }
+
+    @Override
+    boolean isConfirmed(ConsoleClient console, PrintWriter out) throws IOException {
+      if (!streams().isInteractive()) {
+        return true;
+      }
+      JsonObject preview = console.act(action(), parameters(), true, running -> {});
+      if (refusal(preview) != null) {
+        return true;
+      }
+      out.print(PlainText.text(preview.getString("text")) + ". Continue? [y/N] ");
+      out.flush();
+      String answer = streams().readLine();
+      return answer.equalsIgnoreCase("y") || answer.equalsIgnoreCase("yes");
+    }
+  }
+
+  /** Rebalances replicas. */
+  @Command(
+      name = "rebalance",
+      description =
+          "Moves replicas from the fullest nodes to the emptiest. Use it after adding nodes.",
+      mixinStandardHelpOptions = true)
+  static final class Rebalance extends NodeOperationCommand {
+    Rebalance() {}
+
+    @Override
+    String action() {
+      return "rebalance";
+    }
+
+    @Override
+    JsonObject parameters() {
+      return new JsonObject();
+    }
+  }
+
+  /** Cancels a rebalance. */
+  @Command(
+      name = "cancel-rebalance",
+      description = "Cancels the rebalance. Moves that have started are completed.",
+      mixinStandardHelpOptions = true)
+  static final class CancelRebalance extends HostActionCommand {
+    CancelRebalance() {}
+
+    @Override
+    String action() {
+      return "cancel-rebalance";
+    }
+
+    @Override
+    JsonObject parameters() {
+      return new JsonObject();
+    }
+  }
+}
