@@ -120,7 +120,7 @@ class ConsoleTablesTest {
   @Test
   void names_are_checked_when_a_table_is_added() {
     LocksTable table = new LocksTable();
-    RaftConsoleBuilder builder = new RaftConsoleBuilder(null, null, null).table("Locks", table);
+    RaftConsoleBuilder builder = RaftConsoleBuilder.ofNode(null, null).table("Locks", table);
     assertThatIllegalArgumentException()
         .isThrownBy(() -> builder.table("Other", table))
         .withMessage("a table named 'locks' already exists");
