@@ -94,4 +94,9 @@ public abstract class DelegatingStateMachine implements StateMachine {
   public Future<Long> stateChecksum() {
     return delegate.stateChecksum();
   }
+
+  @Override
+  public Future<Void> destroy() {
+    return delegate.destroy();
+  }
 }

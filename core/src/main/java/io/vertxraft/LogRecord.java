@@ -35,7 +35,9 @@ public record LogRecord(
     /** Advances log time, to expire sessions or to wake the state machine. */
     TICK,
     /** Turns read-only mode on or off. */
-    READ_ONLY
+    READ_ONLY,
+    /** Ends the group; see {@link RaftHost#destroyGroup}. */
+    DESTROY
   }
 
   /** Copies the list. */

@@ -52,6 +52,8 @@ import io.vertx.core.VertxException;
  *       <td>when the stated cause is fixed</td></tr>
  *   <tr><td>Rejected</td><td>GROUP_NOT_FOUND, GROUP_DESTROYED</td><td>the group does not exist</td>
  *       <td>after creating the group</td></tr>
+ *   <tr><td>Rejected</td><td>GROUP_EXISTS, NODE_UNAVAILABLE, HOST_FULL</td><td>no replica was
+ *       created or moved</td><td>when the stated cause is fixed</td></tr>
  *   <tr><td>Unknown</td><td>LEADERSHIP_LOST, DEADLINE, NODE_STOPPED, FORWARD_LOST</td><td>the
  *       command was appended or sent, but no result arrived</td><td>a {@link RaftSession} retries
  *       automatically; otherwise call {@link RaftNode#resolve} if {@link Unknown#index()} is known,
@@ -141,7 +143,13 @@ public abstract sealed class RaftException extends VertxException {
       /** No node of the cluster holds a group of this id. */
       GROUP_NOT_FOUND,
       /** The group has been destroyed, and its data is gone. */
-      GROUP_DESTROYED
+      GROUP_DESTROYED,
+      /** The id belongs to a group that was created with other replicas or options. */
+      GROUP_EXISTS,
+      /** A node that must take part in creating or moving a replica does not answer. */
+      NODE_UNAVAILABLE,
+      /** A node hosts {@link RaftHostOptions#getGroupsMax() groupsMax} groups. */
+      HOST_FULL
     }
 
     private final Reason reason;

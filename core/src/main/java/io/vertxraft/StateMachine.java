@@ -236,6 +236,21 @@ public interface StateMachine {
   }
 
   /**
+   * Deletes everything that this state machine stores outside the log and the snapshots, such as
+   * its own database. A {@link RaftHost} calls it when the group is destroyed, and when this node's
+   * replica has moved to another node; it must therefore delete only this node's data.
+   *
+   * <p>This is the last call, and runs on the same serial context as {@link #apply}. It must be
+   * idempotent: after a failure or a crash it is repeated, possibly on a new instance that has
+   * received no other call.
+   *
+   * @return completes when the deletion is durable; by default at once
+   */
+  default Future<Void> destroy() {
+    return Future.succeededFuture();
+  }
+
+  /**
    * Creates a state machine for commands and replies of the application's own types.
    *
    * <p>A command that the leader cannot decode is refused before it enters the log. A member that

@@ -147,6 +147,11 @@ final class TypedAdapter<C, R> implements StateMachine {
   }
 
   @Override
+  public Future<Void> destroy() {
+    return stateMachine.destroy();
+  }
+
+  @Override
   public Future<Buffer> query(Buffer query) {
     C decoded;
     try {

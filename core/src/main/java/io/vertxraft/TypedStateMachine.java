@@ -82,6 +82,11 @@ public interface TypedStateMachine<C, R> {
     return 0;
   }
 
+  /** See {@link StateMachine#destroy}. */
+  default Future<Void> destroy() {
+    return Future.succeededFuture();
+  }
+
   /** See {@link StateMachine#stateChecksum}. */
   default Future<Long> stateChecksum() {
     return Future.succeededFuture();

@@ -110,7 +110,10 @@ final class Retries {
           SESSIONS_FULL,
           READ_ONLY,
           GROUP_NOT_FOUND,
-          GROUP_DESTROYED ->
+          GROUP_DESTROYED,
+          GROUP_EXISTS,
+          NODE_UNAVAILABLE,
+          HOST_FULL ->
           end(call, null, undecided(call, rejected));
       case SESSION_EXPIRED -> {
         if (call.maybe == null) {

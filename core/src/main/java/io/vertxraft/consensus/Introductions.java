@@ -18,6 +18,9 @@ public final class Introductions {
   private long incarnation;
   private final Set<String> answers = new TreeSet<>();
 
+  /** Whether the directory has never been used, so that no peer can know more of it. */
+  private boolean isSkipped;
+
   /** Whether a quorum has answered and the early campaign has been scheduled. */
   private boolean hasCompany;
 
@@ -56,6 +59,16 @@ public final class Introductions {
     incarnation = 0;
   }
 
+  /** Ends the handshake of a replica that has just been created. Call before the first turn. */
+  public void skip() {
+    isSkipped = true;
+  }
+
+  /** Returns whether the handshake was {@linkplain #skip skipped}. */
+  public boolean isSkipped() {
+    return isSkipped;
+  }
+
   /**
    * Returns the incarnation of this member's directory; 0 if storage or transport do not support
    * incarnations.
@@ -74,7 +87,9 @@ public final class Introductions {
 
   /** Returns whether all peers have answered, or an election timeout has passed since startup. */
   public boolean isOver(long now) {
-    return now - startedAt >= state.settings().electionTimeoutNanos() || haveAllAnswered();
+    return isSkipped
+        || now - startedAt >= state.settings().electionTimeoutNanos()
+        || haveAllAnswered();
   }
 
   private boolean haveAllAnswered() {

@@ -87,7 +87,12 @@ public record Envelope(
      * Leaders reject commands from here on if {@code sequence} is 1, and accept them again if it is
      * 0. The leader does not append it while a member reports a release that lacks this kind.
      */
-    READ_ONLY
+    READ_ONLY,
+    /**
+     * The group ends here. No member applies this entry or a later one, so no snapshot covers it.
+     * It is appended only while all connected members run on hosts.
+     */
+    DESTROY
   }
 
   /**
@@ -157,6 +162,17 @@ public record Envelope(
   public static boolean switchesReadOnly(LogEntry entry) {
     return entry.type() == EntryType.ENVELOPE
         && isOf(Kind.READ_ONLY, entry.encoded(), entry.payloadOffset());
+  }
+
+  /** Returns an unsealed entry that destroys the group. */
+  public static byte[] destroy() {
+    return allocate(Kind.DESTROY, false, false, 0, 0, 0, 0);
+  }
+
+  /** Returns whether an entry is of kind {@link Kind#DESTROY}, without parsing the rest. */
+  public static boolean destroys(LogEntry entry) {
+    return entry.type() == EntryType.ENVELOPE
+        && isOf(Kind.DESTROY, entry.encoded(), entry.payloadOffset());
   }
 
   /** Returns whether an unsealed entry of any type is a keep-alive. */

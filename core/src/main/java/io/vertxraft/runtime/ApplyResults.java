@@ -13,7 +13,6 @@ import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.replica.ReplicaChecks;
 import io.vertxraft.runtime.snapshot.SnapshotExecutor;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 
 /**
  * Delivers the applier's results to the pending proposals, the consensus core, the snapshots and
@@ -28,7 +27,7 @@ final class ApplyResults implements Applier.Listener {
   private final ReplicaChecks replicas;
   private final Runnable advanceLogTime;
   private final BiConsumer<StuckEntry, Throwable> onStuck;
-  private final Consumer<Throwable> failureSink;
+  private final GroupMember.FailureSink failureSink;
 
   /**
    * Creates the listener of one member's applier.
@@ -42,7 +41,7 @@ final class ApplyResults implements Applier.Listener {
       ReplicaChecks replicas,
       Runnable advanceLogTime,
       BiConsumer<StuckEntry, Throwable> onStuck,
-      Consumer<Throwable> failureSink) {
+      GroupMember.FailureSink failureSink) {
     this.core = parts.core();
     this.host = parts.host();
     this.proposals = path.proposals();
@@ -90,6 +89,11 @@ final class ApplyResults implements Applier.Listener {
     host.step(raft -> raft.applied(Math.min(applier.appliedIndex(), raft.commitIndex())));
     snapshots.restored(index);
     replicas.loaded(index);
+  }
+
+  @Override
+  public void destroyed() {
+    failureSink.destroyed();
   }
 
   @Override

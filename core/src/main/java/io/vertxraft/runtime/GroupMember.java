@@ -75,6 +75,9 @@ final class GroupMember {
      */
     RaftException stuck(StuckEntry where, Throwable cause);
 
+    /** Reports that all entries before the one that destroys the group are applied. */
+    void destroyed();
+
     /** Updates the description of the state machine's failure. */
     void news(String what);
 
@@ -252,6 +255,11 @@ final class GroupMember {
 
   RaftCore core() {
     return core;
+  }
+
+  /** Runs a step of the consensus core in the current turn. */
+  void step(Consumer<RaftCore> step) {
+    host.step(step);
   }
 
   /** Returns the group's identity, or 0 if it is unknown; may be called on any thread. */

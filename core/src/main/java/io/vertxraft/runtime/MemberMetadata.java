@@ -11,7 +11,7 @@ import java.util.TreeMap;
  * storage. The keys are part of the format on disk.
  */
 final class MemberMetadata {
-  private static final String EXISTING_GROUP = "existingGroup";
+  static final String EXISTING_GROUP = "existingGroup";
   private static final String CLAIMED_BY = "claimedBy";
   private static final String PROMISE_NANOS = "promiseNanos";
 

@@ -19,6 +19,7 @@ import io.vertxraft.logging.Logs;
 import io.vertxraft.runtime.apply.StuckEntry;
 import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.GuardedCalls;
+import io.vertxraft.runtime.context.Rejections;
 import io.vertxraft.runtime.context.StateMachineContext;
 import io.vertxraft.runtime.context.StatusBuilder;
 import io.vertxraft.spi.ClientReply;
@@ -69,11 +70,18 @@ final class NodeLifecycle {
   private final Promise<Void> started = Promise.promise();
   private final Promise<Void> closed = Promise.promise();
 
+  /** Completes when the node learns that its group has been destroyed. */
+  private final Promise<Void> destroyed = Promise.promise();
+
   /** Completes when the latest attempt to start the member has ended. */
   private Future<Void> startEnded;
 
   private Stage stage = Stage.STARTING;
   private boolean startCalled;
+
+  /** Whether the replica has never run, and so has no history to compare with its peers. */
+  private boolean isNew;
+
   private boolean closing;
   private String failure;
   private MemberRecovery recovery;
@@ -147,6 +155,15 @@ final class NodeLifecycle {
       open();
     }
     return started.future();
+  }
+
+  /** See {@link ReplicaControl#open}. */
+  Future<Void> open(boolean hasNeverRun) {
+    isNew = hasNeverRun;
+    Future<Void> introduced = start();
+    return startEnded == null
+        ? introduced
+        : startEnded.transform(ended -> takesPart() ? Future.succeededFuture() : introduced);
   }
 
   private GroupIdentity identity() {
@@ -249,6 +266,9 @@ final class NodeLifecycle {
       return release().onComplete(released -> started.tryFail(cause));
     }
     stage = Stage.RUNNING;
+    if (isNew) {
+      member.core().introductions().skip();
+    }
     member.start(endpoint);
     if (stage == Stage.RUNNING) {
       calls.open();
@@ -285,6 +305,15 @@ final class NodeLifecycle {
       if (stage == Stage.RUNNING && !closing) {
         isReplaced = true;
         NodeLifecycle.this.rejoin();
+      }
+    }
+
+    @Override
+    public void destroyed() {
+      if (takesPart()) {
+        markDestroyed();
+        calls.proposals().rejectAppended(Rejections.destroyed(options.getGroupId()));
+        calls.shared().fate().destroyed(member.groupIdentity());
       }
     }
 
@@ -331,6 +360,20 @@ final class NodeLifecycle {
     return closed.future();
   }
 
+  /** Rejects all further calls, and ends the reads and feeds, which would wait forever. */
+  void markDestroyed() {
+    if (destroyed.tryComplete()) {
+      Rejected why = refuse();
+      calls.reads().failAll(why);
+      calls.exclude(why);
+    }
+  }
+
+  /** Completes when the node learns that its group has been destroyed. */
+  Future<Void> destroyed() {
+    return destroyed.future();
+  }
+
   /** Completes when the node is closed. */
   Future<Void> closed() {
     return closed.future();
@@ -338,7 +381,7 @@ final class NodeLifecycle {
 
   /** Transfers leadership and waits for the calls in flight. Never fails. */
   private Future<Void> leave() {
-    return stage == Stage.RUNNING
+    return stage == Stage.RUNNING && !destroyed.future().isComplete()
         ? new GracefulShutdown(options, scheduler, member, this::refuse).begin()
         : Future.succeededFuture();
   }
@@ -346,10 +389,12 @@ final class NodeLifecycle {
   /** Rejects all new calls, so that their callers know that they had no effect. */
   private Rejected refuse() {
     Rejected refusal =
-        new Rejected(
-            Rejected.Reason.SHUTTING_DOWN,
-            options.getNodeId() + " is closed",
-            member == null ? null : member.leaderId());
+        destroyed.future().isComplete()
+            ? Rejections.destroyed(options.getGroupId())
+            : new Rejected(
+                Rejected.Reason.SHUTTING_DOWN,
+                options.getNodeId() + " is closed",
+                member == null ? null : member.leaderId());
     calls.refuse(refusal);
     return refusal;
   }

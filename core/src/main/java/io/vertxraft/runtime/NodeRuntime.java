@@ -84,6 +84,7 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
   private final NodeLifecycle life;
   private final ClientRequests clientRequests;
   private final LeaderTasks leaderTasks;
+  private final ReplicaControl control;
 
   /**
    * Creates a node that is not started.
@@ -153,6 +154,12 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
         .validator(Objects.requireNonNull(stateMachine.commandValidator(), "commandValidator"));
     this.clientRequests = new ClientRequests(this.options, scheduler, calls);
     this.leaderTasks = new LeaderTasks(this.options, scheduler, calls.readiness());
+    this.control = new ReplicaControl(scheduler, life);
+  }
+
+  /** Returns the operations that only a host needs. */
+  public ReplicaControl control() {
+    return control;
   }
 
   private static void requireValidVersion(StateMachine stateMachine) {

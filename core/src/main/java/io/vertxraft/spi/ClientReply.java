@@ -42,6 +42,9 @@ public record ClientReply(
           "READ_ONLY",
           "GROUP_NOT_FOUND",
           "GROUP_DESTROYED",
+          "GROUP_EXISTS",
+          "NODE_UNAVAILABLE",
+          "HOST_FULL",
           "REPLY_FORGOTTEN");
 
   /** Creates a reply without a group identity. */

@@ -49,4 +49,9 @@ public record AppliedView(Applier applier) implements AppliedState {
   public boolean isReadOnly() {
     return applier.sessions().isReadOnly();
   }
+
+  @Override
+  public boolean isDestroyed() {
+    return applier.isDestroyed();
+  }
 }

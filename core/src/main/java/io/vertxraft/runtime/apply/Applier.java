@@ -49,6 +49,9 @@ public final class Applier {
     /** Reports that the snapshot ending at {@code index} is loaded. */
     void restored(long index);
 
+    /** Reports that the next entry destroys the group; nothing more is applied. */
+    void destroyed();
+
     /** Reports that the state machine has failed; nothing more is applied. */
     void stuck(StuckEntry where, Throwable cause);
 
@@ -119,6 +122,7 @@ public final class Applier {
 
   private long batchSince;
   private boolean stopped;
+  private boolean destroyed;
 
   /** Latches the result of {@link #knowsDecisions()}. */
   private boolean knowsDecisions;
@@ -209,6 +213,11 @@ public final class Applier {
   public void pause(boolean isPaused) {
     paused = isPaused;
     guarded(this::next);
+  }
+
+  /** Returns whether all entries before the one that destroys the group are applied. */
+  boolean isDestroyed() {
+    return destroyed;
   }
 
   public boolean isPaused() {
@@ -523,10 +532,13 @@ public final class Applier {
     }
   }
 
-  /** A batch ends with a replica check, so that the state at its index can be observed. */
+  /**
+   * A batch ends with a replica check, so that the state at its index can be observed, and before
+   * the entry that destroys the group.
+   */
   private static List<LogEntry> upToFirstCheck(List<LogEntry> entries) {
     for (int i = 0; i < entries.size() - 1; i++) {
-      if (ReplicaCheckEntry.is(entries.get(i))) {
+      if (ReplicaCheckEntry.is(entries.get(i)) || Envelope.destroys(entries.get(i + 1))) {
         return entries.subList(0, i + 1);
       }
     }
@@ -535,6 +547,13 @@ public final class Applier {
 
   private void apply(List<LogEntry> available) {
     if (stopped) {
+      return;
+    }
+    if (Envelope.destroys(available.get(0))) {
+      stopped = true;
+      destroyed = true;
+      // Deferred, because a turn is not reentrant.
+      scheduler.execute(listener::destroyed);
       return;
     }
     List<LogEntry> entries = upToFirstCheck(available);

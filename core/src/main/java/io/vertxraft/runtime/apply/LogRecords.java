@@ -51,6 +51,7 @@ public final class LogRecords {
           case SKIP -> Kind.SKIP;
           case APPLICATION_VERSION -> Kind.APPLICATION_VERSION;
           case READ_ONLY -> Kind.READ_ONLY;
+          case DESTROY -> Kind.DESTROY;
           case OPEN_SESSION, KEEP_ALIVE, CLOSE_SESSION ->
               envelope.isTick() ? Kind.TICK : Kind.SESSION;
         };

@@ -12,6 +12,7 @@ import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.Envelope;
 import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.runtime.context.MemberContext;
+import io.vertxraft.runtime.context.Rejections;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -109,6 +110,9 @@ public final class AppendPolicy {
    * @param index the index that the entry will have
    */
   Rejected refusal(byte[] entry, long index) {
+    if (applied.isDestroyed()) {
+      return Rejections.destroyed(options.getGroupId());
+    }
     EntryType type = EntryCodec.typeOf(entry);
     if (type != EntryType.ENVELOPE) {
       return readOnly && type == EntryType.COMMAND ? inReadOnlyMode() : null;

@@ -28,4 +28,7 @@ public interface AppliedState {
 
   /** Returns whether the group is in read-only mode. */
   boolean isReadOnly();
+
+  /** Returns whether the entry that destroys the group has been reached. */
+  boolean isDestroyed();
 }

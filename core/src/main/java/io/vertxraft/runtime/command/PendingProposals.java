@@ -355,6 +355,16 @@ public final class PendingProposals {
         leaderId);
   }
 
+  /** Rejects the appended proposals, all of which follow the entry that destroys the group. */
+  public void rejectAppended(Rejected why) {
+    while (!appended.isEmpty()) {
+      Proposal late = appended.poll();
+      release(late);
+      fail(late, why);
+    }
+    flush();
+  }
+
   /** Fails all pending proposals because the member has failed. */
   public void failAll(RaftException.Fatal cause) {
     endAll(proposal -> cause);

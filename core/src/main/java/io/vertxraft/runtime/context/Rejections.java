@@ -17,6 +17,14 @@ import java.util.Locale;
 public final class Rejections {
   private Rejections() {}
 
+  /** Returns the rejection of a call to a group that has been destroyed. */
+  public static Rejected destroyed(String groupId) {
+    return new Rejected(
+        Rejected.Reason.GROUP_DESTROYED,
+        format("group '%s' was destroyed: use another group, or create it again", groupId),
+        null);
+  }
+
   /** Returns the rejection of an ordered command whose predecessor is not in the log. */
   public static Rejected outOfOrder() {
     return new Rejected(

@@ -7,6 +7,7 @@ import io.vertxraft.runtime.context.HostBudgets;
 import io.vertxraft.runtime.context.HostServices;
 import io.vertxraft.runtime.context.ReplicaFate;
 import io.vertxraft.runtime.context.ReplicaView;
+import io.vertxraft.runtime.context.StateMachineContext;
 import io.vertxraft.runtime.context.Supervision;
 import io.vertxraft.spi.RaftScheduler;
 import io.vertxraft.spi.RaftStorage;
@@ -47,6 +48,12 @@ public final class NodeFactory {
     return budgets;
   }
 
+  /** Returns a context for the last call of a closed node's state machine; the node may be null. */
+  StateMachineContext stateMachineContext(NodeRuntime node, RaftOptions options) {
+    int loop = node == null ? 0 : contexts.loops().indexOf(node.scheduler());
+    return contexts.stateMachine(Math.max(0, loop), options);
+  }
+
   /**
    * Creates a node that is not started.
    *
@@ -56,6 +63,7 @@ public final class NodeFactory {
   public NodeRuntime create(
       RaftOptions options,
       StateMachine stateMachine,
+      RaftStorage replicaStorage,
       ReplicaFate fate,
       Consumer<ReplicaView> views) {
     int loop = nextLoop;
@@ -68,7 +76,7 @@ public final class NodeFactory {
         options,
         stateMachine,
         contexts.stateMachine(loop, options),
-        storage,
+        replicaStorage,
         transport,
         scheduler,
         contexts.probe(options.getGroupId()),

@@ -1,23 +1,50 @@
 package io.vertxraft.runtime.host;
 
 import io.vertxraft.runtime.NodeRuntime;
+import io.vertxraft.runtime.ReplicaControl;
 import io.vertxraft.runtime.context.ReplicaView;
 
 /** A replica on this host. Written on the host's context; readable from any thread. */
 public final class Replica {
   private final String groupId;
+  private final long incarnation;
+  private volatile ReplicaRecord record;
   private volatile NodeRuntime node;
   private volatile ReplicaView view = ReplicaView.STARTING;
 
-  Replica(String groupId) {
+  /** The replica's standing when its last node was closed. */
+  private ReplicaControl.Standing lastStanding = ReplicaControl.Standing.NONE;
+
+  /** The consecutive sweeps of {@link ReplicaAudit} in which the replica had no leader. */
+  private int doubts;
+
+  Replica(String groupId, long incarnation, ReplicaRecord record) {
     this.groupId = groupId;
+    this.incarnation = incarnation;
+    this.record = record;
   }
 
   public String groupId() {
     return groupId;
   }
 
-  /** Returns the replica's node, or null while it is stopped. */
+  /** Returns the random number that distinguishes this replica from all others of its node. */
+  public long incarnation() {
+    return incarnation;
+  }
+
+  /** Returns the group's identity, also while the replica is not running; 0 if it is unknown. */
+  public long identity() {
+    long running = view.identity();
+    return running == 0 ? record.identity() : running;
+  }
+
+  /** Returns whether the replica is only reserved for a creation that may still be aborted. */
+  public boolean isPrepared() {
+    return record.stage() == ReplicaRecord.Stage.PREPARED;
+  }
+
+  /** Returns the replica's node, or null if it is prepared, stopped or could not start. */
   public NodeRuntime node() {
     return node;
   }
@@ -27,11 +54,35 @@ public final class Replica {
     return view;
   }
 
+  ReplicaRecord record() {
+    return record;
+  }
+
+  void record(ReplicaRecord newRecord) {
+    record = newRecord;
+  }
+
   void node(NodeRuntime newNode) {
     node = newNode;
   }
 
   void view(ReplicaView newView) {
     view = newView;
+  }
+
+  ReplicaControl.Standing lastStanding() {
+    return lastStanding;
+  }
+
+  void lastStanding(ReplicaControl.Standing standing) {
+    lastStanding = standing;
+  }
+
+  int doubts() {
+    return doubts;
+  }
+
+  void doubts(int count) {
+    doubts = count;
   }
 }

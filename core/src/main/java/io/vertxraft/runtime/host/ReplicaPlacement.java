@@ -58,7 +58,7 @@ final class ReplicaPlacement {
         replicaCount > 0 ? replicaCount : Math.min(DEFAULT_COUNT, parts.nodes().all().size());
     if (usable.size() < count) {
       throw new Rejected(
-          Rejected.Reason.NOT_LEADER,
+          Rejected.Reason.NODE_UNAVAILABLE,
           format(
               "the group needs %d nodes, but only %s can take a replica%s: add or start nodes, or lower replicaCount",
               count, usable, obstacles.isEmpty() ? "" : " (" + String.join(", ", obstacles) + ")"),

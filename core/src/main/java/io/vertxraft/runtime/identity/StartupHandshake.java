@@ -123,6 +123,7 @@ public final class StartupHandshake {
     endpoint = newEndpoint;
     peerCalls = newPeerCalls;
     compares = core.introductions().incarnation() != 0 && core.log().lastIndex() > 0;
+    compares &= !core.introductions().isSkipped();
     if (core.introductions().incarnation() != 0) {
       // Allow for a connection attempt that fails just before this node listens, and for the
       // heartbeat that follows the next attempt.

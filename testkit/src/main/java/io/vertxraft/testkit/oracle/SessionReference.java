@@ -52,7 +52,7 @@ final class SessionReference {
           session.acknowledged = Math.max(session.acknowledged, envelope.acknowledged());
         }
       }
-      case SKIP, APPLICATION_VERSION, READ_ONLY -> {
+      case SKIP, APPLICATION_VERSION, READ_ONLY, DESTROY -> {
         // These concern no session.
       }
     }

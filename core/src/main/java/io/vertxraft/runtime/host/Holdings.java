@@ -1,0 +1,57 @@
+package io.vertxraft.runtime.host;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * The result of an {@link Inventory}.
+ *
+ * @param byNode the answers, ordered by node id
+ * @param unreachable the hosts that were not asked or did not answer, ordered by id
+ */
+record Holdings(Map<String, Holding> byNode, List<String> unreachable) {
+  /** Returns whether any node has the tombstone of the given destroyed group. */
+  boolean isDestroyed(long identity) {
+    return byNode.values().stream().anyMatch(holding -> holding.destroyed().contains(identity));
+  }
+
+  /** Returns whether any group of this id has been destroyed. */
+  boolean hasDestroyed() {
+    return byNode.values().stream().anyMatch(holding -> !holding.destroyed().isEmpty());
+  }
+
+  /** Returns whether a node has given up its replica of a group that may still exist. */
+  boolean hasMoved(Predicate<Long> identities) {
+    return byNode.values().stream()
+        .flatMap(holding -> holding.moved().stream())
+        .anyMatch(identity -> identities.test(identity) && !isDestroyed(identity));
+  }
+
+  int tombstones() {
+    return byNode.values().stream().mapToInt(Holding::tombstones).sum();
+  }
+
+  /** Returns the replicas that pass a test, by node id. */
+  Map<String, Holding.Held> replicas(Predicate<Holding.Held> test) {
+    Map<String, Holding.Held> found = new TreeMap<>();
+    byNode.forEach(
+        (node, holding) -> {
+          if (holding.replica() != null && test.test(holding.replica())) {
+            found.put(node, holding.replica());
+          }
+        });
+    return found;
+  }
+
+  /** Returns the replicas of groups that were created and are not known to be destroyed. */
+  Map<String, Holding.Held> live() {
+    return replicas(held -> !held.isPrepared() && !isDestroyed(held.identity()));
+  }
+
+  /** Returns the replicas of the given group, unless they are only prepared. */
+  Map<String, Holding.Held> started(long identity) {
+    return replicas(held -> !held.isPrepared() && held.identity() == identity);
+  }
+}

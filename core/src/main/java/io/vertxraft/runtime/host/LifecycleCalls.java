@@ -1,0 +1,193 @@
+package io.vertxraft.runtime.host;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.Member;
+import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.RaftException.Unknown;
+import io.vertxraft.runtime.context.GuardedCalls;
+import io.vertxraft.spi.GroupIdentity;
+import io.vertxraft.spi.RaftScheduler;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** Requests, waits and retries of the lifecycle's protocols. Confined to the host's context. */
+final class LifecycleCalls {
+  /** The field of a request that holds the group id. */
+  static final String GROUP = "group";
+
+  /** The field of a request that holds the group's identity, which a reused id does not share. */
+  static final String IDENTITY = "identity";
+
+  /** A node that is up gets at least this many election timeouts for a request. */
+  private static final int PATIENCE_TIMEOUTS = 10;
+
+  private final HostParts parts;
+  private final RaftScheduler scheduler;
+  private final Set<Promise<Void>> pauses = new LinkedHashSet<>();
+  private boolean isClosed;
+
+  LifecycleCalls(HostParts parts) {
+    this.parts = parts;
+    this.scheduler = parts.scheduler();
+  }
+
+  static JsonObject about(String groupId, long identity) {
+    return new JsonObject().put(GROUP, groupId).put(IDENTITY, identity);
+  }
+
+  long heartbeatNanos() {
+    return TimeUnit.MILLISECONDS.toNanos(
+        parts.options().getGroupDefaults().getHeartbeatIntervalMs());
+  }
+
+  /** Returns how long an operation may go without progress. */
+  long patienceNanos() {
+    return Math.max(
+        PATIENCE_TIMEOUTS * parts.electionTimeoutNanos(),
+        TimeUnit.MILLISECONDS.toNanos(parts.options().getGroupDefaults().getApplyTimeoutMs()));
+  }
+
+  boolean isClosed() {
+    return isClosed;
+  }
+
+  /** Ends all pauses with a failure, so that no retry loop outlives the host. */
+  void close() {
+    isClosed = true;
+    List.copyOf(pauses).forEach(pause -> pause.tryFail(LifecycleErrors.closed(parts.nodeId())));
+  }
+
+  /** Returns a future that completes on the host's context. */
+  <T> Future<T> here(Future<T> future) {
+    Promise<T> promise = Promise.promise();
+    future.onComplete(done -> scheduler.execute(() -> promise.handle(done)));
+    return promise.future();
+  }
+
+  /** Waits for a future of any context until it has completed or the time is over. Never fails. */
+  Future<Void> atMost(long nanos, Future<?> future) {
+    Promise<Void> over = Promise.promise();
+    RaftScheduler.Timer timer = scheduler.schedule(nanos, over::tryComplete);
+    here(future)
+        .onComplete(
+            done -> {
+              timer.cancel();
+              over.tryComplete();
+            });
+    return over.future();
+  }
+
+  /** Completes when all futures have. Never fails. */
+  static Future<Void> settled(List<? extends Future<?>> futures) {
+    return Future.join(futures).<Void>mapEmpty().otherwiseEmpty();
+  }
+
+  /** Completes after a delay, or fails when the host closes. */
+  Future<Void> pause(long nanos) {
+    if (isClosed) {
+      return Future.failedFuture(LifecycleErrors.closed(parts.nodeId()));
+    }
+    Promise<Void> pause = Promise.promise();
+    RaftScheduler.Timer timer = scheduler.schedule(nanos, pause::tryComplete);
+    pauses.add(pause);
+    return pause
+        .future()
+        .andThen(
+            done -> {
+              timer.cancel();
+              pauses.remove(pause);
+            });
+  }
+
+  /**
+   * Repeats an attempt after a random pause of about a heartbeat interval, until it yields a result
+   * other than null or fails.
+   */
+  <T> Future<T> repeat(Supplier<Future<T>> attempt) {
+    Promise<T> result = Promise.promise();
+    repeat(attempt, result);
+    return result.future();
+  }
+
+  private <T> void repeat(Supplier<Future<T>> attempt, Promise<T> result) {
+    GuardedCalls.guarded(attempt)
+        .onComplete(
+            done -> {
+              if (done.failed() || done.result() != null) {
+                result.handle(done);
+                return;
+              }
+              pause(heartbeatNanos() / 2 + scheduler.random(heartbeatNanos()))
+                  .onComplete(over -> repeat(attempt, result), result::fail);
+            });
+  }
+
+  /**
+   * Sends a request that may take long, for example because it waits for a disk.
+   *
+   * @return fails with {@code NODE_UNAVAILABLE} if the node is down or does not answer. It may have
+   *     executed the request even so
+   */
+  Future<JsonObject> whileUp(String node, String kind, JsonObject request) {
+    Promise<JsonObject> answer = Promise.promise();
+    parts
+        .calls()
+        .call(node, kind, request, TimeUnit.NANOSECONDS.toMillis(patienceNanos()))
+        .onComplete(
+            answer::tryComplete,
+            cause -> answer.tryFail(isSilence(cause) ? missing(List.of(node)) : cause));
+    watch(node, answer);
+    return answer.future();
+  }
+
+  private static boolean isSilence(Throwable cause) {
+    return cause instanceof Unknown || LifecycleErrors.is(cause, Rejected.Reason.SHUTTING_DOWN);
+  }
+
+  private void watch(String node, Promise<JsonObject> answer) {
+    RaftScheduler.Timer timer =
+        scheduler.schedule(
+            parts.electionTimeoutNanos(),
+            () -> {
+              if (parts.liveness().isUp(node)) {
+                watch(node, answer);
+              } else {
+                answer.tryFail(missing(List.of(node)));
+              }
+            });
+    answer.future().onComplete(done -> timer.cancel());
+  }
+
+  /** Sends a request to several nodes, and waits for those that are up. Never fails. */
+  Future<Void> toAll(Collection<String> nodes, String kind, JsonObject request) {
+    return settled(nodes.stream().map(node -> whileUp(node, kind, request)).toList());
+  }
+
+  /** Returns the refusal for nodes that have not answered. */
+  Rejected missing(List<String> nodes) {
+    if (isClosed) {
+      return LifecycleErrors.closed(parts.nodeId());
+    }
+    return nodes.stream()
+        .filter(parts.endpoint()::isOlder)
+        .findFirst()
+        .map(LifecycleErrors::older)
+        .orElseGet(() -> LifecycleErrors.unavailable(nodes));
+  }
+
+  /** Returns a known node, or throws {@link IllegalArgumentException}. */
+  Member node(String nodeId) {
+    Member node = parts.nodes().get(GroupIdentity.requireId("nodeId", nodeId));
+    if (node == null) {
+      throw LifecycleErrors.unknownNode(
+          nodeId, parts.nodes().all().stream().map(Member::getNodeId).toList());
+    }
+    return node;
+  }
+}
