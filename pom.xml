@@ -967,6 +967,7 @@
                 <engine.seeds>50</engine.seeds>
                 <browser.allThemes>true</browser.allThemes>
                 <app.entries>1000000</app.entries>
+                <balance.groups>1000</balance.groups>
               </systemPropertyVariables>
             </configuration>
           </plugin>

@@ -69,7 +69,7 @@ public record DrainReport(
   /**
    * One leadership transfer or replica move.
    *
-   * @param groupId the group
+   * @param groupId the group, or {@code *} for groups that cannot be listed
    * @param from the node that gives up the leadership or replica
    * @param to the node that receives it; null if none can at present
    * @param problem why the step cannot proceed or last failed, or null

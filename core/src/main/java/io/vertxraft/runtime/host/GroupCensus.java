@@ -69,6 +69,7 @@ final class GroupCensus {
   Future<Result> take() {
     usedAt = parts.scheduler().nanoTime();
     inFlight++;
+    mirrors.keySet().removeIf(id -> parts.nodes().get(id) == null);
     Map<String, ReplicaMirror> answered = new TreeMap<>();
     List<Future<Void>> syncs = new ArrayList<>();
     for (Member node : parts.nodes().all()) {

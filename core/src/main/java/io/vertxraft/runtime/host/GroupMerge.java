@@ -12,7 +12,7 @@ import java.util.Set;
 final class GroupMerge {
   /** The best informed replica is the greatest. */
   private static final Comparator<ReplicaRow> INFORMED =
-      Comparator.<ReplicaRow, Boolean>comparing(GroupMerge::runs)
+      Comparator.<ReplicaRow, Boolean>comparing(ReplicaRow::runs)
           .thenComparingLong(row -> row.info().term())
           .thenComparing(ReplicaRow::leads)
           .thenComparing(row -> !row.info().voters().isEmpty())
@@ -20,10 +20,6 @@ final class GroupMerge {
           .thenComparing(row -> row.info().leaderId() != null);
 
   private GroupMerge() {}
-
-  private static boolean runs(ReplicaRow row) {
-    return row.info().state() != GroupState.STOPPED && row.info().state() != GroupState.FAILED;
-  }
 
   /**
    * Returns the group as a whole.
@@ -65,7 +61,7 @@ final class GroupMerge {
     }
     for (String node : answered) {
       ReplicaRow row = rows.get(node);
-      if ((row == null || !runs(row)) && ReplicaRow.hasMember(best, node)) {
+      if ((row == null || !row.runs()) && ReplicaRow.hasMember(best, node)) {
         String detail =
             format("the replica on %s is %s", node, row == null ? "missing" : "stopped");
         return with(best, GroupState.DEGRADED, best.leaderId(), detail);

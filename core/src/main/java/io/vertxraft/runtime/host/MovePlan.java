@@ -8,10 +8,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiFunction;
 
 /** Plans replica moves to the nodes with the fewest replicas. */
@@ -21,7 +23,7 @@ final class MovePlan {
 
   private final Collection<GroupInfo> groups;
   private final Map<String, Integer> capacities;
-  private final Map<String, Step> begun;
+  private final Map<String, List<Step>> begun;
   private final Map<String, Integer> counts = new TreeMap<>();
 
   /**
@@ -31,20 +33,22 @@ final class MovePlan {
    * @param capacities the {@code groupsMax} of each node that is up and not drained
    * @param begun the moves, by group, that count as made whether or not {@code groups} shows them
    */
-  MovePlan(Collection<GroupInfo> groups, Map<String, Integer> capacities, Map<String, Step> begun) {
+  MovePlan(
+      Collection<GroupInfo> groups,
+      Map<String, Integer> capacities,
+      Map<String, List<Step>> begun) {
     this.groups = groups;
     this.capacities = capacities;
     this.begun = begun;
     capacities.keySet().forEach(id -> counts.put(id, 0));
     for (GroupInfo group : groups) {
-      Step move = begun.get(group.groupId());
-      counts.replaceAll(
-          (id, count) -> {
-            boolean holds = ReplicaRow.hasMember(group, id);
-            boolean willHold =
-                move == null ? holds : id.equals(move.to()) || (holds && !id.equals(move.from()));
-            return willHold ? count + 1 : count;
-          });
+      Set<String> members = new TreeSet<>(group.voters());
+      members.addAll(group.learners());
+      for (Step move : begun.getOrDefault(group.groupId(), List.of())) {
+        members.remove(move.from());
+        members.add(move.to());
+      }
+      members.forEach(member -> counts.computeIfPresent(member, (id, count) -> count + 1));
     }
   }
 
@@ -76,17 +80,16 @@ final class MovePlan {
     return group.state() == GroupState.MOVING ? "the members are changing" : null;
   }
 
-  /** Returns the moves of healthy groups that even out the nodes; each group moves at most once. */
+  /** Returns the moves that even out the nodes. Healthy groups are preferred. */
   List<Step> even() {
     List<GroupInfo> movable =
         groups.stream()
-            .filter(
-                group ->
-                    group.state().isHealthy()
-                        && obstacle(group) == null
-                        && !begun.containsKey(group.groupId()))
+            .filter(group -> !begun.containsKey(group.groupId()))
+            .sorted(Comparator.comparing(group -> !isSteady(group)))
             .toList();
-    Map<String, Step> steps = new LinkedHashMap<>();
+    List<Step> steps = new ArrayList<>();
+    // The moves of one group involve distinct nodes, so that they can run in any order.
+    Set<List<String>> involved = new LinkedHashSet<>();
     // A group that does not suit a pair of nodes never will, so each pair passes over it once.
     Map<String, Iterator<GroupInfo>> unseen = new TreeMap<>();
     BiFunction<String, String, Step> find =
@@ -97,18 +100,25 @@ final class MovePlan {
             GroupInfo group = rest.next();
             if (ReplicaRow.hasMember(group, from)
                 && !ReplicaRow.hasMember(group, to)
-                && !steps.containsKey(group.groupId())) {
-              return new Step(group.groupId(), from, to, null);
+                && !involved.contains(List.of(group.groupId(), from))
+                && !involved.contains(List.of(group.groupId(), to))) {
+              return new Step(group.groupId(), from, to, isSteady(group) ? null : group.detail());
             }
           }
           return null;
         };
     for (Step step = widest(find); step != null; step = widest(find)) {
-      steps.put(step.groupId(), step);
+      steps.add(step);
+      involved.add(List.of(step.groupId(), step.from()));
+      involved.add(List.of(step.groupId(), step.to()));
       counts.merge(step.from(), -1, Integer::sum);
       counts.merge(step.to(), 1, Integer::sum);
     }
-    return new ArrayList<>(steps.values());
+    return steps;
+  }
+
+  private static boolean isSteady(GroupInfo group) {
+    return group.state() == GroupState.ACTIVE || group.state() == GroupState.QUIESCENT;
   }
 
   /** Returns a move from the fullest node to the emptiest for which there is one, or null. */

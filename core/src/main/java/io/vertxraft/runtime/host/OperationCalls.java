@@ -148,7 +148,7 @@ final class OperationCalls {
     }
     if (!parts.liveness().isUp(nodeId)) {
       throw new Rejected(
-          Rejected.Reason.NOT_LEADER,
+          Rejected.Reason.NODE_UNAVAILABLE,
           nodeId + " is down: start it, or decommission it if it is lost",
           null);
     }

@@ -5,6 +5,8 @@ import io.vertx.core.Promise;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.impl.json.JsonLists;
+import io.vertxraft.runtime.context.GuardedCalls;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -54,30 +56,44 @@ final class ReplicaMirror {
     if (current == null && next != null) {
       current = next;
       next = null;
-      fetch(true);
+      fetch(new ArrayList<>(), epoch, since);
     }
   }
 
-  private void fetch(boolean isFirst) {
+  /** Collects all pages before it applies any, so that the copy is never incomplete. */
+  private void fetch(List<JsonObject> pages, long pageEpoch, long upTo) {
     JsonObject request =
-        new JsonObject().put("epoch", epoch).put("since", since).put("first", isFirst);
+        new JsonObject().put("epoch", pageEpoch).put("since", upTo).put("first", pages.isEmpty());
     calls
         .call(nodeId, ReplicaFeed.KIND, request)
-        .map(this::apply)
         .onComplete(
-            (more, cause) -> {
-              if (cause == null && more) {
-                fetch(false);
+            (page, cause) -> {
+              if (cause != null) {
+                end(Future.failedFuture(cause));
+                return;
+              }
+              pages.add(page);
+              if (page.getBoolean("more", false)) {
+                fetch(pages, page.getLong("epoch"), page.getLong("upTo"));
               } else {
-                Promise<Void> ended = current;
-                current = null;
-                ended.complete(null, cause);
-                begin();
+                end(
+                    GuardedCalls.guarded(
+                        () -> {
+                          pages.forEach(this::apply);
+                          return Future.succeededFuture();
+                        }));
               }
             });
   }
 
-  private boolean apply(JsonObject page) {
+  private void end(Future<Void> outcome) {
+    Promise<Void> ended = current;
+    current = null;
+    ended.handle(outcome);
+    begin();
+  }
+
+  private void apply(JsonObject page) {
     if (page.getLong("epoch") != epoch) {
       epoch = page.getLong("epoch");
       since = 0;
@@ -96,6 +112,5 @@ final class ReplicaMirror {
     }
     since = page.getLong("upTo");
     groupsMax = page.getInteger("groupsMax");
-    return page.getBoolean("more");
   }
 }

@@ -1,15 +1,17 @@
 package io.vertxraft.runtime.host;
 
+import static io.vertxraft.impl.text.Text.format;
+
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertxraft.DrainReport;
 import io.vertxraft.DrainReport.Kind;
 import io.vertxraft.DrainReport.Step;
-import io.vertxraft.GroupInfo;
 import io.vertxraft.GroupState;
 import io.vertxraft.runtime.context.GuardedCalls;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
@@ -43,7 +45,7 @@ final class ReplicaMover {
   private final Map<String, Step> inFlight = new TreeMap<>();
 
   /** The moves that have succeeded since the current census began, which it may not show. */
-  private final Map<String, Step> recent = new TreeMap<>();
+  private final List<Step> recent = new ArrayList<>();
 
   private final Map<String, Failure> failures = new TreeMap<>();
   private List<Step> waiting = new ArrayList<>();
@@ -157,29 +159,12 @@ final class ReplicaMover {
         return false;
       }
     }
-    if (kind == Kind.REBALANCE) {
-      return adopted == 0 && groups.groups().stream().noneMatch(group -> isStarting(group, groups));
-    }
-    // The groups of a node that is down are known only to their other members.
-    return groups.answered().containsKey(nodeId)
-        || groups.unreachable().stream().allMatch(nodeId::equals)
-        || 2 * groups.answered().size() >= parts.nodes().all().size();
-  }
-
-  /** Returns whether a group has no leader although all its voters have answered. */
-  private static boolean isStarting(GroupInfo group, GroupCensus.Result groups) {
-    return group.state() == GroupState.NO_LEADER
-        && group.voters().stream()
-            .allMatch(
-                id ->
-                    groups.answered().containsKey(id)
-                        && runs(groups.answered().get(id).rows().get(group.groupId())));
-  }
-
-  private static boolean runs(ReplicaRow row) {
-    return row != null
-        && row.info().state() != GroupState.STOPPED
-        && row.info().state() != GroupState.FAILED;
+    // A replica that is starting does not know its members yet.
+    return adopted == 0
+        && groups.answered().values().stream()
+            .flatMap(node -> node.rows().values().stream())
+            .noneMatch(
+                row -> row.info().state() == GroupState.NO_LEADER && row.info().voters().isEmpty());
   }
 
   private List<Step> plan(GroupCensus.Result groups) {
@@ -192,8 +177,11 @@ final class ReplicaMover {
                 capacities.put(id, mirror.groupsMax());
               }
             });
-    Map<String, Step> begun = new TreeMap<>(recent);
-    begun.putAll(inFlight);
+    Map<String, List<Step>> begun = new TreeMap<>();
+    for (Collection<Step> steps : List.of(recent, inFlight.values())) {
+      steps.forEach(
+          step -> begun.computeIfAbsent(step.groupId(), id -> new ArrayList<>()).add(step));
+    }
     adopted =
         (int)
             groups.groups().stream()
@@ -207,34 +195,42 @@ final class ReplicaMover {
       return plan.even();
     }
     List<Step> steps = plan.empty(nodeId);
-    ReplicaMirror source = groups.answered().get(nodeId);
     isCleaningUp = steps.isEmpty();
-    if (source != null && isCleaningUp) {
-      source
-          .rows()
-          .forEach(
-              (id, row) -> {
-                // A replica that does not run and is no member any more never learns of its
-                // removal.
-                if (!begun.containsKey(id) && (runs(row) || !isHeldElsewhere(id, groups))) {
-                  steps.add(
-                      new Step(
-                          id,
-                          nodeId,
-                          null,
-                          runs(row)
-                              ? "the replica has not been deleted yet"
-                              : "the replica does not run and no other is reachable: start it"));
-                }
-              });
+    return isCleaningUp ? leftovers(groups, begun.keySet()) : steps;
+  }
+
+  /** Returns what remains to be waited for when no known group has the node as a member. */
+  private List<Step> leftovers(GroupCensus.Result groups, Set<String> begun) {
+    ReplicaMirror source = groups.answered().get(nodeId);
+    if (source == null) {
+      // A group that has a quorum without the node has two more voters, of which one must answer.
+      List<String> others = groups.unreachable().stream().filter(id -> !id.equals(nodeId)).toList();
+      String problem =
+          format("the nodes %s are down and may hold further groups: start them", others);
+      return new ArrayList<>(
+          others.size() < 2 ? List.of() : List.of(new Step("*", nodeId, null, problem)));
     }
+    List<Step> steps = new ArrayList<>();
+    source
+        .rows()
+        .forEach(
+            (id, row) -> {
+              // A replica that does not run and is no member any more never learns of its removal.
+              if (!begun.contains(id) && (row.runs() || !isHeldElsewhere(id, groups))) {
+                String problem =
+                    row.runs()
+                        ? "the replica has not been deleted yet"
+                        : "the replica does not run and no other is reachable: start it";
+                steps.add(new Step(id, nodeId, null, problem));
+              }
+            });
     return steps;
   }
 
-  private boolean isHeldElsewhere(String groupId, GroupCensus.Result groups) {
-    return groups.answered().entrySet().stream()
-        .anyMatch(
-            node -> !node.getKey().equals(nodeId) && runs(node.getValue().rows().get(groupId)));
+  private static boolean isHeldElsewhere(String groupId, GroupCensus.Result groups) {
+    return groups.answered().values().stream()
+        .map(node -> node.rows().get(groupId))
+        .anyMatch(row -> row != null && row.runs());
   }
 
   private void pump() {
@@ -244,6 +240,7 @@ final class ReplicaMover {
       Step step = steps.next();
       Failure failure = failures.get(step.groupId());
       if (step.problem() == null
+          && !inFlight.containsKey(step.groupId())
           && (failure == null
               || now - failure.at() >= PAUSE_TIMEOUTS * parts.electionTimeoutNanos())) {
         steps.remove();
@@ -258,7 +255,7 @@ final class ReplicaMover {
     inFlight.remove(step.groupId());
     if (cause == null) {
       done++;
-      recent.put(step.groupId(), step);
+      recent.add(step);
       failures.remove(step.groupId());
     } else {
       String why = String.valueOf(cause.getMessage());

@@ -98,6 +98,10 @@ record ReplicaRow(GroupInfo info, long identity, boolean leads) {
     return peer != null && peer.state() == NodeLiveness.State.DOWN;
   }
 
+  boolean runs() {
+    return info.state() != GroupState.STOPPED && info.state() != GroupState.FAILED;
+  }
+
   static boolean hasMember(GroupInfo group, String nodeId) {
     return group.voters().contains(nodeId) || group.learners().contains(nodeId);
   }

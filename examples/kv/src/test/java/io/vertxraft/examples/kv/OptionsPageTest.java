@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertxraft.ApplyOptions;
 import io.vertxraft.CommandStreamOptions;
+import io.vertxraft.DrainOptions;
+import io.vertxraft.GroupOptions;
+import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.SessionOptions;
 import io.vertxraft.SessionTableOptions;
@@ -40,6 +43,9 @@ class OptionsPageTest {
   @ValueSource(
       classes = {
         RaftOptions.class,
+        RaftHostOptions.class,
+        GroupOptions.class,
+        DrainOptions.class,
         SnapshotOptions.class,
         SessionTableOptions.class,
         ApplyOptions.class,

@@ -1,0 +1,151 @@
+package io.vertxraft.testkit.impl.host;
+
+import static io.vertxraft.testkit.impl.host.OperatedHosts.assertRejected;
+import static io.vertxraft.testkit.impl.host.OperatedHosts.create;
+import static io.vertxraft.testkit.impl.host.OperatedHosts.id;
+import static io.vertxraft.testkit.impl.host.OperatedHosts.leadAll;
+import static io.vertxraft.testkit.impl.host.OperatedHosts.list;
+import static io.vertxraft.testkit.impl.host.OperatedHosts.started;
+import static io.vertxraft.testkit.impl.host.OperatedHosts.status;
+import static io.vertxraft.testkit.impl.host.OperatedHosts.unbalanced;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertxraft.GroupFilter;
+import io.vertxraft.GroupInfo;
+import io.vertxraft.GroupPage;
+import io.vertxraft.GroupState;
+import io.vertxraft.HostStatus;
+import io.vertxraft.NodeInfo;
+import io.vertxraft.RaftAlarm;
+import io.vertxraft.RaftException.Rejected;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Listings, status and alarms of hosts. */
+class HostListingTest {
+  private final SimHosts hosts = new SimHosts(1, 4, unbalanced());
+
+  private static List<String> ids(GroupPage page) {
+    return page.groups().stream().map(GroupInfo::groupId).toList();
+  }
+
+  private GroupInfo group(String groupId) {
+    return list(hosts, "n4", new GroupFilter().setGroupId(groupId)).groups().get(0);
+  }
+
+  @Test
+  void aNodeWithoutReplicasListsTheClusterInPagesAndWakesNoGroup() {
+    create(started(hosts), 5, "n1", "n2", "n3");
+    hosts.run(5_000);
+    long messages = hosts.traffic().groupMessages();
+
+    GroupPage first = list(hosts, "n4", new GroupFilter().setLimit(3));
+    GroupPage second = list(hosts, "n4", new GroupFilter().setLimit(3).setAfter(first.next()));
+    HostStatus n2 = hosts.await(hosts.api("n4").nodeStatus("n2"));
+    hosts.run(500);
+
+    assertThat(ids(first)).containsExactly(id(0), id(1), id(2));
+    assertThat(ids(second)).containsExactly(id(3), id(4));
+    assertThat(second.next()).isNull();
+    assertThat(second.total()).isEqualTo(5);
+    assertThat(first.counts()).containsEntry(GroupState.QUIESCENT, 5);
+    assertThat(first.groups().get(0).leaderId()).isEqualTo(hosts.leader(id(0)).nodeId());
+    assertThat(first.groups().get(0).voters()).containsExactly("n1", "n2", "n3");
+    assertThat(n2.replicas()).containsEntry(GroupState.QUIESCENT, 5);
+    assertThat(n2.nodes()).extracting(NodeInfo::replicas).containsExactly(5, 5, 5, 0);
+    assertThat(list(hosts, "n4", new GroupFilter().setLocal(true)).groups()).isEmpty();
+    assertThat(hosts.traffic().groupMessages()).isEqualTo(messages);
+  }
+
+  @Test
+  void theWorstGroupsComeFirstAndFiltersSelect() {
+    create(started(hosts), 4, "n1", "n2", "n3");
+    leadAll(hosts, "n1");
+    hosts.await(hosts.api("n2").stopReplica(id(1)));
+    List.of("n1", "n2", "n3").forEach(node -> hosts.await(hosts.api(node).stopReplica(id(2))));
+    List.of("n2", "n1").forEach(node -> hosts.await(hosts.api(node).stopReplica(id(3))));
+    hosts.run(8_000);
+
+    GroupFilter worst = new GroupFilter().setWorstFirst(true).setLimit(2);
+    GroupPage first = list(hosts, "n4", worst);
+    GroupPage second = list(hosts, "n4", worst.setAfter(first.next()));
+
+    assertThat(first.groups())
+        .extracting(GroupInfo::state)
+        .containsExactly(GroupState.NO_LEADER, GroupState.DEGRADED);
+    assertThat(ids(first)).containsExactly(id(3), id(1));
+    assertThat(ids(second)).containsExactly(id(2), id(0));
+    assertThat(group(id(1)).detail()).isEqualTo("the replica on n2 is stopped");
+    assertThat(ids(list(hosts, "n4", new GroupFilter().addState(GroupState.STOPPED))))
+        .containsExactly(id(2));
+    assertThat(ids(list(hosts, "n4", new GroupFilter().setLeaderId("n1"))))
+        .containsExactly(id(0), id(1));
+    assertThat(ids(list(hosts, "n4", new GroupFilter().setIdContains("03"))))
+        .containsExactly(id(3));
+    assertThat(ids(list(hosts, "n4", new GroupFilter().setNodeId("n4")))).isEmpty();
+    assertThat(hosts.failureOf(hosts.api("n4").listGroups(worst.setWorstFirst(false))))
+        .isInstanceOf(IllegalArgumentException.class);
+  }
+
+  @Test
+  void aPollTransfersOnlyWhatHasChanged() {
+    int count = 100;
+    create(started(hosts.withoutOracles()), count, "n1", "n2", "n3");
+    hosts.run(5_000);
+
+    long before = hosts.traffic().hostBytes();
+    assertThat(list(hosts, "n4", new GroupFilter()).total()).isEqualTo(count);
+    long full = hosts.traffic().hostBytes() - before;
+    hosts.await(hosts.api("n1").destroyGroup(id(7)));
+    hosts.run(5_000);
+    before = hosts.traffic().hostBytes();
+    GroupPage again = list(hosts, "n4", new GroupFilter());
+
+    assertThat(hosts.traffic().hostBytes() - before).isLessThan(full / 5);
+    assertThat(ids(again)).hasSize(count - 1).doesNotContain(id(7));
+  }
+
+  @Test
+  void aDeadNodeIsReportedAndRaisesOneAlarm() {
+    create(started(hosts), 5, "n1", "n2", "n3");
+    list(hosts, "n4", new GroupFilter());
+    hosts.host("n3").crash();
+    assertThat(list(hosts, "n4", new GroupFilter()).unreachable()).containsExactly("n3");
+    hosts.run(25_000);
+
+    GroupPage page = list(hosts, "n4", new GroupFilter());
+    assertThat(page.unreachable()).containsExactly("n3");
+    assertThat(page.groups()).hasSize(5).allMatch(group -> "n3 is down".equals(group.detail()));
+    assertThat(status(hosts, "n1").alarms())
+        .extracting(alarm -> alarm.getCode() + " " + alarm.getPeerId())
+        .containsExactly("PEER_UNREACHABLE n3");
+    assertRejected(
+        hosts.failureOf(hosts.api("n1").nodeStatus("n3")),
+        Rejected.Reason.NODE_UNAVAILABLE,
+        "n3 is down");
+    assertThat(hosts.failureOf(hosts.api("n1").nodeStatus("n9")))
+        .hasMessageContaining("'n9' is not known");
+
+    hosts.startAll().run(8_000);
+    assertThat(status(hosts, "n1").alarms()).isEmpty();
+    assertThat(list(hosts, "n4", new GroupFilter()).groups())
+        .hasSize(5)
+        .allMatch(group -> group.state().isHealthy());
+  }
+
+  @Test
+  void aPeerWithOtherTimingRaisesOneAlarm() {
+    hosts.host("n2").options().getGroupDefaults().setElectionTimeoutMs(1_500);
+    started(hosts).api("n2").advertise("zone", "b");
+
+    assertThat(status(hosts, "n1").alarms())
+        .singleElement()
+        .satisfies(
+            alarm -> {
+              assertThat(alarm.getCode()).isEqualTo(RaftAlarm.TIMING_DIFFERS);
+              assertThat(alarm.getText()).startsWith("node n2 has electionTimeoutMs = 1500");
+            });
+    assertThat(hosts.await(hosts.api("n1").nodeStatus("n2")).attributes())
+        .containsEntry("zone", "b");
+  }
+}
