@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
  * Finds the nodes that hold a group, by asking all hosts, and caches the result. Confined to the
  * host's context.
  *
- * <p>A miss is never answered from the cache, because the group may have been created since. It
- * only delays the next lookup, so that all callers of an interval share one.
+ * <p>A miss is never answered from the cache, because the group may have been created since. A
+ * group is looked up at most once per heartbeat interval instead, for all callers that wait.
  */
 final class GroupLocator {
   private static final String LOCATE = "locate";
@@ -39,9 +39,7 @@ final class GroupLocator {
   /** Least recently used first. */
   private final Map<String, Cached> routes = new LinkedHashMap<>(16, 0.75f, true);
 
-  /**
-   * The callers of the next lookup, for each group whose last one is running or has just missed.
-   */
+  /** The callers of the next lookup, for each group whose last one is running or has just ended. */
   private final Map<Key, List<Promise<GroupRoute>>> lookups = new LinkedHashMap<>();
 
   private int waiters;
@@ -102,10 +100,9 @@ final class GroupLocator {
               List<Promise<GroupRoute>> answered = new ArrayList<>(callers);
               if (found.succeeded()) {
                 put(key.groupId(), new Cached(found.result(), 0));
-                answered.addAll(lookups.remove(key));
-              } else {
-                parts.scheduler().schedule(pauseNanos, () -> lookUpAgain(key));
+                answered.addAll(lookups.put(key, new ArrayList<>()));
               }
+              parts.scheduler().schedule(pauseNanos, () -> lookUpAgain(key));
               waiters -= answered.size();
               answered.forEach(caller -> caller.handle(found));
             });

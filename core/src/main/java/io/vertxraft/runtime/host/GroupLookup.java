@@ -8,6 +8,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.consensus.NodeLiveness;
+import io.vertxraft.runtime.context.Rejections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -52,10 +53,12 @@ final class GroupLookup {
     add(parts.nodeId(), own);
     long timeoutNanos = parts.electionTimeoutNanos();
     for (PeerHost peer : parts.liveness().peers()) {
-      if (result.future().isComplete() || peer.state() == NodeLiveness.State.NO_HOST) {
-        continue;
+      if (result.future().isComplete()) {
+        break;
       }
-      if (!peer.isUp() && parts.scheduler().nanoTime() - peer.since() > timeoutNanos) {
+      // A node of an earlier release may hold the group, but cannot say so.
+      if (peer.state() == NodeLiveness.State.NO_HOST
+          || (!peer.isUp() && parts.scheduler().nanoTime() - peer.since() > timeoutNanos)) {
         unreachable.add(peer.nodeId());
         continue;
       }
@@ -74,7 +77,7 @@ final class GroupLookup {
   private void add(String nodeId, JsonObject answer) {
     isDestroyed |= answer.getBoolean("destroyed", false);
     if (isDestroyed && wanted != 0) {
-      result.tryFail(destroyed(groupId));
+      result.tryFail(Rejections.destroyed(groupId));
     }
     JsonArray listed = answer.getJsonArray("members");
     if (listed == null || result.future().isComplete()) {
@@ -99,7 +102,7 @@ final class GroupLookup {
     if (!serving.isEmpty()) {
       result.complete(new GroupRoute(identity, null, List.copyOf(serving)));
     } else if (isDestroyed) {
-      result.fail(destroyed(groupId));
+      result.fail(Rejections.destroyed(groupId));
     } else if (unreachable.isEmpty()) {
       result.fail(
           new Rejected(
@@ -112,14 +115,9 @@ final class GroupLookup {
               Rejected.Reason.NOT_LEADER,
               format(
                   "no node that %s can reach holds group '%s', and %s did not answer: check the id,"
-                      + " or start them",
+                      + " or start or upgrade them",
                   parts.nodeId(), groupId, String.join(", ", unreachable)),
               null));
     }
-  }
-
-  static Rejected destroyed(String groupId) {
-    return new Rejected(
-        Rejected.Reason.GROUP_DESTROYED, format("group '%s' has been destroyed", groupId), null);
   }
 }
