@@ -9,6 +9,8 @@ import io.vertx.core.Future;
 import io.vertxraft.CommandStream;
 import io.vertxraft.RaftClient;
 import io.vertxraft.RaftCommands;
+import io.vertxraft.RaftHost;
+import io.vertxraft.RaftHostClient;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftService;
 import io.vertxraft.RaftSession;
@@ -41,8 +43,19 @@ class RxApiTest {
 
   @Test
   void whateverTheApiHasThereIsForRxJavaToo() {
+    assertCounterparts(PAIRS);
+  }
+
+  @Test
+  void hostsAndTheirClientsHaveAnRxJavaForm() throws ClassNotFoundException {
+    for (Class<?> api : List.of(RaftHost.class, RaftHostClient.class)) {
+      assertCounterparts(Map.of(api, Class.forName("io.vertxraft.rxjava3." + api.getSimpleName())));
+    }
+  }
+
+  private static void assertCounterparts(Map<Class<?>, Class<?>> pairs) {
     List<String> missing = new ArrayList<>();
-    PAIRS.forEach(
+    pairs.forEach(
         (api, rx) -> {
           for (Method method : api.getMethods()) {
             if (method.getDeclaringClass().getName().startsWith("io.vertxraft")

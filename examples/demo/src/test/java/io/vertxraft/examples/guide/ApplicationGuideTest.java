@@ -36,6 +36,8 @@ class ApplicationGuideTest {
       import io.vertxraft.app.*;
       import io.vertxraft.app.rx.*;
       import io.vertxraft.app.testkit.*;
+      import io.vertxraft.grpc.GrpcTransport;
+      import io.vertxraft.leveldb.*;
       import java.time.Duration;
       import java.util.*;
       import org.junit.jupiter.api.Test;

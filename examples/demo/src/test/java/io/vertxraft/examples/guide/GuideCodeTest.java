@@ -17,6 +17,7 @@ class GuideCodeTest {
   @CsvSource({
     "apply.md, OrderService",
     "apply.md, Stock",
+    "clients.md, Tenants",
     "console.md, StockTable",
     "leading.md, Billing",
     "security.md, ProtectedRoutes",
