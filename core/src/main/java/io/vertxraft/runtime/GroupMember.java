@@ -184,7 +184,7 @@ final class GroupMember {
     this.handshake =
         new StartupHandshake(parts, identity, foreignGroups, fencing::claimedBy, failureSink);
     this.views = new ViewPublisher(parts, identity);
-    this.hosted = new HostedMember(parts, health, views);
+    this.hosted = new HostedMember(parts, health, replicas, views);
     this.turns =
         new TurnSequence(identity, effects, handshake, router, calls.memberPolls(), hosted);
     WritePath path = new WritePath(proposals, router, logWriter, applier, snapshots);

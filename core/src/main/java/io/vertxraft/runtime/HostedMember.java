@@ -12,6 +12,7 @@ import io.vertxraft.runtime.context.PauseMeter;
 import io.vertxraft.runtime.context.Supervision;
 import io.vertxraft.runtime.health.MemberHealth;
 import io.vertxraft.runtime.membership.RemovalWatch;
+import io.vertxraft.runtime.replica.ReplicaChecks;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -24,6 +25,7 @@ final class HostedMember implements Supervision.Supervised {
   private final RaftCore core;
   private final Supervision supervision;
   private final MemberHealth health;
+  private final ReplicaChecks checks;
   private final ViewPublisher views;
   private final CampaignGate gate;
 
@@ -35,7 +37,9 @@ final class HostedMember implements Supervision.Supervised {
   /** Whether the application has asked for the lease since this was last checked. */
   private volatile boolean wasLeaseAskedFor;
 
-  HostedMember(MemberContext parts, MemberHealth health, ViewPublisher views) {
+  HostedMember(
+      MemberContext parts, MemberHealth health, ReplicaChecks checks, ViewPublisher views) {
+    this.checks = checks;
     this.parts = parts;
     this.core = parts.core();
     this.supervision = parts.shared().supervision();
@@ -77,6 +81,7 @@ final class HostedMember implements Supervision.Supervised {
       health.quiescent(isQuiescent);
       removal.quiescent(isQuiescent);
       if (!isQuiescent) {
+        checks.woke();
         supervision.woke(core.quiescence().lastCause());
       }
     }
@@ -115,10 +120,12 @@ final class HostedMember implements Supervision.Supervised {
   /** Wakes this member for a request that it sends or receives, unless that only observes. */
   void exchanged(Message message) {
     if (message instanceof ForwardRequest request) {
-      wake(
-          request.type() == EntryType.CONFIGURATION || AdminRequests.isAdmin(request)
-              ? WakeCause.ADMINISTRATION
-              : WakeCause.COMMAND);
+      if (request.type() == EntryType.CONFIGURATION || AdminRequests.isAdmin(request)) {
+        // The core wakes itself for those that change anything.
+        core.quiescence().refreshContacts(parts.scheduler().nanoTime());
+      } else {
+        wake(WakeCause.COMMAND);
+      }
     } else if (message instanceof ReadIndexRequest) {
       wake(WakeCause.READ);
     } else if (message instanceof IntroductionRequest) {

@@ -426,6 +426,9 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
     return whileRunning(
         Rejected.Reason.SHUTTING_DOWN,
         () -> {
+          if (calls.shared().isHosted()) {
+            RuntimeOptions.requireSameTiming(options(), copy);
+          }
           synchronized (options) {
             RuntimeOptions.change(options, copy);
           }

@@ -72,4 +72,17 @@ final class RuntimeOptions {
                 + " snapshots.{%s} can",
             name, TIMEOUT, String.join(",", SNAPSHOT_SETTERS.keySet())));
   }
+
+  /** Refuses a change of the election timeout, which the groups of a host share with its pings. */
+  static void requireSameTiming(RaftOptions copy, JsonObject changes) {
+    long before = copy.getElectionTimeoutMs();
+    change(copy, changes);
+    if (copy.getElectionTimeoutMs() != before) {
+      throw new IllegalArgumentException(
+          format(
+              "electionTimeoutMs of the hosted group '%s' cannot change from %d to %d: change the host's"
+                  + " groupDefaults and restart it",
+              copy.getGroupId(), before, copy.getElectionTimeoutMs()));
+    }
+  }
 }

@@ -148,7 +148,7 @@ final class DrivenCore {
   /** Lets time pass; timers fire when they are due. */
   void pass(long nanos) {
     long end = now + nanos;
-    while (core.deadline() <= end) {
+    while (core.deadline() <= end && !core.quiescence().isQuiescent()) {
       now = Math.max(now, core.deadline());
       core.tick(now);
       endTurn();

@@ -123,12 +123,26 @@ public final class ReplicaChecks {
   private void scheduleNext() {
     long nanos = TimeUnit.MILLISECONDS.toNanos(parts.options().getReplicaCheckIntervalMs());
     if (nanos > 0) {
-      timer = parts.scheduler().schedule(nanos, this::tick);
+      // A host's groups start and wake together, but should not be checked together.
+      long jitter =
+          timer == null && parts.shared().isHosted() ? parts.scheduler().random(nanos) : 0;
+      timer = parts.scheduler().schedule(nanos + jitter, this::tick);
+    }
+  }
+
+  /** Resumes the periodic checks after quiescence. */
+  public void woke() {
+    if (timer == null && !stopped) {
+      scheduleNext();
     }
   }
 
   /** A group that applies no commands appends no checks. */
   private void tick() {
+    if (core.quiescence().isQuiescent() && open.isEmpty() && applier.replyChecksum().isEmpty()) {
+      timer = null;
+      return;
+    }
     scheduleNext();
     boolean isMember = CurrentMembers.state(parts.options(), core) == NodeState.RUNNING;
     if (!isMember || core.configuration().members().size() < 2) {
