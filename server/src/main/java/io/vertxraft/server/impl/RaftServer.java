@@ -23,6 +23,7 @@ import io.vertxraft.server.impl.config.Exposure;
 import io.vertxraft.server.impl.config.ServerOptions;
 import io.vertxraft.server.impl.http.HttpSecurity;
 import io.vertxraft.server.impl.http.HttpVerticle;
+import io.vertxraft.server.impl.http.MemberBackend;
 import io.vertxraft.spi.RaftStorage;
 import io.vertxraft.spi.Transport;
 import java.lang.System.Logger;
@@ -127,7 +128,9 @@ public final class RaftServer {
         .compose(
             id -> {
               raftDeployment = id;
-              http = new HttpVerticle(options, application, security, raft.node(), registry);
+              http =
+                  new HttpVerticle(
+                      options, application, security, new MemberBackend(raft.node()), registry);
               return vertx.deployVerticle(http);
             })
         .onComplete(

@@ -13,6 +13,7 @@ import io.vertxraft.server.impl.config.HttpOptions;
 import io.vertxraft.server.impl.config.ServerOptions;
 import io.vertxraft.server.impl.http.HttpSecurity;
 import io.vertxraft.server.impl.http.HttpVerticle;
+import io.vertxraft.server.impl.http.MemberBackend;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URLEncoder;
@@ -66,7 +67,7 @@ abstract class HttpStory {
             shared,
             options.application(),
             await(HttpSecurity.open(vertx, shared.http())),
-            node,
+            new MemberBackend(node),
             new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
     await(vertx.deployVerticle(verticle));
     http = new Http(verticle.port());

@@ -7,9 +7,7 @@ import io.vertx.ext.healthchecks.CheckResult;
 import io.vertx.ext.healthchecks.HealthChecks;
 import io.vertx.ext.healthchecks.Status;
 import io.vertx.ext.web.RoutingContext;
-import io.vertxraft.RaftNode;
 import io.vertxraft.console.AccessRole;
-import io.vertxraft.metrics.RaftHealth;
 
 /**
  * Serves {@code /health} (readiness: up while the node serves reads and writes, until shutdown
@@ -19,24 +17,20 @@ import io.vertxraft.metrics.RaftHealth;
 final class HealthRoutes implements Handler<RoutingContext> {
   private static final long TIMEOUT_MS = 2_000;
 
-  private final RaftNode node;
   private final Responses responses;
   private final RoleCheck roles;
   private final HealthChecks checks;
   private final HealthChecks life;
 
-  HealthRoutes(Vertx vertx, RaftNode node, Responses responses, RoleCheck roles) {
+  HealthRoutes(Vertx vertx, Backend backend, Responses responses, RoleCheck roles) {
     this.roles = roles;
-    this.node = node;
     this.responses = responses;
-    this.checks =
-        HealthChecks.create(vertx).register("raft", TIMEOUT_MS, RaftHealth.readiness(node));
-    this.life = HealthChecks.create(vertx).register("raft", TIMEOUT_MS, RaftHealth.liveness(node));
+    this.checks = HealthChecks.create(vertx).register("raft", TIMEOUT_MS, backend.readiness());
+    this.life = HealthChecks.create(vertx).register("raft", TIMEOUT_MS, backend.liveness());
   }
 
   /** Reports down from now on, regardless of the node's state. */
-  void retire() {
-    String explanation = node.nodeId() + " is shutting down: use another member";
+  void retire(String explanation) {
     checks.register(
         "serving",
         promise -> promise.complete(Status.KO(new JsonObject().put("explanation", explanation))));

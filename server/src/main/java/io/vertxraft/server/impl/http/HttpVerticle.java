@@ -17,14 +17,11 @@ import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import io.vertxraft.RaftNode;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.console.AccessRole;
 import io.vertxraft.console.RaftConsole;
 import io.vertxraft.console.RaftConsoleBuilder;
 import io.vertxraft.console.RaftConsoleOptions;
-import io.vertxraft.metrics.RaftMetrics;
-import io.vertxraft.metrics.RaftMetricsOptions;
 import io.vertxraft.options.OwnHost;
 import io.vertxraft.server.impl.config.Exposure;
 import io.vertxraft.server.impl.config.HttpOptions;
@@ -50,9 +47,8 @@ public final class HttpVerticle extends VerticleBase {
   private final HttpApplication application;
   private final String dataPath;
   private final HttpSecurity security;
-  private final RaftNode node;
+  private final Backend backend;
   private final PrometheusMeterRegistry registry;
-  private final StatusCache status;
   private final Responses responses;
   private final ConnectionLimit limit;
   private final Map<HttpConnection, ConnectionLimit.Place> places = new HashMap<>();
@@ -60,27 +56,25 @@ public final class HttpVerticle extends VerticleBase {
   private BlockingWork blocking;
   private RoleCheck roles;
   private HealthRoutes health;
-  private RaftMetrics metrics;
   private RaftConsole console;
   private HttpServer server;
   private boolean retiring;
   private boolean refusing;
 
-  /** Creates a verticle for a started node. It does not close {@code security}. */
+  /** Creates a verticle for a started node or host. It does not close {@code security}. */
   public HttpVerticle(
       ServerOptions options,
       HttpApplication application,
       HttpSecurity security,
-      RaftNode node,
+      Backend backend,
       PrometheusMeterRegistry registry) {
     this.application = application;
     this.dataPath = application.paths().stream().findFirst().orElse(null);
     this.security = security;
     this.options = options;
-    this.node = node;
+    this.backend = backend;
     this.registry = registry;
-    this.status = new StatusCache(node);
-    this.responses = new Responses(status);
+    this.responses = new Responses(backend::leaderId);
     this.limit = new ConnectionLimit(options.http().connectionsMax());
   }
 
@@ -102,13 +96,8 @@ public final class HttpVerticle extends VerticleBase {
             .requestHandler(checked(routes()));
     vertx.setPeriodic(LOOK_INTERVAL_MS, id -> limit.look());
     vertx.setPeriodic(IdleConnections.CHECK_INTERVAL_MS, id -> idle.check());
-    // Each scrape takes its own sample, so the timer is not needed.
-    return RaftMetrics.bind(vertx, node, registry, new RaftMetricsOptions().setSampleIntervalMs(0))
-        .compose(
-            bound -> {
-              metrics = bound;
-              return status.start(vertx);
-            })
+    return backend
+        .start(vertx, registry)
         .compose(started -> blocking.run(() -> OwnHost.listenable(http.host())))
         .compose(host -> server.listen(http.port(), host))
         .recover(cause -> Future.failedFuture(new ListenException(http.address(), cause)))
@@ -122,10 +111,10 @@ public final class HttpVerticle extends VerticleBase {
 
   /** Publishes the console's URL and the exposed ports in the status, which all members see. */
   private void advertise() {
-    node.advertise(RaftStatus.CONSOLE_URL, options.consoleUrl(port()));
+    backend.advertise(RaftStatus.CONSOLE_URL, options.consoleUrl(port()));
     List<String> warnings = Exposure.warnings(options);
     if (!warnings.isEmpty()) {
-      node.advertise(RaftStatus.WARNING, String.join(" ", warnings));
+      backend.advertise(RaftStatus.WARNING, String.join(" ", warnings));
     }
   }
 
@@ -137,8 +126,12 @@ public final class HttpVerticle extends VerticleBase {
     context.runOnContext(
         v -> {
           retiring = true;
-          health.retire();
+          health.retire(shuttingDown());
         });
+  }
+
+  private String shuttingDown() {
+    return options.raft().getNodeId() + " is shutting down: use another member";
   }
 
   /** Rejects data requests from now on, so that the remaining clients fail over. */
@@ -148,8 +141,7 @@ public final class HttpVerticle extends VerticleBase {
 
   @Override
   public Future<?> stop() {
-    status.stop();
-    metrics.close();
+    backend.stop();
     long graceTimer = vertx.setTimer(SHUTDOWN_GRACE_MS, id -> idle.abortAll());
     return console
         .close()
@@ -172,7 +164,7 @@ public final class HttpVerticle extends VerticleBase {
   /** Data requests have their own router, so that no spelling of a path can skip the role check. */
   private Handler<HttpServerRequest> routes() {
     HttpServices services =
-        new HttpServices(vertx, node, registry, status, responses, options.http().adminActions());
+        backend.services(vertx, registry, responses, options.http().adminActions());
     Router data = Router.router(vertx);
     application.addRoutes(data, services);
     addFallbacks(data);
@@ -195,12 +187,12 @@ public final class HttpVerticle extends VerticleBase {
 
   private Router operations(HttpServices services) {
     Router router = Router.router(vertx);
-    health = new HealthRoutes(vertx, node, responses, roles);
+    health = new HealthRoutes(vertx, backend, responses, roles);
     readOnly(router, "/health", health);
     readOnly(router, "/health/live", health::live);
     readOnly(router, "/metrics", roles.require(AccessRole.MONITOR, this::scrape));
     console = console(services);
-    SnapshotRoute route = new SnapshotRoute(vertx, node, responses, console);
+    SnapshotRoute route = new SnapshotRoute(vertx, backend, responses, console);
     Handler<RoutingContext> snapshot =
         services.adminActions()
             ? route
@@ -214,7 +206,8 @@ public final class HttpVerticle extends VerticleBase {
 
   private RaftConsole console(HttpServices services) {
     RaftConsoleBuilder builder =
-        RaftConsole.builder(vertx, node)
+        backend
+            .console(vertx)
             .options(new RaftConsoleOptions().setAllowedHosts(options.http().allowedHosts()))
             .accessControl(security.access())
             .auditFile(options.auditFile());
@@ -284,8 +277,8 @@ public final class HttpVerticle extends VerticleBase {
 
   /** Rendering takes milliseconds, so it runs off the event loop. */
   private void scrape(RoutingContext context) {
-    metrics
-        .refresh()
+    backend
+        .sampleMetrics()
         .compose(sampled -> blocking.run(registry::scrape))
         .onComplete(
             text -> {
@@ -319,7 +312,7 @@ public final class HttpVerticle extends VerticleBase {
     HttpServerResponse response = request.response();
     String refusal = null;
     if (isData && refusing) {
-      refusal = node.nodeId() + " is shutting down: use another member";
+      refusal = shuttingDown();
     } else if (place != null
         && !limit.begins(place, isData, () -> response.ended() || response.closed())) {
       refusal =

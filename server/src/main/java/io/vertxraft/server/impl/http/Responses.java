@@ -7,15 +7,16 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonObject;
 import java.util.Locale;
+import java.util.function.Supplier;
 
 /** Writes responses, unless the client has disconnected. */
 public final class Responses {
   private static final String RETRY_AFTER_SECONDS = "1";
 
-  private final StatusCache status;
+  private final Supplier<String> leaderId;
 
-  Responses(StatusCache status) {
-    this.status = status;
+  Responses(Supplier<String> leaderId) {
+    this.leaderId = leaderId;
   }
 
   public void json(HttpServerRequest request, int code, JsonObject body) {
@@ -31,7 +32,7 @@ public final class Responses {
     if (problem.status() == 503) {
       response.putHeader(HttpHeaders.RETRY_AFTER, RETRY_AFTER_SECONDS);
     }
-    json(request, problem.status(), problem.toJson(status.newest().getLeaderId()));
+    json(request, problem.status(), problem.toJson(leaderId.get()));
   }
 
   public void methodNotAllowed(HttpServerRequest request, String allowed) {

@@ -8,13 +8,9 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import io.vertxraft.RaftException;
-import io.vertxraft.RaftNode;
-import io.vertxraft.SnapshotOutcome;
-import io.vertxraft.SnapshotResult;
 import io.vertxraft.console.RaftConsole;
 import io.vertxraft.console.impl.access.CrossSite;
 import io.vertxraft.console.impl.http.AuditedRequest;
-import java.util.Locale;
 
 /** The resource {@code /admin/snapshot}: a POST takes a snapshot of this member's state. */
 final class SnapshotRoute implements Handler<RoutingContext> {
@@ -25,14 +21,14 @@ final class SnapshotRoute implements Handler<RoutingContext> {
   private static final long ANSWER_AFTER_MS = 20_000;
 
   private final Vertx vertx;
-  private final RaftNode node;
+  private final Backend backend;
   private final Responses responses;
   private final RaftConsole console;
 
-  SnapshotRoute(Vertx vertx, RaftNode node, Responses responses, RaftConsole console) {
+  SnapshotRoute(Vertx vertx, Backend backend, Responses responses, RaftConsole console) {
     this.console = console;
     this.vertx = vertx;
-    this.node = node;
+    this.backend = backend;
     this.responses = responses;
   }
 
@@ -56,7 +52,7 @@ final class SnapshotRoute implements Handler<RoutingContext> {
   }
 
   private void snapshot(HttpServerRequest request, AuditedRequest audit) {
-    Future<SnapshotResult> taken = node.snapshot();
+    Future<Backend.Snapshot> taken = backend.snapshot();
     long timer =
         vertx.setTimer(
             ANSWER_AFTER_MS,
@@ -81,14 +77,12 @@ final class SnapshotRoute implements Handler<RoutingContext> {
         });
   }
 
-  private void answer(HttpServerRequest request, SnapshotResult result, AuditedRequest audit) {
-    if (result.getOutcome() == SnapshotOutcome.TAKEN) {
-      audit.end("DONE", "took a snapshot at log index " + result.getLastIndex());
-      responses.json(request, 200, result.toJson());
+  private void answer(HttpServerRequest request, Backend.Snapshot result, AuditedRequest audit) {
+    audit.end(result.taken() ? "DONE" : "REFUSED", result.summary());
+    if (result.taken()) {
+      responses.json(request, 200, result.details());
     } else {
-      String why = String.format(Locale.ROOT, "%s: %s", result.getOutcome(), result.getDetail());
-      audit.end("REFUSED", why);
-      responses.problem(request, Problem.rejected(409, why));
+      responses.problem(request, Problem.rejected(409, result.summary()));
     }
   }
 
