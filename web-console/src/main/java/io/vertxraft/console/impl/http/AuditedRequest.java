@@ -7,27 +7,39 @@ import io.vertxraft.console.Caller;
 import io.vertxraft.console.RaftConsole;
 import io.vertxraft.console.impl.access.Denial;
 import io.vertxraft.console.impl.actions.AuditLog;
+import java.util.function.Consumer;
 
 /** Audits an administrative request that does not run as a console action. Thread-safe. */
 public final class AuditedRequest {
-  private final ConsoleImpl console;
+  private final Consumer<AuditLog.Entry> log;
   private final String action;
   private final JsonObject parameters;
   private final String who;
   private final long beganNanos = System.nanoTime();
 
   AuditedRequest(ConsoleImpl console, String action, JsonObject parameters, String who) {
-    this.console = console;
+    this(console::audit, action, parameters, who);
+  }
+
+  private AuditedRequest(
+      Consumer<AuditLog.Entry> log, String action, JsonObject parameters, String who) {
+    this.log = log;
     this.action = action;
     this.parameters = parameters;
     this.who = who;
   }
 
-  /** Begins an admitted request, for the audit log of a single-group console. */
+  /** Begins an admitted request, for the audit log of the console of one group or of a host. */
   public static AuditedRequest begin(RaftConsole console, RoutingContext request, String action) {
-    ConsoleImpl impl = (ConsoleImpl) console;
-    String who = impl.setup().security().caller(request).toString();
-    return new AuditedRequest(impl, action, new JsonObject(), who);
+    Consumer<AuditLog.Entry> log =
+        console instanceof HostConsole host ? host::audit : ((ConsoleImpl) console)::audit;
+    return new AuditedRequest(log, action, new JsonObject(), caller(console, request).toString());
+  }
+
+  private static Caller caller(RaftConsole console, RoutingContext request) {
+    ConsoleSetup setup =
+        console instanceof HostConsole host ? host.setup() : ((ConsoleImpl) console).setup();
+    return setup.security().caller(request);
   }
 
   /**
@@ -35,7 +47,7 @@ public final class AuditedRequest {
    * strangers cannot push entries out of the log.
    */
   public static void recordIfDenied(RaftConsole console, RoutingContext request, String action) {
-    Caller caller = ((ConsoleImpl) console).setup().security().caller(request);
+    Caller caller = caller(console, request);
     if (caller.role() != null && !caller.has(AccessRole.ADMIN)) {
       String why = Denial.of(request.request(), caller, AccessRole.ADMIN).message();
       begin(console, request, action).end("DENIED", why);
@@ -45,6 +57,6 @@ public final class AuditedRequest {
   /** Records the outcome: DONE, REFUSED, FAILED or DENIED. */
   public void end(String outcome, String text) {
     long durationMs = (System.nanoTime() - beganNanos) / 1_000_000;
-    console.audit(new AuditLog.Entry(who, action, parameters, "", outcome, text, durationMs));
+    log.accept(new AuditLog.Entry(who, action, parameters, "", outcome, text, durationMs));
   }
 }

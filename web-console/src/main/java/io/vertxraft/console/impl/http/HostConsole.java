@@ -191,10 +191,13 @@ public final class HostConsole implements RaftConsole {
   void denied(RoutingContext request, String action, String why) {
     if (setup.hasActions() && actions.names().contains(action)) {
       String who = setup.security().caller(request).toString();
-      AuditLog.Entry entry =
-          new AuditLog.Entry(who, action, new JsonObject(), "", "DENIED", why, 0);
-      audit.whenLoaded(v -> audit.add(null, host.nodeId(), entry));
+      audit(new AuditLog.Entry(who, action, new JsonObject(), "", "DENIED", why, 0));
     }
+  }
+
+  /** Adds an audit entry that concerns no single group. Thread-safe. */
+  void audit(AuditLog.Entry entry) {
+    audit.whenLoaded(v -> audit.add(null, host.nodeId(), entry));
   }
 
   /** Returns the body of the {@code capabilities} endpoint. Thread-safe. */
