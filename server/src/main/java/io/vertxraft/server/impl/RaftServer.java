@@ -11,6 +11,9 @@ import io.vertx.micrometer.Label;
 import io.vertx.micrometer.MetricsDomain;
 import io.vertx.micrometer.MicrometerMetricsFactory;
 import io.vertx.micrometer.MicrometerMetricsOptions;
+import io.vertxraft.Member;
+import io.vertxraft.RaftHost;
+import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftVerticle;
@@ -21,15 +24,21 @@ import io.vertxraft.leveldb.LevelDbStorage;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.server.impl.config.Exposure;
 import io.vertxraft.server.impl.config.ServerOptions;
+import io.vertxraft.server.impl.http.Backend;
+import io.vertxraft.server.impl.http.HostBackend;
+import io.vertxraft.server.impl.http.HostedGroups;
 import io.vertxraft.server.impl.http.HttpSecurity;
 import io.vertxraft.server.impl.http.HttpVerticle;
 import io.vertxraft.server.impl.http.MemberBackend;
 import io.vertxraft.spi.RaftStorage;
+import io.vertxraft.spi.StorageException;
 import io.vertxraft.spi.Transport;
+import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -51,7 +60,12 @@ public final class RaftServer {
   private final Vertx vertx;
   private final RaftStorage storage;
   private final Transport transport;
+
+  /** Either this or {@link #host} is null. */
   private final RaftVerticle raft;
+
+  private final RaftHost host;
+  private final Promise<Void> refused = Promise.promise();
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final AtomicBoolean stopCalled = new AtomicBoolean();
@@ -94,9 +108,36 @@ public final class RaftServer {
                 .setDirectory(options.dataDirectory().toString())
                 .setEngine(options.storageEngine()));
     this.transport = GrpcTransport.create(vertx, transportOptions(options));
+    HostedGroups groups = application.groups();
     this.raft =
-        new RaftVerticle(
-            new RaftOptions(options.raft()), application.createStateMachine(), storage, transport);
+        groups != null
+            ? null
+            : new RaftVerticle(
+                new RaftOptions(options.raft()),
+                application.createStateMachine(),
+                storage,
+                transport);
+    this.host =
+        groups == null
+            ? null
+            : RaftHost.create(
+                vertx, hostOptions(options), storage, transport, groups::createStateMachine);
+  }
+
+  private static RaftHostOptions hostOptions(ServerOptions options) {
+    RaftOptions raft = options.raft();
+    RaftHostOptions host =
+        new RaftHostOptions()
+            .setClusterId(raft.getClusterId())
+            .setNodeId(raft.getNodeId())
+            .setGroupDefaults(new RaftOptions(raft).setMembers(List.of()).setAddress(null))
+            .addNode(options.self());
+    for (Member member : raft.getMembers()) {
+      if (!member.getNodeId().equals(raft.getNodeId())) {
+        host.addNode(member);
+      }
+    }
+    return host;
   }
 
   private static GrpcTransportOptions transportOptions(ServerOptions options) {
@@ -123,14 +164,12 @@ public final class RaftServer {
         .compose(
             opened -> {
               security = opened;
-              return vertx.deployVerticle(raft);
+              return vertx.executeBlocking(this::prepareDirectory);
             })
+        .compose(prepared -> host == null ? startMember() : startHost())
         .compose(
-            id -> {
-              raftDeployment = id;
-              http =
-                  new HttpVerticle(
-                      options, application, security, new MemberBackend(raft.node()), registry);
+            backend -> {
+              http = new HttpVerticle(options, application, security, backend, registry);
               return vertx.deployVerticle(http);
             })
         .onComplete(
@@ -140,6 +179,38 @@ public final class RaftServer {
             },
             cause -> stop().onComplete(closed -> started.fail(cause)));
     return started.future();
+  }
+
+  private Void prepareDirectory() {
+    try {
+      application.prepare(options.dataDirectory());
+      return null;
+    } catch (IOException e) {
+      throw new StorageException(StorageException.Kind.IO_ERROR, e.toString(), e);
+    }
+  }
+
+  private Future<Backend> startMember() {
+    return vertx
+        .deployVerticle(raft)
+        .map(
+            id -> {
+              raftDeployment = id;
+              return new MemberBackend(raft.node());
+            });
+  }
+
+  private Future<Backend> startHost() {
+    return host.start()
+        .map(started -> new HostBackend(host, application.groups(), refused::tryFail));
+  }
+
+  /**
+   * Returns a future that fails, with the reason and the remedy, if the started server finds that
+   * it does not fit its cluster. The caller then stops it. The future never succeeds.
+   */
+  public Future<Void> refused() {
+    return refused.future();
   }
 
   /**
@@ -157,7 +228,7 @@ public final class RaftServer {
               new ClosingSequence(options.raft().getNodeId(), PATIENCE)
                   .then("the file watches", this::closeSecurity)
                   .then("the HTTP server", () -> undeploy(httpDeployment))
-                  .then("the node", () -> undeploy(raftDeployment))
+                  .then("the node", () -> host == null ? undeploy(raftDeployment) : host.close())
                   .then("the transport", transport::close)
                   .then("the storage", storage::close)
                   .then("Vert.x", vertx::close)
@@ -209,7 +280,12 @@ public final class RaftServer {
     return http.port();
   }
 
-  /** Returns the member; see {@link RaftVerticle#node()}. */
+  /** Returns the host if the application has groups, otherwise null. */
+  public RaftHost host() {
+    return host;
+  }
+
+  /** Returns the member of an application without groups; see {@link RaftVerticle#node()}. */
   public RaftNode node() {
     return raft.node();
   }

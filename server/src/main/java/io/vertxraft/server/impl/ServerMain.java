@@ -161,6 +161,7 @@ public final class ServerMain {
           .toCompletionStage()
           .toCompletableFuture()
           .get(options.startTimeoutSeconds(), TimeUnit.SECONDS);
+      server.refused().onFailure(reason -> exit(name, reason, exitCode));
       String warning = application.heapWarning(Runtime.getRuntime().maxMemory());
       if (warning != null) {
         System.err.println(name + ": warning: " + warning);
@@ -185,6 +186,13 @@ public final class ServerMain {
     }
     exitCode.set(FAILED);
     return trouble;
+  }
+
+  /** Exits on a new thread, because the shutdown hook needs the event loops. */
+  private static void exit(String name, Throwable reason, AtomicInteger exitCode) {
+    System.err.println(name + ": " + reason.getMessage());
+    exitCode.set(FAILED);
+    new Thread(() -> System.exit(FAILED), name + "-exit").start();
   }
 
   /** Stops the server and halts the JVM, the only way to set the exit code after a signal. */

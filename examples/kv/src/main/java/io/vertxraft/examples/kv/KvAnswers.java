@@ -12,11 +12,11 @@ import java.util.Locale;
 /** Converts state machine replies to HTTP responses, and returns the outcome label for metrics. */
 final class KvAnswers {
   private final Responses responses;
-  private final long storeBytesMax;
+  private final String storeFull;
 
-  KvAnswers(Responses responses, long storeBytesMax) {
+  KvAnswers(Responses responses, String storeFull) {
     this.responses = responses;
-    this.storeBytesMax = storeBytesMax;
+    this.storeFull = storeFull;
   }
 
   /** Answers a PUT or DELETE. */
@@ -86,13 +86,7 @@ final class KvAnswers {
                   reply.index() == 0
                       ? "precondition failed: key not found"
                       : "precondition failed: the key's index is " + reply.index());
-          case STORE_FULL ->
-              Problem.rejected(
-                  507,
-                  String.format(
-                      Locale.ROOT,
-                      "the map would hold more than %d bytes; delete keys or raise --store-bytes-max",
-                      storeBytesMax));
+          case STORE_FULL -> Problem.rejected(507, storeFull);
           default -> Problem.rejected(500, "the state machine could not decode the command");
         });
     return reply.status().name().toLowerCase(Locale.ROOT);

@@ -2,17 +2,14 @@ package io.vertxraft.examples.kv;
 
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import io.vertxraft.Consistency;
-import io.vertxraft.RaftNode;
 import io.vertxraft.server.impl.http.HttpServices;
 import io.vertxraft.server.impl.http.Problem;
 import io.vertxraft.server.impl.http.Responses;
-import io.vertxraft.server.impl.http.StatusCache;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -29,28 +26,27 @@ final class KvHandler implements Handler<RoutingContext> {
 
   private static final String COLLECTION = "/kv";
   private static final String ENTRY_PREFIX = "/kv/";
+  private static final String SHARD = "X-Raft-Group";
   private static final String CONSISTENCY = "consistency";
   private static final List<String> LIST_PARAMETERS =
       List.of("prefix", "limit", "after", CONSISTENCY);
   private static final List<String> GET_PARAMETERS = List.of(CONSISTENCY);
 
-  private final RaftNode node;
-  private final StatusCache status;
+  private final KvStore store;
   private final KvMetrics metrics;
   private final Responses responses;
   private final KvAnswers answers;
   private final BodyReader bodies;
-  private final long storeBytesMax;
+  private final long groupBytesMax;
 
-  KvHandler(HttpServices services, KvApplication options) {
-    this.node = services.node();
-    this.status = services.status();
+  KvHandler(HttpServices services, KvApplication options, KvStore store) {
+    this.store = store;
     this.metrics = new KvMetrics(services.registry());
     this.responses = services.responses();
-    this.answers = new KvAnswers(responses, options.storeBytesMax());
+    this.answers = new KvAnswers(responses, options.storeFull());
     this.bodies =
         new BodyReader(services.vertx(), options.valueBytesMax(), options.httpBytesInFlightMax());
-    this.storeBytesMax = options.storeBytesMax();
+    this.groupBytesMax = options.groupBytesMax();
   }
 
   @Override
@@ -94,7 +90,7 @@ final class KvHandler implements Handler<RoutingContext> {
   }
 
   /** {@code path()} excludes the fragment, which would silently truncate the key. */
-  private static KvKey key(HttpServerRequest request, String segment) {
+  private KvKey key(HttpServerRequest request, String segment) {
     if (request.uri().indexOf('#') >= 0) {
       throw new IllegalArgumentException("key contains a '#': encode it as %23");
     }
@@ -109,6 +105,10 @@ final class KvHandler implements Handler<RoutingContext> {
               "key is empty; expected 1 to %d bytes (to list keys, use /kv)",
               KvKey.BYTES_MAX));
     }
+    String shard = store.shardOf(key);
+    if (shard != null) {
+      request.response().putHeader(SHARD, shard);
+    }
     return key;
   }
 
@@ -116,8 +116,8 @@ final class KvHandler implements Handler<RoutingContext> {
     parameters(request, List.of());
     Condition condition = Preconditions.ofWrite(request);
     return bodies
-        .read(request, room -> KvCodec.putHead(key, condition, storeBytesMax, room))
-        .compose(body -> apply(body.bytes()).andThen(done -> body.release()))
+        .read(request, room -> KvCodec.putHead(key, condition, groupBytesMax, room))
+        .compose(body -> store.apply(key, body.bytes()).andThen(done -> body.release()))
         .map(reply -> answers.written(request, reply));
   }
 
@@ -126,7 +126,8 @@ final class KvHandler implements Handler<RoutingContext> {
     if (request.getHeader(HttpHeaders.IF_NONE_MATCH) != null) {
       throw new IllegalArgumentException("If-None-Match is not supported for DELETE");
     }
-    return apply(KvCodec.encode(new KvCommand.Delete(key, Preconditions.ofWrite(request))))
+    return store
+        .apply(key, KvCodec.encode(new KvCommand.Delete(key, Preconditions.ofWrite(request))))
         .map(reply -> answers.written(request, reply));
   }
 
@@ -177,30 +178,12 @@ final class KvHandler implements Handler<RoutingContext> {
     return limit;
   }
 
-  private Future<KvReply> apply(Buffer command) {
-    Problem failed = failed();
-    return failed == null ? node.apply(command, KvCodec::decodeReply) : Future.failedFuture(failed);
-  }
-
   private Future<String> read(
       Consistency consistency, KvQuery query, Function<KvReply, String> answer) {
-    Problem failed = failed();
-    Future<Buffer> reply =
-        failed == null
-            ? node.read(consistency, KvCodec.encode(query))
-            : Future.failedFuture(failed);
-    return reply
-        .map(KvCodec::decodeReply)
+    return store
+        .read(consistency, query)
         .recover(failure -> Future.failedFuture(Problem.ofRead(failure)))
         .map(answer);
-  }
-
-  private Problem failed() {
-    String failure = status.failure();
-    return failure == null
-        ? null
-        : Problem.rejected(
-            503, String.format(Locale.ROOT, "member %s has failed: %s", node.nodeId(), failure));
   }
 
   /** An operation that sends the response and returns the outcome label for metrics. */

@@ -25,7 +25,7 @@ final class KvProgram implements Program<KvApplication> {
       new NumberFlag(
           "--store-bytes-max",
           "Capacity of the in-memory store: keys, values and 128 bytes per key. Writes beyond"
-              + " it are rejected (507).",
+              + " it are rejected (507). Each of the --shards gets an equal part.",
           KvServerOptions.DEFAULT_STORE_BYTES_MAX,
           1,
           NumberFlag.LIMIT);
@@ -55,13 +55,17 @@ final class KvProgram implements Program<KvApplication> {
   @Override
   public void addFlags(CommandSpec spec) {
     FLAGS.forEach(flag -> flag.addTo(spec));
+    ShardArguments.SHARDS.addTo(spec);
+    ShardArguments.REPLICAS.addTo(spec);
   }
 
   @Override
   public KvApplication configure(ServerOptions options, GivenOptions given) {
     long store = STORE.valueIn(given);
+    ShardedStore sharded = ShardArguments.parse(given, options.raft(), store);
+    long group = sharded == null ? store : sharded.shardBytesMax();
     long value =
-        given.has(VALUE.option()) ? VALUE.valueIn(given) : Math.min(VALUE.defaultValue(), store);
+        given.has(VALUE.option()) ? VALUE.valueIn(given) : Math.min(VALUE.defaultValue(), group);
     long uploads =
         given.has(UPLOADS.option())
             ? UPLOADS.valueIn(given)
@@ -77,12 +81,16 @@ final class KvProgram implements Program<KvApplication> {
               NumberFlag.LIMIT,
               FOR_A_VALUE);
     }
-    if (value > store) {
-      throw VALUE.outOfRange(value, 1, store, ", the size of --store-bytes-max");
+    if (value > group) {
+      throw VALUE.outOfRange(
+          value,
+          1,
+          group,
+          ", the size of --store-bytes-max" + (sharded == null ? "" : " divided by --shards"));
     }
     if (uploads < value) {
       throw UPLOADS.outOfRange(uploads, value, NumberFlag.LIMIT, FOR_A_VALUE);
     }
-    return new KvApplication((int) value, store, uploads);
+    return new KvApplication((int) value, store, uploads, sharded);
   }
 }

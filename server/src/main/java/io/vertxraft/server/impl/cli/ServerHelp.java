@@ -23,7 +23,7 @@ public final class ServerHelp {
     MEMBER(
         "Member, group and data directory",
         "--id|--members|--bootstrap|--address|--http|--data|--storage-engine|--cluster-id"
-            + "|--start-timeout-s|--config|--help|--version"),
+            + "|--shards|--replicas|--start-timeout-s|--config|--help|--version"),
     PEERS("Peer addresses and TLS", "--bind|--tls-.*"),
     SECURITY(
         "HTTPS, credentials and proxies",

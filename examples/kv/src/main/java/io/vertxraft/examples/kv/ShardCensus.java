@@ -1,0 +1,123 @@
+package io.vertxraft.examples.kv;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertxraft.examples.kv.ShardLayout.Phase;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.UUID;
+
+/**
+ * Decides the next step of a node that does not know yet that the shards exist, from what the other
+ * nodes advertise.
+ *
+ * <p>Only the first initial member creates shards, and only if every initial member is new, allows
+ * it and has the same settings. A node that has seen the shards records that in its directory, so
+ * one such node, or one initial member that does not answer, prevents a second creation.
+ *
+ * @param founders the ids of the initial members, sorted
+ * @param mayBootstrap whether this node's {@code --bootstrap} is {@code auto}
+ */
+record ShardCensus(String nodeId, List<String> founders, boolean mayBootstrap) {
+  private static final String LAYOUT = "kv.layout";
+  private static final String FOUNDERS = "kv.founders";
+  private static final String NEVER = "never";
+
+  /** The next step. */
+  sealed interface Step {}
+
+  /** Ask again later. */
+  record Wait(String reason) implements Step {}
+
+  /** Create the shards, or resume their creation. */
+  record Create() implements Step {}
+
+  /** Record the cluster's layout and serve. */
+  record Join(ShardLayout layout) implements Step {}
+
+  /** Stop the node. */
+  record Refuse(String reason) implements Step {}
+
+  /** Returns what this node advertises. */
+  Map<String, String> attributes(ShardLayout own) {
+    return Map.of(LAYOUT, own.toJson().encode(), FOUNDERS, mayBootstrap ? digest() : NEVER);
+  }
+
+  /** The list itself could exceed the size of an attribute. */
+  private String digest() {
+    return UUID.nameUUIDFromBytes(String.join(",", founders).getBytes(StandardCharsets.UTF_8))
+        .toString();
+  }
+
+  /**
+   * Returns the next step.
+   *
+   * @param peers the attributes of the other initial members and of further nodes that are up;
+   *     empty for a node that has not answered
+   */
+  Step next(ShardLayout own, SortedMap<String, Map<String, String>> peers) {
+    boolean resumes = own.phase() == Phase.CREATING;
+    String obstacle =
+        mayBootstrap || resumes ? null : "--bootstrap is never, and no node reports any shards";
+    String creator = null;
+    for (Map.Entry<String, Map<String, String>> peer : peers.entrySet()) {
+      ShardLayout theirs = layoutIn(peer.getValue());
+      if (theirs == null || theirs.phase() == Phase.NEW) {
+        obstacle = obstacle != null ? obstacle : obstacle(own, peer.getKey(), peer.getValue());
+      } else if (theirs.shards() != own.shards()) {
+        return new Refuse(
+            format(
+                "--shards is %d, but the cluster has %d shards, as %s reports; start with --shards %2$d",
+                own.shards(), theirs.shards(), peer.getKey()));
+      } else if (theirs.phase() == Phase.CREATED) {
+        return new Join(theirs);
+      } else {
+        creator = peer.getKey();
+      }
+    }
+    if (creator != null) {
+      return new Wait(creator + " is creating them");
+    }
+    if (obstacle != null) {
+      return new Wait(obstacle);
+    }
+    return nodeId.equals(founders.get(0))
+        ? new Create()
+        : new Wait(founders.get(0) + " has not created them yet");
+  }
+
+  private String obstacle(ShardLayout own, String peer, Map<String, String> attributes) {
+    ShardLayout theirs = layoutIn(attributes);
+    if (theirs == null) {
+      return format(
+          "%s does not answer as a sharded node; start all of --members with --shards %d",
+          peer, own.shards());
+    }
+    if (own.phase() == Phase.CREATING || !founders.contains(peer)) {
+      return null;
+    }
+    if (!theirs.equals(own)) {
+      return format(
+          "%s has --shards %d --replicas %d, but %s has --shards %d --replicas %d; restart one of"
+              + " them with the other's values",
+          peer, theirs.shards(), theirs.replicas(), nodeId, own.shards(), own.replicas());
+    }
+    if (NEVER.equals(attributes.get(FOUNDERS))) {
+      return peer + " has --bootstrap never; the first start needs auto on all of --members";
+    }
+    return digest().equals(attributes.get(FOUNDERS))
+        ? null
+        : format("%s and %s differ in --members; give all nodes the same list", peer, nodeId);
+  }
+
+  /** Returns null for a layout that is absent, or that only a later release can read. */
+  private static ShardLayout layoutIn(Map<String, String> attributes) {
+    try {
+      return ShardLayout.parse(attributes.getOrDefault(LAYOUT, "{}"));
+    } catch (IllegalArgumentException e) {
+      return null;
+    }
+  }
+}

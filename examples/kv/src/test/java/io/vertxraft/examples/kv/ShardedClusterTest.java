@@ -1,0 +1,235 @@
+package io.vertxraft.examples.kv;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.GroupFilter;
+import io.vertxraft.GroupInfo;
+import io.vertxraft.RaftHost;
+import io.vertxraft.examples.harness.FreePorts;
+import io.vertxraft.examples.kv.Http.Answer;
+import io.vertxraft.examples.kv.ShardLayout.Phase;
+import io.vertxraft.server.impl.RaftServer;
+import io.vertxraft.server.impl.ServerMain;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Sharded nodes with their own storage and transport in one process. */
+class ShardedClusterTest {
+  private static final long PATIENCE_SECONDS = 90;
+  private static final int KEYS = 24;
+
+  @TempDir Path directory;
+
+  private final Map<String, RaftServer> running = new TreeMap<>();
+  private final Map<String, String> addresses = new TreeMap<>();
+  private String members;
+
+  @AfterEach
+  void stopAll() {
+    List<Future<Void>> stops = running.values().stream().map(RaftServer::stop).toList();
+    running.clear();
+    stops.forEach(ShardedClusterTest::result);
+  }
+
+  @Test
+  void any_node_serves_any_key_with_more_nodes_than_replicas() throws Exception {
+    initialMembers("n1", "n2", "n3");
+    String flags = "--shards 6 --replicas 2 --store-bytes-max 60000";
+    start("n3", flags);
+    start("n1", flags);
+    await(
+        "n1 names the missing node",
+        () -> http("n1").get("/health").text().contains("n2 does not answer"));
+    assertThat(http("n1").put("/kv/a", "x").json().getString("outcome")).isEqualTo("rejected");
+    assertThat(groups("n1")).isEmpty();
+
+    start("n2", flags);
+    fill("n3");
+
+    assertThat(groups("n2")).hasSize(6).allMatch(group -> group.voters().size() == 2);
+    for (String id : running.keySet()) {
+      assertThat(result(running.get(id).host().status()).replicaCount()).isEqualTo(4);
+      assertHasAllKeys(id);
+      Answer read = served(() -> http(id).get("/kv/k0"));
+      assertThat(read.header("X-Raft-Group")).isEqualTo("shard-3-of-6");
+      assertThat(served(() -> http(id).put("/kv/k0", "x", "If-None-Match", "*")).status())
+          .isEqualTo(412);
+      assertThat(
+              served(() -> http(id).get("/kv/k0", "If-None-Match", read.header("ETag"))).status())
+          .isEqualTo(304);
+      assertThat(served(() -> http(id).put("/kv/k0", "x".repeat(10_000))).text())
+          .contains("the key's shard would hold more than 10000 bytes");
+      await("readiness", () -> http(id).get("/health").status() == 200);
+    }
+    assertThat(http("n1").call("POST", "/admin/snapshot", null).text())
+        .contains("\"taken\":4,\"skipped\":0");
+    await(
+        "the audit entry",
+        () -> http("n1").get("/raft/api/v1/audit").text().contains("took a snapshot of 4"));
+    assertThat(http("n1").get("/metrics").text())
+        .contains("raft_kv_requests_total")
+        .doesNotContain("shard-");
+  }
+
+  @Test
+  void an_emptied_first_member_of_a_grown_cluster_creates_no_shards() throws Exception {
+    initialMembers("n1", "n2");
+    String flags = "--shards 2 --replicas 1";
+    start("n1", flags);
+    start("n2", flags);
+    fill("n2");
+
+    start("n3", "--shards 3");
+    assertThatThrownBy(() -> result(running.get("n3").refused()))
+        .hasMessageContaining("--shards is 3, but the cluster has 2 shards");
+    stop("n3");
+    start("n3", flags);
+    assertHasAllKeys("n3");
+    RaftHost added = running.get("n3").host();
+    for (GroupInfo group : groups("n3")) {
+      result(added.moveReplica(group.groupId(), group.voters().get(0), "n3"));
+    }
+
+    stop("n1");
+    Files.move(directory.resolve("n1"), directory.resolve("lost"));
+    start("n1", flags);
+
+    assertHasAllKeys("n1");
+    assertThat(result(running.get("n1").host().status()).replicaCount()).isZero();
+  }
+
+  @Test
+  void an_interrupted_creation_is_resumed_and_keeps_its_data() throws Exception {
+    initialMembers("n1");
+    start("n1", "--shards 3");
+    fill("n1");
+    stop("n1");
+    new LayoutFile(directory.resolve("n1")).write(new ShardLayout(Phase.CREATING, 3, 1));
+
+    start("n1", "--shards 3 --bootstrap never");
+
+    assertHasAllKeys("n1");
+  }
+
+  @Test
+  void an_unsharded_directory_is_refused_and_stays_usable() throws Exception {
+    initialMembers("n1");
+    start("n1", "--shards 0");
+    fill("n1");
+    stop("n1");
+
+    assertThatThrownBy(() -> start("n1", "--shards 2"))
+        .hasMessageContaining("it holds an unsharded store, but --shards is 2");
+
+    start("n1", "--bootstrap never");
+    assertHasAllKeys("n1");
+    assertThat(http("n1").get("/kv/k0").header("X-Raft-Group")).isNull();
+  }
+
+  private void initialMembers(String... ids) throws IOException {
+    List<String> all = new ArrayList<>();
+    for (String id : ids) {
+      all.add(id + "=" + address(id));
+    }
+    members = String.join(",", all);
+  }
+
+  private String address(String id) throws IOException {
+    addresses.putIfAbsent(id, "127.0.0.1:" + FreePorts.next());
+    return addresses.get(id);
+  }
+
+  private void start(String id, String flags) throws IOException {
+    List<String> words = new ArrayList<>(List.of(flags.split(" ")));
+    words.addAll(List.of("--id", id, "--members", members, "--address", address(id)));
+    words.addAll(List.of("--http", "127.0.0.1:" + FreePorts.next(), "--stop-delay-ms", "0"));
+    words.addAll(List.of("--data", directory.resolve(id).toString()));
+    ServerMain.run(
+        new KvProgram(),
+        words.toArray(String[]::new),
+        Map.of(),
+        System.out,
+        System.err,
+        server -> {
+          running.put(
+              id, result(RaftServer.create(server.options(), server.application()).start()));
+          return null;
+        });
+  }
+
+  private void stop(String id) {
+    result(running.remove(id).stop());
+  }
+
+  private Http http(String id) {
+    return new Http(running.get(id).httpPort());
+  }
+
+  private List<GroupInfo> groups(String id) {
+    return result(running.get(id).host().listGroups(new GroupFilter())).groups();
+  }
+
+  private void fill(String id) throws Exception {
+    for (int i = 0; i < KEYS; i++) {
+      String key = "k" + i;
+      assertThat(served(() -> http(id).put("/kv/" + key, "of " + key)).status()).isEqualTo(200);
+    }
+  }
+
+  private void assertHasAllKeys(String id) throws Exception {
+    List<String> listed = new ArrayList<>();
+    JsonObject page;
+    do {
+      String after = listed.isEmpty() ? "" : listed.get(listed.size() - 1);
+      page = served(() -> http(id).get("/kv?limit=10&after=" + after)).json();
+      page.getJsonArray("keys").forEach(key -> listed.add(((JsonObject) key).getString("key")));
+    } while (page.getBoolean("more"));
+    assertThat(listed).isEqualTo(IntStream.range(0, KEYS).mapToObj(i -> "k" + i).sorted().toList());
+    for (String key : listed) {
+      assertThat(served(() -> http(id).get("/kv/" + key)).text()).isEqualTo("of " + key);
+    }
+  }
+
+  /** Repeats an idempotent request while leaders change. */
+  private static Answer served(Callable<Answer> request) throws Exception {
+    AtomicReference<Answer> answer = new AtomicReference<>();
+    await(
+        "an answer",
+        () -> {
+          answer.set(request.call());
+          return answer.get().status() != 503 && answer.get().status() != 504;
+        });
+    return answer.get();
+  }
+
+  private static void await(String goal, Callable<Boolean> condition) throws Exception {
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+    while (!condition.call()) {
+      assertThat(System.nanoTime() - end).as("waiting for %s", goal).isNegative();
+      Thread.sleep(20);
+    }
+  }
+
+  private static <T> T result(Future<T> future) {
+    return future
+        .toCompletionStage()
+        .toCompletableFuture()
+        .orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
+        .join();
+  }
+}

@@ -1,0 +1,132 @@
+package io.vertxraft.server.impl.http;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.healthchecks.Status;
+import io.vertxraft.GroupFilter;
+import io.vertxraft.GroupInfo;
+import io.vertxraft.RaftHost;
+import io.vertxraft.RaftNode;
+import io.vertxraft.SnapshotOutcome;
+import io.vertxraft.SnapshotResult;
+import io.vertxraft.console.RaftConsole;
+import io.vertxraft.console.RaftConsoleBuilder;
+import io.vertxraft.metrics.RaftHealth;
+import io.vertxraft.metrics.RaftHostMetrics;
+import io.vertxraft.metrics.RaftMetrics;
+import io.vertxraft.metrics.RaftMetricsOptions;
+import java.util.List;
+
+/** Serves a host of many groups. */
+public final class HostBackend implements Backend {
+  private final RaftHost host;
+  private final HostedGroups groups;
+  private final Handler<Throwable> refused;
+  private RaftHostMetrics metrics;
+
+  /**
+   * Creates the backend of a started host.
+   *
+   * @param refused receives the failure of {@link HostedGroups#run}
+   */
+  public HostBackend(RaftHost host, HostedGroups groups, Handler<Throwable> refused) {
+    this.host = host;
+    this.groups = groups;
+    this.refused = refused;
+  }
+
+  @Override
+  public HttpServices services(
+      Vertx vertx, MeterRegistry registry, Responses responses, boolean actions) {
+    return new HttpServices(vertx, null, registry, null, responses, actions);
+  }
+
+  @Override
+  public Future<Void> start(Vertx vertx, MeterRegistry registry) {
+    groups.run(vertx, host).onFailure(refused);
+    // Each scrape takes its own sample, so the timer is not needed.
+    return RaftMetrics.bind(vertx, host, registry, new RaftMetricsOptions().setSampleIntervalMs(0))
+        .onSuccess(bound -> metrics = bound)
+        .mapEmpty();
+  }
+
+  @Override
+  public void stop() {
+    metrics.close();
+  }
+
+  @Override
+  public Future<Void> sampleMetrics() {
+    return metrics.refresh();
+  }
+
+  @Override
+  public String leaderId() {
+    return null;
+  }
+
+  @Override
+  public Handler<Promise<Status>> readiness() {
+    Handler<Promise<Status>> ofHost = RaftHealth.readiness(host);
+    return status -> {
+      String explanation = groups.whyNotReady();
+      if (explanation == null) {
+        ofHost.handle(status);
+      } else {
+        status.complete(Status.KO(new JsonObject().put("explanation", explanation)));
+      }
+    };
+  }
+
+  @Override
+  public Handler<Promise<Status>> liveness() {
+    return RaftHealth.liveness(host);
+  }
+
+  @Override
+  public RaftConsoleBuilder console(Vertx vertx) {
+    return RaftConsole.builder(vertx, host);
+  }
+
+  @Override
+  public void advertise(String name, String value) {
+    host.advertise(name, value);
+  }
+
+  /** The host queues the saves, so all can be requested at once. */
+  @Override
+  public Future<Snapshot> snapshot() {
+    return host.listGroups(new GroupFilter().setLocal(true).setLimit(GroupFilter.LIMIT_MAX))
+        .compose(
+            page -> {
+              List<Future<SnapshotResult>> saves =
+                  page.groups().stream().map(this::snapshot).toList();
+              return Future.join(saves).map(all -> describe(all.list()));
+            });
+  }
+
+  private Future<SnapshotResult> snapshot(GroupInfo group) {
+    RaftNode replica = host.replica(group.groupId());
+    return replica == null ? Future.succeededFuture(new SnapshotResult()) : replica.snapshot();
+  }
+
+  private static Snapshot describe(List<SnapshotResult> results) {
+    List<SnapshotResult> taken =
+        results.stream().filter(result -> result.getOutcome() == SnapshotOutcome.TAKEN).toList();
+    return new Snapshot(
+        !taken.isEmpty(),
+        format("took a snapshot of %d of this node's %d replicas", taken.size(), results.size())
+            + (taken.isEmpty() ? ": none is due, or they are in progress" : ""),
+        new JsonObject()
+            .put("outcome", SnapshotOutcome.TAKEN)
+            .put("taken", taken.size())
+            .put("skipped", results.size() - taken.size())
+            .put("bytes", taken.stream().mapToLong(SnapshotResult::getBytes).sum()));
+  }
+}

@@ -1,0 +1,22 @@
+package io.vertxraft.server.impl.http;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertxraft.RaftHost;
+import io.vertxraft.StateMachine;
+
+/** The groups of an application that runs on a {@link RaftHost}. */
+public interface HostedGroups {
+  /** Creates the state machine of a replica. Called on any thread. */
+  StateMachine createStateMachine(String groupId);
+
+  /**
+   * Starts the application's own work, on the HTTP context, whose timers end with the server.
+   *
+   * @return fails, with the reason and the remedy, if this node must not keep running
+   */
+  Future<Void> run(Vertx vertx, RaftHost host);
+
+  /** Returns why data requests cannot be served yet, or null. Called on the HTTP context. */
+  String whyNotReady();
+}
