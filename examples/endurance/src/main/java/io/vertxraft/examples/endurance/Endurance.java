@@ -39,6 +39,9 @@ final class Endurance {
   private static final int FILL_AT_ONCE = 256;
   private static final int SCENARIO_KEYS = 2_000;
   private static final int REFILL_KEYS = 150;
+  private static final int SHARDS = 12;
+  private static final int SHARDED_NODES = 5;
+  private static final int SHARDED_KEYS = 180;
 
   private final Settings settings;
   private final PrintStream out;
@@ -95,7 +98,7 @@ final class Endurance {
   }
 
   private boolean hasRandomEvents() {
-    return Events.all().stream().anyMatch(event -> isWanted(event) && !event.needsGrownGroup());
+    return Events.all().stream().anyMatch(event -> isWanted(event) && !event.isScenario());
   }
 
   /** Runs what every run must cover, however slow the machine is. */
@@ -104,6 +107,9 @@ final class Endurance {
     List<Plan.Step> eachOnce = plan.eachOnce(this::isWanted);
     if (isWanted("refill")) {
       runGroup(vertx, refillPlot(), site -> play(site, plan.refill()));
+    }
+    if (isWanted("shards")) {
+      runGroup(vertx, shardedPlot(), site -> growAndShrink(site, plan));
     }
     List<Path> releases = isWanted("update") ? settings.earlier() : List.of();
     for (int i = 0; i < releases.size(); i++) {
@@ -116,6 +122,19 @@ final class Endurance {
     if (releases.isEmpty() && !eachOnce.isEmpty()) {
       runSteps(vertx, "each-event", settings.server(), eachOnce);
     }
+  }
+
+  /** Repeats for the lifetime of a random group, and runs at least once. */
+  private void growAndShrink(Site site, Plan plan) throws IOException, InterruptedException {
+    double end = minutes() + groupMinutes();
+    int round = 0;
+    do {
+      play(site, plan.shards(round++));
+    } while (findings.count() == 0 && minutes() < end);
+  }
+
+  private double groupMinutes() {
+    return Math.min(GROUP_MINUTES_MAX, settings.minutes() / GROUPS_MIN);
   }
 
   private void runSteps(Vertx vertx, String name, Path first, List<Plan.Step> steps)
@@ -139,7 +158,7 @@ final class Endurance {
         vertx,
         plot("group-" + seed, first, plan.workload(), plan.workload().keys(), seed),
         site -> {
-          double end = minutes() + Math.min(GROUP_MINUTES_MAX, settings.minutes() / GROUPS_MIN);
+          double end = minutes() + groupMinutes();
           if (update) {
             play(site, plan.update());
           }
@@ -185,6 +204,7 @@ final class Endurance {
         first,
         isWanted("full-disk") || isWanted("full-disks"),
         /* grown= */ false,
+        /* shards= */ 0,
         workload,
         Math.min(settings.keys(), keys),
         settings.timeoutsMax(),
@@ -201,8 +221,26 @@ final class Endurance {
         settings.server(),
         /* smallDisks= */ false,
         /* grown= */ true,
+        /* shards= */ 0,
         Workload.LARGE,
         REFILL_KEYS,
+        settings.timeoutsMax(),
+        settings.seed());
+  }
+
+  /** Moves are paced by bytes too. */
+  private Site.Plot shardedPlot() {
+    return new Site.Plot(
+        settings.data().resolve("shards"),
+        SHARDED_NODES,
+        settings.server(),
+        settings.raftctl(),
+        settings.server(),
+        /* smallDisks= */ false,
+        /* grown= */ false,
+        SHARDS,
+        Workload.LARGE,
+        SHARDED_KEYS,
         settings.timeoutsMax(),
         settings.seed());
   }
@@ -234,7 +272,7 @@ final class Endurance {
     for (Event event : Events.all()) {
       if (!settings.events().contains(event.name())) {
         leftOut.put(event.name(), "not selected");
-      } else if (event.needsGrownGroup() && !settings.scenarios()) {
+      } else if (event.isScenario() && !settings.scenarios()) {
         leftOut.put(event.name(), "--skip-scenarios is set");
       } else if (event.needsEarlierRelease() && settings.earlier().isEmpty()) {
         leftOut.put(event.name(), "there is no --old-server to upgrade from");
@@ -259,10 +297,8 @@ final class Endurance {
     try {
       happened = step.event().play(site, step.random());
       long after = group.awaitService();
-      group.awaitReady();
-      int reads = group.check();
+      int reads = site.check();
       checks += reads;
-      group.checkReplicas();
       say(
           "  %s: %s; serves after %d ms, %,d reads, %.1f s",
           name, happened, after, reads, (System.nanoTime() - start) / 1e9);

@@ -26,6 +26,7 @@ final class Plan {
   private final long seed;
   private final Event update;
   private final Event refill;
+  private final Event shards;
   private final List<Event> events;
   private final Random random;
   private final Deque<Step> drawn = new ArrayDeque<>();
@@ -39,7 +40,8 @@ final class Plan {
     this.seed = seed;
     this.update = events.stream().filter(Event::needsEarlierRelease).findFirst().orElseThrow();
     this.refill = events.stream().filter(Event::needsGrownGroup).findFirst().orElseThrow();
-    this.events = events.stream().filter(event -> event != update && event != refill).toList();
+    this.shards = events.stream().filter(Event::needsShards).findFirst().orElseThrow();
+    this.events = events.stream().filter(event -> event != update && !event.isScenario()).toList();
     // Scrambled, because similar seeds produce similar first numbers.
     this.random = new Random(seed * 0x9E3779B97F4A7C15L);
   }
@@ -75,6 +77,11 @@ final class Plan {
   /** Returns the only event of a group that grew from one member. */
   Step refill() {
     return new Step(refill, random.nextLong());
+  }
+
+  /** Returns the only kind of event of a sharded cluster. */
+  Step shards(int round) {
+    return new Step(shards, (seed + round) * 0x9E3779B97F4A7C15L);
   }
 
   /** Returns one event of each wanted kind, if none has been drawn before. */

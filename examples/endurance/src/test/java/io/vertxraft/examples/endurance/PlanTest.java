@@ -35,19 +35,19 @@ class PlanTest {
   @Test
   void every_kind_of_event_comes_before_any_comes_again() {
     for (long seed = 0; seed < 100; seed++) {
-      // The update and the refill are never drawn.
-      assertThat(names(steps(seed, ALL.size() - 2, event -> true)))
+      // The update and the scenarios are never drawn.
+      assertThat(names(steps(seed, ALL.size() - 3, event -> true)))
           .doesNotHaveDuplicates()
-          .doesNotContain("update", "refill");
+          .doesNotContain("update", "refill", "shards");
     }
   }
 
   @Test
   void the_scenarios_have_each_wanted_kind_of_event_once() {
     assertThat(names(new Plan(1, ALL).eachOnce(event -> !event.name().equals("kill"))))
-        .hasSize(ALL.size() - 3)
+        .hasSize(ALL.size() - 4)
         .doesNotHaveDuplicates()
-        .doesNotContain("kill", "update", "refill");
+        .doesNotContain("kill", "update", "refill", "shards");
   }
 
   @Test

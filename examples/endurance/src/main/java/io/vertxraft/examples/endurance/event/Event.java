@@ -34,6 +34,16 @@ public interface Event {
     return false;
   }
 
+  /** Whether it is the only event of a sharded cluster. */
+  default boolean needsShards() {
+    return false;
+  }
+
+  /** Whether it occurs only as a fixed scenario of its own. */
+  default boolean isScenario() {
+    return needsGrownGroup() || needsShards();
+  }
+
   /**
    * Runs the event.
    *

@@ -20,7 +20,8 @@ public final class Events {
           new Export(),
           new ChangedOptions(),
           new RollingUpdate(),
-          new Refill());
+          new Refill(),
+          new GrowAndShrink());
 
   private Events() {}
 

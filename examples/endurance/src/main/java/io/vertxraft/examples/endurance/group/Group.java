@@ -271,7 +271,7 @@ public final class Group {
     }
   }
 
-  private static void requireAlive(MemberProcess member) {
+  static void requireAlive(MemberProcess member) {
     if (!member.isAlive()) {
       throw new Violation(
           String.format(

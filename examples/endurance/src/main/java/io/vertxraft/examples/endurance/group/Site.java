@@ -24,6 +24,9 @@ public final class Site {
   /** The servers' request timeout, kept short so that clients move on quickly. */
   private static final String ANSWER_MS = "3000";
 
+  /** Makes each move of a shard last long enough to be interrupted. */
+  private static final String MOVE_BYTES_PER_SECOND = "400000";
+
   /** The server's accounted size per key, excluding the value. */
   private static final int KEY_BYTES = 128 + 8;
 
@@ -37,6 +40,7 @@ public final class Site {
    * @param first the release that members start on
    * @param smallDisks whether each member has its own file system
    * @param grown whether it grows from one member, with peer traffic through a {@link Network}
+   * @param shards the number of shards, of which three members start; 0 for one group
    * @param workload the workload
    * @param keys the number of keys
    * @param timeoutsMax the recovery deadline, in election timeouts
@@ -50,6 +54,7 @@ public final class Site {
       Path first,
       boolean smallDisks,
       boolean grown,
+      int shards,
       Workload workload,
       int keys,
       int timeoutsMax,
@@ -66,6 +71,7 @@ public final class Site {
   private final List<String> addresses = new ArrayList<>();
 
   private final Group group;
+  private final Shards shards;
 
   /** Makes directories and disks; nothing runs yet. */
   public Site(Plot plot, Vertx vertx, Findings findings) throws IOException, InterruptedException {
@@ -90,6 +96,9 @@ public final class Site {
         member.set("--bind", "127.0.0.1:" + hiddenPort);
         member.set("--snapshot-retain-entries", "0");
       }
+      if (plot.shards() > 0) {
+        shard(member, ports.get(i));
+      }
     }
     Context context = vertx.getOrCreateContext();
     client = new KvClient(vertx);
@@ -104,6 +113,16 @@ public final class Site {
             findings,
             plot.seed());
     group = new Group(processes, client, load, dataBytes(), plot.timeoutsMax());
+    shards = new Shards(group, client, plot.shards());
+  }
+
+  private void shard(MemberProcess member, int peerPort) {
+    member.set("--shards", Integer.toString(plot.shards()));
+    member.set("--members", String.join(",", addresses.subList(0, Shards.REPLICAS)));
+    member.set("--address", "127.0.0.1:" + peerPort);
+    member.set("--snapshot-entries", "100");
+    member.set("--snapshot-retain-entries", "0");
+    member.set("--snapshot-bytes-per-second-max", MOVE_BYTES_PER_SECOND);
   }
 
   /** Creates a member with the common options. */
@@ -135,6 +154,13 @@ public final class Site {
 
   /** Creates the group, starts the load, and waits until every member is ready. */
   public void start() throws IOException, InterruptedException {
+    if (plot.shards() > 0) {
+      List<MemberProcess> founders = group.members().subList(0, Shards.REPLICAS);
+      group.start(founders);
+      shards.awaitSettled(founders);
+      group.load().start();
+      return;
+    }
     if (plot.grown()) {
       group.grow(String.join(",", addresses.subList(1, addresses.size())));
     } else {
@@ -143,6 +169,23 @@ public final class Site {
       group.awaitService();
     }
     group.awaitReady();
+  }
+
+  /** Waits until all members are ready, verifies their data, and returns the number of reads. */
+  public int check() throws IOException, InterruptedException {
+    if (plot.shards() > 0) {
+      shards.awaitSettled(shards.nodes());
+      return shards.check();
+    }
+    group.awaitReady();
+    int reads = group.check();
+    group.checkReplicas();
+    return reads;
+  }
+
+  /** Returns the shards of a sharded cluster. */
+  public Shards shards() {
+    return shards;
   }
 
   /** Returns the proxies between the members of a grown group. */

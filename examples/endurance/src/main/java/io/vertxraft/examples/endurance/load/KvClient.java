@@ -62,8 +62,17 @@ public final class KvClient {
 
   /** Runs an action of the console and waits for its outcome. */
   public Future<Answer> action(int port, String name, JsonObject parameters) {
+    return act(port, "/raft/api/v1/actions/" + name, parameters);
+  }
+
+  /** Runs an action on a node's replica of one of its groups. */
+  public Future<Answer> groupAction(int port, String groupId, String name) {
+    return act(port, "/raft/groups/" + groupId + "/api/v1/actions/" + name, new JsonObject());
+  }
+
+  private Future<Answer> act(int port, String uri, JsonObject parameters) {
     RequestOptions request =
-        request(port, HttpMethod.POST, "/raft/api/v1/actions/" + name)
+        request(port, HttpMethod.POST, uri)
             .setIdleTimeout(ACTION_MS)
             .putHeader(HttpHeaders.CONTENT_TYPE, "application/json")
             .putHeader("X-Raft-Console", "1");
@@ -72,7 +81,12 @@ public final class KvClient {
 
   /** The resource of a key. */
   private static String path(int key) {
-    return "/kv/k" + key;
+    return "/kv/" + name(key);
+  }
+
+  /** Returns the name under which a key is stored. */
+  public static String name(int key) {
+    return "k" + key;
   }
 
   /** Closes all connections. */

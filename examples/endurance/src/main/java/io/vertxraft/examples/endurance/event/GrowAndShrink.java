@@ -1,0 +1,137 @@
+package io.vertxraft.examples.endurance.event;
+
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.examples.endurance.group.Group;
+import io.vertxraft.examples.endurance.group.MemberProcess;
+import io.vertxraft.examples.endurance.group.Shards;
+import io.vertxraft.examples.endurance.group.Site;
+import io.vertxraft.examples.endurance.group.Violation;
+import io.vertxraft.examples.harness.Launcher;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Random;
+import java.util.function.Function;
+
+/**
+ * A sharded cluster grows from three nodes to five and back, while the source, the target and the
+ * leader of moves are killed.
+ */
+final class GrowAndShrink implements Event {
+  /** The moves can end before all kills have happened, if the nodes restart slowly. */
+  private static final int ROUNDS_MAX = 3;
+
+  private enum Role {
+    SOURCE(Shards.Move::source),
+    TARGET(Shards.Move::target),
+    LEADER(Shards.Move::leader);
+
+    @SuppressWarnings("ImmutableEnumChecker") // An accessor has no state.
+    private final Function<Shards.Move, MemberProcess> node;
+
+    Role(Function<Shards.Move, MemberProcess> node) {
+      this.node = node;
+    }
+  }
+
+  @Override
+  public String name() {
+    return "shards";
+  }
+
+  @Override
+  public boolean needsShards() {
+    return true;
+  }
+
+  @Override
+  public String play(Site site, Random random) throws IOException, InterruptedException {
+    List<Role> due = new ArrayList<>(List.of(Role.values()));
+    List<String> steps = new ArrayList<>();
+    for (int round = 0; !due.isEmpty(); round++) {
+      if (round == ROUNDS_MAX) {
+        throw new Violation("no move was seen in time to kill its " + due + ": " + steps);
+      }
+      steps.add(grow(site, random, due));
+      steps.add(shrink(site, random, due));
+    }
+    return String.join("; ", steps);
+  }
+
+  /** A node that was removed before returns with an empty directory and may bootstrap. */
+  private static String grow(Site site, Random random, List<Role> due)
+      throws IOException, InterruptedException {
+    Group group = site.group();
+    Shards shards = site.shards();
+    List<MemberProcess> all = group.members();
+    List<MemberProcess> old = shards.nodes();
+    List<MemberProcess> added = all.stream().filter(node -> !old.contains(node)).toList();
+    for (MemberProcess node : added) {
+      Launcher.of("rm", "-rf", node.data().toString()).runChecked();
+    }
+    group.start(added);
+    // The second snapshot compacts the logs, so that moves need a throttled download.
+    for (int i = 0; i < 2; i++) {
+      for (MemberProcess node : old) {
+        group.awaitNewSnapshot(node);
+      }
+    }
+    shards.awaitSettled(all);
+    shards.act(group.any(random), "rebalance", new JsonObject());
+    List<String> kills = killDuringMoves(site, random, due, all);
+    shards.check();
+    return "added " + added + ", killed " + kills;
+  }
+
+  private static String shrink(Site site, Random random, List<Role> due)
+      throws IOException, InterruptedException {
+    Group group = site.group();
+    Shards shards = site.shards();
+    List<MemberProcess> all = new ArrayList<>(group.members());
+    Collections.shuffle(all, random);
+    List<MemberProcess> kept = all.subList(0, Shards.REPLICAS);
+    List<MemberProcess> removed = all.subList(Shards.REPLICAS, all.size());
+    for (MemberProcess node : removed) {
+      shards.act(group.any(random), "decommission", JsonObject.of("node", node.id()));
+    }
+    List<String> kills = killDuringMoves(site, random, due, kept);
+    for (MemberProcess node : removed) {
+      shards.awaitEmpty(node);
+    }
+    group.stop(removed);
+    return "removed " + removed + ", killed " + kills;
+  }
+
+  /**
+   * Kills a node in each role, those that are due first, and waits until {@code holders} share the
+   * replicas. The operation is not repeated: it must resume by itself.
+   */
+  private static List<String> killDuringMoves(
+      Site site, Random random, List<Role> due, List<MemberProcess> holders)
+      throws IOException, InterruptedException {
+    Group group = site.group();
+    Shards shards = site.shards();
+    List<Role> roles = new ArrayList<>(List.of(Role.values()));
+    Collections.shuffle(roles, random);
+    roles.sort((one, other) -> Boolean.compare(due.contains(other), due.contains(one)));
+    List<String> kills = new ArrayList<>();
+    shards.await(
+        () -> {
+          List<Shards.Move> moves = roles.isEmpty() ? List.of() : shards.moves();
+          if (!moves.isEmpty()) {
+            Role role = roles.remove(0);
+            MemberProcess victim = role.node.apply(moves.get(0));
+            group.kill(List.of(victim));
+            group.start(List.of(victim));
+            group.awaitService();
+            due.remove(role);
+            kills.add(role.name().toLowerCase(Locale.ROOT) + " " + victim);
+          }
+          return shards.imbalance(holders);
+        });
+    shards.awaitSettled(group.members());
+    return kills;
+  }
+}
