@@ -14,7 +14,8 @@ import io.vertx.core.json.JsonObject;
  *
  * <p>Leases are activated on first use, by {@link RaftNode#leaderLease()} or a lease read. A leader
  * then reports {@link State#NOT_READY} for about one round trip. Until leases are in use, the other
- * members may replace a crashed leader immediately.
+ * members may replace a crashed leader immediately. Leases lapse ten election timeouts after their
+ * last use, or later if the application asks for them less often than that.
  */
 @DataObject
 @JsonGen(publicConverter = false)

@@ -30,7 +30,7 @@ final class HeartbeatRounds {
     this.startedAt = now;
     this.lastSentAt = now - 1;
     this.lease = new Lease(state.settings());
-    if (state.isLoneVoter() || state.leadership().usesLease()) {
+    if (state.isLoneVoter() || state.leadership().usesLease(now)) {
       // -1 lies after the rounds of earlier terms and before the first round of this term.
       lease.begin(-1);
     }
@@ -191,11 +191,24 @@ final class HeartbeatRounds {
     lease.renew(state.voters(), followers, startedAt, now);
   }
 
-  /** Activates the lease, starting with the next round. */
-  void useLease() {
-    if (!lease.isInUse()) {
-      state.reached(Mark.LEASE_TAKEN_UP);
-      lease.begin(lastSentAt - startedAt);
+  /** Activates the lease, starting with the next round; returns false if it is active already. */
+  boolean useLease() {
+    if (lease.isInUse()) {
+      return false;
+    }
+    state.reached(Mark.LEASE_TAKEN_UP);
+    lease.begin(lastSentAt - startedAt);
+    return true;
+  }
+
+  /** Stops requesting promises if the lease is no longer used. Those already made run out. */
+  void lapseLease(long now) {
+    if (lease.isInUse() && !state.leadership().usesLease(now) && !state.isLoneVoter()) {
+      if (lease.isValid(now)) {
+        // The application may have read this lease, and the leader's own vote is part of it.
+        state.eligibility().promiseSilenceUntil(lease.until());
+      }
+      lease.lapse();
     }
   }
 

@@ -223,6 +223,7 @@ final class Leader extends Role {
         probe(follower, follower.matchIndex() + 1, "no answer to entries in flight");
       }
     }
+    rounds.lapseLease(now);
     quiescence.tick(now);
     if (!isQuiescent()) {
       rounds.sendRound(now);

@@ -9,7 +9,9 @@ import java.util.List;
  */
 public final class Leadership {
   private final MemberState state;
-  private boolean usesLease;
+
+  /** Null until the lease is first used. */
+  private LeaseDemand demand;
 
   Leadership(MemberState state) {
     this.state = state;
@@ -23,7 +25,9 @@ public final class Leadership {
    * @param byLease whether a valid lease suffices to confirm leadership
    */
   public void read(long id, boolean byLease, long now) {
-    usesLease |= byLease;
+    if (byLease) {
+      demand().read(now);
+    }
     if (state.role() instanceof Leader leader) {
       state.quiescence().wake(WakeCause.READ, now);
       if (byLease) {
@@ -142,20 +146,36 @@ public final class Leadership {
   }
 
   /**
-   * Activates the lease for every term that this member leads from now on. Until then a leader
-   * requests no promises, and can be replaced as soon as its crash is detected.
+   * Activates the lease for the terms that this member leads, until it has not been used for a
+   * while. Without it a leader requests no promises, and can be replaced as soon as its crash is
+   * detected.
    */
   public void useLease(long now) {
-    if (state.role() instanceof Leader leader && !usesLease) {
-      leader.rounds().useLease();
-      leader.rounds().sendRound(now);
+    demand().polled(now);
+    if (state.role() instanceof Leader leader) {
+      boolean isNews = leader.rounds().useLease();
+      if (isNews && !leader.isQuiescent()) {
+        leader.rounds().sendRound(now);
+      }
+      state.quiescence().wake(WakeCause.READ, now);
     }
-    usesLease = true;
+  }
+
+  private LeaseDemand demand() {
+    if (demand == null) {
+      demand = new LeaseDemand(state.settings());
+    }
+    return demand;
+  }
+
+  /** Returns whether the lease has been used recently. */
+  boolean usesLease(long now) {
+    return demand != null && demand.isPresent(now);
   }
 
   /** Returns whether the lease has been used since this member started. */
   public boolean usesLease() {
-    return usesLease;
+    return demand != null;
   }
 
   /** Invalidates the current lease, because the local clock was suspended. */

@@ -80,6 +80,12 @@ final class Lease {
     unpromisedUpTo = sentSince;
   }
 
+  /** Deactivates the lease. After the next {@link #begin}, only newer rounds count. */
+  void lapse() {
+    unpromisedUpTo = Long.MAX_VALUE;
+    promised = false;
+  }
+
   /** Returns whether rounds request promises. */
   boolean isInUse() {
     return unpromisedUpTo != Long.MAX_VALUE;

@@ -125,7 +125,7 @@ final class GroupMember {
 
   private RaftScheduler.Timer promiseTimer;
 
-  /** Whether the application has ever requested this member's lease. */
+  /** Whether the application has requested the lease since the core's timer last fired. */
   private volatile boolean isLeaseAskedFor;
 
   /** Null while the state machine works. */
@@ -198,6 +198,7 @@ final class GroupMember {
     host.connect(turns::endTurn);
     host.watch(
         () -> {
+          isLeaseAskedFor = false;
           health.check();
           views.refresh();
         });
@@ -536,7 +537,6 @@ final class GroupMember {
 
   /** Records that the application relies on the lease; may be called on any thread. */
   void useLease() {
-    hosted.leaseAskedFor();
     if (!isLeaseAskedFor) {
       isLeaseAskedFor = true;
       scheduler.execute(() -> host.step(raft -> raft.leadership().useLease(scheduler.nanoTime())));

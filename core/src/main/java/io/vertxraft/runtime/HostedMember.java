@@ -32,10 +32,7 @@ final class HostedMember implements Supervision.Supervised {
   /** Null until the member starts, and without a host. */
   private RemovalWatch removal;
 
-  private volatile boolean isQuiescent;
-
-  /** Whether the application has asked for the lease since this was last checked. */
-  private volatile boolean wasLeaseAskedFor;
+  private boolean isQuiescent;
 
   HostedMember(
       MemberContext parts, MemberHealth health, ReplicaChecks checks, ViewPublisher views) {
@@ -85,10 +82,6 @@ final class HostedMember implements Supervision.Supervised {
         supervision.woke(core.quiescence().lastCause());
       }
     }
-    if (wasLeaseAskedFor) {
-      wasLeaseAskedFor = false;
-      wakeLeader();
-    }
     views.turnEnded();
   }
 
@@ -96,24 +89,6 @@ final class HostedMember implements Supervision.Supervised {
   void called() {
     if (removal != null) {
       gate.called();
-    }
-  }
-
-  /** Keeps a leader awake, because only heartbeats renew its lease; may be called on any thread. */
-  void leaseAskedFor() {
-    if (parts.shared().isHosted() && !wasLeaseAskedFor) {
-      wasLeaseAskedFor = true;
-      if (isQuiescent) {
-        parts.scheduler().execute(() -> parts.host().step(raft -> {}));
-      }
-    }
-  }
-
-  private void wakeLeader() {
-    if (core.isLeader()) {
-      parts
-          .host()
-          .step(raft -> raft.quiescence().wake(WakeCause.READ, parts.scheduler().nanoTime()));
     }
   }
 
