@@ -35,6 +35,7 @@ final class GroupCensus {
       List<String> unreachable) {}
 
   private final HostParts parts;
+  private final ReplicaFeed feed;
   private final Map<String, ReplicaMirror> mirrors = new TreeMap<>();
   private final Map<String, GroupInfo> merged = new TreeMap<>();
   private final Set<String> changed = new TreeSet<>();
@@ -42,7 +43,8 @@ final class GroupCensus {
   private long usedAt;
   private int inFlight;
 
-  GroupCensus(HostParts parts) {
+  GroupCensus(HostParts parts, ReplicaFeed feed) {
+    this.feed = feed;
     this.parts = parts;
   }
 
@@ -52,17 +54,7 @@ final class GroupCensus {
     if (!filter.isLocal()) {
       return take().map(result -> pager.page(result.groups(), result.unreachable()));
     }
-    List<GroupInfo> local = new ArrayList<>();
-    parts
-        .replicas()
-        .all()
-        .forEach(
-            (id, replica) -> {
-              if (filter.getGroupId() == null || filter.getGroupId().equals(id)) {
-                local.add(ReplicaRow.of(id, replica.view(), parts).info());
-              }
-            });
-    return Future.succeededFuture(pager.page(local, List.of()));
+    return Future.succeededFuture(pager.page(feed.groups(), List.of()));
   }
 
   /** Asks every node that is up, and does not wait for the others. */

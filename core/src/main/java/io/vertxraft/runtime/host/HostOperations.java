@@ -26,6 +26,7 @@ public final class HostOperations {
 
   private final HostParts parts;
   private final Attributes attributes;
+  private final ReplicaFeed feed;
   private final GroupCensus census;
   private final NodeAlarms alarms;
   private final LeaderOffers offers;
@@ -38,7 +39,8 @@ public final class HostOperations {
       HostParts parts, GroupLifecycle lifecycle, GroupRouter router, Attributes attributes) {
     this.parts = parts;
     this.attributes = attributes;
-    this.census = new GroupCensus(parts);
+    this.feed = new ReplicaFeed(parts);
+    this.census = new GroupCensus(parts, feed);
     this.alarms = new NodeAlarms(parts);
     this.offers = new LeaderOffers(parts);
     this.balancer = new LeaderBalancer(parts, offers);
@@ -49,7 +51,6 @@ public final class HostOperations {
             new LeaderDrain(parts, offers),
             step -> lifecycle.moveReplica(step.groupId(), step.from(), step.to()));
     this.operations = new OperationCalls(parts);
-    ReplicaFeed feed = new ReplicaFeed(parts);
     parts
         .calls()
         .handle(ReplicaFeed.KIND, (from, request) -> Future.succeededFuture(feed.page(request)));
@@ -98,9 +99,7 @@ public final class HostOperations {
   private HostStatus status() {
     long now = parts.scheduler().nanoTime();
     Map<GroupState, Integer> counts = new EnumMap<>(GroupState.class);
-    for (Replica replica : parts.replicas().all().values()) {
-      counts.merge(ReplicaRow.condition(replica.view(), parts).state(), 1, Integer::sum);
-    }
+    feed.groups().forEach(group -> counts.merge(group.state(), 1, Integer::sum));
     boolean hasFailed = parts.catalog().stalledNanos() == Long.MAX_VALUE;
     return new HostStatus(
         parts.nodeId(),

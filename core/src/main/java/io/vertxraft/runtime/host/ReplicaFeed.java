@@ -2,6 +2,8 @@ package io.vertxraft.runtime.host;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.GroupInfo;
+import io.vertxraft.runtime.context.ReplicaView;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -21,12 +23,13 @@ final class ReplicaFeed {
 
   private static final int PAGE_CHARS = 48 * 1024;
 
-  /** A version of a replica's row, which is null after the replica was removed. */
-  private record Version(String groupId, long number, ReplicaRow row) {}
+  /** A version of a replica's row, and the view that it describes; both null after a removal. */
+  private record Version(String groupId, long number, ReplicaView view, ReplicaRow row) {}
 
   private final HostParts parts;
   private final Map<String, Version> byGroup = new TreeMap<>();
   private final NavigableMap<Long, Version> byNumber = new TreeMap<>();
+  private List<String> downNodes = List.of();
   private long epoch;
   private long latest;
 
@@ -69,11 +72,33 @@ final class ReplicaFeed {
         .put("removed", removed);
   }
 
+  /** Returns the present state of the local replicas, ordered by id. */
+  List<GroupInfo> groups() {
+    refresh();
+    return byGroup.values().stream()
+        .map(Version::row)
+        .filter(Objects::nonNull)
+        .map(ReplicaRow::info)
+        .toList();
+  }
+
+  /** Describes the replicas whose view has changed, or all if a node has gone down or returned. */
   private void refresh() {
+    List<String> down =
+        parts.liveness().peers().stream()
+            .map(PeerHost::nodeId)
+            .filter(id -> ReplicaRow.isDown(id, parts))
+            .toList();
+    boolean areNodesSame = down.equals(downNodes);
+    downNodes = down;
     int present = 0;
     for (Replica replica : parts.replicas().all().values()) {
       present++;
-      update(replica.groupId(), ReplicaRow.of(replica.groupId(), replica.view(), parts));
+      Version known = byGroup.get(replica.groupId());
+      ReplicaView view = replica.view();
+      if (known == null || known.view() != view || !areNodesSame) {
+        update(replica.groupId(), view, ReplicaRow.of(replica.groupId(), view, parts));
+      }
     }
     if (byGroup.size() - present > REMOVALS_MAX) {
       epoch++;
@@ -81,23 +106,21 @@ final class ReplicaFeed {
       byNumber.values().removeIf(version -> !byGroup.containsKey(version.groupId()));
     } else if (byGroup.size() > present) {
       for (String id : List.copyOf(byGroup.keySet())) {
-        if (parts.replicas().get(id) == null) {
-          update(id, null);
+        if (byGroup.get(id).row() != null && parts.replicas().get(id) == null) {
+          update(id, null, null);
         }
       }
     }
   }
 
-  private void update(String groupId, ReplicaRow row) {
+  private void update(String groupId, ReplicaView view, ReplicaRow row) {
     Version old = byGroup.get(groupId);
-    if (old != null && Objects.equals(old.row(), row)) {
-      return;
-    }
     if (old != null) {
       byNumber.remove(old.number());
     }
-    Version next = new Version(groupId, ++latest, row);
+    long number = old != null && Objects.equals(old.row(), row) ? old.number() : ++latest;
+    Version next = new Version(groupId, number, view, row);
     byGroup.put(groupId, next);
-    byNumber.put(next.number(), next);
+    byNumber.put(number, next);
   }
 }

@@ -55,9 +55,9 @@ record ReplicaRow(GroupInfo info, long identity, boolean leads) {
   }
 
   /** A replica's state, and its reason or null. */
-  record Condition(GroupState state, String detail) {}
+  private record Condition(GroupState state, String detail) {}
 
-  static Condition condition(ReplicaView view, HostParts parts) {
+  private static Condition condition(ReplicaView view, HostParts parts) {
     if (view.state() == NodeState.FAILED
         || (view.failure() != null && view.state() != NodeState.STOPPED)) {
       return new Condition(GroupState.FAILED, view.failure());
@@ -93,7 +93,7 @@ record ReplicaRow(GroupInfo info, long identity, boolean leads) {
   }
 
   /** A node that runs no host sends no pings, so only its groups can tell whether it works. */
-  private static boolean isDown(String nodeId, HostParts parts) {
+  static boolean isDown(String nodeId, HostParts parts) {
     PeerHost peer = parts.liveness().peer(nodeId);
     return peer != null && peer.state() == NodeLiveness.State.DOWN;
   }

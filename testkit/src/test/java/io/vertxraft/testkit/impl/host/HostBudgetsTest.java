@@ -1,7 +1,7 @@
 package io.vertxraft.testkit.impl.host;
 
 import static io.vertxraft.testkit.impl.host.OperatedHosts.assertRejected;
-import static io.vertxraft.testkit.impl.host.OperatedHosts.create;
+import static io.vertxraft.testkit.impl.host.OperatedHosts.createGroups;
 import static io.vertxraft.testkit.impl.host.OperatedHosts.id;
 import static io.vertxraft.testkit.impl.host.OperatedHosts.leadAll;
 import static io.vertxraft.testkit.impl.host.OperatedHosts.started;
@@ -59,7 +59,7 @@ class HostBudgetsTest {
                 return super.loadSnapshot(reader).compose(done -> hold(holdsLoads));
               }
             });
-    create(started(hosts), groups, "n1", "n2", "n3");
+    createGroups(started(hosts), groups, "n1", "n2", "n3");
     leadAll(hosts, "n1");
   }
 

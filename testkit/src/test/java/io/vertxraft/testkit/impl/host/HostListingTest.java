@@ -1,7 +1,7 @@
 package io.vertxraft.testkit.impl.host;
 
 import static io.vertxraft.testkit.impl.host.OperatedHosts.assertRejected;
-import static io.vertxraft.testkit.impl.host.OperatedHosts.create;
+import static io.vertxraft.testkit.impl.host.OperatedHosts.createGroups;
 import static io.vertxraft.testkit.impl.host.OperatedHosts.id;
 import static io.vertxraft.testkit.impl.host.OperatedHosts.leadAll;
 import static io.vertxraft.testkit.impl.host.OperatedHosts.list;
@@ -10,14 +10,17 @@ import static io.vertxraft.testkit.impl.host.OperatedHosts.status;
 import static io.vertxraft.testkit.impl.host.OperatedHosts.unbalanced;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.core.Future;
 import io.vertxraft.GroupFilter;
 import io.vertxraft.GroupInfo;
+import io.vertxraft.GroupOptions;
 import io.vertxraft.GroupPage;
 import io.vertxraft.GroupState;
 import io.vertxraft.HostStatus;
 import io.vertxraft.NodeInfo;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftException.Rejected;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -35,7 +38,7 @@ class HostListingTest {
 
   @Test
   void aNodeWithoutReplicasListsTheClusterInPagesAndWakesNoGroup() {
-    create(started(hosts), 5, "n1", "n2", "n3");
+    createGroups(started(hosts), 5, "n1", "n2", "n3");
     hosts.run(5_000);
     long messages = hosts.traffic().groupMessages();
 
@@ -59,7 +62,7 @@ class HostListingTest {
 
   @Test
   void theWorstGroupsComeFirstAndFiltersSelect() {
-    create(started(hosts), 4, "n1", "n2", "n3");
+    createGroups(started(hosts), 4, "n1", "n2", "n3");
     leadAll(hosts, "n1");
     hosts.await(hosts.api("n2").stopReplica(id(1)));
     List.of("n1", "n2", "n3").forEach(node -> hosts.await(hosts.api(node).stopReplica(id(2))));
@@ -90,7 +93,7 @@ class HostListingTest {
   @Test
   void aPollTransfersOnlyWhatHasChanged() {
     int count = 100;
-    create(started(hosts.withoutOracles()), count, "n1", "n2", "n3");
+    createGroups(started(hosts.withoutOracles()), count, "n1", "n2", "n3");
     hosts.run(5_000);
 
     long before = hosts.traffic().hostBytes();
@@ -106,8 +109,30 @@ class HostListingTest {
   }
 
   @Test
+  void aListingLargerThanOneMessageIsComplete() {
+    started(hosts.withoutOracles());
+    // Long details fill several pages with few groups.
+    hosts
+        .tolerate(cause -> true)
+        .stateMachines(
+            (node, group) -> {
+              throw new IllegalStateException("x".repeat(600));
+            });
+    List<Future<Void>> created = new ArrayList<>();
+    for (int i = 0; i < 120; i++) {
+      created.add(hosts.api("n1").createGroup(id(i), new GroupOptions().setReplicas("n1")));
+    }
+    hosts.failureOf(Future.join(created));
+
+    GroupPage page = list(hosts, "n4", new GroupFilter().setLimit(200));
+
+    assertThat(page.groups()).hasSize(120).allMatch(group -> group.state() == GroupState.FAILED);
+    assertThat(page.groups().get(0).detail()).startsWith("n1: ").endsWith("xx...");
+  }
+
+  @Test
   void aDeadNodeIsReportedAndRaisesOneAlarm() {
-    create(started(hosts), 5, "n1", "n2", "n3");
+    createGroups(started(hosts), 5, "n1", "n2", "n3");
     list(hosts, "n4", new GroupFilter());
     hosts.host("n3").crash();
     assertThat(list(hosts, "n4", new GroupFilter()).unreachable()).containsExactly("n3");

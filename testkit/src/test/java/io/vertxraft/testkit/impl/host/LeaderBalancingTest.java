@@ -1,6 +1,6 @@
 package io.vertxraft.testkit.impl.host;
 
-import static io.vertxraft.testkit.impl.host.OperatedHosts.create;
+import static io.vertxraft.testkit.impl.host.OperatedHosts.createGroups;
 import static io.vertxraft.testkit.impl.host.OperatedHosts.id;
 import static io.vertxraft.testkit.impl.host.OperatedHosts.leadAll;
 import static io.vertxraft.testkit.impl.host.OperatedHosts.leaders;
@@ -27,7 +27,7 @@ class LeaderBalancingTest {
   @Test
   void leadersAreEvenWithinAMinuteAndThenStayWhereTheyAre() {
     SimHosts hosts = started(new SimHosts(1, 3, new RaftHostOptions()).withoutOracles());
-    create(hosts, GROUPS, "n1", "n2", "n3");
+    createGroups(hosts, GROUPS, "n1", "n2", "n3");
     leadAll(hosts, "n2");
     long before = terms(hosts);
 
@@ -43,7 +43,7 @@ class LeaderBalancingTest {
   @Test
   void aRestartedNodeReceivesItsShareOnlyAfterTenTimeoutsAndNoMore() {
     SimHosts hosts = started(new SimHosts(2, 5, new RaftHostOptions()).withoutOracles());
-    create(hosts, 40, "n1", "n2", "n3", "n4", "n5");
+    createGroups(hosts, 40, "n1", "n2", "n3", "n4", "n5");
     hosts.host("n5").kill();
     hosts.run(90_000);
     assertThat(leaders(hosts)).containsExactly(10, 10, 10, 10, 0);
@@ -58,7 +58,7 @@ class LeaderBalancingTest {
   @Test
   void aGroupMovesAtMostOnceAMinute() {
     SimHosts hosts = started(new SimHosts(3, 3, new RaftHostOptions()));
-    create(hosts, 2, "n1", "n2", "n3");
+    createGroups(hosts, 2, "n1", "n2", "n3");
     leadAll(hosts, "n1");
     hosts.require(() -> leaders(hosts).get(0) == 1, 20_000, "one group moves");
     hosts.run(500);
@@ -86,7 +86,7 @@ class LeaderBalancingTest {
           .getNodes()
           .replaceAll(node -> node.withPriority(node.getNodeId().equals("n3") ? 1 : 2));
     }
-    create(started(hosts), 12, "n1", "n2", "n3");
+    createGroups(started(hosts), 12, "n1", "n2", "n3");
     leadAll(hosts, "n1");
 
     hosts.run(40_000);
@@ -106,7 +106,7 @@ class LeaderBalancingTest {
                 return super.loadSnapshot(reader).compose(done -> loaded.future());
               }
             });
-    create(started(hosts), 6, "n1", "n2", "n3");
+    createGroups(started(hosts), 6, "n1", "n2", "n3");
     for (int i = 0; i < 6; i++) {
       hosts.write("n3", id(i));
       hosts.run(200);

@@ -1,7 +1,7 @@
 package io.vertxraft.testkit.impl.host;
 
 import static io.vertxraft.testkit.impl.host.OperatedHosts.assertRejected;
-import static io.vertxraft.testkit.impl.host.OperatedHosts.create;
+import static io.vertxraft.testkit.impl.host.OperatedHosts.createGroups;
 import static io.vertxraft.testkit.impl.host.OperatedHosts.id;
 import static io.vertxraft.testkit.impl.host.OperatedHosts.leadAll;
 import static io.vertxraft.testkit.impl.host.OperatedHosts.leaders;
@@ -39,7 +39,7 @@ class NodeOperationsTest {
 
   private static SimHosts cluster(int nodes, int groups) {
     SimHosts hosts = started(new SimHosts(1, nodes, unbalanced()));
-    create(hosts, groups, "n1", "n2", "n3");
+    createGroups(hosts, groups, "n1", "n2", "n3");
     return hosts;
   }
 
@@ -156,7 +156,7 @@ class NodeOperationsTest {
   void aDecommissionIsRefusedIfNoNodeCanTakeAReplica() {
     SimHosts hosts = new SimHosts(1, 4, unbalanced());
     hosts.host("n4").options().setGroupsMax(1);
-    create(started(hosts), 2, "n1", "n2", "n3");
+    createGroups(started(hosts), 2, "n1", "n2", "n3");
 
     assertRejected(
         hosts.failureOf(hosts.api("n1").decommission()),
@@ -281,7 +281,7 @@ class NodeOperationsTest {
     hosts.host("n6").kill();
     hosts.run(500);
 
-    create(hosts, 8, new GroupOptions());
+    createGroups(hosts, 8, new GroupOptions());
 
     assertThat(replicas(hosts)).containsExactly(6, 6, 6, 6, 0, 0);
     assertRejected(

@@ -33,7 +33,7 @@ final class OperatedHosts {
   }
 
   /** Creates the groups g0000, g0001, …, and waits until all have a leader. */
-  static void create(SimHosts hosts, int count, GroupOptions options) {
+  static void createGroups(SimHosts hosts, int count, GroupOptions options) {
     for (int from = 0; from < count; from += 50) {
       List<Future<Void>> created = new ArrayList<>();
       for (int i = from; i < Math.min(count, from + 50); i++) {
@@ -48,8 +48,8 @@ final class OperatedHosts {
     hosts.run(1_000);
   }
 
-  static void create(SimHosts hosts, int count, String... founders) {
-    create(hosts, count, new GroupOptions().setReplicas(founders));
+  static void createGroups(SimHosts hosts, int count, String... founders) {
+    createGroups(hosts, count, new GroupOptions().setReplicas(founders));
   }
 
   /** Transfers every leadership to one node. */
