@@ -205,10 +205,7 @@ public final class Watermark implements AutoCloseable {
       ShortageException.repeatable(
           () -> {
             SegmentFiles.writeFully(channel, zeros, size);
-            return null;
-          });
-      sync();
-    }
+            return null; }); }
   }
 
   /** Replaces the promise of a group. Exact only once {@link #sync} has returned. */
