@@ -10,6 +10,8 @@ import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.HardState;
 import io.vertxraft.protocol.LogEntry;
+import io.vertxraft.protocol.Origin;
+import io.vertxraft.spi.GroupCatalog;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.StorageWrite;
@@ -109,6 +111,33 @@ class StorageCommandTest {
     assertThat(info.getJsonArray("groups").getJsonObject(0).getString("identity"))
         .isEqualTo("0000000000000abc");
     await(storage.close());
+  }
+
+  @Test
+  void infoAndVerifyUnderstandReplicasAndTombstones() throws Exception {
+    LevelDbStorage storage = open();
+    GroupCatalog catalog = await(storage.catalog("shop", "n1", Runnable::run));
+    long kept = await(catalog.create("kept", new byte[0])).incarnation();
+    long moved = await(catalog.create("moved", new byte[0])).incarnation();
+    await(catalog.bury("moved", new byte[0]));
+    assertThat(storage("info")).isZero();
+    assertThat(out.toString())
+        .contains("format 7", "group kept:", "; incarnation " + Origin.text(kept))
+        .contains("tombstone of group moved: incarnation " + Origin.text(moved) + ", data not");
+    await(catalog.delete("moved"));
+    await(storage.close());
+
+    out.getBuffer().setLength(0);
+    assertThat(storage("info", "--json")).isZero();
+    assertThat(new JsonObject(out.toString()).getJsonArray("tombstones").getJsonObject(0))
+        .isEqualTo(
+            JsonObject.of("groupId", "moved", "incarnation", Origin.text(moved), "deleted", true));
+    assertThat(storage("verify")).isZero();
+
+    Files.delete(directory.resolve("catalog"));
+    out.getBuffer().setLength(0);
+    assertThat(storage("verify")).isEqualTo(1);
+    assertThat(out.toString()).contains("restores it from the other copy").doesNotContain("moved");
   }
 
   @Test

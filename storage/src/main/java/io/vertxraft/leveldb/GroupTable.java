@@ -273,6 +273,8 @@ final class GroupTable {
       watermark.mark(group.number, WatermarkEntry.Mark.of(group.meta));
     }
     watermark.sync();
+    // A batch of its own in LevelDB, so that damage to later writes leaves these records.
+    store.settle();
   }
 
   /** Notes that a group has written, and may have compacted its log. */

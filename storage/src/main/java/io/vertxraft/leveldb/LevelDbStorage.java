@@ -331,7 +331,7 @@ public final class LevelDbStorage implements RaftStorage {
           try {
             T result = body.call();
             committer.afterFlush(failure -> done.accept(failure == null ? result : null, failure));
-          } catch (IllegalArgumentException | IllegalStateException | StorageException e) {
+          } catch (RuntimeException e) {
             done.accept(null, e);
           } catch (ShortageException e) {
             done.accept(null, ShortageException.toStorageException(home, e));

@@ -205,7 +205,9 @@ public final class Watermark implements AutoCloseable {
       ShortageException.repeatable(
           () -> {
             SegmentFiles.writeFully(channel, zeros, size);
-            return null; }); }
+            return null;
+          });
+    }
   }
 
   /** Replaces the promise of a group. Exact only once {@link #sync} has returned. */
