@@ -561,7 +561,9 @@ final class GroupMember {
   /** Announces the shutdown to the peers, and stops this member from becoming leader. */
   void leave() {
     host.step(raft -> raft.leadership().leave());
-    byte[] farewell = status.get().toBuffer().getBytes();
+    // Peers read only the request id, and a host closes thousands of replicas at once.
+    JsonObject last = parts.shared().isHosted() ? new JsonObject() : status.get();
+    byte[] farewell = last.toBuffer().getBytes();
     for (Member other : CurrentMembers.of(options, core)) {
       if (!other.getNodeId().equals(options.getNodeId())) {
         peers

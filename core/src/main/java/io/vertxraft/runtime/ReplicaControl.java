@@ -107,10 +107,13 @@ public final class ReplicaControl {
    */
   public Future<Boolean> terminate() {
     return onNode(
-        () -> life.takesPart() ? terminate(life.member().core()) : Future.succeededFuture(false));
+        () ->
+            Future.succeededFuture(
+                life.destroyed().isComplete()
+                    || (life.takesPart() && terminate(life.member().core()))));
   }
 
-  private Future<Boolean> terminate(RaftCore core) {
+  private boolean terminate(RaftCore core) {
     if (core.isLeader() && terminalTerm != core.term() && !core.leadership().holdsProposals()) {
       life.member()
           .step(
@@ -119,8 +122,7 @@ public final class ReplicaControl {
                 terminalTerm = raft.term();
               });
     }
-    return Future.succeededFuture(
-        core.isLeader() && terminalTerm == core.term() && core.commitIndex() >= terminalIndex);
+    return core.isLeader() && terminalTerm == core.term() && core.commitIndex() >= terminalIndex;
   }
 
   /** Returns a future that completes when the replica has reached the entry that ends its group. */

@@ -26,7 +26,8 @@ final class CreationCoordinator {
   static final String CREATE = "group.create";
 
   /** One attempt to create a group. */
-  private record Attempt(String groupId, GroupOptions options, String caller, long token) {}
+  private record Attempt(
+      String groupId, GroupOptions options, String caller, long token, boolean isEarly) {}
 
   private final HostParts parts;
   private final LifecycleCalls calls;
@@ -65,7 +66,8 @@ final class CreationCoordinator {
             groupId,
             new GroupOptions(request.getJsonObject("options")),
             from,
-            request.getLong("token"));
+            request.getLong("token"),
+            request.getBoolean("early"));
     GroupCharter asked = GroupCharter.fromJson(request.getJsonObject("charter"));
     long identity = 1 + parts.scheduler().random(Long.MAX_VALUE - 1);
     GroupCharter charter = new GroupCharter(identity, asked.founders(), asked.overrides());
@@ -118,9 +120,13 @@ final class CreationCoordinator {
   /**
    * Returns whether the requested group exists.
    *
-   * @throws Rejected if a different group has the id
+   * @param isEarly whether the caller can still wait for silent nodes, as after a restart
+   * @throws Rejected if a different group has the id, or if the caller is to ask again
    */
-  static boolean exists(String groupId, GroupOptions request, Holdings found) {
+  static boolean exists(String groupId, GroupOptions request, Holdings found, boolean isEarly) {
+    if (isEarly && found.isDoubtful()) {
+      throw LifecycleErrors.busy(format("group '%s' is looking for its leader", groupId));
+    }
     for (Map.Entry<String, Holding.Held> live : found.live().entrySet()) {
       GroupCharter charter = live.getValue().charter();
       if (!charter.isRepeatedBy(request)) {
@@ -149,7 +155,7 @@ final class CreationCoordinator {
         .toAll(stale, ReplicaAudit.AUDIT, LifecycleCalls.about(groupId, 0))
         .compose(
             audited ->
-                exists(groupId, attempt.options(), found)
+                exists(groupId, attempt.options(), found, attempt.isEarly())
                     ? Future.succeededFuture()
                     : Future.failedFuture(obstacle));
   }
@@ -243,14 +249,18 @@ final class CreationCoordinator {
     others.forEach(node -> starts.add(calls.whileUp(node, Founders.START, request)));
     return LifecycleCalls.settled(starts)
         .compose(started -> elect(groupId, charter, starts))
-        .compose(
-            elected ->
-                starts.stream()
-                    .map(Future::cause)
-                    .filter(IllegalStateException.class::isInstance)
-                    .findFirst()
-                    .map(Future::<Void>failedFuture)
-                    .orElse(Future.succeededFuture()));
+        .map(elected -> requireStarted(starts));
+  }
+
+  /** A founder that is merely silent starts later, but one that has failed needs an operator. */
+  private static Void requireStarted(List<Future<?>> starts) {
+    for (Future<?> start : starts) {
+      if (start.cause() instanceof IllegalStateException failure) {
+        throw new IllegalStateException(
+            "the group was created, but " + failure.getMessage(), failure);
+      }
+    }
+    return null;
   }
 
   /** Lets one founder campaign now that all listen, and waits until they know a leader. */

@@ -48,9 +48,6 @@ final class GroupCreation {
   /** The limit of a group's configuration. */
   private static final int VOTERS_MAX = 9;
 
-  /** How long a founder may be silent, in election timeouts. */
-  private static final int SILENCE_TIMEOUTS = 3;
-
   private final HostParts parts;
   private final LifecycleCalls calls;
   private final Inventory inventory;
@@ -128,7 +125,8 @@ final class GroupCreation {
         .take(request.groupId, 0, named::contains)
         .compose(
             found ->
-                CreationCoordinator.exists(request.groupId, request.options, found)
+                CreationCoordinator.exists(
+                        request.groupId, request.options, found, isEarly(request))
                     ? Future.succeededFuture()
                     : placeAndCoordinate(request, found));
   }
@@ -171,9 +169,14 @@ final class GroupCreation {
         new JsonObject()
             .put(LifecycleCalls.GROUP, request.groupId)
             .put("token", request.token)
+            .put("early", isEarly(request))
             .put("options", request.options.toJson())
             .put("charter", charter.toJson());
     return calls.whileUp(charter.coordinator(), CreationCoordinator.CREATE, message).mapEmpty();
+  }
+
+  private boolean isEarly(Request request) {
+    return !calls.hasWaitedForNode(request.since);
   }
 
   /** Yields null if the attempt is to be repeated. */
@@ -181,7 +184,7 @@ final class GroupCreation {
     long elapsed = parts.scheduler().nanoTime() - request.since;
     boolean retries =
         LifecycleErrors.is(cause, Rejected.Reason.NODE_UNAVAILABLE)
-            ? elapsed < SILENCE_TIMEOUTS * parts.electionTimeoutNanos()
+            ? isEarly(request)
             : LifecycleErrors.is(cause, Rejected.Reason.MEMBERSHIP_BUSY)
                 && elapsed < calls.patienceNanos();
     return retries ? Future.succeededFuture() : Future.failedFuture(cause);
@@ -191,7 +194,8 @@ final class GroupCreation {
   private static Throwable outcome(Request request, Throwable cause) {
     if (!request.isConfirmed
         || !(cause instanceof Rejected)
-        || LifecycleErrors.is(cause, Rejected.Reason.GROUP_EXISTS)) {
+        || LifecycleErrors.is(cause, Rejected.Reason.GROUP_EXISTS)
+        || LifecycleErrors.is(cause, Rejected.Reason.HOST_FULL)) {
       return cause;
     }
     return new Unknown(

@@ -73,7 +73,7 @@ final class GroupDestruction {
             cause ->
                 LifecycleErrors.is(cause, Rejected.Reason.GROUP_DESTROYED)
                     ? notifyReplicas(groupId, request)
-                    : abandon(groupId, request.found(), cause));
+                    : abandon(groupId, request.found(), request.outcome(cause)));
   }
 
   /** Waits until the replicas on the nodes that are up are deleted. */

@@ -17,9 +17,6 @@ import java.util.function.Function;
  * implements it. Confined to the host's context.
  */
 public final class GroupLifecycle {
-  /** The limit of the stored replicas that are being opened, and of resumed deletions. */
-  private static final int OPENING_MAX = 128;
-
   private final HostParts parts;
   private final GroupRouter router;
   private final LifecycleCalls calls;
@@ -51,7 +48,7 @@ public final class GroupLifecycle {
    */
   Future<Void> start() {
     List<Replica> stored = parts.catalog().replicas().stream().map(replicas::list).toList();
-    Throttle deletions = new Throttle(parts.scheduler(), OPENING_MAX);
+    Throttle deletions = new Throttle(parts.scheduler(), parts.options().getCampaignsMax());
     for (GroupCatalog.Tombstone each : parts.catalog().tombstones()) {
       Tombstone tombstone = Tombstone.decode(each.record());
       parts.replicas().add(each.groupId(), tombstone);
@@ -60,7 +57,7 @@ public final class GroupLifecycle {
       }
     }
     audit.start();
-    Throttle openings = new Throttle(parts.scheduler(), OPENING_MAX);
+    Throttle openings = new Throttle(parts.scheduler(), parts.options().getCampaignsMax());
     return LifecycleCalls.settled(
         stored.stream()
             .filter(replica -> !replica.isPrepared())

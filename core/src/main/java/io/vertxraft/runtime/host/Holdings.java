@@ -1,5 +1,6 @@
 package io.vertxraft.runtime.host;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -48,6 +49,14 @@ record Holdings(Map<String, Holding> byNode, List<String> unreachable) {
   /** Returns the replicas of groups that were created and are not known to be destroyed. */
   Map<String, Holding.Held> live() {
     return replicas(held -> !held.isPrepared() && !isDestroyed(held.identity()));
+  }
+
+  /** Returns whether the replicas found may be left over, and silent nodes have the tombstones. */
+  boolean isDoubtful() {
+    Collection<Holding.Held> live = live().values();
+    return !live.isEmpty()
+        && !unreachable.isEmpty()
+        && live.stream().allMatch(held -> held.leaderId() == null);
   }
 
   /** Returns the replicas of the given group, unless they are only prepared. */

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 
 /**
  * Requests and replies between hosts, as JSON. Confined to the host's context.
@@ -38,7 +39,7 @@ public final class HostCalls {
     Future<JsonObject> handle(String from, JsonObject request);
   }
 
-  private record Call(String node, Promise<JsonObject> reply) {}
+  private record Call(String node, Promise<JsonObject> reply, BooleanSupplier isUp) {}
 
   private record Running(String from, long id) {}
 
@@ -85,12 +86,18 @@ public final class HostCalls {
    * @return fails as the handler did, or with {@link Unknown} if there was no reply in time
    */
   public Future<JsonObject> call(String node, String kind, JsonObject request, long timeoutMs) {
+    return call(node, kind, request, timeoutMs, () -> true);
+  }
+
+  /** Sends a request that times out early, after an election timeout, once the node is not up. */
+  Future<JsonObject> call(
+      String node, String kind, JsonObject request, long timeoutMs, BooleanSupplier isUp) {
     if (isClosed) {
       return Future.failedFuture(
           new Rejected(Rejected.Reason.SHUTTING_DOWN, self + " is closed", null));
     }
     long id = ++lastId;
-    Call call = new Call(node, Promise.promise());
+    Call call = new Call(node, Promise.promise(), isUp);
     calls.put(id, call);
     byte[] frame = encode(new JsonObject().put("kind", kind).put("id", id).put("body", request));
     attempt(id, call, frame, timeoutMs, timeoutMs);
@@ -98,13 +105,14 @@ public final class HostCalls {
   }
 
   private void attempt(long id, Call call, byte[] frame, long leftMs, long timeoutMs) {
-    if (leftMs <= 0) {
+    long waitedMs = timeoutMs - leftMs;
+    if (leftMs <= 0 || (waitedMs >= electionTimeoutMs && !call.isUp().getAsBoolean())) {
       calls.remove(id);
       String trouble = endpoint.trouble(call.node());
       String message =
           format(
               "%s did not answer within %d ms: %s",
-              call.node(), timeoutMs, trouble == null ? "check that it is running" : trouble);
+              call.node(), waitedMs, trouble == null ? "check that it is running" : trouble);
       call.reply().fail(new Unknown(Unknown.Reason.FORWARD_LOST, message, null));
       return;
     }

@@ -111,6 +111,11 @@ final class LeaderRequest {
       requireHope(wereAllAsked);
     }
     Map<String, Holding.Held> started = found.started(identity);
+    for (Holding.Held held : started.values()) {
+      if (!isSent && held.leaderId() != null && parts.endpoint().isOlder(held.leaderId())) {
+        throw LifecycleErrors.older(held.leaderId());
+      }
+    }
     leader =
         started.keySet().stream()
             .filter(node -> identity != 0 && node.equals(started.get(node).leaderId()))
@@ -120,15 +125,30 @@ final class LeaderRequest {
 
   /** Fails if the group does not exist, or if only nodes that do not answer could hold it. */
   private void requireHope(boolean wereAllAsked) {
-    if (!wereAllAsked && !found.unreachable().isEmpty()) {
-      return;
+    if (found.unreachable().isEmpty()) {
+      throw found.hasDestroyed()
+          ? Rejections.destroyed(groupId)
+          : LifecycleErrors.notFound(groupId);
     }
-    if (found.hasDestroyed() && !found.hasMoved(any -> true)) {
-      throw Rejections.destroyed(groupId);
+    if (wereAllAsked) {
+      throw LifecycleErrors.rejected(
+          Rejected.Reason.NODE_UNAVAILABLE,
+          format(
+              "the nodes that answer hold no group '%s'%s, but %s may: start it, and retry",
+              groupId,
+              found.hasDestroyed() ? " since its destruction" : "",
+              String.join(" or ", found.unreachable())));
     }
-    throw found.unreachable().isEmpty()
-        ? LifecycleErrors.notFound(groupId)
-        : calls.missing(found.unreachable());
+  }
+
+  /** Returns the failure for the caller. A leader may continue after this host has closed. */
+  Throwable outcome(Throwable cause) {
+    return isSent && LifecycleErrors.is(cause, Rejected.Reason.SHUTTING_DOWN)
+        ? new Unknown(
+            Unknown.Reason.NODE_STOPPED,
+            format("%s was closed before the outcome was known: repeat the call", parts.nodeId()),
+            null)
+        : cause;
   }
 
   private RaftException timeout() {

@@ -1,5 +1,7 @@
 package io.vertxraft.runtime.host;
 
+import static io.vertxraft.impl.text.Text.format;
+
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
@@ -24,7 +26,10 @@ final class LifecycleCalls {
   /** The field of a request that holds the group's identity, which a reused id does not share. */
   static final String IDENTITY = "identity";
 
-  /** A node that is up gets at least this many election timeouts for a request. */
+  /** A node that does not answer is waited for this many election timeouts; it may be starting. */
+  private static final int SILENCE_TIMEOUTS = 3;
+
+  /** An operation may go without progress for at least this many election timeouts. */
   private static final int PATIENCE_TIMEOUTS = 10;
 
   private final HostParts parts;
@@ -135,33 +140,28 @@ final class LifecycleCalls {
    *     executed the request even so
    */
   Future<JsonObject> whileUp(String node, String kind, JsonObject request) {
-    Promise<JsonObject> answer = Promise.promise();
-    parts
+    long timeoutMs = TimeUnit.NANOSECONDS.toMillis(3 * patienceNanos());
+    return parts
         .calls()
-        .call(node, kind, request, TimeUnit.NANOSECONDS.toMillis(patienceNanos()))
-        .onComplete(
-            answer::tryComplete,
-            cause -> answer.tryFail(isSilence(cause) ? missing(List.of(node)) : cause));
-    watch(node, answer);
-    return answer.future();
+        .call(node, kind, request, timeoutMs, () -> parts.liveness().isUp(node))
+        .recover(cause -> Future.failedFuture(isSilence(cause) ? silent(node, cause) : cause));
   }
 
   private static boolean isSilence(Throwable cause) {
     return cause instanceof Unknown || LifecycleErrors.is(cause, Rejected.Reason.SHUTTING_DOWN);
   }
 
-  private void watch(String node, Promise<JsonObject> answer) {
-    RaftScheduler.Timer timer =
-        scheduler.schedule(
-            parts.electionTimeoutNanos(),
-            () -> {
-              if (parts.liveness().isUp(node)) {
-                watch(node, answer);
-              } else {
-                answer.tryFail(missing(List.of(node)));
-              }
-            });
-    answer.future().onComplete(done -> timer.cancel());
+  private Rejected silent(String node, Throwable cause) {
+    Rejected missing = missing(List.of(node));
+    return missing.reason() == Rejected.Reason.NODE_UNAVAILABLE
+        ? LifecycleErrors.rejected(
+            missing.reason(), format("%s is unavailable: %s", node, cause.getMessage()))
+        : missing;
+  }
+
+  /** Returns whether a node that is needed since the given instant should have answered by now. */
+  boolean hasWaitedForNode(long since) {
+    return scheduler.nanoTime() - since >= SILENCE_TIMEOUTS * parts.electionTimeoutNanos();
   }
 
   /** Sends a request to several nodes, and waits for those that are up. Never fails. */

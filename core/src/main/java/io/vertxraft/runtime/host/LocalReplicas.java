@@ -20,6 +20,7 @@ import io.vertxraft.spi.GroupCatalog;
 import io.vertxraft.spi.RaftStorage;
 import java.lang.System.Logger;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -245,12 +246,22 @@ final class LocalReplicas {
         : calls.here(node.control().standing());
   }
 
-  /** Closes all nodes at once, without waiting for turns, so that their timeouts overlap. */
+  /**
+   * Closes all nodes without waiting for turns, leaders first. Their transfers are paced, but a
+   * slow one delays the next by at most a heartbeat interval, so that timeouts overlap.
+   */
   Future<Void> closeAll() {
+    Throttle pace = new Throttle(parts.scheduler(), parts.options().getCampaignsMax());
+    List<String> groupIds = new ArrayList<>(runs.keySet());
+    groupIds.sort(
+        Comparator.comparing(id -> table.get(id) == null || !table.get(id).view().leads()));
     List<Future<Void>> closing = new ArrayList<>();
-    for (Map.Entry<String, Run> run : List.copyOf(runs.entrySet())) {
-      Replica replica = table.get(run.getKey());
-      closing.add(replica == null ? calls.here(run.getValue().node().close()) : close(replica));
+    for (String groupId : groupIds) {
+      NodeRuntime node = runs.get(groupId).node();
+      Replica replica = table.get(groupId);
+      closing.add(
+          pace.run(() -> calls.atMost(calls.heartbeatNanos(), node.close()))
+              .compose(begun -> replica == null ? calls.here(node.close()) : close(replica)));
     }
     return LifecycleCalls.settled(closing);
   }

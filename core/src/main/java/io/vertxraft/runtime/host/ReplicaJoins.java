@@ -115,7 +115,8 @@ final class ReplicaJoins {
     return Future.succeededFuture();
   }
 
-  private static boolean stays(MembershipEntry configuration, String nodeId) {
+  /** Returns whether a node is a member, and no change removes it. */
+  static boolean stays(MembershipEntry configuration, String nodeId) {
     MembershipEntry.Member member = configuration.member(nodeId);
     return member != null && member.wish() != MembershipEntry.Seat.NONE;
   }

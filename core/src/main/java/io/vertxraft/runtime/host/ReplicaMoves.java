@@ -1,6 +1,7 @@
 package io.vertxraft.runtime.host;
 
 import static io.vertxraft.impl.text.Text.format;
+import static io.vertxraft.runtime.host.ReplicaJoins.stays;
 
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -31,6 +32,7 @@ final class ReplicaMoves {
 
   private static final String DONE = "done";
   private static final String MOVING = "moving";
+  private static final String TARGET_SILENT = "targetSilent";
 
   private final HostParts parts;
   private final LifecycleCalls calls;
@@ -54,11 +56,14 @@ final class ReplicaMoves {
     }
     JsonObject request = new JsonObject().put(FROM, from).put(TO, calls.node(to).toJson());
     JsonObject about = LifecycleCalls.about(groupId, 0);
+    long since = parts.scheduler().nanoTime();
     return calls
-        .repeat(() -> leader.send(MOVE, request).compose(answer -> read(leader, request, answer)))
+        .repeat(
+            () -> leader.send(MOVE, request).map(answer -> read(leader, request, answer, since)))
         .compose(
             done -> audit(from, about),
-            cause -> audit(to, about).transform(audited -> Future.failedFuture(cause)));
+            cause ->
+                audit(to, about).transform(audited -> Future.failedFuture(leader.outcome(cause))));
   }
 
   /** Waits until a node that is up has deleted a replica that is no longer a member. */
@@ -69,13 +74,12 @@ final class ReplicaMoves {
   }
 
   /** Yields null while the move is not done. */
-  private static Future<JsonObject> read(
-      LeaderRequest leader, JsonObject request, JsonObject answer) {
+  private JsonObject read(LeaderRequest leader, JsonObject request, JsonObject answer, long since) {
     if (answer == null || answer.getBoolean(DONE, false)) {
-      return Future.succeededFuture(answer);
+      return answer;
     }
-    if (answer.containsKey("refusal")) {
-      return Future.failedFuture(HostErrors.fromJson(answer.getJsonObject("refusal")));
+    if (answer.getBoolean(TARGET_SILENT, false) && calls.hasWaitedForNode(since)) {
+      throw calls.missing(List.of(new Member(request.getJsonObject(TO)).getNodeId()));
     }
     if (answer.getBoolean(MOVING, false)) {
       leader.progressed();
@@ -83,7 +87,7 @@ final class ReplicaMoves {
     if (!request.containsKey(VERSION) && answer.containsKey(VERSION)) {
       request.put(VERSION, answer.getLong(VERSION));
     }
-    return Future.succeededFuture();
+    return null;
   }
 
   // --- on the leader ----------------------------------------------------------------------------
@@ -115,6 +119,10 @@ final class ReplicaMoves {
       return Future.succeededFuture(new JsonObject());
     }
     if (stays(now, to.getNodeId()) && !stays(now, from)) {
+      if (!request.containsKey(VERSION) && now.member(from) == null) {
+        // A mistyped source must not pass for a move that is done.
+        calls.node(from);
+      }
       return Future.succeededFuture(
           new JsonObject()
               .put(now.isChanging() ? MOVING : DONE, true)
@@ -137,11 +145,6 @@ final class ReplicaMoves {
     return inventory
         .take(groupId, standing.identity(), to.getNodeId()::equals)
         .compose(found -> begin(replica, node, change, to.getNodeId(), found));
-  }
-
-  private static boolean stays(MembershipEntry configuration, String nodeId) {
-    MembershipEntry.Member member = configuration.member(nodeId);
-    return member != null && member.wish() != MembershipEntry.Seat.NONE;
   }
 
   /** Returns why a move that is neither done nor in progress cannot begin, or null. */
@@ -179,9 +182,9 @@ final class ReplicaMoves {
     String groupId = replica.groupId();
     Holding target = found.byNode().get(to);
     if (target == null) {
-      // As an answer, because the same failure of the request would mean that this node is down.
-      return Future.succeededFuture(
-          new JsonObject().put("refusal", HostErrors.toJson(calls.missing(List.of(to)))));
+      return parts.endpoint().isOlder(to)
+          ? Future.failedFuture(LifecycleErrors.older(to))
+          : Future.succeededFuture(new JsonObject().put(TARGET_SILENT, true));
     }
     if (target.replica() != null || target.isDeleting()) {
       // A former replica must be gone first, so that the new one gets a new incarnation.

@@ -10,7 +10,7 @@ const PAGE = 25;
 
 const TYPES = {
   NO_OP: 'no-op', COMMAND: 'command', CONFIGURATION: 'configuration', SESSION: 'session', SKIP: 'skip',
-  APPLICATION_VERSION: 'application version', TICK: 'tick', READ_ONLY: 'read-only mode',
+  APPLICATION_VERSION: 'application version', TICK: 'tick', READ_ONLY: 'read-only mode', DESTROY: 'destroy',
 };
 const STATES = {
   APPLIED: ['applied', 'ok'], COMMITTED: ['committed', 'role'], DURABLE: ['durable', 'note'], WRITTEN: ['written', 'note'],
