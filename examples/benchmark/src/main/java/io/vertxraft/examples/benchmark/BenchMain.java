@@ -1,6 +1,7 @@
 package io.vertxraft.examples.benchmark;
 
 import io.vertxraft.examples.benchmark.cluster.ClusterCommand;
+import io.vertxraft.examples.benchmark.groups.GroupsCommand;
 import io.vertxraft.examples.harness.WorkDirectory;
 import picocli.CommandLine;
 
@@ -17,7 +18,6 @@ public final class BenchMain {
   static CommandLine commandLine() {
     return new CommandLine(new PeersCommand())
         .addSubcommand("log", new PartCommand.Log())
-        // Not "restart": a measure has that name, and an option's value must not be a subcommand's.
         .addSubcommand("reopen", new PartCommand.Reopen())
         .addSubcommand("engines", new PartCommand.Engines())
         .addSubcommand("snapshot", new PartCommand.Snapshot())
@@ -27,7 +27,10 @@ public final class BenchMain {
         .addSubcommand("kv", new ServerCommand.LargeState())
         .addSubcommand("members", new ServerCommand.Members())
         .addSubcommand("cluster", new ClusterCommand())
+        .addSubcommand("groups", new GroupsCommand())
         .addSubcommand("jmh", new MicroCommand())
+        // "groups" is also a value of --measures.
+        .setAllowSubcommandsAsOptionParameters(true)
         .setCaseInsensitiveEnumValuesAllowed(true);
   }
 }

@@ -1,5 +1,18 @@
 package io.vertxraft.examples.benchmark.member;
 
+import static io.vertxraft.examples.benchmark.member.Words.ACKNOWLEDGED;
+import static io.vertxraft.examples.benchmark.member.Words.CLOSED;
+import static io.vertxraft.examples.benchmark.member.Words.COLLECT;
+import static io.vertxraft.examples.benchmark.member.Words.LEADER;
+import static io.vertxraft.examples.benchmark.member.Words.LOAD;
+import static io.vertxraft.examples.benchmark.member.Words.MARK;
+import static io.vertxraft.examples.benchmark.member.Words.OPENED;
+import static io.vertxraft.examples.benchmark.member.Words.PROBE;
+import static io.vertxraft.examples.benchmark.member.Words.RESULT;
+import static io.vertxraft.examples.benchmark.member.Words.STARTED;
+import static io.vertxraft.examples.benchmark.member.Words.TROUBLE;
+import static io.vertxraft.examples.benchmark.member.Words.USAGE;
+
 import io.vertxraft.examples.benchmark.load.LoadPlan;
 import io.vertxraft.examples.benchmark.load.LoadResult;
 import io.vertxraft.examples.benchmark.load.Loads;
@@ -19,22 +32,10 @@ import java.util.List;
 
 /**
  * A process with one or more members. It reads commands from standard input and exits when that
- * closes, so that it is never orphaned. Replies start with {@link #MARK}, because libraries also
- * print to standard output.
+ * closes, so that it is never orphaned. Replies start with {@link Words#MARK}, because libraries
+ * also print to standard output.
  */
 public final class MemberMain {
-  static final String MARK = "@raft-bench ";
-  static final String STARTED = "started";
-  static final String LEADER = "leader";
-  static final String USAGE = "usage";
-  static final String COLLECT = "collect";
-  static final String LOAD = "load";
-  static final String OPENED = "opened";
-  static final String CLOSED = "closed";
-  static final String RESULT = "result";
-  static final String PROBE = "probe";
-  static final String ACKNOWLEDGED = "acknowledged";
-  static final String TROUBLE = "trouble";
 
   private final PrintStream answers;
   private final List<RaftMember> members = new ArrayList<>();

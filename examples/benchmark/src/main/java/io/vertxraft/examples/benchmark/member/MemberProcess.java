@@ -50,13 +50,13 @@ public final class MemberProcess implements AutoCloseable {
     try (BufferedReader lines =
         new BufferedReader(new InputStreamReader(process.stdout(), StandardCharsets.UTF_8))) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        if (line.startsWith(MemberMain.MARK)) {
-          String[] words = line.substring(MemberMain.MARK.length()).split(" ", 2);
+        if (line.startsWith(Words.MARK)) {
+          String[] words = line.substring(Words.MARK.length()).split(" ", 2);
           answersTo(words[0]).add(words[1]);
         }
       }
     } catch (IOException ended) {
-      answersTo(MemberMain.TROUBLE).add("its output cannot be read: " + ended);
+      answersTo(Words.TROUBLE).add("its output cannot be read: " + ended);
     }
   }
 
@@ -71,7 +71,7 @@ public final class MemberProcess implements AutoCloseable {
       if (answer != null) {
         return answer;
       }
-      String trouble = answersTo(MemberMain.TROUBLE).poll();
+      String trouble = answersTo(Words.TROUBLE).poll();
       if (trouble != null) {
         throw new MemberFailure(trouble + " (more in " + errors + ")");
       }
@@ -84,21 +84,36 @@ public final class MemberProcess implements AutoCloseable {
         "no answer '" + word + "' within " + seconds + " s (more in " + errors + ")");
   }
 
+  /** Sends a command, and returns the answer that starts with the same word. */
+  public String ask(String word) throws InterruptedException {
+    orders.println(word);
+    return await(word, ANSWER_SECONDS);
+  }
+
+  /** Suspends the process for a while, as a long garbage collection would. */
+  public void pause(long millis) throws IOException, InterruptedException {
+    process.signal("STOP");
+    try {
+      TimeUnit.MILLISECONDS.sleep(millis);
+    } finally {
+      process.signal("CONT");
+    }
+  }
+
   /** Waits until its members run. */
   public void awaitStart() throws InterruptedException {
-    await(MemberMain.STARTED, START_SECONDS);
+    await(Words.STARTED, START_SECONDS);
   }
 
   /** How many of its members lead. */
   public int leaders() throws InterruptedException {
-    orders.println(MemberMain.LEADER);
-    return Integer.parseInt(await(MemberMain.LEADER, ANSWER_SECONDS));
+    return Integer.parseInt(ask(Words.LEADER));
   }
 
   /** Triggers a garbage collection. */
   public void collect() throws InterruptedException {
-    orders.println(MemberMain.COLLECT);
-    await(MemberMain.COLLECT, ANSWER_SECONDS);
+    orders.println(Words.COLLECT);
+    await(Words.COLLECT, ANSWER_SECONDS);
   }
 
   /** Returns its resource usage so far. */
@@ -109,33 +124,33 @@ public final class MemberProcess implements AutoCloseable {
 
   /** Requests its resource usage without waiting, so that processes are sampled together. */
   public void askUsage() {
-    orders.println(MemberMain.USAGE);
+    orders.println(Words.USAGE);
   }
 
   /** The answer to {@link #askUsage}. */
   public Usage awaitUsage() throws InterruptedException {
-    return Usage.decode(await(MemberMain.USAGE, ANSWER_SECONDS));
+    return Usage.decode(await(Words.USAGE, ANSWER_SECONDS));
   }
 
   /** Makes a load on its leader. */
   public void startLoad(LoadPlan plan) {
-    orders.println(MemberMain.LOAD + " " + plan.encode());
+    orders.println(Words.LOAD + " " + plan.encode());
   }
 
   /** Waits until the load is measured. */
   public void awaitOpened(LoadPlan plan) throws InterruptedException {
-    await(MemberMain.OPENED, ANSWER_SECONDS + plan.settleMillis() / 1_000);
+    await(Words.OPENED, ANSWER_SECONDS + plan.settleMillis() / 1_000);
   }
 
   /** Waits until the load is no longer measured. */
   public void awaitClosed(LoadPlan plan) throws InterruptedException {
-    await(MemberMain.CLOSED, ANSWER_SECONDS + plan.measureMillis() / 1_000);
+    await(Words.CLOSED, ANSWER_SECONDS + plan.measureMillis() / 1_000);
   }
 
   /** Waits until the load has drained. */
   public LoadResult awaitResult() throws InterruptedException {
     try {
-      return LoadResult.decode(await(MemberMain.RESULT, 2 * ANSWER_SECONDS));
+      return LoadResult.decode(await(Words.RESULT, 2 * ANSWER_SECONDS));
     } catch (DataFormatException broken) {
       throw new IllegalStateException("the histogram of the member cannot be read", broken);
     }
@@ -143,14 +158,14 @@ public final class MemberProcess implements AutoCloseable {
 
   /** Begins to try commands until the first is acknowledged. */
   public void startProbe(long number) {
-    orders.println(MemberMain.PROBE + " " + number);
+    orders.println(Words.PROBE + " " + number);
   }
 
   /**
    * Whether the probe of that number, or of a later one, has been acknowledged; waits for a moment.
    */
   public boolean acknowledged(long number) throws InterruptedException {
-    String answer = answersTo(MemberMain.ACKNOWLEDGED).poll(1, TimeUnit.MILLISECONDS);
+    String answer = answersTo(Words.ACKNOWLEDGED).poll(1, TimeUnit.MILLISECONDS);
     return answer != null && Long.parseLong(answer) >= number;
   }
 

@@ -8,6 +8,7 @@ import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.closure.ReadIndexClosure;
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.StateMachineAdapter;
+import com.alipay.sofa.jraft.entity.LeaderChangeContext;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.option.NodeOptions;
@@ -15,16 +16,24 @@ import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.option.ReadOnlyOption;
 import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
 import com.alipay.sofa.jraft.rpc.RpcServer;
+import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
+import com.alipay.sofa.jraft.util.StorageOptionsFactory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.rocksdb.RocksDB;
 
 /** A member of SOFAJRaft; the groups of a place share its server and timers. */
 public final class JraftMember implements RaftMember {
   private static final byte[] NO_CONTEXT = new byte[0];
+
+  /** With more groups, the default buffers would exhaust the heap and the disk. */
+  private static final int DEFAULTS_GROUPS_MAX = 64;
+
+  private static final int SMALL_RING = 1_024;
 
   private final Counting stateMachine;
   private final Node node;
@@ -36,17 +45,40 @@ public final class JraftMember implements RaftMember {
 
   /** Starts a member of each group and returns once they run. Blocks. */
   public static List<RaftMember> startAll(MemberSetup setup) throws IOException {
-    PeerId self = new PeerId(MemberSetup.HOST, setup.ports().get(setup.self()));
-    RpcServer server = RaftRpcServerFactory.createRaftRpcServer(self.getEndpoint());
-    server.init(null);
+    RpcServer server = listen(setup);
     List<RaftMember> members = new ArrayList<>();
     for (int group = 1; group <= setup.groups(); group++) {
-      Counting stateMachine = new Counting();
-      NodeOptions options = options(setup, "group-" + group, stateMachine);
-      Node node = new RaftGroupService("group-" + group, self, options, server, true).start(false);
-      members.add(new JraftMember(node, stateMachine));
+      members.add(start(setup, server, group));
     }
     return members;
+  }
+
+  /** Starts the server that the groups of a place share. */
+  public static RpcServer listen(MemberSetup setup) {
+    if (setup.groups() > DEFAULTS_GROUPS_MAX) {
+      // Each RocksDB would otherwise reserve 70 MiB of disk space for its write-ahead log.
+      RocksDB.loadLibrary();
+      StorageOptionsFactory.registerRocksDBOptions(
+          RocksDBLogStorage.class,
+          StorageOptionsFactory.getDefaultRocksDBOptions().setAllowFAllocate(false));
+    }
+    RpcServer server = RaftRpcServerFactory.createRaftRpcServer(self(setup).getEndpoint());
+    server.init(null);
+    return server;
+  }
+
+  /** Starts the member of one group, counted from 1. Blocks. */
+  public static JraftMember start(MemberSetup setup, RpcServer server, int group)
+      throws IOException {
+    Counting stateMachine = new Counting();
+    String id = "group-" + group;
+    NodeOptions options = options(setup, id, stateMachine);
+    Node node = new RaftGroupService(id, self(setup), options, server, true).start(false);
+    return new JraftMember(node, stateMachine);
+  }
+
+  private static PeerId self(MemberSetup setup) {
+    return new PeerId(MemberSetup.HOST, setup.ports().get(setup.self()));
   }
 
   private static NodeOptions options(MemberSetup setup, String group, Counting stateMachine)
@@ -57,6 +89,9 @@ public final class JraftMember implements RaftMember {
     }
     RaftOptions raft = new RaftOptions();
     raft.setSync(setup.synced());
+    if (setup.groups() > DEFAULTS_GROUPS_MAX) {
+      raft.setDisruptorBufferSize(SMALL_RING);
+    }
     NodeOptions options = new NodeOptions();
     options.setRaftOptions(raft);
     options.setElectionTimeoutMs(MemberSetup.ELECTION_TIMEOUT_MS);
@@ -71,12 +106,24 @@ public final class JraftMember implements RaftMember {
     options.setSharedVoteTimer(shared);
     options.setSharedStepDownTimer(shared);
     options.setSharedSnapshotTimer(shared);
+    options.setSharedTimerPool(shared);
     return options;
   }
 
   /** Counts, and completes. */
   private static final class Counting extends StateMachineAdapter {
     private volatile long applied;
+    private volatile long term;
+
+    @Override
+    public void onLeaderStart(long newTerm) {
+      term = newTerm;
+    }
+
+    @Override
+    public void onStartFollowing(LeaderChangeContext leader) {
+      term = leader.getTerm();
+    }
 
     @Override
     public void onApply(Iterator entries) {
@@ -96,6 +143,11 @@ public final class JraftMember implements RaftMember {
   @Override
   public boolean isLeader() {
     return node.isLeader();
+  }
+
+  /** Returns the latest term in which it has led or followed a leader. */
+  public long term() {
+    return stateMachine.term;
   }
 
   @Override

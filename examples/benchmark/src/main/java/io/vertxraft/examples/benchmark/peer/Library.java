@@ -58,7 +58,7 @@ public enum Library {
       true,
       "RocksDB log storage with sync on, pipelined replication, rings of 16,384, batches of 32 tasks, rpc"
           + " by bolt with epoll: its defaults; no snapshots; tasks with a closure at the leader; several groups share"
-          + " the server and timers, and have a RocksDB each"),
+          + " the server and timers, and have a RocksDB each; above 64 groups, rings of 1,024 and no preallocation"),
   /** jgroups-raft. */
   JGROUPS(
       "jgroups",
