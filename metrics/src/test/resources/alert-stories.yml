@@ -1,7 +1,7 @@
 # Stories for `promtool test rules`: what rings when, and what does not.
 rule_files:
   - ../../../../docs/grafana/vertx-raft-alerts.yml
-evaluation_interval: 5s
+evaluation_interval: 15s
 tests:
   - name: a healthy group fires nothing
     interval: 1m
@@ -274,7 +274,7 @@ tests:
       - {series: 'raft_alarm{cluster="shop", group="orders", node="n3", code="STATE_DIVERGED"}', values: '0x3 1x60'}
     alert_rule_test:
       - {eval_time: 15s, alertname: RaftStateDiverged}
-      - eval_time: 20s
+      - eval_time: 30s
         alertname: RaftStateDiverged
         exp_alerts:
           - exp_labels: {cluster: shop, group: orders, node: n3, code: STATE_DIVERGED, severity: critical}

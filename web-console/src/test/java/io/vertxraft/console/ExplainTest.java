@@ -45,6 +45,11 @@ class ExplainTest {
             HEALTHY,
             "Healthy: n2 has led term 7 for 4 min; fault tolerance 1"),
         row(
+            "a quiescent group is healthy",
+            Views.of(n1().setQuiescent(true), n2().setQuiescent(true), n3().setQuiescent(true)),
+            HEALTHY,
+            "Healthy: n2 has led term 7 for 4 min and is quiescent; fault tolerance 1"),
+        row(
             "a learner counts for no majority",
             Views.of(n1(), n2().setLearners(List.of("n3")).setMembersIndex(12), n3()),
             HEALTHY,

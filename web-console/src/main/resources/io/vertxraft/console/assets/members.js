@@ -20,6 +20,7 @@ function facts(member) {
   const { status } = member;
   return h('dl', { class: 'facts-list' },
     fact('Role', `${reportedRole(member).word} for ${duration(status.roleSinceMs)}`),
+    fact('Activity', status.quiescent && 'quiescent: no heartbeats while the group is idle'),
     fact('Cause', status.roleCause),
     fact('Term', count(status.term)),
     fact('Leader', status.leaderId ?? 'none'),

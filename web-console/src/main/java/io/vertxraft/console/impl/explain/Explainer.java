@@ -73,8 +73,8 @@ public final class Explainer {
     RaftStatus status = leader.status();
     String leads =
         format(
-            "%s has led term %d for %s",
-            leader.nodeId(), status.getTerm(), Words.duration(status.getRoleSinceMs()));
+            "%s has led term %d for %s%s",
+            leader.nodeId(), status.getTerm(), Words.duration(status.getRoleSinceMs()), status.isQuiescent() ? " and is quiescent" : "");
     failedMembers();
     // List causes before their effects, such as lagging followers.
     SlowFindings.add(view, verdict, sentences);
