@@ -42,6 +42,7 @@ class RealHostTest {
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
   private final ScriptedStreams streams = new ScriptedStreams();
+  private final CommandLine commandLine = RaftCtl.commandLine(streams);
   private String root;
 
   private static <T> T get(Future<T> future) {
@@ -52,21 +53,44 @@ class RealHostTest {
   void startHosts() {
     LocalNetwork network = new LocalNetwork();
     Router router = Router.router(vertx);
-    root = "http://127.0.0.1:" + get(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1")).actualPort() + "/";
-    List<Member> nodes = IDS.stream().map(id -> new Member(id, "127.0.0.1", 7_000 + IDS.indexOf(id))).toList();
+    root =
+        "http://127.0.0.1:"
+            + get(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1"))
+                .actualPort()
+            + "/";
+    List<Member> nodes =
+        IDS.stream().map(id -> new Member(id, "127.0.0.1", 7_000 + IDS.indexOf(id))).toList();
     for (String id : IDS) {
-      RaftHostOptions options = new RaftHostOptions().setNodeId(id).setNodes(nodes).setQuiesceAfterMs(200).setBalanceLeaders(false);
-      RaftHost host = RaftHost.create(vertx, options, new MemoryStorage(), network.transport(), groupId -> StateMachine.of(command -> command.payload()));
+      RaftHostOptions options =
+          new RaftHostOptions()
+              .setNodeId(id)
+              .setNodes(nodes)
+              .setQuiesceAfterMs(200)
+              .setBalanceLeaders(false);
+      RaftHost host =
+          RaftHost.create(
+              vertx,
+              options,
+              new MemoryStorage(),
+              network.transport(),
+              groupId -> StateMachine.of(command -> command.payload()));
       host.advertise(RaftStatus.CONSOLE_URL, root + id + "/");
-      RaftConsole console = RaftConsole.builder(vertx, host)
-          .options(new RaftConsoleOptions().setSilentAfterMs(SILENT_AFTER_MS).setSampleIntervalMs(100))
-          .enableActions((request, action) -> Future.succeededFuture("ana"))
-          .build();
+      RaftConsole console =
+          RaftConsole.builder(vertx, host)
+              .options(
+                  new RaftConsoleOptions()
+                      .setSilentAfterMs(SILENT_AFTER_MS)
+                      .setSampleIntervalMs(100))
+              .enableActions((request, action) -> Future.succeededFuture("ana"))
+              .build();
       router.route("/" + id + "/*").subRouter(console.router());
       hosts.put(id, host);
     }
     get(Future.all(hosts.values().stream().map(RaftHost::start).toList()));
-    until(() -> hosts.values().stream().allMatch(host -> get(host.status()).nodes().stream().allMatch(NodeInfo::up)));
+    until(
+        () ->
+            hosts.values().stream()
+                .allMatch(host -> get(host.status()).nodes().stream().allMatch(NodeInfo::up)));
   }
 
   @AfterEach
@@ -81,7 +105,6 @@ class RealHostTest {
     err.getBuffer().setLength(0);
     String urls = root + via.replace(",", "," + root);
     String[] arguments = (line + " --url " + urls).split(" ", -1);
-    CommandLine commandLine = RaftCtl.commandLine(streams);
     commandLine.setOut(new PrintWriter(out, true));
     commandLine.setErr(new PrintWriter(err, true));
     return commandLine.execute(arguments);
@@ -97,7 +120,10 @@ class RealHostTest {
 
   /** Repeats a command until it has this result, because a busy machine can cause elections. */
   private void eventually(String via, String line, int exitCode, String pattern) {
-    until(() -> raftctl(via, line) == exitCode && Pattern.compile(pattern).matcher(out + "" + err).find());
+    until(
+        () ->
+            raftctl(via, line) == exitCode
+                && Pattern.compile(pattern).matcher(out + "" + err).find());
   }
 
   private void succeeds(String via, String line, String pattern) {
@@ -112,10 +138,14 @@ class RealHostTest {
 
   @Test
   void an_operator_manages_groups_and_nodes() {
-    succeeds("n4", "groups create a --replicas n1,n2,n3 --dry-run", "would: group a is created on n1, n2 and n3");
+    succeeds(
+        "n4",
+        "groups create a --replicas n1,n2,n3 --dry-run",
+        "would: group a is created on n1, n2 and n3");
     assertThat(replicas().values()).containsOnly(0);
     for (String id : List.of("a", "b", "c")) {
-      succeeds("n4", "groups create " + id + " --replicas n1,n2,n3", "group " + id + " was created");
+      succeeds(
+          "n4", "groups create " + id + " --replicas n1,n2,n3", "group " + id + " was created");
     }
     succeeds("n4", "groups --sort name --limit 2", "(?s)a +\\w+ +n\\d +n1,n2,n3.*3 groups match");
     String after = out.toString().substring(out.toString().indexOf("--after")).strip();
@@ -125,19 +155,31 @@ class RealHostTest {
     eventually("n1", "status", ExitCodes.USAGE, "choose one with --group");
 
     succeeds("n1,n3", "groups stop b --node n3", "the replica of b on n3 was stopped");
+    assertThat(raftctl("n1", "groups stop b --node n1"))
+        .as("%s%s", out, err)
+        .isEqualTo(ExitCodes.REFUSED);
     eventually("n4", "groups --state degraded --on-node n3", ExitCodes.UNHEALTHY, "b +degraded");
-    eventually("n1", "groups stop b --node n1 --dry-run", ExitCodes.REFUSED, "would become unavailable");
     succeeds("n3", "groups start b --node n3", "is running");
 
     eventually("n4", "groups destroy c", ExitCodes.USAGE, "add --confirm c");
-    eventually("n4", "groups --limit 5 destroy c --confirm c", ExitCodes.USAGE, "--limit must follow 'destroy'");
+    eventually(
+        "n4",
+        "groups --limit 5 destroy c --confirm c",
+        ExitCodes.USAGE,
+        "--limit must follow 'destroy'");
     streams.terminal = true;
     streams.input = "y\n".getBytes(StandardCharsets.UTF_8);
     eventually("n4", "groups destroy c", ExitCodes.REFUSED, "nothing was changed");
     streams.input = "c\n".getBytes(StandardCharsets.UTF_8);
-    until(() -> raftctl("n4", "groups destroy c") == ExitCodes.OK || hosts.get("n1").replica("c") == null);
+    until(
+        () ->
+            raftctl("n4", "groups destroy c") == ExitCodes.OK
+                || hosts.get("n1").replica("c") == null);
     streams.terminal = false;
-    until(() -> raftctl("n2", "groups move a --from n1 --to n4") == ExitCodes.OK || hosts.get("n1").replica("a") == null);
+    until(
+        () ->
+            raftctl("n2", "groups move a --from n1 --to n4") == ExitCodes.OK
+                || hosts.get("n1").replica("a") == null);
     until(() -> replicas().equals(Map.of("n1", 1, "n2", 2, "n3", 2, "n4", 1)));
 
     succeeds("n1", "nodes drain n2", "the drain of n2 has finished");
@@ -155,12 +197,14 @@ class RealHostTest {
     succeeds("n1", "groups create a --replicas n1,n2,n3", "was created");
     long[] since = {System.nanoTime()};
     // Any wake-up restarts the observation, so this never ends if looking causes one.
-    until(() -> {
-      long before = wakeUps();
-      boolean isWell = isQuiescent() && looksHealthy() && isQuiescent() && wakeUps() == before;
-      since[0] = isWell ? since[0] : System.nanoTime();
-      return System.nanoTime() - since[0] > TimeUnit.MILLISECONDS.toNanos(SILENT_AFTER_MS * 3 / 2);
-    });
+    until(
+        () -> {
+          long before = wakeUps();
+          boolean isWell = isQuiescent() && looksHealthy() && isQuiescent() && wakeUps() == before;
+          since[0] = isWell ? since[0] : System.nanoTime();
+          return System.nanoTime() - since[0]
+              > TimeUnit.MILLISECONDS.toNanos(SILENT_AFTER_MS * 3 / 2);
+        });
 
     get(hosts.remove("n3").close());
     eventually("n1", "nodes", ExitCodes.UNHEALTHY, "n3 is down; 1 group is degraded");
@@ -168,15 +212,26 @@ class RealHostTest {
   }
 
   private boolean isQuiescent() {
-    return Stream.of("n1", "n2", "n3").allMatch(id -> get(hosts.get(id).replica("a").status()).isQuiescent());
+    return Stream.of("n1", "n2", "n3")
+        .allMatch(id -> get(hosts.get(id).replica("a").status()).isQuiescent());
   }
 
   private long wakeUps() {
-    return hosts.values().stream().flatMap(host -> get(host.status()).wakeUps().values().stream()).mapToLong(Long::longValue).sum();
+    return hosts.values().stream()
+        .flatMap(host -> get(host.status()).wakeUps().values().stream())
+        .mapToLong(Long::longValue)
+        .sum();
   }
 
   private boolean looksHealthy() {
-    return Stream.of("groups", "nodes", "members list --group a", "log --group a", "settings --group a", "safe-to-stop n1 --group a", "explain --group a")
+    return Stream.of(
+                "groups",
+                "nodes",
+                "members list --group a",
+                "log --group a",
+                "settings --group a",
+                "safe-to-stop n1 --group a",
+                "explain --group a")
             .allMatch(line -> raftctl("n1", line) == ExitCodes.OK)
         && out.toString().contains("quiescent");
   }

@@ -37,7 +37,10 @@ final class Catalogue {
               "1 if this member is the leader and has applied the first entry of its"
                   + " term, else 0",
               status -> flag(status.isLeaderReady())),
-          gauge("raft.quiescent", "1 while this replica of an idle group has stopped its timers, else 0", status -> flag(status.isQuiescent())),
+          gauge(
+              "raft.quiescent",
+              "1 while this replica of an idle group has stopped its timers, else 0",
+              status -> flag(status.isQuiescent())),
           gauge(
               "raft.role.age.seconds",
               "Time since this member's last role change",

@@ -14,7 +14,6 @@ import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertxraft.GroupState;
-import io.vertxraft.NodeState;
 import io.vertxraft.console.ConsoleServer.Answer;
 import io.vertxraft.console.impl.http.HostConsole;
 import java.io.IOException;
@@ -252,7 +251,8 @@ class HostConsoleTest {
     serveWithActions();
     host.down.add("n5");
     host.host().replica("g00000");
-    host.replicas.get("g00000").says(Reports.follower("n2", "n1", 7).setState(NodeState.FAILED));
+    // The leader has heard from n2 a moment ago.
+    host.replicas.get("g00000").isSilent("n2", "it has just stopped");
     String cases =
         """
         destroy-group | {'group':'g00001'} | confirm is missing
@@ -267,7 +267,7 @@ class HostConsoleTest {
         move-replica | {'group':'g00000','from':'n1','to':'n2'} | n2 already has a replica
         stop-replica | {'group':'g00001'} | n1 has no replica of group g00001
         stop-replica | {'group':'g00000','node':'n2'} | use the console of n2
-        stop-replica | {'group':'g00000'} | would become unavailable
+        stop-replica | {'group':'g00000'} | would be unavailable
         drain | {'node':'n9'} | it must be one of
         """;
     cases

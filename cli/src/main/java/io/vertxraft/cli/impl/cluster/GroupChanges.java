@@ -99,7 +99,7 @@ final class GroupChanges {
       description = "Stops one replica of a group. It keeps its data and remains a member.",
       mixinStandardHelpOptions = true)
   static final class Stop extends OfReplica {
-    @Option(names = "--force", description = "Stop it even if the group becomes unavailable.")
+    @Option(names = "--force", description = "Stop it even if the other replicas are no quorum.")
     private boolean force;
 
     Stop() {}

@@ -24,8 +24,10 @@ import io.vertxraft.console.ActionParameter;
 import io.vertxraft.console.impl.actions.ActionRuns.Preview;
 import io.vertxraft.console.impl.text.Words;
 import io.vertxraft.impl.quorum.MemberCondition;
+import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.impl.quorum.QuorumVerdict;
 import io.vertxraft.impl.quorum.StatusPoll;
+import io.vertxraft.impl.quorum.Tally;
 import java.util.Arrays;
 import java.util.List;
 
@@ -216,7 +218,7 @@ final class GroupActions {
                 "force",
                 "Allow loss of quorum",
                 ActionParameter.Type.FLAG,
-                "stop it even if the group becomes unavailable")),
+                "stop it even if the other replicas are no quorum")),
         p -> local(p).compose(replica -> previewStop(replica, p.getBoolean("force", false))),
         p ->
             done(
@@ -232,27 +234,30 @@ final class GroupActions {
     }
     return node.status()
         .compose(own -> StatusPoll.of(node, own, silentAfterMs / 2))
-        .map(
-            seen ->
-                QuorumVerdict.of(
-                    host.nodeId(), seen, silentAfterMs, follower -> MemberCondition.UP))
-        .map(
-            verdict -> {
-              QuorumVerdict.Stop stop = verdict.without(List.of(host.nodeId()));
-              String left =
-                  format(
-                      "%d of %d voters remain, and %d are required",
-                      stop.tally().up(), stop.tally().voters(), stop.tally().required());
-              // Without a leader there is no availability to lose.
-              return force
-                      || stop.safety() != QuorumVerdict.Safety.UNSAFE
-                      || verdict.leader().isEmpty()
-                  ? allow(stops + "; " + left)
-                  : refuse(
-                      format(
-                          "group %s would become unavailable (%s): restore its other replicas first, or force the stop",
-                          replica.groupId(), left));
-            });
+        .map(seen -> judgeStop(replica.groupId(), seen, stops, force));
+  }
+
+  private Preview judgeStop(String groupId, List<Observation> seen, String stops, boolean force) {
+    String self = host.nodeId();
+    QuorumVerdict verdict =
+        QuorumVerdict.of(self, seen, silentAfterMs, follower -> MemberCondition.UP);
+    // The leader's last contact with a replica that has just stopped still looks recent.
+    List<String> gone =
+        seen.stream()
+            .filter(one -> !one.fresh() || one.nodeId().equals(self))
+            .map(Observation::nodeId)
+            .toList();
+    Tally left = verdict.without(gone).tally();
+    String figures =
+        format(
+            "%d of %d voters remain, and %d are required",
+            left.up(), left.voters(), left.required());
+    return force || left.isQuorum() || !verdict.voters().voters().contains(self)
+        ? allow(stops + "; " + figures)
+        : refuse(
+            format(
+                "group %s would be unavailable (%s): restore its other replicas first, or force the stop",
+                groupId, figures));
   }
 
   private HostAction start() {

@@ -74,7 +74,10 @@ public final class Explainer {
     String leads =
         format(
             "%s has led term %d for %s%s",
-            leader.nodeId(), status.getTerm(), Words.duration(status.getRoleSinceMs()), status.isQuiescent() ? " and is quiescent" : "");
+            leader.nodeId(),
+            status.getTerm(),
+            Words.duration(status.getRoleSinceMs()),
+            status.isQuiescent() ? " and is quiescent" : "");
     failedMembers();
     // List causes before their effects, such as lagging followers.
     SlowFindings.add(view, verdict, sentences);

@@ -176,7 +176,11 @@ final class MemberFindings {
 
   private void lease(MemberReport leader, LeaderLease lease) {
     if (leader.status().isQuiescent()) {
-      add(Severity.INFO, "The group is idle, so it sends no heartbeats until its next request. Contact ages come from the pings between the hosts", leader, "quiescent");
+      add(
+          Severity.INFO,
+          "The group is idle, so it sends no heartbeats until its next request. Contact ages come from the pings between the hosts",
+          leader,
+          "quiescent");
     } else if (lease.valid()) {
       add(
           Severity.INFO,
