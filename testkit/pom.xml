@@ -82,6 +82,10 @@
           <include>io/vertxraft/protocol/*.java</include>
           <include>io/vertxraft/runtime/**/*.java</include>
         </includes>
+        <!-- Only tests inject bugs into hosts, and they read the repository. -->
+        <excludes>
+          <exclude>io/vertxraft/runtime/host/**</exclude>
+        </excludes>
         <targetPath>io/vertxraft/testkit/bugs/sources</targetPath>
       </resource>
       <!-- Storage bugs are injected into the simulated storage. -->

@@ -48,6 +48,30 @@ class SimulatorMainTest {
   }
 
   @Test
+  void aSeedOfHostsPrintsItsOperationsAndItsVerdict() throws InterruptedException {
+    assertThat(run("--hosts", "--seed", "1", "--time", "1s")).isZero();
+
+    assertThat(output()).contains("creates g50 on", "all groups are quiescent", "seed 1: ok");
+  }
+
+  @Test
+  void aSizingRunPrintsIdleTrafficAndFailoverTimes() throws InterruptedException {
+    assertThat(run("--sizing", "3x6")).isZero();
+
+    assertThat(output())
+        .contains(
+            "3 nodes, 6 groups: an idle node sends 20 messages/s", "killed node", "silent node");
+  }
+
+  @Test
+  void optionsThatDoNotApplyToHostsAreRefused() throws InterruptedException {
+    assertThat(run("--hosts", "--members", "3")).isEqualTo(2);
+    assertThat(run("--sizing", "2x10")).isEqualTo(2);
+
+    assertThat(errors()).contains("--members does not apply to --hosts", "at least 3 nodes");
+  }
+
+  @Test
   void aSeedWritesATraceThatTheSpecificationAccepts() throws InterruptedException {
     String trace = directory.resolve("trace.ndjson").toString();
 

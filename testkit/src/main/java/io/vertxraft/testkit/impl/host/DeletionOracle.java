@@ -42,14 +42,14 @@ final class DeletionOracle {
     return new Key(replica.nodeId(), replica.groupId(), replica.incarnation());
   }
 
-  /** A replica's consensus state has been created. */
-  void started(SimReplica replica) {
-    if (ended.contains(key(replica))) {
+  /** A replica announces the incarnation under which it votes and acknowledges. */
+  void announced(SimHost host, String groupId, long incarnation) {
+    if (ended.contains(new Key(host.nodeId(), groupId, incarnation))) {
       loop.fail(
           INCARNATION,
           format(
               "%s runs group %s with the incarnation %016x of a replica that it has deleted",
-              replica.nodeId(), replica.groupId(), replica.incarnation()),
+              host.nodeId(), groupId, incarnation),
           null);
     }
   }

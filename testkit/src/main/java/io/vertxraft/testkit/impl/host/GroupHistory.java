@@ -109,8 +109,7 @@ final class GroupHistory {
   }
 
   private static boolean isDestruction(LogEntry entry) {
-    return entry.type() == EntryType.ENVELOPE
-        && Envelope.of(entry).kind().name().startsWith("DESTROY");
+    return entry.type() == EntryType.ENVELOPE && Envelope.of(entry).kind() == Envelope.Kind.DESTROY;
   }
 
   @Override

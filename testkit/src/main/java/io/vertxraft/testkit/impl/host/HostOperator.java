@@ -123,7 +123,7 @@ final class HostOperator {
   }
 
   private static boolean isConflict(Throwable cause) {
-    return cause instanceof Rejected rejected && rejected.reasonName().equals("GROUP_EXISTS");
+    return cause instanceof Rejected rejected && rejected.reason() == Rejected.Reason.GROUP_EXISTS;
   }
 
   private static String describe(SimHost host, String groupId, GroupOptions options) {

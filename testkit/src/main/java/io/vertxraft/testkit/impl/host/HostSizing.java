@@ -125,6 +125,8 @@ public final class HostSizing {
   /** Runs until no group has sent a message for longer than a round of leader balancing. */
   private void settle() {
     long deadline = hosts.nowMs() + LIMIT_MS;
+    // Nodes receive leaderships only after ten election timeouts.
+    hosts.run(10_000);
     for (int quietSeconds = 0; quietSeconds < 6; ) {
       long before = hosts.traffic().groupMessages();
       hosts.run(1_000);

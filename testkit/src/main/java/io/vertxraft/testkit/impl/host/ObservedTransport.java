@@ -67,6 +67,7 @@ final class ObservedTransport implements Transport {
 
     @Override
     public boolean announce(Origin origin) {
+      host.announced(groupId, origin.incarnation());
       return endpoint.announce(origin);
     }
 

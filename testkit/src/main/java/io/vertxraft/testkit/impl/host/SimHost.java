@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertxraft.Bootstrap;
+import io.vertxraft.DelegatingStateMachine;
 import io.vertxraft.GroupOptions;
 import io.vertxraft.Member;
 import io.vertxraft.RaftHostOptions;
@@ -207,6 +208,10 @@ public final class SimHost {
     runs.put(groupId, new SimReplica(this, groupId, incarnation));
   }
 
+  void announced(String groupId, long incarnation) {
+    cluster.deletions().announced(this, groupId, incarnation);
+  }
+
   void left(String groupId) {
     SimReplica replica = runs.get(groupId);
     if (replica != null) {
@@ -224,10 +229,17 @@ public final class SimHost {
 
   private StateMachine stateMachine(String groupId) {
     StateMachine application = cluster.stateMachine(this, groupId);
-    return cluster.oracles().isEnabled()
-        ? new RecordingStateMachine(
-            application, cluster.oracles().reporter(() -> runs.get(groupId)))
-        : application;
+    if (!cluster.oracles().isEnabled()) {
+      return application;
+    }
+    RecordingStateMachine.Listener reporter = cluster.oracles().reporter(() -> runs.get(groupId));
+    return new DelegatingStateMachine(new RecordingStateMachine(application, reporter)) {
+      @Override
+      public Future<Void> destroy() {
+        cluster.deletions().deleting(SimHost.this, groupId);
+        return super.destroy();
+      }
+    };
   }
 
   private final class Contexts implements HostContexts {
@@ -283,7 +295,6 @@ public final class SimHost {
       if (replica == null || replica.core() != core) {
         replica = runs.get(groupId);
         replica.started(core);
-        cluster.deletions().started(replica);
       }
       cluster.oracles().stepped(replica);
     }

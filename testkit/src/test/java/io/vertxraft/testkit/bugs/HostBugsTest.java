@@ -1,0 +1,39 @@
+package io.vertxraft.testkit.bugs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertxraft.testkit.bugs.HostBugs.HostBug;
+import io.vertxraft.testkit.impl.host.HostScenarios;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Each injected bug of hosts is found by its script, and the product passes all scripts. */
+@SuppressWarnings("deprecation")
+class HostBugsTest {
+  private static final BugPlanter PLANTER = new BugPlanter();
+
+  static List<HostBug> bugs() {
+    String only = System.getProperty("hosts.bug");
+    return HostBugs.all().stream()
+        .filter(bug -> only == null || bug.script().equals(only))
+        .toList();
+  }
+
+  @ParameterizedTest
+  @MethodSource("bugs")
+  void theProductPassesTheScript(HostBug bug) {
+    assertThat(HostScenarios.play(bug.script())).as(bug.toString()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @MethodSource("bugs")
+  void theScriptFindsTheBug(HostBug bug) throws ReflectiveOperationException {
+    Class<?> scenarios = PLANTER.plant(bug.bug()).loader().loadClass(HostScenarios.class.getName());
+
+    List<?> found = (List<?>) scenarios.getMethod("play", String.class).invoke(null, bug.script());
+
+    assertThat(found).as(bug.toString()).isNotEmpty();
+    assertThat(found.get(0)).as(bug + ": " + found.get(1)).isEqualTo(bug.bug().rule());
+  }
+}

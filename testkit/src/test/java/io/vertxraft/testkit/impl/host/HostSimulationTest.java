@@ -1,0 +1,48 @@
+package io.vertxraft.testkit.impl.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertxraft.testkit.impl.host.HostSimulation.Result;
+import java.util.EnumSet;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** A few seeds of the simulation of hosts; {@code .ci/simulate} runs more. */
+class HostSimulationTest {
+  @Test
+  void groupsStaySafeAndRecoverWithoutClients() {
+    Set<HostMark> reached = EnumSet.noneOf(HostMark.class);
+    for (long seed = 1; seed <= Long.getLong("hosts.seeds", 3); seed++) {
+      Result result = HostSimulation.run(seed, 0);
+
+      assertThat(result.violation()).as("--hosts --seed " + seed).isNull();
+      reached.addAll(result.marks().keySet());
+    }
+    assertThat(reached)
+        .contains(
+            HostMark.GROUP_DESTROYED,
+            HostMark.REPLICA_MOVED,
+            HostMark.WRITE_TO_A_QUIESCENT_GROUP,
+            HostMark.QUIESCENT_WITH_A_FOLLOWER_DOWN);
+  }
+
+  @Test
+  void aSeedGivesTheSameRunEveryTime() {
+    assertThat(HostSimulation.run(2, 0).traceHash())
+        .isEqualTo(HostSimulation.run(2, 0).traceHash());
+  }
+
+  @Test
+  void idleTrafficDependsOnTheNodesAndNotOnTheGroups() {
+    HostSizing.Figures few = HostSizing.measure(1, 5, 10);
+    HostSizing.Figures many = HostSizing.measure(1, 5, 100);
+
+    assertThat(many.groupMessages()).isZero();
+    assertThat(many.messages())
+        .isBetween(40.0, 41.0)
+        .isBetween(few.messages() - 1, few.messages() + 1);
+    assertThat(many.silent().led()).isPositive();
+    assertThat(many.killed().ms()).isLessThan(many.silent().ms());
+    assertThat(many.silent().ms()).isLessThan(2_500);
+  }
+}
