@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** The life of groups on real event loops. The testkit covers faults in virtual time. */
 class HostLifecycleTest {
   @Test
-  void a_group_is_created_reopened_moved_and_destroyed() {
+  void aGroupIsCreatedReopenedMovedAndDestroyed() {
     List<String> destroyed = new CopyOnWriteArrayList<>();
     BiFunction<String, String, StateMachine> stateMachines =
         (nodeId, groupId) ->
@@ -46,7 +46,7 @@ class HostLifecycleTest {
 
   /** Prints the figures of mass creation; {@code -Dhost.groups=10000} raises their number. */
   @Test
-  void concurrent_creations_succeed() {
+  void concurrentCreationsSucceed() {
     int count = Integer.getInteger("host.groups", 12);
     try (HostGroup hosts = new HostGroup(3)) {
       long start = System.nanoTime();

@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -178,11 +179,12 @@ final class CreationCoordinator {
           || (isFounder && (held != null || holding.isDeleting()))) {
         return LifecycleErrors.occupied(each.getKey(), groupId);
       }
-      if (isFounder && holding.isFull()) {
-        return LifecycleErrors.full(each.getKey(), holding.groupsMax());
-      }
     }
-    return null;
+    return founders.stream()
+        .map(id -> found.byNode().get(id).refusal(id))
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(null);
   }
 
   private Future<Void> prepare(Attempt attempt, GroupCharter charter) {

@@ -1,7 +1,10 @@
 package io.vertxraft.runtime.host;
 
+import static io.vertxraft.impl.text.Text.format;
+
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.RaftException.Rejected;
 import java.util.List;
 
 /**
@@ -10,6 +13,7 @@ import java.util.List;
  * @param epoch identifies the answering process
  * @param replicas the number of the node's replicas, of all groups
  * @param groupsMax the node's limit
+ * @param isDraining whether the node is drained, and so takes no new replicas
  * @param deciding the creation id on which the node is deciding as coordinator, or 0
  * @param replica the node's replica, or null
  * @param isDeleting whether the data of a former replica is still being deleted
@@ -21,6 +25,7 @@ record Holding(
     long epoch,
     int replicas,
     int groupsMax,
+    boolean isDraining,
     long deciding,
     Held replica,
     boolean isDeleting,
@@ -69,8 +74,16 @@ record Holding(
     }
   }
 
-  boolean isFull() {
-    return replicas >= groupsMax;
+  /** Returns why the node takes no new replica, or null. */
+  Rejected refusal(String nodeId) {
+    if (isDraining) {
+      return LifecycleErrors.rejected(
+          Rejected.Reason.MEMBERSHIP_REFUSED,
+          format(
+              "%s is drained, and takes no new replicas: undrain it or choose another node",
+              nodeId));
+    }
+    return replicas >= groupsMax ? LifecycleErrors.full(nodeId, groupsMax) : null;
   }
 
   /**
@@ -84,6 +97,7 @@ record Holding(
         node.getLong("epoch"),
         node.getInteger("replicas"),
         node.getInteger("groupsMax"),
+        node.getBoolean("draining"),
         json.getLong("deciding", 0L),
         replica == null ? null : Held.fromJson(replica),
         json.getBoolean("deleting", false),

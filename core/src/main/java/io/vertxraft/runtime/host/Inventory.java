@@ -167,6 +167,7 @@ final class Inventory {
         .put("epoch", epoch)
         .put("replicas", replicas.count())
         .put("groupsMax", parts.options().getGroupsMax())
+        .put("draining", parts.liveness().isDraining(parts.nodeId()))
         .put(GROUPS, groups);
   }
 
@@ -188,6 +189,7 @@ final class Inventory {
         epoch,
         replicas.count(),
         parts.options().getGroupsMax(),
+        parts.liveness().isDraining(parts.nodeId()),
         deciding.getOrDefault(groupId, 0L),
         replica == null ? null : held(replica),
         replicas.isDeleting(groupId),

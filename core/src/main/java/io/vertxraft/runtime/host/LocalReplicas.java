@@ -229,7 +229,7 @@ final class LocalReplicas {
         .map(
             standing -> {
               runs.remove(replica.groupId(), run);
-              if (standing.newest().isKnown()) {
+              if (standing.identity() != 0) {
                 replica.lastStanding(standing);
               }
               replica.node(null);

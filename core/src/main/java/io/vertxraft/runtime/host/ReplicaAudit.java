@@ -133,10 +133,13 @@ final class ReplicaAudit {
    */
   static boolean provesRemoval(
       Holding.Held proof, String nodeId, long admission, ReplicaControl.Standing own) {
+    // A log that has not been opened may hold any configuration, so only a leader's proof counts.
+    boolean isLogKnown = own.identity() != 0;
     return !proof.members().isEmpty()
         && !proof.members().contains(nodeId)
         && proof.index() > admission
-        && (proof.index() >= own.newestIndex() || proof.leaderTerm() > own.lastTerm());
+        && ((isLogKnown && proof.index() >= own.newestIndex())
+            || proof.leaderTerm() > own.lastTerm());
   }
 
   /** Starts a prepared replica if its creation was committed, and discards it if it was aborted. */

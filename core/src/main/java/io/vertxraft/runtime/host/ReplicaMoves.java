@@ -197,8 +197,8 @@ final class ReplicaMoves {
                   format("%s holds another group '%s': choose another node", to, groupId)))
           : audit(to, LifecycleCalls.about(groupId, 0)).map(new JsonObject());
     }
-    if (target.isFull()) {
-      return Future.failedFuture(LifecycleErrors.full(to, target.groupsMax()));
+    if (target.refusal(to) != null) {
+      return Future.failedFuture(target.refusal(to));
     }
     Future<MembershipReport> ended = node.changeMembership(change);
     return calls

@@ -13,6 +13,7 @@ import io.vertxraft.spi.GroupCatalog;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -37,7 +38,7 @@ class ReplicaRecordTest {
   }
 
   @Test
-  void records_and_tombstones_match_the_golden_file() throws IOException {
+  void recordsAndTombstonesMatchTheGoldenFile() throws IOException {
     List<ReplicaRecord> records =
         List.of(
             ReplicaRecord.prepared(CHARTER, 7),
@@ -62,7 +63,7 @@ class ReplicaRecordTest {
   }
 
   @Test
-  void a_newer_format_is_refused() {
+  void aNewerFormatIsRefused() {
     assertThatThrownBy(() -> decode("{\"version\":2}", "n1", 1))
         .hasMessageContaining("format version 2");
     assertThatThrownBy(() -> Tombstone.decode("{\"version\":2}".getBytes(UTF_8)))
@@ -80,12 +81,25 @@ class ReplicaRecordTest {
   }
 
   @Test
-  void only_a_newer_configuration_without_the_replica_proves_its_removal() {
+  void onlyANewerConfigurationWithoutTheReplicaProvesItsRemoval() {
     assertThat(proves(20, 0, "n2")).isTrue();
     assertThat(proves(30, 0, "n1", "n2")).as("still listed").isFalse();
     assertThat(proves(30, 0)).as("no configuration").isFalse();
     assertThat(proves(15, 3, "n2")).as("may have been added again").isFalse();
     assertThat(proves(15, 4, "n2")).as("its own entry is obsolete").isTrue();
     assertThat(proves(10, 4, "n2")).as("not after its admission").isFalse();
+  }
+
+  @Test
+  void aReplicaWhoseLogIsNotOpenBelievesOnlyALeader() {
+    LongPredicate proves =
+        leaderTerm ->
+            ReplicaAudit.provesRemoval(
+                new Holding.Held(42, CHARTER, false, leaderTerm, null, 30, List.of("n2")),
+                "n1",
+                10,
+                ReplicaControl.Standing.NONE);
+    assertThat(proves.test(0)).isFalse();
+    assertThat(proves.test(4)).isTrue();
   }
 }

@@ -34,7 +34,7 @@ class GroupCreationTest {
   private static final int STRIDE = Integer.getInteger("lifecycle.stride", 5);
 
   @Test
-  void a_group_elects_its_leader_at_once_in_one_election() {
+  void aGroupElectsItsLeaderAtOnceInOneElection() {
     SimHosts hosts = started(1, 4);
     long since = hosts.nowMs();
     hosts.await(hosts.api("n4").createGroup("g", on("n1", "n2", "n3")));
@@ -55,7 +55,7 @@ class GroupCreationTest {
   }
 
   @Test
-  void concurrent_creations_need_one_election_each_and_spread_their_leaders() {
+  void concurrentCreationsNeedOneElectionEachAndSpreadTheirLeaders() {
     int count = Integer.getInteger("lifecycle.groups", 150);
     SimHosts hosts = start(new SimHosts(2, 3, new RaftHostOptions()).withoutOracles());
     List<String> ids = IntStream.range(0, count).mapToObj(i -> "g" + i).toList();
@@ -71,7 +71,7 @@ class GroupCreationTest {
   }
 
   @Test
-  void identical_calls_on_all_nodes_create_one_group() {
+  void identicalCallsOnAllNodesCreateOneGroup() {
     SimHosts hosts = started(3, 6);
     hosts.await(
         Future.all(hosts.hosts().stream().map(host -> host.api().createGroup("g", on())).toList()));
@@ -84,7 +84,7 @@ class GroupCreationTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"n2,n3,n4", "n1,n4,n5", "n4,n5,n6"})
-  void of_two_conflicting_calls_one_wins(String rivals) {
+  void ofTwoConflictingCallsOneWins(String rivals) {
     SimHosts hosts = started(4, 6);
     Future<Void> first = hosts.api("n5").createGroup("g", on("n1", "n2", "n3"));
     Future<Void> second = hosts.api("n6").createGroup("g", on(rivals.split(",")));
@@ -96,7 +96,7 @@ class GroupCreationTest {
   }
 
   @Test
-  void overrides_are_stored_and_compared() {
+  void overridesAreStoredAndCompared() {
     SimHosts hosts = started(5, 3);
     GroupOptions options = on().setOverrides(new JsonObject().put("applyTimeoutMs", 1_234L));
     hosts.await(hosts.api("n1").createGroup("g", options));
@@ -109,7 +109,7 @@ class GroupCreationTest {
   }
 
   @Test
-  void invalid_requests_change_nothing() {
+  void invalidRequestsChangeNothing() {
     SimHosts hosts = started(6, 3);
     RaftHost api = hosts.api("n1");
     GroupOptions timing = on().setOverrides(new JsonObject().put("electionTimeoutMs", 5));
@@ -129,7 +129,7 @@ class GroupCreationTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"n1", "n3"})
-  void a_founder_that_is_down_is_named(String founder) {
+  void aFounderThatIsDownIsNamed(String founder) {
     SimHosts hosts = started(7, 3);
     hosts.host(founder).crash();
 
@@ -139,7 +139,7 @@ class GroupCreationTest {
   }
 
   @Test
-  void a_founder_that_runs_no_host_is_named() {
+  void aFounderThatRunsNoHostIsNamed() {
     SimHosts hosts = started(8, 3);
     hosts.host("n3").kill();
     hosts.host("n3").startPlain("old", "n1", "n2", "n3");
@@ -151,7 +151,7 @@ class GroupCreationTest {
   }
 
   @Test
-  void concurrent_creations_respect_groups_max() {
+  void concurrentCreationsRespectGroupsMax() {
     SimHosts hosts = new SimHosts(9, 3, new RaftHostOptions());
     hosts.host("n3").options().setGroupsMax(2);
     start(hosts);
@@ -177,7 +177,7 @@ class GroupCreationTest {
   /** n1 coordinates, n2 is another founder, and n4 calls. */
   @ParameterizedTest
   @ValueSource(strings = {"n1", "n2", "n4"})
-  void after_a_crash_at_any_step_the_group_is_whole_or_absent(String victim) {
+  void afterACrashAtAnyStepTheGroupIsWholeOrAbsent(String victim) {
     for (int step = 1; ; step += STRIDE) {
       SimHosts hosts = started(step, 4);
       Future<Void> call = hosts.api("n4").createGroup("g", on("n1", "n2", "n3"));
@@ -197,7 +197,7 @@ class GroupCreationTest {
   }
 
   @Test
-  void founders_that_miss_the_start_need_no_retry() {
+  void foundersThatMissTheStartNeedNoRetry() {
     SimHosts hosts = started(10, 3);
     hosts.traffic().drop(sent -> sent.mentions("group.create.start"));
     hosts.api("n1").createGroup("g", on());
@@ -209,7 +209,7 @@ class GroupCreationTest {
   }
 
   @Test
-  void a_creation_whose_coordinator_is_gone_can_be_destroyed() {
+  void aCreationWhoseCoordinatorIsGoneCanBeDestroyed() {
     SimHosts hosts = started(11, 3);
     hosts.api("n1").createGroup("g", on());
     hosts.require(() -> hosts.host("n2").stores("g"), 1_000, "n2 is prepared");
@@ -224,7 +224,7 @@ class GroupCreationTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"n1", "n2"})
-  void an_emptied_founder_is_refilled_and_founds_nothing(String founder) {
+  void anEmptiedFounderIsRefilledAndFoundsNothing(String founder) {
     SimHosts hosts = started(12, 3);
     List<HostTraffic.Sent> creation = record(hosts, "group.create");
     hosts.await(hosts.api("n3").createGroup("g", on()));
@@ -244,7 +244,7 @@ class GroupCreationTest {
   }
 
   @Test
-  void two_emptied_founders_elect_nobody() {
+  void twoEmptiedFoundersElectNobody() {
     SimHosts hosts = started(13, 3);
     List<HostTraffic.Sent> creation = record(hosts, "group.create");
     hosts.create("g", "n1", "n2", "n3");
@@ -261,7 +261,7 @@ class GroupCreationTest {
   }
 
   @Test
-  void a_retry_after_the_group_has_moved_creates_nothing() {
+  void aRetryAfterTheGroupHasMovedCreatesNothing() {
     SimHosts hosts = started(14, 3);
     hosts.create("g", "n1");
     hosts.await(hosts.api("n1").moveReplica("g", "n1", "n2"));
@@ -277,7 +277,7 @@ class GroupCreationTest {
   }
 
   @Test
-  void a_retry_does_not_place_a_group_beside_one_that_is_down() {
+  void aRetryDoesNotPlaceAGroupBesideOneThatIsDown() {
     SimHosts hosts = started(15, 2);
     GroupOptions single = new GroupOptions().setReplicaCount(1);
     hosts.await(hosts.api("n2").createGroup("g", single));
@@ -288,7 +288,7 @@ class GroupCreationTest {
   }
 
   @Test
-  void delayed_requests_do_not_revive_a_destroyed_group() {
+  void delayedRequestsDoNotReviveADestroyedGroup() {
     SimHosts hosts = started(16, 4);
     List<HostTraffic.Sent> creation = record(hosts, "group.create");
     hosts.await(hosts.api("n4").createGroup("g", on("n1", "n2", "n3")));

@@ -58,7 +58,7 @@ class GroupDestructionTest {
   }
 
   @Test
-  void all_replicas_are_deleted_when_the_call_completes() {
+  void allReplicasAreDeletedWhenTheCallCompletes() {
     SimHosts hosts = observed(1, 4);
     hosts.create("g", "n1", "n2", "n3");
     hosts.require(() -> hosts.isQuiescent("g"), 10_000, "g quiesces");
@@ -76,7 +76,7 @@ class GroupDestructionTest {
   }
 
   @Test
-  void commands_behind_the_terminal_entry_are_rejected_without_effect() {
+  void commandsBehindTheTerminalEntryAreRejectedWithoutEffect() {
     SimHosts hosts = observed(2, 3);
     hosts.create("g", "n1", "n2", "n3");
     NodeRuntime leader = hosts.host(hosts.leader("g").nodeId()).node("g");
@@ -95,7 +95,7 @@ class GroupDestructionTest {
   }
 
   @Test
-  void a_tombstone_answers_the_messages_of_a_replica_that_was_offline() {
+  void aTombstoneAnswersTheMessagesOfAReplicaThatWasOffline() {
     SimHosts hosts = started(3, 3);
     hosts.create("g", "n1", "n2", "n3");
     hosts.host("n3").kill();
@@ -107,7 +107,7 @@ class GroupDestructionTest {
   }
 
   @Test
-  void a_stopped_replica_deletes_itself() {
+  void aStoppedReplicaDeletesItself() {
     SimHosts hosts = observed(4, 3);
     hosts.create("g", "n1", "n2", "n3");
     hosts.await(hosts.api("n3").stopReplica("g"));
@@ -120,7 +120,7 @@ class GroupDestructionTest {
   }
 
   @Test
-  void a_reused_id_is_not_harmed_by_old_replicas_or_requests() {
+  void aReusedIdIsNotHarmedByOldReplicasOrRequests() {
     SimHosts hosts = started(5, 4);
     hosts.create("g", "n1", "n2", "n3");
     long old = hosts.write("n1", "g").identity();
@@ -138,7 +138,7 @@ class GroupDestructionTest {
   }
 
   @Test
-  void a_new_group_replaces_the_old_replica_of_a_returning_founder() {
+  void aNewGroupReplacesTheOldReplicaOfAReturningFounder() {
     SimHosts hosts = started(6, 3);
     hosts.create("g", "n1", "n2", "n3");
     hosts.write("n1", "g");
@@ -151,7 +151,7 @@ class GroupDestructionTest {
   }
 
   @Test
-  void a_deletion_is_resumed_after_a_crash_and_retried_after_a_failure() {
+  void aDeletionIsResumedAfterACrashAndRetriedAfterAFailure() {
     SimHosts hosts = observed(7, 1);
     hosts.create("g", "n1");
     destruction = () -> Promise.<Void>promise().future();
@@ -170,7 +170,7 @@ class GroupDestructionTest {
   }
 
   @Test
-  void a_group_whose_state_machines_have_failed_can_be_destroyed() {
+  void aGroupWhoseStateMachinesHaveFailedCanBeDestroyed() {
     SimHosts hosts = observed(8, 3).tolerate(cause -> true);
     hosts.create("g", "n1", "n2", "n3");
     failsToApply = true;
@@ -182,7 +182,7 @@ class GroupDestructionTest {
   }
 
   @Test
-  void a_group_without_a_quorum_keeps_its_data() {
+  void aGroupWithoutAQuorumKeepsItsData() {
     SimHosts hosts = started(9, 3);
     hosts.create("g", "n1", "n2", "n3");
     hosts.host("n2").kill();
@@ -196,7 +196,7 @@ class GroupDestructionTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void after_a_crash_at_any_step_the_group_is_whole_or_gone(boolean hitsAll) {
+  void afterACrashAtAnyStepTheGroupIsWholeOrGone(boolean hitsAll) {
     for (int step = 1; ; step += STRIDE) {
       SimHosts hosts = started(step, 4);
       hosts.create("g", "n1", "n2", "n3");

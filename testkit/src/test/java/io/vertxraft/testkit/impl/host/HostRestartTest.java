@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 class HostRestartTest {
   @Test
-  void a_stop_lasts_until_the_replica_or_its_host_is_started() {
+  void aStopLastsUntilTheReplicaOrItsHostIsStarted() {
     SimHosts hosts = started(1, 3);
     hosts.create("g", "n1", "n2", "n3");
     hosts.await(hosts.api("n1").stopReplica("g"));
@@ -48,7 +48,7 @@ class HostRestartTest {
   }
 
   @Test
-  void a_replica_that_cannot_start_fails_alone_and_can_be_started_later() {
+  void aReplicaThatCannotStartFailsAloneAndCanBeStartedLater() {
     Set<String> broken = new HashSet<>(Set.of("bad"));
     SimHosts hosts = new SimHosts(2, 1, new RaftHostOptions());
     hosts.stateMachines(
@@ -79,7 +79,7 @@ class HostRestartTest {
   }
 
   @Test
-  void a_closing_host_transfers_its_leaderships() {
+  void aClosingHostTransfersItsLeaderships() {
     SimHosts hosts = start(new SimHosts(3, 3, new RaftHostOptions().setCampaignsMax(4)));
     List<String> ids = createMany(hosts);
     long since = hosts.nowMs();
@@ -90,7 +90,7 @@ class HostRestartTest {
   }
 
   @Test
-  void silent_peers_delay_neither_close_nor_start_per_replica() {
+  void silentPeersDelayNeitherCloseNorStartPerReplica() {
     SimHosts hosts = start(new SimHosts(4, 3, new RaftHostOptions().setCampaignsMax(2)));
     List<String> ids = createMany(hosts);
     hosts.network().isolate("n1");
@@ -106,7 +106,7 @@ class HostRestartTest {
   }
 
   @Test
-  void hosts_adopt_a_group_of_plain_nodes_one_by_one() {
+  void hostsAdoptAGroupOfPlainNodesOneByOne() {
     SimHosts hosts = new SimHosts(5, 4, new RaftHostOptions());
     Stream.of("n1", "n2", "n3").forEach(id -> hosts.host(id).startPlain("g", "n1", "n2", "n3"));
     hosts.require(() -> hosts.hasConverged("g"), 10_000, "the plain nodes elect a leader");

@@ -1,8 +1,10 @@
 package io.vertxraft.testkit.impl.host;
 
+import static io.vertxraft.testkit.impl.host.LifecycleFixture.SETTLE_MS;
 import static io.vertxraft.testkit.impl.host.LifecycleFixture.assertRejected;
 import static io.vertxraft.testkit.impl.host.LifecycleFixture.holders;
 import static io.vertxraft.testkit.impl.host.LifecycleFixture.incarnation;
+import static io.vertxraft.testkit.impl.host.LifecycleFixture.on;
 import static io.vertxraft.testkit.impl.host.LifecycleFixture.record;
 import static io.vertxraft.testkit.impl.host.LifecycleFixture.replay;
 import static io.vertxraft.testkit.impl.host.LifecycleFixture.requireOn;
@@ -18,6 +20,7 @@ import io.vertxraft.RaftException.Rejected.Reason;
 import io.vertxraft.RaftHost;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.protocol.AppendEntries;
+import io.vertxraft.runtime.NodeRuntime;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -37,7 +40,7 @@ class ReplicaMoveTest {
   }
 
   @Test
-  void a_replica_moves_and_returns_as_a_new_incarnation() {
+  void aReplicaMovesAndReturnsAsANewIncarnation() {
     SimHosts hosts = withGroup(1, 5);
     hosts.require(() -> hosts.isQuiescent("g"), 10_000, "g quiesces");
     long first = incarnation(hosts, "n1", "g");
@@ -53,7 +56,7 @@ class ReplicaMoveTest {
   }
 
   @Test
-  void a_source_that_was_down_deletes_its_replica_even_if_all_its_peers_have_moved() {
+  void aSourceThatWasDownDeletesItsReplicaEvenIfAllItsPeersHaveMoved() {
     SimHosts hosts = withGroup(2, 6);
     hosts.host("n1").crash();
     for (int i = 1; i <= 3; i++) {
@@ -66,7 +69,7 @@ class ReplicaMoveTest {
   }
 
   @Test
-  void a_move_back_first_deletes_the_replica_that_missed_its_removal() {
+  void aMoveBackFirstDeletesTheReplicaThatMissedItsRemoval() {
     SimHosts hosts = withGroup(3, 4);
     long first = incarnation(hosts, "n1", "g");
     hosts.host("n1").crash();
@@ -79,7 +82,25 @@ class ReplicaMoveTest {
   }
 
   @Test
-  void a_stopped_replica_moves() {
+  void theTargetOfACompactedGroupStartsFromASnapshot() {
+    RaftHostOptions options = new RaftHostOptions();
+    options.getGroupDefaults().getSnapshots().setRetainEntries(0).setRetainBytes(0);
+    SimHosts hosts = start(new SimHosts(9, 2, options));
+    hosts.create("g", "n1");
+    NodeRuntime source = hosts.host("n1").node("g");
+    for (int i = 0; i < 2; i++) {
+      hosts.write("n1", "g");
+      hosts.await(source.snapshot());
+    }
+    hosts.require(() -> source.core().log().firstIndex() > 1, SETTLE_MS, "the log is compacted");
+
+    hosts.await(hosts.api("n1").moveReplica("g", "n1", "n2"));
+    requireOn(hosts, "g", "n2");
+    assertThat(hosts.write("n1", "g").count()).isEqualTo(3);
+  }
+
+  @Test
+  void aStoppedReplicaMoves() {
     SimHosts hosts = withGroup(4, 4);
     hosts.await(hosts.api("n1").stopReplica("g"));
     hosts.await(hosts.api("n1").moveReplica("g", "n1", "n4"));
@@ -87,7 +108,7 @@ class ReplicaMoveTest {
   }
 
   @Test
-  void a_joiner_ignores_configurations_from_before_its_admission() {
+  void aJoinerIgnoresConfigurationsFromBeforeItsAdmission() {
     SimHosts hosts = withGroup(5, 4);
     String stale = hosts.leader("g").nodeId().equals("n1") ? "n2" : "n1";
     hosts.await(hosts.api(stale).stopReplica("g"));
@@ -104,7 +125,7 @@ class ReplicaMoveTest {
   }
 
   @Test
-  void a_cancelled_move_leaves_no_replica_even_after_delayed_requests() {
+  void aCancelledMoveLeavesNoReplicaEvenAfterDelayedRequests() {
     SimHosts hosts = withGroup(6, 4);
     List<HostTraffic.Sent> requests = record(hosts, "\"replica.");
     hosts.traffic().drop(sent -> sent.to().equals("n4") && sent.message() instanceof AppendEntries);
@@ -120,7 +141,7 @@ class ReplicaMoveTest {
   }
 
   @Test
-  void a_move_is_aborted_if_its_target_dies_and_the_target_cleans_up() {
+  void aMoveIsAbortedIfItsTargetDiesAndTheTargetCleansUp() {
     SimHosts hosts = withGroup(7, 4);
     Future<Void> move = hosts.api("n2").moveReplica("g", "n1", "n4");
     hosts.require(() -> hosts.host("n4").stores("g"), 5_000, "n4 joins");
@@ -133,7 +154,7 @@ class ReplicaMoveTest {
   }
 
   @Test
-  void unsuitable_moves_are_refused() {
+  void unsuitableMovesAreRefused() {
     SimHosts hosts = new SimHosts(8, 6, new RaftHostOptions());
     hosts.host("n4").options().setGroupsMax(1);
     start(hosts).create("g", "n1", "n2", "n3");
@@ -151,6 +172,9 @@ class ReplicaMoveTest {
                     api.moveReplica("g", "n9", "n1"))
                 .map(hosts::failureOf))
         .allMatch(IllegalArgumentException.class::isInstance);
+    hosts.await(hosts.api("n6").drain());
+    assertRejected(hosts, api.moveReplica("g", "n1", "n6"), Reason.MEMBERSHIP_REFUSED, "drained");
+    assertRejected(hosts, api.createGroup("h", on("n6")), Reason.MEMBERSHIP_REFUSED, "drained");
     hosts.host("n5").crash();
     assertRejected(hosts, api.moveReplica("g", "n1", "n5"), Reason.NODE_UNAVAILABLE, "n5");
     hosts.host("n5").startPlain("old", "n1", "n5");
@@ -161,7 +185,7 @@ class ReplicaMoveTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"source", "target", "leader", "caller"})
-  void a_crash_at_any_step_loses_nothing_and_leaves_no_orphan(String role) {
+  void aCrashAtAnyStepLosesNothingAndLeavesNoOrphan(String role) {
     for (int step = 1; ; step += STRIDE) {
       SimHosts hosts = withGroup(step, 5);
       String leader = hosts.leader("g").nodeId();
