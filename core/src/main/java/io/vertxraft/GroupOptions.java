@@ -119,20 +119,18 @@ public class GroupOptions {
     return options;
   }
 
-  /**
-   * Returns the ids of the nodes that found the group; empty (the default) lets the host choose.
-   */
+  /** Returns the ids of the initial members; empty (the default) lets the host choose. */
   public List<String> getReplicas() {
     return replicas;
   }
 
-  /** Sets {@linkplain #getReplicas() the founders}. */
+  /** Sets {@linkplain #getReplicas() the initial members}. */
   public GroupOptions setReplicas(List<String> replicas) {
     this.replicas = new ArrayList<>(replicas);
     return this;
   }
 
-  /** Sets {@linkplain #getReplicas() the founders}. */
+  /** Sets {@linkplain #getReplicas() the initial members}. */
   @GenIgnore
   public GroupOptions setReplicas(String... nodeIds) {
     return setReplicas(List.of(nodeIds));

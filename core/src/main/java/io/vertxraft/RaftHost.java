@@ -54,8 +54,9 @@ public interface RaftHost {
   Future<Void> close();
 
   /**
-   * Creates a group on its founders, which must all be up and need not include this node. Repeating
-   * an identical request resumes an interrupted creation; a conflicting request is refused.
+   * Creates a group on its initial members, which must all be up and need not include this node.
+   * Repeating an identical request resumes an interrupted creation; a conflicting request is
+   * refused.
    *
    * @param groupId 1 to 64 characters of {@code A-Z a-z 0-9 . _ -}
    */
