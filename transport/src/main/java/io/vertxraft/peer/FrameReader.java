@@ -141,7 +141,8 @@ public final class FrameReader {
       Message message = decoder.decode(codec(groupId));
       Origin sender = origin.get();
       if (belongsHere(message) && source.admits(group, sender, message)) {
-        group.deliver(peerId, sender, message, MessageCodec.bytesMax(message));
+        group.deliver(
+            peerId, sender, message, MessageCodec.bytesMax(message), groups.sharesHandoffs(kind));
       }
     } catch (ProtocolException e) {
       malformed(e);

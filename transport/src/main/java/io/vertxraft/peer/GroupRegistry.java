@@ -212,6 +212,14 @@ public final class GroupRegistry {
     nodeIds.forEach(memberIds::add);
   }
 
+  /**
+   * Returns whether a stream's messages go through {@link Handoffs}. Votes and heartbeats never
+   * wait, and a single group has nobody to share with.
+   */
+  boolean sharesHandoffs(StreamKind kind) {
+    return kind == StreamKind.BULK && host != null && groups.size() > 1;
+  }
+
   /** Returns the number of joined groups. */
   int size() {
     return groups.size();

@@ -3,6 +3,7 @@ package io.vertxraft.peer;
 import io.vertxraft.logging.Logs;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
@@ -55,6 +56,15 @@ final class Inbox {
    * Queues a delivery. Drops it if the inbox is full or the context rejects tasks. Never throws.
    */
   void offer(long bytes, Runnable delivery) {
+    offer(bytes, delivery, false);
+  }
+
+  /**
+   * Queues a delivery.
+   *
+   * @param withOthers whether to wake the context by {@link Handoffs} instead of at once
+   */
+  void offer(long bytes, Runnable delivery, boolean withOthers) {
     if (closed) {
       counters.droppedForeign.increment();
       return;
@@ -69,23 +79,58 @@ final class Inbox {
     if (closed) {
       // Closed in the meantime: the shared budget must still be released.
       clear();
+    } else if (withOthers) {
+      Handoffs.schedule(this);
     } else {
       schedule();
     }
   }
 
-  private void schedule() {
+  Executor context() {
+    return context;
+  }
+
+  /** Has the context deliver what is queued. */
+  void schedule() {
     if (scheduled.compareAndSet(false, true)) {
       try {
         context.execute(this::drain);
       } catch (RuntimeException e) {
-        // The context is stopped or overloaded. Do not throw, because the frame may also hold
-        // messages for other groups. The next message retries.
-        LOGGER.log(Level.DEBUG, () -> owner + ": its context rejects tasks", e);
-        scheduled.set(false);
-        counters.droppedQueueFull.add(clear());
+        rejected(e);
       }
     }
+  }
+
+  /** Schedules inboxes of the same context, with one task from this thread. */
+  static void scheduleTogether(Executor context, List<Inbox> inboxes) {
+    try {
+      // A drain is harmless at any time, and others may schedule their own meanwhile.
+      context.execute(() -> drainAll(inboxes));
+    } catch (RuntimeException e) {
+      inboxes.forEach(inbox -> inbox.rejected(e));
+    }
+  }
+
+  private static void drainAll(List<Inbox> inboxes) {
+    int next = 0;
+    try {
+      while (next < inboxes.size()) {
+        inboxes.get(next++).drain();
+      }
+    } finally {
+      // A receiver that throws must not strand the messages of the others.
+      inboxes.subList(next, inboxes.size()).forEach(Inbox::schedule);
+    }
+  }
+
+  /**
+   * The context is stopped or overloaded. Does not throw, because the frame may also hold messages
+   * for other groups. The next message retries.
+   */
+  private void rejected(RuntimeException e) {
+    LOGGER.log(Level.DEBUG, () -> owner + ": its context rejects tasks", e);
+    scheduled.set(false);
+    counters.droppedQueueFull.add(clear());
   }
 
   private Item take() {

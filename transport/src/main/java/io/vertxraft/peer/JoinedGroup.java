@@ -131,12 +131,22 @@ public final class JoinedGroup {
    * tasks. Any thread; never throws.
    */
   void deliver(String from, Origin sender, Message message, long bytes) {
+    deliver(from, sender, message, bytes, false);
+  }
+
+  /**
+   * Queues a message.
+   *
+   * @param withOthers whether it may wait to share a wake-up with other groups' messages
+   */
+  void deliver(String from, Origin sender, Message message, long bytes, boolean withOthers) {
     inbox.offer(
         bytes,
         () -> {
           counters.countReceived(message);
           receiver.receive(from, sender, message);
-        });
+        },
+        withOthers);
   }
 
   /** Notifies the group that a member's process appears to have ended. Any thread. */

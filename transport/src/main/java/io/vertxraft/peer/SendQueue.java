@@ -157,16 +157,21 @@ final class SendQueue {
   }
 
   private void enqueue(Outgoing item, boolean fits) {
-    if (fits) {
-      items.add(item);
-      schedule();
-    } else {
+    if (!fits) {
       release(item);
       counters.droppedQueueFull.increment();
+      return;
+    }
+    items.add(item);
+    if (item.message() != null && groups.sharesHandoffs(StreamKind.of(item.message()))) {
+      Handoffs.schedule(this);
+    } else {
+      schedule();
     }
   }
 
-  private void schedule() {
+  /** Has the connection's context drain the queue. Any thread. */
+  void schedule() {
     if (scheduled.compareAndSet(false, true)) {
       try {
         context.runOnContext(v -> drain());

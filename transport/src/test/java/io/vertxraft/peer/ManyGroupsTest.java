@@ -2,7 +2,10 @@ package io.vertxraft.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.core.Context;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertxraft.peer.impl.EventLoops;
 import io.vertxraft.protocol.ForwardRequest;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
@@ -12,6 +15,7 @@ import io.vertxraft.spi.PeerAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The tables and queues that thousands of groups share. */
@@ -21,6 +25,7 @@ class ManyGroupsTest {
   private static final PeerAddress N1 = new PeerAddress("n1", "localhost", 1);
   private static final PeerAddress N2 = new PeerAddress("n2", "localhost", 2);
   private static final Message VOTE = new VoteRequest(1, 1, 1, false);
+  private static final Message SMALL = new ForwardRequest(1, 1, new byte[1]);
   private static final Message LARGE = new ForwardRequest(1, 1, new byte[100_000]);
 
   private final TransportParts parts =
@@ -92,14 +97,8 @@ class ManyGroupsTest {
   void allGroupsCanCampaignAtOnceAndAFullQueueStillTakesPings() {
     Vertx vertx = Vertx.vertx();
     try {
-      SendQueue queue =
-          new SendQueue(
-              vertx.getOrCreateContext(),
-              SendQueue.Limits.of(parts.options(), StreamKind.CONTROL),
-              Bandwidth.unlimited(),
-              parts,
-              "n2");
-      queue.attach(new Blocked(), true);
+      SendQueue queue = queue(vertx.getOrCreateContext(), StreamKind.CONTROL);
+      queue.attach(new Recording(true), true);
       for (int i = 0; i < GROUPS; i++) {
         join("g" + i, Runnable::run);
       }
@@ -119,6 +118,90 @@ class ManyGroupsTest {
     } finally {
       TestNode.get(vertx.close());
     }
+  }
+
+  @Test
+  void theEntriesOfOneTurnShareOneTaskAndVotesDoNotWait() {
+    joinHost();
+    Executor shared = stalled::add;
+    List<JoinedGroup> all = IntStream.range(0, 64).mapToObj(i -> join("g" + i, shared)).toList();
+    List<Integer> tasks = new ArrayList<>();
+
+    inOneTurn(
+        () -> {
+          all.forEach(group -> read(group, SMALL));
+          read(all.get(0), VOTE);
+          tasks.add(stalled.size());
+        });
+
+    assertThat(tasks).as("tasks during the turn").containsExactly(1);
+    assertThat(stalled).hasSize(2);
+    stalled.forEach(Runnable::run);
+    assertThat(received).hasSize(65);
+  }
+
+  @Test
+  void theEntriesOfOneTurnShareOneWrite() {
+    joinHost();
+    join("a", Runnable::run);
+    join("b", Runnable::run);
+    Vertx vertx = Vertx.vertx();
+    try {
+      Context connection = EventLoops.newContext(vertx);
+      SendQueue queue = queue(connection, StreamKind.BULK);
+      Recording stream = new Recording(false);
+      queue.attach(stream, true);
+
+      inOneTurn(
+          () -> {
+            queue.offer("a", Origin.NONE, SMALL);
+            // The connection's thread gets every chance to write the first message alone.
+            awaitTurn(connection);
+            queue.offer("b", Origin.NONE, SMALL);
+          });
+
+      awaitTurn(connection);
+      assertThat(stream.batches).containsExactly(2);
+    } finally {
+      TestNode.get(vertx.close());
+    }
+  }
+
+  private SendQueue queue(Context context, StreamKind kind) {
+    SendQueue.Limits limits = SendQueue.Limits.of(parts.options(), kind);
+    return new SendQueue(context, limits, Bandwidth.unlimited(), parts, "n2");
+  }
+
+  private void joinHost() {
+    List<PeerAddress> nodes = List.of(N1, N2);
+    groups.add(
+        new JoinedHost(
+            "c", "n1", nodes, Runnable::run, (from, bytes) -> {}, budget, parts.counters()),
+        nodes);
+  }
+
+  private void read(JoinedGroup group, Message message) {
+    new FrameReader(parts, "n2", StreamKind.of(message), false, (to, origin, any) -> true)
+        .read(group.identity().groupId(), entries -> message);
+  }
+
+  /** Runs a task on an event loop of its own, and waits for the tasks that it queues there. */
+  private static void inOneTurn(Runnable task) {
+    Vertx vertx = Vertx.vertx();
+    try {
+      Context loop = EventLoops.newContext(vertx);
+      loop.runOnContext(v -> task.run());
+      awaitTurn(loop);
+      awaitTurn(loop);
+    } finally {
+      TestNode.get(vertx.close());
+    }
+  }
+
+  private static void awaitTurn(Context context) {
+    Promise<Void> ran = Promise.promise();
+    context.runOnContext(v -> ran.complete());
+    TestNode.get(ran.future());
   }
 
   @Test
@@ -156,16 +239,23 @@ class ManyGroupsTest {
     assertThat(peer.isConfirmed()).as("what it stated long ago").isFalse();
   }
 
-  /** A stream whose peer does not read. */
-  private static final class Blocked implements Outlet {
+  /** A stream that records the size of each write. */
+  private static final class Recording implements Outlet {
+    final List<Integer> batches = new ArrayList<>();
+    private final boolean isFull;
+
+    Recording(boolean isFull) {
+      this.isFull = isFull;
+    }
+
     @Override
     public int batchBytes() {
-      return 1;
+      return 64 * 1024;
     }
 
     @Override
     public boolean isFull() {
-      return true;
+      return isFull;
     }
 
     @Override
@@ -173,7 +263,7 @@ class ManyGroupsTest {
 
     @Override
     public void write(List<Outgoing> batch) {
-      throw new AssertionError("written to a full stream");
+      batches.add(batch.size());
     }
   }
 }

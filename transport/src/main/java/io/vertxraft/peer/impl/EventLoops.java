@@ -24,6 +24,14 @@ public final class EventLoops {
     return ((VertxInternal) vertx).createEventLoopContext();
   }
 
+  /** Returns the event loop context that runs the caller, or null. */
+  public static Context current() {
+    Context context = Vertx.currentContext();
+    return context != null && context.isEventLoopContext() && internal(context).inThread()
+        ? context
+        : null;
+  }
+
   /** Returns a promise whose handlers run on {@code context}. */
   public static <T> Promise<T> promise(Context context) {
     return internal(context).promise();
