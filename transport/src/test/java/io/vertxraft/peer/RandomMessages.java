@@ -57,24 +57,8 @@ public final class RandomMessages {
       case 4 -> append(random.nextInt(20), 200);
       case 5 ->
           new AppendEntriesReply(number(), random.nextBoolean(), number(), number(), number());
-      case 6 ->
-          new Heartbeat(
-              number(),
-              number(),
-              number(),
-              random.nextLong(),
-              number(),
-              random.nextBoolean(),
-              random.nextBoolean() ? 0 : number());
-      case 7 ->
-          new HeartbeatReply(
-              number(),
-              random.nextLong(),
-              random.nextLong(),
-              number(),
-              random.nextInt(4),
-              random.nextBoolean() ? 0 : number(),
-              random.nextBoolean() ? 0 : number());
+      case 6 -> heartbeat();
+      case 7 -> heartbeatReply();
       case 8 -> new ForwardRequest(random.nextLong(), number(), bytes(300));
       case 9 -> forwardReply();
       case 10 -> new StatusRequest(random.nextLong(), random.nextBoolean());
@@ -246,5 +230,27 @@ public final class RandomMessages {
     byte[] bytes = new byte[random.nextInt(max + 1)];
     random.nextBytes(bytes);
     return bytes;
+  }
+
+  private Heartbeat heartbeat() {
+    return new Heartbeat(
+        number(),
+        number(),
+        number(),
+        random.nextLong(),
+        number(),
+        random.nextBoolean(),
+        random.nextBoolean() ? 0 : number());
+  }
+
+  private HeartbeatReply heartbeatReply() {
+    return new HeartbeatReply(
+        number(),
+        random.nextLong(),
+        random.nextLong(),
+        number(),
+        random.nextInt(4),
+        random.nextBoolean() ? 0 : number(),
+        random.nextBoolean() ? 0 : number());
   }
 }
