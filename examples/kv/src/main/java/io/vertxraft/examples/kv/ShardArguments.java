@@ -58,9 +58,9 @@ final class ShardArguments {
           "--priorities cannot be used with --shards, which balances the leaders; to keep"
               + " leaderships off a node, use 'raftctl nodes drain'");
     }
-    List<String> founders = raft.getMembers().stream().map(Member::getNodeId).sorted().toList();
-    if (hasReplicas && replicas > founders.size()) {
-      throw REPLICAS.outOfRange(replicas, 1, founders.size(), ", the number of --members");
+    List<String> members = raft.getMembers().stream().map(Member::getNodeId).sorted().toList();
+    if (hasReplicas && replicas > members.size()) {
+      throw REPLICAS.outOfRange(replicas, 1, members.size(), ", the number of --members");
     }
     if (storeBytesMax / shards <= KvStateMachine.ENTRY_OVERHEAD_BYTES) {
       throw new IllegalArgumentException(
@@ -71,8 +71,8 @@ final class ShardArguments {
     }
     shareSnapshotTriggers(given, raft.getSnapshots(), shards);
     return new ShardedStore(
-        new ShardLayout(ShardLayout.Phase.NEW, shards, Math.min(replicas, founders.size())),
-        new ShardCensus(raft.getNodeId(), founders, raft.getBootstrap() == Bootstrap.AUTO),
+        new ShardLayout(ShardLayout.Phase.NEW, shards, Math.min(replicas, members.size())),
+        new ShardCensus(raft.getNodeId(), members, raft.getBootstrap() == Bootstrap.AUTO),
         storeBytesMax / shards);
   }
 

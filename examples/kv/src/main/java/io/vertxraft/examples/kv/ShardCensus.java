@@ -17,12 +17,12 @@ import java.util.UUID;
  * it and has the same settings. A node that has seen the shards records that in its directory, so
  * one such node, or one initial member that does not answer, prevents a second creation.
  *
- * @param founders the ids of the initial members, sorted
+ * @param members the ids of the initial members, sorted
  * @param mayBootstrap whether this node's {@code --bootstrap} is {@code auto}
  */
-record ShardCensus(String nodeId, List<String> founders, boolean mayBootstrap) {
+record ShardCensus(String nodeId, List<String> members, boolean mayBootstrap) {
   private static final String LAYOUT = "kv.layout";
-  private static final String FOUNDERS = "kv.founders";
+  private static final String MEMBERS = "kv.members";
   private static final String NEVER = "never";
 
   /** The next step. */
@@ -42,12 +42,12 @@ record ShardCensus(String nodeId, List<String> founders, boolean mayBootstrap) {
 
   /** Returns what this node advertises. */
   Map<String, String> attributes(ShardLayout own) {
-    return Map.of(LAYOUT, own.toJson().encode(), FOUNDERS, mayBootstrap ? digest() : NEVER);
+    return Map.of(LAYOUT, own.toJson().encode(), MEMBERS, mayBootstrap ? digest() : NEVER);
   }
 
   /** The list itself could exceed the size of an attribute. */
   private String digest() {
-    return UUID.nameUUIDFromBytes(String.join(",", founders).getBytes(StandardCharsets.UTF_8))
+    return UUID.nameUUIDFromBytes(String.join(",", members).getBytes(StandardCharsets.UTF_8))
         .toString();
   }
 
@@ -83,9 +83,9 @@ record ShardCensus(String nodeId, List<String> founders, boolean mayBootstrap) {
     if (obstacle != null) {
       return new Wait(obstacle);
     }
-    return nodeId.equals(founders.get(0))
+    return nodeId.equals(members.get(0))
         ? new Create()
-        : new Wait(founders.get(0) + " has not created them yet");
+        : new Wait(members.get(0) + " has not created them yet");
   }
 
   private String obstacle(ShardLayout own, String peer, Map<String, String> attributes) {
@@ -95,7 +95,7 @@ record ShardCensus(String nodeId, List<String> founders, boolean mayBootstrap) {
           "%s does not answer as a sharded node; start all of --members with --shards %d",
           peer, own.shards());
     }
-    if (own.phase() == Phase.CREATING || !founders.contains(peer)) {
+    if (own.phase() == Phase.CREATING || !members.contains(peer)) {
       return null;
     }
     if (!theirs.equals(own)) {
@@ -104,10 +104,10 @@ record ShardCensus(String nodeId, List<String> founders, boolean mayBootstrap) {
               + " them with the other's values",
           peer, theirs.shards(), theirs.replicas(), nodeId, own.shards(), own.replicas());
     }
-    if (NEVER.equals(attributes.get(FOUNDERS))) {
+    if (NEVER.equals(attributes.get(MEMBERS))) {
       return peer + " has --bootstrap never; the first start needs auto on all of --members";
     }
-    return digest().equals(attributes.get(FOUNDERS))
+    return digest().equals(attributes.get(MEMBERS))
         ? null
         : format("%s and %s differ in --members; give all nodes the same list", peer, nodeId);
   }

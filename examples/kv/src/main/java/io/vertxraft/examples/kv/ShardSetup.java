@@ -92,7 +92,7 @@ final class ShardSetup {
 
   /** Does not wait for the answers, so that a silent node cannot delay those of the others. */
   private void ask(List<NodeInfo> nodes) {
-    Set<String> ids = new HashSet<>(census.founders());
+    Set<String> ids = new HashSet<>(census.members());
     nodes.stream().filter(NodeInfo::up).map(NodeInfo::nodeId).forEach(ids::add);
     ids.remove(host.nodeId());
     peers.keySet().retainAll(ids);
@@ -137,7 +137,7 @@ final class ShardSetup {
     for (int shard = created; shard < end; shard++) {
       List<String> replicas = new ArrayList<>();
       for (int i = 0; i < layout.replicas(); i++) {
-        replicas.add(census.founders().get((shard + i) % census.founders().size()));
+        replicas.add(census.members().get((shard + i) % census.members().size()));
       }
       creations.add(
           host.createGroup(sharding.groupId(shard), new GroupOptions().setReplicas(replicas)));

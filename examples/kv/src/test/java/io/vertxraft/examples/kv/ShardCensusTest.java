@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class ShardCensusTest {
-  private static final List<String> FOUNDERS = List.of("n1", "n2", "n3");
+  private static final List<String> MEMBERS = List.of("n1", "n2", "n3");
   private static final ShardLayout NEW = new ShardLayout(Phase.NEW, 16, 3);
   private static final ShardCensus.Step CREATE = new ShardCensus.Create();
 
@@ -48,7 +48,7 @@ class ShardCensusTest {
   @Test
   void bootstrap_never_on_any_initial_member_prevents_the_creation_but_not_its_resumption() {
     assertWaits(next("n1", false, NEW), "--bootstrap is never");
-    peers.put("n3", new ShardCensus("n3", FOUNDERS, false).attributes(NEW));
+    peers.put("n3", new ShardCensus("n3", MEMBERS, false).attributes(NEW));
 
     assertWaits(next("n1", true, NEW), "n3 has --bootstrap never");
     assertThat(next("n1", false, NEW.in(Phase.CREATING))).isEqualTo(CREATE);
@@ -90,15 +90,15 @@ class ShardCensusTest {
     assertThat(shown(NEW))
         .containsEntry(
             "kv.layout", "{\"version\":1,\"phase\":\"new\",\"shards\":16,\"replicas\":3}")
-        .containsEntry("kv.founders", "a35de6a5-3663-38e5-858d-545b0c84cfae");
+        .containsEntry("kv.members", "a35de6a5-3663-38e5-858d-545b0c84cfae");
   }
 
   private ShardCensus.Step next(String id, boolean mayBootstrap, ShardLayout own) {
-    return new ShardCensus(id, FOUNDERS, mayBootstrap).next(own, peers);
+    return new ShardCensus(id, MEMBERS, mayBootstrap).next(own, peers);
   }
 
   private static Map<String, String> shown(ShardLayout layout) {
-    return new ShardCensus("any", FOUNDERS, true).attributes(layout);
+    return new ShardCensus("any", MEMBERS, true).attributes(layout);
   }
 
   private static void assertWaits(ShardCensus.Step step, String reason) {

@@ -221,7 +221,7 @@ class ShardedClusterTest {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
     while (!condition.call()) {
       assertThat(System.nanoTime() - end).as("waiting for %s", goal).isNegative();
-      Thread.sleep(20);
+      ChildProcess.pause();
     }
   }
 

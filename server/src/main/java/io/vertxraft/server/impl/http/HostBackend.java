@@ -21,6 +21,7 @@ import io.vertxraft.metrics.RaftHealth;
 import io.vertxraft.metrics.RaftHostMetrics;
 import io.vertxraft.metrics.RaftMetrics;
 import io.vertxraft.metrics.RaftMetricsOptions;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Serves a host of many groups. */
@@ -107,26 +108,48 @@ public final class HostBackend implements Backend {
             page -> {
               List<Future<SnapshotResult>> saves =
                   page.groups().stream().map(this::snapshot).toList();
-              return Future.join(saves).map(all -> describe(all.list()));
+              return Future.join(saves).transform(all -> describe(saves));
             });
   }
 
   private Future<SnapshotResult> snapshot(GroupInfo group) {
     RaftNode replica = host.replica(group.groupId());
-    return replica == null ? Future.succeededFuture(new SnapshotResult()) : replica.snapshot();
+    return replica == null
+        ? Future.succeededFuture(new SnapshotResult().setDetail("a replica is not running"))
+        : replica.snapshot();
   }
 
-  private static Snapshot describe(List<SnapshotResult> results) {
-    List<SnapshotResult> taken =
-        results.stream().filter(result -> result.getOutcome() == SnapshotOutcome.TAKEN).toList();
-    return new Snapshot(
-        !taken.isEmpty(),
-        format("took a snapshot of %d of this node's %d replicas", taken.size(), results.size())
-            + (taken.isEmpty() ? ": none is due, or they are in progress" : ""),
-        new JsonObject()
-            .put("outcome", SnapshotOutcome.TAKEN)
-            .put("taken", taken.size())
-            .put("skipped", results.size() - taken.size())
-            .put("bytes", taken.stream().mapToLong(SnapshotResult::getBytes).sum()));
+  /** Fails only if no snapshot was taken, because a failure promises that nothing has changed. */
+  private static Future<Snapshot> describe(List<Future<SnapshotResult>> saves) {
+    int taken = 0;
+    long bytes = 0;
+    List<Throwable> failures = new ArrayList<>();
+    String skipReason = "this node has none";
+    for (Future<SnapshotResult> save : saves) {
+      if (save.failed()) {
+        failures.add(save.cause());
+      } else if (save.result().getOutcome() == SnapshotOutcome.TAKEN) {
+        taken++;
+        bytes += save.result().getBytes();
+      } else {
+        skipReason = save.result().getDetail();
+      }
+    }
+    if (taken == 0) {
+      return failures.isEmpty()
+          ? Future.succeededFuture(
+              new Snapshot(false, "no replica took a snapshot: " + skipReason, null))
+          : Future.failedFuture(failures.get(0));
+    }
+    return Future.succeededFuture(
+        new Snapshot(
+            true,
+            format("took a snapshot of %d of this node's %d replicas", taken, saves.size()),
+            new JsonObject()
+                .put("outcome", SnapshotOutcome.TAKEN)
+                .put("taken", taken)
+                .put("skipped", saves.size() - taken - failures.size())
+                .put("failed", failures.size())
+                .put("bytes", bytes)));
   }
 }
