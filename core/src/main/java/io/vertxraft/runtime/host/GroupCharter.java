@@ -33,7 +33,7 @@ record GroupCharter(long identity, List<MembershipEntry.Member> founders, JsonOb
 
   static GroupCharter fromJson(JsonObject json) {
     List<MembershipEntry.Member> founders = new ArrayList<>();
-    for (Object each : json.getJsonArray("founders")) {
+    for (Object each : json.getJsonArray("voters")) {
       JsonObject founder = (JsonObject) each;
       founders.add(
           voter(
@@ -55,7 +55,7 @@ record GroupCharter(long identity, List<MembershipEntry.Member> founders, JsonOb
     }
     return new JsonObject()
         .put("identity", identity)
-        .put("founders", array)
+        .put("voters", array)
         .put("overrides", overrides);
   }
 

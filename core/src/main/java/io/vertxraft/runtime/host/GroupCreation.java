@@ -13,6 +13,7 @@ import io.vertxraft.spi.RaftScheduler;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Serves {@code createGroup}: chooses the founders, and asks the first of them to {@linkplain
@@ -41,7 +42,7 @@ final class GroupCreation {
     }
   }
 
-  private static final int IN_FLIGHT_MAX = 128;
+  private static final int IN_FLIGHT_MAX = 64;
   private static final int WAITING_MAX = 100_000;
   private static final int REPLICAS_BY_DEFAULT = 3;
 
@@ -179,12 +180,23 @@ final class GroupCreation {
     return !calls.hasWaitedForNode(request.since);
   }
 
+  /** Returns whether founders have only missed pings lately, as overloaded nodes do. */
+  private boolean areFoundersSlow(Request request) {
+    List<PeerHost> peers =
+        request.founders.stream()
+            .map(founder -> parts.liveness().peer(founder.getNodeId()))
+            .filter(Objects::nonNull)
+            .toList();
+    return peers.stream().anyMatch(peer -> !calls.hasWaitedForNode(peer.since()))
+        && peers.stream().noneMatch(peer -> calls.hasWaitedForNode(peer.lastContact()));
+  }
+
   /** Yields null if the attempt is to be repeated. */
   private Future<Boolean> retryOrFail(Request request, Throwable cause) {
     long elapsed = parts.scheduler().nanoTime() - request.since;
     boolean retries =
         LifecycleErrors.is(cause, Rejected.Reason.NODE_UNAVAILABLE)
-            ? isEarly(request)
+            ? isEarly(request) || (elapsed < 3 * calls.patienceNanos() && areFoundersSlow(request))
             : LifecycleErrors.is(cause, Rejected.Reason.MEMBERSHIP_BUSY)
                 && elapsed < calls.patienceNanos();
     return retries ? Future.succeededFuture() : Future.failedFuture(cause);

@@ -30,7 +30,7 @@ final class LifecycleErrors {
     return rejected(
         Rejected.Reason.MEMBERSHIP_BUSY,
         format(
-            "%s holds an unfinished creation of group '%s': start its founders %s, or destroy the"
+            "%s holds an unfinished creation of group '%s': start its initial members %s, or destroy the"
                 + " group",
             nodeId, groupId, founders));
   }

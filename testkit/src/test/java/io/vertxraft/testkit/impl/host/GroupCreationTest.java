@@ -139,6 +139,20 @@ class GroupCreationTest {
   }
 
   @Test
+  void aFounderThatPausesRepeatedlyIsWaitedFor() {
+    SimHosts hosts = started(17, 3);
+    Runnable heal = hosts.traffic().drop(sent -> sent.mentions("group.create.prepare"));
+    Future<Void> call = hosts.api("n1").createGroup("g", on("n1", "n2", "n3"));
+    for (int i = 0; i < 3; i++) {
+      hosts.host("n3").pause(1_900);
+      hosts.run(2_300);
+    }
+    heal.run();
+    hosts.await(call);
+    requireOn(hosts, "g", "n1", "n2", "n3");
+  }
+
+  @Test
   void aFounderThatRunsNoHostIsNamed() {
     SimHosts hosts = started(8, 3);
     hosts.host("n3").kill();
