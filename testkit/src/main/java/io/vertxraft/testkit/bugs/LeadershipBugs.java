@@ -154,11 +154,11 @@ final class LeadershipBugs {
   /** n2 is the bridge between n1, which leads, and n3, which does not hear it. */
   private static void oneMemberIsCutOffTheLeaderOnly() {
     SimCluster cluster = Stories.ledByFirst(Stories.options());
-    cluster.node("n1").runtime().leaderLease();
     int deposed = 0;
     // Whether the old leader still trusts its lease when the new one is elected is a matter of
     // luck.
     for (int round = 0; round < 10; round++) {
+      cluster.node("n1").runtime().leaderLease();
       long term = cluster.node("n1").term();
       cluster.network().cut("n1", "n3");
       cluster.run(CUT_MS);

@@ -50,8 +50,7 @@ final class LeaseBugs {
 
   private static void aLeaderWithLeaseSeemsToBeGone() {
     SimCluster cluster = Stories.ledByFirst(Stories.options());
-    cluster.node("n1").runtime().leaderLease();
-    cluster.run(2_000);
+    useLease(cluster);
     seemsGone(cluster);
     cluster.run(5_000);
   }
@@ -66,8 +65,7 @@ final class LeaseBugs {
 
   private static void allButALeaderWithLeaseStartAgain() {
     SimCluster cluster = Stories.ledByFirst(Stories.options());
-    cluster.node("n1").runtime().leaderLease();
-    cluster.run(2_000);
+    useLease(cluster);
     for (String follower : List.of("n2", "n3")) {
       cluster.node(follower).machine().crash();
       cluster.boot(cluster.node(follower));
@@ -76,6 +74,14 @@ final class LeaseBugs {
     cluster.run(10);
     cluster.network().isolate("n1");
     cluster.run(5_000);
+  }
+
+  /** Asks repeatedly, because an unused lease lapses. */
+  private static void useLease(SimCluster cluster) {
+    for (int i = 0; i < 4; i++) {
+      cluster.node("n1").runtime().leaderLease();
+      cluster.run(500);
+    }
   }
 
   /** n1 is still running and serves the clients that reach it. */
