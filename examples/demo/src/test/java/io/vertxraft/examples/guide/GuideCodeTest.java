@@ -20,6 +20,7 @@ class GuideCodeTest {
     "clients.md, Tenants",
     "console.md, StockTable",
     "leading.md, Billing",
+    "multi-raft.md, TenantHost",
     "security.md, ProtectedRoutes",
     "sessions.md, Locks",
     "snapshots.md, Deposit",

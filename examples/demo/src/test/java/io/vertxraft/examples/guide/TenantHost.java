@@ -1,0 +1,38 @@
+package io.vertxraft.examples.guide;
+
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.buffer.Buffer;
+import io.vertxraft.GroupOptions;
+import io.vertxraft.Member;
+import io.vertxraft.RaftHost;
+import io.vertxraft.RaftHostOptions;
+import io.vertxraft.grpc.GrpcTransport;
+import io.vertxraft.leveldb.LevelDbOptions;
+import io.vertxraft.leveldb.LevelDbStorage;
+
+final class TenantHost extends VerticleBase {
+  private RaftHost host;
+
+  @Override
+  public Future<?> start() {
+    String nodeId = config().getString("nodeId");
+    RaftHostOptions options = new RaftHostOptions().setNodeId(nodeId);
+    for (String node : config().getString("nodes").split(",", -1)) {
+      options.addNode(Member.parse(node)); // n1=10.0.0.1:7001
+    }
+    LevelDbStorage storage =
+        LevelDbStorage.create(new LevelDbOptions().setDirectory(config().getString("data")));
+    host =
+        RaftHost.create(vertx, options, storage, GrpcTransport.create(vertx), id -> new Counter());
+    return host.start();
+  }
+
+  Future<Void> addTenant(String tenant) {
+    return host.createGroup(tenant, new GroupOptions()); // on the three emptiest nodes
+  }
+
+  Future<Buffer> write(String tenant, Buffer command) {
+    return host.group(tenant).apply(command); // on any node
+  }
+}

@@ -1,0 +1,56 @@
+package io.vertxraft.examples.guide;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.DeploymentOptions;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.testkit.FreePorts;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TenantHostTest {
+  private final Vertx vertx = Vertx.vertx();
+
+  @AfterEach
+  void close() throws Exception {
+    await(vertx.close());
+  }
+
+  private static <T> T await(Future<T> future) throws Exception {
+    return future.await(60, TimeUnit.SECONDS);
+  }
+
+  private static int add(TenantHost host, String tenant, int amount) throws Exception {
+    return (int) await(host.write(tenant, Buffer.buffer().appendInt(amount))).getLong(0);
+  }
+
+  @Test
+  void tenantsAreSeparateAndSurviveARedeployment(@TempDir Path data) throws Exception {
+    DeploymentOptions options =
+        new DeploymentOptions()
+            .setConfig(
+                new JsonObject()
+                    .put("nodeId", "n1")
+                    .put("nodes", "n1=127.0.0.1:" + FreePorts.next())
+                    .put("data", data.toString()));
+    TenantHost first = new TenantHost();
+    String deployment = await(vertx.deployVerticle(first, options));
+    await(first.addTenant("a"));
+    await(first.addTenant("b"));
+    assertThat(add(first, "a", 1)).isEqualTo(1);
+    assertThat(add(first, "b", 10)).isEqualTo(10);
+    await(vertx.undeploy(deployment));
+
+    TenantHost second = new TenantHost();
+    await(vertx.deployVerticle(second, options));
+    await(second.addTenant("a"));
+
+    assertThat(add(second, "a", 1)).isEqualTo(2);
+  }
+}
