@@ -968,7 +968,6 @@
                 <browser.allThemes>true</browser.allThemes>
                 <app.entries>1000000</app.entries>
                 <balance.groups>1000</balance.groups>
-                <lifecycle.groups>1000</lifecycle.groups>
                 <lifecycle.stride>1</lifecycle.stride>
               </systemPropertyVariables>
             </configuration>
