@@ -37,7 +37,7 @@ final class Fingerprint {
 
   /**
    * What the core keeps for reports and never reads itself, as Class.field; what only reads,
-   * leases, stalled disks and lost or mixed-up directories depend on, which small scopes do not
+   * leases, hosts, stalled disks and lost or mixed-up directories depend on, which small scopes do not
    * have; and second ways to the same object.
    */
   static final Set<String> REPORTED =
@@ -49,6 +49,12 @@ final class Fingerprint {
           "MemberState.heldEntries",
           "MemberState.receiveWindow",
           "MemberState.bootstrap",
+          "MemberState.quiescence",
+          "Leader.quiescence",
+          "Follower.quiescence",
+          "Progress.presumedAliveAt",
+          "Eligibility.draining",
+          "Leadership.demand",
           "Leader.membership",
           "Progress.contacted",
           "Progress.roundTripNanos",
