@@ -3,16 +3,20 @@ package io.vertxraft.testkit.sim;
 import io.vertxraft.spi.GroupCatalog;
 import io.vertxraft.testkit.LogChain;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongBinaryOperator;
+import java.util.function.LongSupplier;
 
 /** The data of all groups on a disk. */
 final class DiskVolumes {
   private final Map<String, DiskVolume> volumes = new LinkedHashMap<>();
+  private final Set<String> removed = new HashSet<>();
   private String lastId;
   private boolean cleared;
   private DiskVolume last;
@@ -88,19 +92,24 @@ final class DiskVolumes {
     return catalog;
   }
 
-  /** Enters the groups that were opened without a catalogue into it. */
-  void adopt(long incarnation) {
+  /**
+   * Enters the groups that were opened without a record into the catalogue.
+   *
+   * @param fresh gives the incarnation for an id that has had a replica before
+   */
+  void adopt(long incarnation, LongSupplier fresh) {
     volumes.forEach(
         (id, volume) -> {
-          if (volume.used && !catalog.isBuried(id)) {
-            catalog.replicas.putIfAbsent(
-                id, new GroupCatalog.Replica(id, incarnation, new byte[0]));
+          if (volume.used && !catalog.isBuried(id) && !catalog.replicas.containsKey(id)) {
+            long own = removed.contains(id) ? fresh.getAsLong() : incarnation;
+            catalog.replicas.put(id, new GroupCatalog.Replica(id, own, new byte[0]));
           }
         });
   }
 
   void remove(String groupId) {
     volumes.remove(groupId);
+    removed.add(groupId);
     lastId = null;
   }
 }

@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertxraft.spi.GroupCatalog;
+import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.StorageException;
 import java.util.List;
 import java.util.Set;
@@ -35,6 +36,14 @@ final class SimCatalog implements GroupCatalog {
     this.accepted = opened.copy();
   }
 
+  /** Lists a group that is opened without a record, as the next opening of the catalogue would. */
+  void adopt(String groupId) {
+    if (!hasReplica(groupId)) {
+      disk.adoptGroups();
+      accepted.replicas.put(groupId, disk.replica(groupId));
+    }
+  }
+
   /** Returns the content with all changes so far, synced or not. */
   CatalogImage accepted() {
     return accepted;
@@ -57,6 +66,12 @@ final class SimCatalog implements GroupCatalog {
 
   @Override
   public Future<Replica> create(String groupId, byte[] record) {
+    try {
+      GroupIdentity.requireId("groupId", groupId);
+      GroupCatalog.requireRecord(record);
+    } catch (IllegalArgumentException e) {
+      return SimStorage.failed(e, context);
+    }
     if (hasReplica(groupId) || accepted.hasRemains(groupId) || removing.contains(groupId)) {
       return misfit(groupId, "has a replica, or the data of a former one");
     }
@@ -68,19 +83,19 @@ final class SimCatalog implements GroupCatalog {
   @Override
   public Future<Void> update(String groupId, byte[] record) {
     return hasReplica(groupId)
-        ? change("update " + groupId, image -> image.update(groupId, record), null)
+        ? store("update " + groupId, record, image -> image.update(groupId, record))
         : misfit(groupId, "has no replica");
   }
 
   @Override
   public Future<Void> putHostRecord(byte[] record) {
-    return change("host record", image -> image.hostRecord = record, null);
+    return store("host record", record, image -> image.hostRecord = record);
   }
 
   @Override
   public Future<Void> bury(String groupId, byte[] tombstone) {
     return hasReplica(groupId)
-        ? change("bury " + groupId, image -> image.bury(groupId, tombstone), null)
+        ? store("bury " + groupId, tombstone, image -> image.bury(groupId, tombstone))
         : misfit(groupId, "has no replica");
   }
 
@@ -111,6 +126,15 @@ final class SimCatalog implements GroupCatalog {
 
   private boolean hasReplica(String groupId) {
     return accepted.replicas.containsKey(groupId);
+  }
+
+  private Future<Void> store(String text, byte[] record, Consumer<CatalogImage> edit) {
+    try {
+      GroupCatalog.requireRecord(record);
+    } catch (IllegalArgumentException e) {
+      return SimStorage.failed(e, context);
+    }
+    return change(text, edit, null);
   }
 
   private Future<Void> remove(String verb, String groupId, Consumer<CatalogImage> edit) {

@@ -207,7 +207,7 @@ public final class SimDisk {
 
   /** Enters the groups that plain nodes have written into the catalogue. */
   void adoptGroups() {
-    volumes.adopt(incarnation);
+    volumes.adopt(incarnation, this::newReplicaIncarnation);
   }
 
   long newReplicaIncarnation() {

@@ -76,13 +76,16 @@ final class SimStorage implements RaftStorage {
     if (refusal != null) {
       return failed(refusal, context);
     }
+    disk.volume(identity.groupId()).used = true;
+    if (catalog != null) {
+      catalog.adopt(identity.groupId());
+    }
     SimGroup group =
         new SimGroup(
             identity,
             context,
             disk.volume(identity.groupId()),
             opened.add(identity.groupId()) ? idleNanos : () -> 0);
-    group.volume.used = true;
     groups.put(identity.groupId(), group);
     Promise<GroupStorage> promise = Promise.promise();
     disk.afterLatency(
