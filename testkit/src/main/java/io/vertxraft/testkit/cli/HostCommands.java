@@ -83,7 +83,7 @@ final class HostCommands {
     long seed;
     while ((seed = next.getAndIncrement()) <= options.lastSeed() && !hasEnoughFailures()) {
       try {
-        add(HostSimulation.run(seed, options.timeMs()));
+        add(HostSimulation.run(seed, options.groups(), options.timeMs()));
       } catch (RuntimeException e) {
         throw new IllegalStateException(format("seed %d ended with an exception", seed), e);
       }
@@ -113,8 +113,10 @@ final class HostCommands {
       }
       out.println(
           format(
-              "reproduce with: --hosts --seed %d%s",
-              result.seed(), options.timeMs() == 0 ? "" : " --time " + options.timeMs() + "ms"));
+              "reproduce with: --hosts --groups %d --seed %d%s",
+              options.groups(),
+              result.seed(),
+              options.timeMs() == 0 ? "" : " --time " + options.timeMs() + "ms"));
     }
   }
 }

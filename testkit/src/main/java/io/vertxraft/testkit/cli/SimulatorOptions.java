@@ -2,6 +2,7 @@ package io.vertxraft.testkit.cli;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.testkit.impl.host.HostSimulation;
 import io.vertxraft.testkit.run.Profile;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -39,6 +40,7 @@ final class SimulatorOptions {
   private static final Pattern RANGE = Pattern.compile("(\\d{1,18})\\.\\.(\\d{1,18})");
   private static final Pattern SPAN = Pattern.compile("(\\d{1,9})(ms|s|m|h)");
   private static final Pattern SIZE = Pattern.compile("(\\d{1,4})x(\\d{1,7})");
+  private static final int GROUPS_MAX = 200;
   private static final int MEMBERS_MAX = 7;
   private static final double LOAD_MIN = 0.1;
   private static final double LOAD_MAX = 100_000;
@@ -150,8 +152,14 @@ final class SimulatorOptions {
 
   @Option(
       names = "--hosts",
-      description = "simulate 50 groups on five hosts instead of a single group")
+      description = "simulate many groups on five hosts instead of a single group")
   private boolean hosts;
+
+  @Option(
+      names = "--groups",
+      paramLabel = "N",
+      description = "with --hosts: number of groups, 1 to 200 (default: 50)")
+  private Integer groups;
 
   @Option(
       names = "--sizing",
@@ -245,6 +253,10 @@ final class SimulatorOptions {
         throw invalid("--sizing", sizing, "at least 3 nodes, and 1 to 3000 groups per node");
       }
     }
+    if (groups != null && !hosts) {
+      throw new ParameterException(command.commandLine(), "--groups needs --hosts: add it");
+    }
+    range("--groups", groups(), 1, GROUPS_MAX);
     if (!hosts && sizing == null) {
       return;
     }
@@ -252,6 +264,7 @@ final class SimulatorOptions {
         hosts
             ? List.of(
                 "--hosts",
+                "--groups",
                 "--seeds",
                 "--seed",
                 "--time",
@@ -420,5 +433,9 @@ final class SimulatorOptions {
 
   int sizingGroups() {
     return sizingGroups;
+  }
+
+  int groups() {
+    return groups == null ? HostSimulation.GROUPS : groups;
   }
 }

@@ -49,9 +49,9 @@ class SimulatorMainTest {
 
   @Test
   void aSeedOfHostsPrintsItsOperationsAndItsVerdict() throws InterruptedException {
-    assertThat(run("--hosts", "--seed", "1", "--time", "1s")).isZero();
+    assertThat(run("--hosts", "--groups", "3", "--seed", "1", "--time", "1s")).isZero();
 
-    assertThat(output()).contains("creates g50 on", "all groups are quiescent", "seed 1: ok");
+    assertThat(output()).contains("creates g3 on", "all groups are quiescent", "seed 1: ok");
   }
 
   @Test

@@ -2,10 +2,15 @@ package io.vertxraft.testkit.impl.host;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertx.core.Future;
+import io.vertxraft.RaftHost;
+import io.vertxraft.spi.StorageException;
 import io.vertxraft.testkit.sim.SimNetwork;
 import io.vertxraft.testkit.sim.SimRandom;
 import io.vertxraft.testkit.sim.StorageCallMoment;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Injects random faults of nodes, disks, clocks and the network. */
@@ -14,6 +19,11 @@ final class HostFaults {
   private final SimHosts hosts;
   private final SimNetwork network;
   private final SimRandom random;
+  private final double disturbance;
+
+  /** The processes that are closing or whose storage may have failed, by node. */
+  private final Map<String, RaftHost> doomed = new TreeMap<>();
+
   private boolean mayWipe;
   private SimHost wiped;
 
@@ -25,6 +35,7 @@ final class HostFaults {
     this.hosts = run.hosts;
     this.network = hosts.network();
     this.random = hosts.loop().random("host faults");
+    this.disturbance = random.fraction() * 0.4;
     this.mayWipe = mayWipe;
   }
 
@@ -54,6 +65,13 @@ final class HostFaults {
     run.repeat(random, random.between(1, 10) * run.electionTimeoutMs, this::strike);
   }
 
+  /** Sometimes injects a fault into an operation that has just begun, which is soon over. */
+  void disturb() {
+    if (random.chance(disturbance)) {
+      run.later(random.exponential(run.electionTimeoutMs / 10), this::strike);
+    }
+  }
+
   /** Returns the node that has lost its disk, or null. */
   SimHost wiped() {
     return wiped;
@@ -70,7 +88,7 @@ final class HostFaults {
   }
 
   private String inject(SimHost host, long ms) {
-    int draw = (int) random.below(16);
+    int draw = (int) random.below(18);
     if (draw < 7) {
       return end(host, draw, ms);
     }
@@ -90,10 +108,35 @@ final class HostFaults {
         host.stallLoop((int) random.below(host.loops()), ms);
         return "event loop stall";
       }
+      case 15 -> {
+        RaftHost process = doom(host, ms);
+        process.close().onComplete(closed -> run.later(0, () -> replace(host, process)));
+        return "shutdown";
+      }
+      case 16 -> {
+        doom(host, ms);
+        host.machine().disk().failNextSync(StorageException.Kind.IO_ERROR);
+        return "failed sync";
+      }
       default -> {
         host.machine().sleep(ms * HostRun.NANOS_PER_MS);
         return "sleep";
       }
+    }
+  }
+
+  private RaftHost doom(SimHost host, long ms) {
+    RaftHost process = host.api();
+    doomed.put(host.nodeId(), process);
+    run.later(ms, () -> replace(host, process));
+    return process;
+  }
+
+  /** Restarts a node, unless the given process has already ended. */
+  private void replace(SimHost host, RaftHost process) {
+    if (host.isHost() && host.api() == process) {
+      host.kill();
+      restart(host);
     }
   }
 
@@ -132,8 +175,15 @@ final class HostFaults {
     host.machine().cancelStorageCrash();
     if (!host.isUp()) {
       run.note(host.nodeId() + " starts");
-      host.start()
-          .onFailure(cause -> hosts.loop().fail("SELF", host.nodeId() + " cannot start", cause));
+      host.machine().disk().heal();
+      Future<Void> started = host.start();
+      RaftHost process = host.api();
+      started.onFailure(
+          cause -> {
+            if (doomed.get(host.nodeId()) != process) {
+              hosts.loop().fail("SELF", host.nodeId() + " cannot start: " + cause, cause);
+            }
+          });
     }
   }
 
@@ -173,10 +223,13 @@ final class HostFaults {
       host.machine().disk().heal();
       host.machine().cancelStorageCrash();
     }
+    doomed.forEach((nodeId, process) -> replace(hosts.host(nodeId), process));
     hosts.startAll();
     hosts.require(
-        () -> hosts.hosts().stream().noneMatch(SimHost::isPaused),
+        () ->
+            hosts.hosts().stream().noneMatch(SimHost::isPaused)
+                && HostRun.NODES.stream().map(hosts::host).allMatch(SimHost::isHost),
         100 * run.electionTimeoutMs,
-        "all pauses end");
+        "all nodes run");
   }
 }

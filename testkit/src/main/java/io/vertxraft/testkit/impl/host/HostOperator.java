@@ -41,8 +41,8 @@ final class HostOperator {
     this.singleReplicas = singleReplicas;
   }
 
-  /** Starts to create all groups, and then the random operations. */
-  void start() {
+  /** Starts to create all groups, and then the random operations, each followed by a call. */
+  void start(Runnable afterOperation) {
     long spreadMs = random.chance(0.5) ? 1 : 3 * run.electionTimeoutMs;
     for (String groupId : run.groupIds) {
       if (!groupId.equals(HostRun.MIXED_GROUP)) {
@@ -50,7 +50,13 @@ final class HostOperator {
       }
     }
     long meanMs = random.between(run.electionTimeoutMs / 4, 2 * run.electionTimeoutMs);
-    run.repeat(random, meanMs, () -> withHost(this::operate));
+    run.repeat(
+        random,
+        meanMs,
+        () -> {
+          withHost(this::operate);
+          afterOperation.run();
+        });
   }
 
   private void withHost(Consumer<SimHost> action) {

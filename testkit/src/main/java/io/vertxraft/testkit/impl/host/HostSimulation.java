@@ -13,11 +13,13 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Runs 50 groups on five hosts with clients, an operator and faults, all drawn from a seed. Then
+ * Runs many groups on five hosts with clients, an operator and faults, all drawn from a seed. Then
  * the faults end, and every group must recover without client traffic and become quiescent.
  */
 public final class HostSimulation {
-  private static final int GROUPS = 50;
+  /** The usual number of groups. Fewer make a run faster, and their operations overlap more. */
+  public static final int GROUPS = 50;
+
   private static final String PLAIN_NODE = "n6";
 
   /**
@@ -51,12 +53,12 @@ public final class HostSimulation {
   private final SimHosts hosts;
   private final HostRun run;
 
-  private HostSimulation(long seed) {
+  private HostSimulation(long seed, int groups) {
     draw = new SimRandom(seed, "host plan");
     mixed = draw.chance(0.25);
     RaftHostOptions options = options();
     hosts = new SimHosts(seed, HostRun.NODES.size() + (mixed ? 1 : 0), options);
-    run = new HostRun(hosts, options.getGroupDefaults().getElectionTimeoutMs(), GROUPS);
+    run = new HostRun(hosts, options.getGroupDefaults().getElectionTimeoutMs(), groups);
     run.note(
         format(
             "election timeout %d ms, quiesceAfterMs %d, campaignsMax %d",
@@ -68,13 +70,13 @@ public final class HostSimulation {
    *
    * @param ms the duration of the faults; 0 derives it from the seed
    */
-  public static Result run(long seed, long ms) {
-    return run(seed, ms, hosts -> {});
+  public static Result run(long seed, int groups, long ms) {
+    return run(seed, groups, ms, hosts -> {});
   }
 
   /** Runs a seed, and first lets {@code observer} attach to the trace or the traffic. */
-  public static Result run(long seed, long ms, Consumer<SimHosts> observer) {
-    HostSimulation simulation = new HostSimulation(seed);
+  public static Result run(long seed, int groups, long ms, Consumer<SimHosts> observer) {
+    HostSimulation simulation = new HostSimulation(seed, groups);
     observer.accept(simulation.hosts);
     Violation violation = null;
     try {
@@ -134,7 +136,7 @@ public final class HostSimulation {
     HostOperator operator = new HostOperator(run, !wipes);
     HostFaults faults = new HostFaults(run, wipes);
     faults.start();
-    operator.start();
+    operator.start(faults::disturb);
     clients.start();
     hosts.run(ms > 0 ? ms : faultsMs);
     run.turbulent = false;

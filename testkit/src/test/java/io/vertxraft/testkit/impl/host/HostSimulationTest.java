@@ -12,10 +12,10 @@ class HostSimulationTest {
   @Test
   void groupsStaySafeAndRecoverWithoutClients() {
     Set<HostMark> reached = EnumSet.noneOf(HostMark.class);
-    for (long seed = 1; seed <= Long.getLong("hosts.seeds", 3); seed++) {
-      Result result = HostSimulation.run(seed, 0);
+    for (long seed = 1; seed <= Long.getLong("hosts.seeds", 6); seed++) {
+      Result result = HostSimulation.run(seed, seed == 1 ? HostSimulation.GROUPS : 5, 0);
 
-      assertThat(result.violation()).as("--hosts --seed " + seed).isNull();
+      assertThat(result.violation()).as("seed " + seed).isNull();
       reached.addAll(result.marks().keySet());
     }
     assertThat(reached)
@@ -28,8 +28,8 @@ class HostSimulationTest {
 
   @Test
   void aSeedGivesTheSameRunEveryTime() {
-    assertThat(HostSimulation.run(2, 0).traceHash())
-        .isEqualTo(HostSimulation.run(2, 0).traceHash());
+    assertThat(HostSimulation.run(2, 5, 0).traceHash())
+        .isEqualTo(HostSimulation.run(2, 5, 0).traceHash());
   }
 
   @Test

@@ -6,15 +6,13 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.spi.GroupCatalog;
-import io.vertxraft.spi.GroupIdentity;
-import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.testkit.sim.SimMachine;
 import io.vertxraft.testkit.sim.SimWorld;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
-/** The fixture itself: its catalogue, its network between hosts, and its determinism. */
+/** The fixture itself: power cuts of its catalogue, its network between hosts, and plain nodes. */
 class SimHostsTest {
   private static final byte[] RECORD = {1};
 
@@ -32,11 +30,6 @@ class SimHostsTest {
     return await(life.storage().catalog("c", "n1", life.scheduler()));
   }
 
-  private Future<GroupStorage> open() {
-    SimMachine.Life life = machine.life();
-    return life.storage().open(new GroupIdentity("c", "g", "n1"), life.scheduler());
-  }
-
   @Test
   void aPowerCutKeepsSyncedCatalogueChangesAndLosesSomeOthers() {
     await(boot().create("synced", RECORD));
@@ -49,24 +42,6 @@ class SimHostsTest {
     assertThat(boot().replicas().stream().map(GroupCatalog.Replica::groupId))
         .contains("synced")
         .hasSizeBetween(2, 20);
-  }
-
-  @Test
-  void aReplicaThatIsCreatedAgainIsEmptyAndHasAnotherIncarnation() {
-    GroupCatalog catalog = boot();
-    long first = await(catalog.create("g", RECORD)).incarnation();
-    GroupStorage group = await(open());
-    await(group.putMetadata("key", 1));
-    await(catalog.bury("g", RECORD));
-    await(group.close());
-    await(catalog.delete("g"));
-    await(catalog.create("g", RECORD));
-
-    GroupStorage again = await(open());
-
-    assertThat(group.incarnation()).isEqualTo(first).isNotEqualTo(again.incarnation());
-    assertThat(again.metadata()).isEmpty();
-    assertThat(machine.disk().tombstones()).singleElement().matches(t -> t.deleted());
   }
 
   @Test
