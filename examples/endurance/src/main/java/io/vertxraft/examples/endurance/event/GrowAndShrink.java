@@ -117,20 +117,20 @@ final class GrowAndShrink implements Event {
     Collections.shuffle(roles, random);
     roles.sort((one, other) -> Boolean.compare(due.contains(other), due.contains(one)));
     List<String> kills = new ArrayList<>();
-    shards.await(
-        () -> {
-          List<Shards.Move> moves = roles.isEmpty() ? List.of() : shards.moves();
-          if (!moves.isEmpty()) {
-            Role role = roles.remove(0);
-            MemberProcess victim = role.node.apply(moves.get(0));
-            group.kill(List.of(victim));
-            group.start(List.of(victim));
-            group.awaitService();
-            due.remove(role);
-            kills.add(role.name().toLowerCase(Locale.ROOT) + " " + victim);
-          }
-          return shards.imbalance(holders);
-        });
+    for (Role role : roles) {
+      List<Shards.Move> moves = new ArrayList<>();
+      shards.await(() -> moves.addAll(shards.moves()) ? null : shards.imbalance(holders));
+      if (moves.isEmpty()) {
+        break;
+      }
+      MemberProcess victim = role.node.apply(moves.get(0));
+      group.kill(List.of(victim));
+      group.start(List.of(victim));
+      group.awaitService();
+      due.remove(role);
+      kills.add(role.name().toLowerCase(Locale.ROOT) + " " + victim);
+    }
+    shards.await(() -> shards.imbalance(holders));
     shards.awaitSettled(group.members());
     return kills;
   }

@@ -120,7 +120,6 @@ public final class Site {
     member.set("--shards", Integer.toString(plot.shards()));
     member.set("--members", String.join(",", addresses.subList(0, Shards.REPLICAS)));
     member.set("--address", "127.0.0.1:" + peerPort);
-    member.set("--snapshot-entries", "100");
     member.set("--snapshot-retain-entries", "0");
     member.set("--snapshot-bytes-per-second-max", MOVE_BYTES_PER_SECOND);
   }
