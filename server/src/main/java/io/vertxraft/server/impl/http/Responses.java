@@ -20,6 +20,10 @@ public final class Responses {
   }
 
   public void json(HttpServerRequest request, int code, JsonObject body) {
+    // A slow snapshot has already been answered with 202.
+    if (request.response().headWritten()) {
+      return;
+    }
     request.response().putHeader(HttpHeaders.CONTENT_TYPE, "application/json");
     bytes(request, code, body.toBuffer().appendString("\n"));
   }
