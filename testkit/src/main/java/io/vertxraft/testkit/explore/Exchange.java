@@ -3,11 +3,12 @@ package io.vertxraft.testkit.explore;
 import static io.vertxraft.impl.text.Text.format;
 
 import java.util.Arrays;
+import java.util.Set;
 
 /**
  * One transition of an {@link ExchangeSearch}: an event at one node, followed by all messages that
  * it causes within one network partition, in the order of their sending. Messages that leave the
- * partition are lost. A fault may cut the exchange short or hold one message back.
+ * partition are lost. A fault may cut the exchange short or hold one message or its copy back.
  *
  * <p>A leader's timer and its answer to a membership request depend on which members have answered
  * recently, so a round of heartbeats to any set of nodes precedes these events.
@@ -28,7 +29,9 @@ final class Exchange {
     /** The message and all others in flight are lost. */
     CUT,
     /** The message is held back. */
-    DELAY
+    DELAY,
+    /** The message is delivered, and a copy is held back. */
+    DUPLICATE
   }
 
   /** How an exchange ended. */
@@ -76,6 +79,7 @@ final class Exchange {
   private final Scope scope;
   private final NodeStates nodes;
   private final GroupRules rules;
+  private final HostRules hostRules;
   private final int historyAt;
   private final int heldAt;
   private final int budgetsAt;
@@ -91,10 +95,11 @@ final class Exchange {
     this.scope = scope;
     this.nodes = new NodeStates(scope, logs);
     this.rules = new GroupRules(scope, nodes, logs);
+    this.hostRules = new HostRules(scope, nodes, logs);
     this.historyAt = scope.nodes().size();
     this.heldAt = historyAt + 1;
     this.budgetsAt = heldAt + HELD_MAX;
-    this.next = new int[budgetsAt + 1];
+    this.next = new int[budgetsAt + 2];
   }
 
   /** Returns the state in which no node has ever run, with the largest budgets. */
@@ -150,10 +155,12 @@ final class Exchange {
   }
 
   private void transmit(int message, Move move, int position) {
-    if (move.fault() == Fault.DELAY && position == move.position()) {
-      spend(Limit.DELAYS);
-      next[next[heldAt] < 0 ? heldAt : heldAt + 1] = message;
-      note("held back: ", message);
+    Fault fault = position == move.position() ? move.fault() : Fault.NONE;
+    if (fault == Fault.DUPLICATE) {
+      hold(message, Limit.DUPLICATES);
+    }
+    if (fault == Fault.DELAY) {
+      hold(message, Limit.DELAYS);
     } else if (position == MESSAGES_MAX) {
       fail(format("endless exchange: more than %d messages follow one event", MESSAGES_MAX));
     } else if ((move.partition() & (1 << nodes.receiver(message))) != 0) {
@@ -161,9 +168,15 @@ final class Exchange {
     }
   }
 
+  private void hold(int message, Limit limit) {
+    spend(limit);
+    next[next[heldAt] < 0 ? heldAt : heldAt + 1] = message;
+    note("held back: ", message);
+  }
+
   private void spend(Limit limit) {
     if (limit != null) {
-      next[budgetsAt] = limit.add(next[budgetsAt], -1);
+      setBudgets(next, limit.add(budgets(next), -1));
     }
   }
 
@@ -189,6 +202,16 @@ final class Exchange {
           fail(rules.violation());
         }
       }
+      if (outcome == Outcome.REACHED && scope.hosting() != Hosting.NONE) {
+        checkHosts(nodes.state(before));
+      }
+    }
+  }
+
+  private void checkHosts(NodeStates.State before) {
+    String property = hostRules.check(next, before, rules.committed(next[historyAt]));
+    if (property != null) {
+      fail(property);
     }
   }
 
@@ -209,6 +232,8 @@ final class Exchange {
     trace = new StringBuilder(scope.nodes().get(move.node()) + ": " + event.text());
     if (event == NodeEvent.CHANGE) {
       trace.append(' ').append(scope.change(NodeEvent.argument(move.event())));
+    } else if (event == NodeEvent.TOGGLE || event == NodeEvent.SUSPECT_RESTART) {
+      trace.append(' ').append(scope.nodes().get(NodeEvent.argument(move.event())));
     }
     run(state, move);
     for (int node = 0; node < historyAt; node++) {
@@ -243,7 +268,20 @@ final class Exchange {
     return state[heldAt + slot];
   }
 
-  /** Returns the position of the budgets, which are the last number of a state. */
+  Set<Milestone> milestones() {
+    return hostRules.milestones();
+  }
+
+  long budgets(int[] state) {
+    return ((long) state[budgetsAt] << Integer.SIZE) | Integer.toUnsignedLong(state[budgetsAt + 1]);
+  }
+
+  void setBudgets(int[] state, long budgets) {
+    state[budgetsAt] = (int) (budgets >>> Integer.SIZE);
+    state[budgetsAt + 1] = (int) budgets;
+  }
+
+  /** Returns the position of the budgets, which are the last two numbers of a state. */
   int budgetsAt() {
     return budgetsAt;
   }

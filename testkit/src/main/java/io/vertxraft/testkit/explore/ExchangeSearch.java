@@ -7,10 +7,12 @@ import io.vertxraft.testkit.explore.Exchange.Fault;
 import io.vertxraft.testkit.explore.Exchange.Move;
 import io.vertxraft.testkit.explore.Exchange.Outcome;
 import java.util.Arrays;
+import java.util.Set;
 
 /**
  * Searches all sequences of {@link Exchange}s within a {@link Scope}, breadth first, and checks the
- * {@link GroupRules} after every message. It covers bootstrap, disk loss and membership changes.
+ * {@link GroupRules} after every message. It covers bootstrap, disk loss, membership changes, and
+ * the quiescence and deletion of replicas.
  *
  * <p>These take too many messages to try every order of them, as {@link Explorer} does for fixed
  * voters. This search instead bounds how often the network departs from orderly delivery within a
@@ -50,7 +52,8 @@ final class ExchangeSearch {
     if (scope.established()) {
       establish();
     }
-    start[exchange.budgetsAt()] = scope.budgets();
+    exchange.setBudgets(start, scope.budgets());
+    exchange.milestones().clear();
     add(start, 0, 0, 0);
     while (!isOver() && waiting.poll(current)) {
       for (int node = 0; node < scope.nodes().size(); node++) {
@@ -74,6 +77,14 @@ final class ExchangeSearch {
     return excluded;
   }
 
+  Set<Milestone> milestones() {
+    return exchange.milestones();
+  }
+
+  private boolean mayQuiesce() {
+    return scope.hosting() == Hosting.QUIESCENCE;
+  }
+
   private boolean isOver() {
     return violation != null || visited.size() >= scope.states();
   }
@@ -88,7 +99,7 @@ final class ExchangeSearch {
     prepare(0, NodeEvent.TIME_OUT.code());
     for (int change = 0; change <= scope.setup().size(); change++) {
       for (int round = 0; round < SETTLE_ROUNDS; round++) {
-        prepare(0, NodeEvent.TICK.code());
+        prepare(0, (mayQuiesce() ? NodeEvent.ROUND : NodeEvent.TICK).code());
       }
       if (change < scope.setup().size()) {
         prepare(0, NodeEvent.CHANGE.code(change));
@@ -100,7 +111,7 @@ final class ExchangeSearch {
   }
 
   private void prepare(int node, int event) {
-    int heard = exchange.nodes().state(start[node]).isLeader() ? everybody : 0;
+    int heard = exchange.nodes().state(start[node]).isLeader() && !mayQuiesce() ? everybody : 0;
     Outcome outcome = exchange.run(start, Move.of(node, event, everybody, heard));
     if (outcome == Outcome.VIOLATION) {
       throw new IllegalStateException("the setup failed: " + exchange.violation());
@@ -111,7 +122,14 @@ final class ExchangeSearch {
   }
 
   private void expand(int node) {
-    if (exchange.nodes().state(current[node]).isLeader()) {
+    boolean leads = exchange.nodes().state(current[node]).isLeader();
+    if (leads && mayQuiesce()) {
+      inEveryPartition(node, NodeEvent.PROPOSE.code(), 0);
+      inEveryPartition(node, NodeEvent.ROUND.code(), 0);
+      inEveryPartition(node, NodeEvent.READ.code(), 0);
+      alone(node, NodeEvent.PAUSE);
+    } else if (leads) {
+      inEveryPartition(node, NodeEvent.DESTROY.code(), 0);
       inEveryPartition(node, NodeEvent.PROPOSE.code(), 0);
       for (int heard = 1 << node; heard <= everybody; heard = (heard + 1) | (1 << node)) {
         afterRound(node, heard);
@@ -120,6 +138,7 @@ final class ExchangeSearch {
       inEveryPartition(node, NodeEvent.TIME_OUT.code(), 0);
       alone(node, NodeEvent.AGE);
     }
+    expandHost(node);
     inEveryPartition(node, NodeEvent.HANDSHAKE.code(), 0);
     alone(node, NodeEvent.RESTART);
     alone(node, NodeEvent.RESTART_APPLIED);
@@ -128,6 +147,20 @@ final class ExchangeSearch {
       int message = exchange.held(current, slot);
       if (message >= 0 && exchange.nodes().receiver(message) == node) {
         inEveryPartition(node, NodeEvent.RECEIVE.code(slot), 0);
+      }
+    }
+  }
+
+  private void expandHost(int node) {
+    if (scope.hosting() == Hosting.REPLICAS) {
+      inEveryPartition(node, NodeEvent.AUDIT.code(), 0);
+    } else if (mayQuiesce()) {
+      inEveryPartition(node, NodeEvent.WAKE.code(), 0);
+      for (int other = 0; other < scope.nodes().size(); other++) {
+        if (other != node) {
+          inEveryPartition(node, NodeEvent.TOGGLE.code(other), 0);
+          inEveryPartition(node, NodeEvent.SUSPECT_RESTART.code(other), 0);
+        }
       }
     }
   }
@@ -146,7 +179,7 @@ final class ExchangeSearch {
   }
 
   private boolean allows(Limit limit) {
-    return limit == null || limit.left(current[exchange.budgetsAt()]) > 0;
+    return limit == null || limit.left(exchange.budgets(current)) > 0;
   }
 
   private void alone(int node, NodeEvent event) {
@@ -174,6 +207,9 @@ final class ExchangeSearch {
       if (allows(Limit.DELAYS)) {
         follow(move.with(Fault.DELAY, position));
       }
+      if (allows(Limit.DUPLICATES)) {
+        follow(move.with(Fault.DUPLICATE, position));
+      }
     }
   }
 
@@ -198,7 +234,7 @@ final class ExchangeSearch {
     for (int at = 0; at < exchange.budgetsAt(); at++) {
       digest.add(state[at]);
     }
-    int budgets = state[exchange.budgetsAt()];
+    long budgets = exchange.budgets(state);
     if (isKnown(digest, budgets)) {
       return;
     }
@@ -217,7 +253,7 @@ final class ExchangeSearch {
     }
   }
 
-  private boolean isKnown(Digest digest, int budgets) {
+  private boolean isKnown(Digest digest, long budgets) {
     return visited.contains(digest.high() + ChainHash.mix(budgets), digest.low());
   }
 

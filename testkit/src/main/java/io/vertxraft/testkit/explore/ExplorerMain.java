@@ -12,8 +12,9 @@ import java.util.Locale;
  * broad states=1000000 restarts=0}. Without arguments explores {@link Preset#BROAD}. Exits with 1
  * if a rule is broken, after it has printed the way there; with 2 if the arguments make no sense.
  *
- * <p>Besides each {@link Preset} it accepts the presets for bootstrap, disk loss and membership
- * changes, such as {@code disk-loss}. These have their own bounds; see the explorer guide.
+ * <p>Besides each {@link Preset} it accepts the presets for bootstrap, disk loss, membership
+ * changes and hosted groups, such as {@code disk-loss}. These have their own bounds; see the
+ * explorer guide.
  *
  * @deprecated Not for applications: this type is part of the project's own verification tools.
  */
@@ -89,7 +90,11 @@ public final class ExplorerMain {
     out.printf(Locale.ROOT, "%s: %s%n", preset, scope);
     ExchangeSearch search = new ExchangeSearch(scope, progress);
     Result result = search.run();
-    out.printf(Locale.ROOT, "%d undetectable bootstraps excluded%n", search.excluded());
+    if (scope.hosting() == Hosting.NONE) {
+      out.printf(Locale.ROOT, "%d undetectable bootstraps excluded%n", search.excluded());
+    } else {
+      out.printf(Locale.ROOT, "reached: %s%n", search.milestones());
+    }
     return result;
   }
 

@@ -37,8 +37,8 @@ final class Fingerprint {
 
   /**
    * What the core keeps for reports and never reads itself, as Class.field; what only reads,
-   * leases, hosts, stalled disks and lost or mixed-up directories depend on, which small scopes do not
-   * have; and second ways to the same object.
+   * leases, hosts, stalled disks and lost or mixed-up directories depend on, which small scopes do
+   * not have; and second ways to the same object.
    */
   static final Set<String> REPORTED =
       Set.of(
@@ -88,19 +88,22 @@ final class Fingerprint {
   private final List<Object> path = new ArrayList<>();
   private final List<String> nodes;
   private final Set<String> omitted;
-  private final boolean coarseTime;
+
+  /** Instants that are farther from the present only count as past or future. */
+  private final long horizon;
+
   private int[] renaming;
   private long now;
   private long newestSeq;
 
   Fingerprint(List<String> nodes) {
-    this(nodes, REPORTED, false);
+    this(nodes, REPORTED, Long.MAX_VALUE);
   }
 
-  private Fingerprint(List<String> nodes, Set<String> omitted, boolean coarseTime) {
+  private Fingerprint(List<String> nodes, Set<String> omitted, long horizon) {
     this.nodes = nodes;
     this.omitted = omitted;
-    this.coarseTime = coarseTime;
+    this.horizon = horizon;
   }
 
   /**
@@ -109,7 +112,12 @@ final class Fingerprint {
    * @param omitted the fields to omit, as Class.field
    */
   static Fingerprint withCoarseTime(Set<String> omitted) {
-    return new Fingerprint(List.of(), omitted, true);
+    return withHorizon(omitted, 1);
+  }
+
+  /** Returns a fingerprint without renaming whose instants are exact only near the present. */
+  static Fingerprint withHorizon(Set<String> omitted, long horizon) {
+    return new Fingerprint(List.of(), omitted, horizon);
   }
 
   /**
@@ -149,7 +157,7 @@ final class Fingerprint {
   }
 
   private void number(Digest digest, long number) {
-    long distance = coarseTime ? Long.signum(number - now) : number - now;
+    long distance = Math.max(-horizon, Math.min(horizon, number - now));
     digest.add(number >= INSTANTS ? OPEN + distance : number);
   }
 

@@ -45,7 +45,33 @@ enum GroupPreset {
 
   /** A fourth node replaces the leader, which transfers its leadership, and any node restarts. */
   REPLACEMENT(
-      Scope.empty("abcd", "abc").establishedWith().requesting("+d-a"), "changes=1 restarts=1");
+      Scope.empty("abcd", "abc").establishedWith().requesting("+d-a"), "changes=1 restarts=1"),
+
+  /** A quiescent group takes a command and quiesces again, while hosts have wrong opinions. */
+  QUIESCENCE(quiescent(), "values=1 rounds=2 opinions=2"),
+
+  /** A quiescent group elects another leader, and any node restarts. */
+  QUIESCENT_ELECTION(quiescent(), "timeouts=1 restarts=1 wakes=1 rounds=2 opinions=1"),
+
+  /** Any message may be late or repeated while a group wakes and quiesces again. */
+  QUIESCENT_MESSAGES(quiescent(), "values=1 wakes=1 rounds=2 delays=1 duplicates=1"),
+
+  /** A read wakes a quiescent leader, which may have been replaced. */
+  QUIESCENT_READ(quiescent(), "reads=1 timeouts=1 wakes=1 rounds=2 opinions=1"),
+
+  /** One of three voters is removed and deletes its replica, and any message may be late. */
+  REMOVAL(replicas().requesting("-c"), "changes=1 delays=1"),
+
+  /** One of two voters is removed, deleted and added again, and any message may be late. */
+  READMISSION(
+      Scope.empty("ab", "ab").establishedWith().hosted(Hosting.REPLICAS).requesting("-b", "+b"),
+      "changes=2 delays=1"),
+
+  /** A node loses its disk, and a leader requests a new replica for it. */
+  REPLICA_REFILL(replicas(), "values=1 diskLosses=1 timeouts=1"),
+
+  /** The group is destroyed while any replica is offline, and any message may be late. */
+  DESTRUCTION(replicas(), "destroys=1 timeouts=1 delays=1");
 
   private final Scope scope;
 
@@ -55,6 +81,14 @@ enum GroupPreset {
 
   private static Scope established() {
     return Scope.empty("abc", "abc").establishedWith();
+  }
+
+  private static Scope quiescent() {
+    return established().hosted(Hosting.QUIESCENCE);
+  }
+
+  private static Scope replicas() {
+    return established().hosted(Hosting.REPLICAS);
   }
 
   /** Either the leader stays alone, or it leaves with one follower. */

@@ -57,6 +57,11 @@ final class GroupRules {
         });
   }
 
+  /** Returns the longest log that is committed in a history. */
+  int committed(int history) {
+    return histories.get(history).committedUpTo(Long.MAX_VALUE);
+  }
+
   /** Returns the property that the last call of {@link #after} found violated. */
   String violation() {
     return violation;
@@ -147,6 +152,7 @@ final class GroupRules {
 
   private String truncation(History history, NodeStates.State before, NodeStates.State node) {
     if (before.disk().incarnation() != node.disk().incarnation()
+        || !node.disk().tenancy().hasReplica()
         || logs.isPrefix(before.log(), node.log())) {
       return null;
     }

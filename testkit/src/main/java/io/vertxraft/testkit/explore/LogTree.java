@@ -18,10 +18,16 @@ import java.util.StringJoiner;
 final class LogTree {
   private record Key(int parent, long entryHash) {}
 
-  private record Node(int parent, int index, long term, String value) {}
+  private record Node(
+      int parent,
+      int index,
+      long term,
+      String value,
+      byte command,
+      MembershipEntry configuration) {}
 
   private final Map<Key, Integer> children = new HashMap<>();
-  private final List<Node> nodes = new ArrayList<>(List.of(new Node(0, 0, 0, "")));
+  private final List<Node> nodes = new ArrayList<>(List.of(new Node(0, 0, 0, "", (byte) 0, null)));
 
   /** Returns the log with the given entries. */
   int of(List<LogEntry> entries) {
@@ -36,11 +42,14 @@ final class LogTree {
   }
 
   private int add(int parent, LogEntry entry) {
+    byte command = entry.type() == EntryType.COMMAND ? entry.payload().get(0) : 0;
+    MembershipEntry configuration =
+        entry.type() == EntryType.CONFIGURATION ? MembershipCodec.decode(entry) : null;
     String value =
         entry.type() == EntryType.COMMAND
-            ? "v" + (entry.payload().get(0) - 1)
-            : entry.type() == EntryType.NO_OP ? "-" : text(MembershipCodec.decode(entry));
-    nodes.add(new Node(parent, (int) entry.index(), entry.term(), value));
+            ? "v" + (command - 1)
+            : configuration == null ? "-" : text(configuration);
+    nodes.add(new Node(parent, (int) entry.index(), entry.term(), value, command, configuration));
     return nodes.size() - 1;
   }
 
@@ -52,6 +61,16 @@ final class LogTree {
       text.add(seat + (member.outgoing() ? "^" : "") + member.id() + ":" + member.incarnation());
     }
     return text.toString();
+  }
+
+  /** Returns the first byte of the last entry if that is a command, otherwise 0. */
+  byte command(int log) {
+    return nodes.get(log).command;
+  }
+
+  /** Returns the last entry if that is a configuration, otherwise null. */
+  MembershipEntry configuration(int log) {
+    return nodes.get(log).configuration;
   }
 
   /** Returns the index of the last entry. */

@@ -11,13 +11,16 @@ import io.vertxraft.consensus.Probe;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.consensus.Recovery;
 import io.vertxraft.consensus.RoleKind;
+import io.vertxraft.consensus.WakeCause;
 import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.Configuration;
 import io.vertxraft.protocol.EntryCodec;
+import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.Heartbeat;
 import io.vertxraft.protocol.HeartbeatReply;
 import io.vertxraft.protocol.IntroductionReply;
 import io.vertxraft.protocol.IntroductionRequest;
+import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
@@ -42,11 +45,22 @@ import java.util.TreeSet;
  * <p>The clock is paused except for jumps that outlast every timeout, so an instant is either
  * recent or long ago. The random part of the election timeout is negative: the timer is always due,
  * and fires whenever the search chooses. The clock jumps by itself when a follower has heard its
- * leader, and after each event of a leader that is not part of a round of heartbeats.
+ * leader, and after each event of a leader that is not part of a round of heartbeats. The clock of
+ * a leader that may quiesce advances only with its heartbeat timer.
  */
 final class Node implements Probe {
+  /** The payload of a client command. */
+  static final byte COMMAND = 1;
+
+  /** The payload of the entry that destroys the group. */
+  static final byte TERMINAL = 2;
+
   private static final long START = Fingerprint.INSTANTS << 8;
   private static final long ELECTION_TIMEOUT = 1_000_000;
+
+  /** A follower that misses one round has been silent for an election timeout at the next. */
+  private static final long ROUND_INTERVAL = ELECTION_TIMEOUT * 6 / 10;
+
   private static final long LONG_TIME = 1L << 40;
   private static final long STORAGE_STALL = 1L << 62;
   private static final int BYTES_MAX = 1 << 20;
@@ -64,6 +78,10 @@ final class Node implements Probe {
 
   private NodeDisk disk;
   private RaftCore core;
+
+  /** Null unless members may quiesce. */
+  private IdleHost host;
+
   private long now;
   private long newestSeq;
   private long groupOfLeader;
@@ -100,6 +118,10 @@ final class Node implements Probe {
             0,
             new DurableFacts(disk.existingGroup(), 0, false));
     core = new RaftCore(settings(), recovery, this::random, now);
+    if (scope.hosting() == Hosting.QUIESCENCE) {
+      host = new IdleHost();
+      core.quiescence().enable(host, 1, () -> true);
+    }
     if (Limit.HANDSHAKES.left(scope.budgets()) == 0) {
       // Without a handshake, a node that has just started only refuses more.
       now += LONG_TIME;
@@ -107,12 +129,15 @@ final class Node implements Probe {
   }
 
   private CoreSettings settings() {
+    boolean isJoiner = disk.tenancy().isJoiner();
+    List<String> initial =
+        scope.initial().stream().filter(member -> !isJoiner || !member.equals(id)).toList();
     return new CoreSettings(
         "explored",
         id,
-        Configuration.of(new TreeSet<>(scope.initial())),
-        scope.initial().stream().map(m -> MembershipEntry.Member.voter(m, 0, m, 1, 1)).toList(),
-        !scope.never() || disk.incarnation() % INCARNATIONS == 0,
+        Configuration.of(new TreeSet<>(initial)),
+        initial.stream().map(m -> MembershipEntry.Member.voter(m, 0, m, 1, 1)).toList(),
+        !isJoiner && (!scope.never() || disk.incarnation() % INCARNATIONS == 0),
         Map.of(),
         new ElectionTimeout(ELECTION_TIMEOUT),
         0,
@@ -152,11 +177,11 @@ final class Node implements Probe {
   boolean take(int code, Transmission arrival) {
     sent.clear();
     Awareness own = arrival != null && arrival.provesGroup() ? Awareness.AWARE : disk.awareness();
-    if (!begin(code, arrival)) {
+    if (!isPossible(NodeEvent.of(code)) || !begin(code, arrival)) {
       return false;
     }
     finishTurns();
-    if (NodeEvent.of(code) != NodeEvent.HEARTBEATS) {
+    if (host == null && NodeEvent.of(code) != NodeEvent.HEARTBEATS) {
       // Heartbeats are an event of their own, so that they can take other routes than entries.
       sent.removeIf(transmission -> transmission.message() instanceof Heartbeat);
     }
@@ -171,10 +196,22 @@ final class Node implements Probe {
     isInRound =
         NodeEvent.of(code) == NodeEvent.HEARTBEATS
             || (arrival != null && arrival.message() instanceof HeartbeatReply);
-    if (core.isLeader() ? !isInRound : core.leaderId() != null && hasRecentContact()) {
+    if (core.isLeader()
+        ? host == null && !isInRound
+        : core.leaderId() != null && hasRecentContact()) {
       now += LONG_TIME;
     }
     return true;
+  }
+
+  private boolean isPossible(NodeEvent event) {
+    boolean isQuiescent = core.quiescence().isQuiescent();
+    return switch (event) {
+      case RECEIVE, AUDIT, LOSE_DISK -> true;
+      case TIME_OUT, ROUND -> !isQuiescent && disk.tenancy().hasReplica();
+      case WAKE -> isQuiescent;
+      default -> disk.tenancy().hasReplica();
+    };
   }
 
   private boolean begin(int code, Transmission arrival) {
@@ -193,22 +230,98 @@ final class Node implements Probe {
       case AGE -> now += LONG_TIME;
       case HEARTBEATS -> heartbeatIsDue = true;
       case PROPOSE -> {
-        byte[] command = EntryCodec.allocate(1);
-        command[EntryCodec.HEADER_BYTES] = 1;
-        return !core.leadership().holdsProposals() && core.propose(List.of(command)) > 0;
+        return propose(COMMAND);
+      }
+      case DESTROY -> {
+        return propose(TERMINAL);
       }
       case HANDSHAKE -> {
         return askPeers();
       }
       case RESTART -> boot(disk, 0);
       case RESTART_APPLIED -> boot(disk, core.commitIndex());
-      case LOSE_DISK -> boot(disk.lost(), 0);
+      case LOSE_DISK ->
+          boot(scope.hosting() == Hosting.REPLICAS ? disk.vacated(Tenancy.EMPTY) : disk.lost(), 0);
       case CHANGE -> {
         return change(scope.change(NodeEvent.argument(code)));
       }
       case RECEIVE -> receive(arrival);
+      case ROUND -> {
+        now += ROUND_INTERVAL;
+        core.tick(now);
+      }
+      case TOGGLE, SUSPECT_RESTART -> changeOpinion(code);
+      case PAUSE -> core.quiescence().resumed(ELECTION_TIMEOUT, now);
+      case WAKE -> core.quiescence().wake(WakeCause.LEADER_MISMATCH, now);
+      case READ -> {
+        if (!host.beginRead()) {
+          return false;
+        }
+        core.leadership().read(1, false, now);
+      }
+      case AUDIT -> audit();
     }
     return true;
+  }
+
+  private boolean propose(byte payload) {
+    byte[] command = EntryCodec.allocate(1);
+    command[EntryCodec.HEADER_BYTES] = payload;
+    return !core.leadership().holdsProposals() && core.propose(List.of(command)) > 0;
+  }
+
+  private void changeOpinion(int code) {
+    String other = scope.nodes().get(NodeEvent.argument(code));
+    if (NodeEvent.of(code) == NodeEvent.TOGGLE) {
+      host.toggle(other);
+    } else {
+      host.restarted(other);
+    }
+    core.quiescence().livenessChanged(now);
+    core.quiescence().refreshContacts(now);
+  }
+
+  /** Tells the other hosts what could delete or create their replicas, then audits its own. */
+  private void audit() {
+    if (disk.entries().stream().limit(core.commitIndex()).anyMatch(Node::isTerminal)) {
+      obey(new HostCall.Destroyed(), origin());
+    }
+    HostCall.Proof proof = HostDecisions.proof(core);
+    for (String peer : scope.nodes()) {
+      HostCall call = peer.equals(id) ? null : callFor(peer, proof);
+      if (call != null) {
+        sent.add(new Transmission(id, peer, origin(), null, call, null));
+      }
+    }
+    obey(proof, origin());
+  }
+
+  private static boolean isTerminal(LogEntry entry) {
+    return entry.type() == EntryType.COMMAND && entry.payload().get(0) == TERMINAL;
+  }
+
+  private HostCall callFor(String peer, HostCall.Proof proof) {
+    if (disk.tenancy().removal() == Tenancy.DESTROYED) {
+      return new HostCall.Destroyed();
+    }
+    if (HostDecisions.requests(core, peer)) {
+      return new HostCall.Join(proof.index());
+    }
+    return proof.members().isEmpty() || proof.members().contains(peer) ? null : proof;
+  }
+
+  private void obey(HostCall call, Origin sender) {
+    Tenancy tenancy = disk.tenancy();
+    if (!tenancy.hasReplica()) {
+      if (call instanceof HostCall.Join join && HostDecisions.admits(join, tenancy)) {
+        boot(disk.joined(sender.groupId(), join.admission()), 0);
+      }
+    } else if (call instanceof HostCall.Destroyed) {
+      boot(disk.vacated(tenancy.buried(Tenancy.DESTROYED)), 0);
+    } else if (call instanceof HostCall.Proof proof
+        && HostDecisions.provesRemoval(proof, core, tenancy)) {
+      boot(disk.vacated(tenancy.buried(proof.index())), 0);
+    }
   }
 
   private boolean askPeers() {
@@ -233,8 +346,19 @@ final class Node implements Probe {
   }
 
   private void receive(Transmission arrival) {
+    if (arrival.call() != null) {
+      obey(arrival.call(), arrival.origin());
+    } else if (disk.tenancy().hasReplica()) {
+      receiveMessage(arrival);
+    }
+  }
+
+  private void receiveMessage(Transmission arrival) {
     String from = arrival.from();
-    Message message = Transmission.stamped(arrival.message(), now);
+    Message message =
+        host == null
+            ? Transmission.stamped(arrival.message(), now)
+            : host.incoming(from, arrival.message());
     if (arrival.provesGroup()) {
       disk = disk.withEvidence();
     }
@@ -282,6 +406,7 @@ final class Node implements Probe {
       if (effects.commitIndex() > 0) {
         core.applied(effects.commitIndex());
       }
+      effects.reads().forEach(read -> host.endRead(read.isGranted(), scope));
       if (effects.discoveredGroup() != 0) {
         disk = disk.withExistingGroup(effects.discoveredGroup());
       }
@@ -322,7 +447,8 @@ final class Node implements Probe {
 
   private void send(String to, Message message) {
     Awareness voter = message instanceof VoteReply ? disk.awareness() : null;
-    sent.add(new Transmission(id, to, origin(), Transmission.stamped(message, 0), voter));
+    Message stamped = host == null ? Transmission.stamped(message, 0) : host.outgoing(message);
+    sent.add(new Transmission(id, to, origin(), stamped, null, voter));
   }
 
   /** Returns whether the node refuses votes because it may have heard a leader recently. */
@@ -342,6 +468,7 @@ final class Node implements Probe {
             disk.existingGroup(),
             disk.aware(),
             disk.forgot(),
+            disk.tenancy(),
             disk.groupId() == 0 ? groupOfLeader : 0,
             hasRecentContact(),
             unawareVoters);
@@ -350,6 +477,10 @@ final class Node implements Probe {
 
   RaftCore core() {
     return core;
+  }
+
+  boolean seesAllUp() {
+    return host == null || host.seesAllUp();
   }
 
   NodeDisk disk() {

@@ -22,6 +22,7 @@ import java.util.TreeMap;
  *     group exists; the search keeps this by itself, so that a core that forgets it is caught
  * @param forgot whether an earlier incarnation of the node took part in an election or a group;
  *     false once the log has entries
+ * @param tenancy whether the node has a replica; plain nodes always have one
  */
 record NodeDisk(
     long incarnation,
@@ -30,7 +31,8 @@ record NodeDisk(
     long groupId,
     long existingGroup,
     boolean aware,
-    boolean forgot) {
+    boolean forgot,
+    Tenancy tenancy) {
 
   /** What a node can know about a group when it votes. */
   enum Awareness {
@@ -43,13 +45,27 @@ record NodeDisk(
   }
 
   static NodeDisk empty(long incarnation) {
-    return new NodeDisk(incarnation, HardState.INITIAL, List.of(), 0, 0, false, false);
+    return new NodeDisk(
+        incarnation, HardState.INITIAL, List.of(), 0, 0, false, false, Tenancy.FOUNDER);
   }
 
   /** Returns the empty disk that replaces this one. */
   NodeDisk lost() {
     boolean tookPart = forgot || hardState.term() > 0;
-    return new NodeDisk(incarnation + 1, HardState.INITIAL, List.of(), 0, 0, false, tookPart);
+    return new NodeDisk(
+        incarnation + 1, HardState.INITIAL, List.of(), 0, 0, false, tookPart, tenancy);
+  }
+
+  /** Returns the disk after the deletion of the replica. */
+  NodeDisk vacated(Tenancy rest) {
+    return new NodeDisk(incarnation, HardState.INITIAL, List.of(), 0, 0, false, false, rest);
+  }
+
+  /** Returns the disk with a new, empty replica of a group. */
+  NodeDisk joined(long identity, long admission) {
+    long drawn = incarnation + 1;
+    return new NodeDisk(
+        drawn, HardState.INITIAL, List.of(), identity, 0, false, false, tenancy.joined(admission));
   }
 
   NodeDisk with(Effects.Persist write) {
@@ -66,20 +82,29 @@ record NodeDisk(
         groupId,
         existingGroup,
         aware && log.isEmpty(),
-        forgot && log.isEmpty());
+        forgot && log.isEmpty(),
+        tenancy);
   }
 
   NodeDisk withGroup(long identity) {
-    return new NodeDisk(incarnation, hardState, entries, identity, existingGroup, aware, forgot);
+    return new NodeDisk(
+        incarnation, hardState, entries, identity, existingGroup, aware, forgot, tenancy);
   }
 
   NodeDisk withExistingGroup(long identity) {
-    return new NodeDisk(incarnation, hardState, entries, groupId, identity, aware, forgot);
+    return new NodeDisk(incarnation, hardState, entries, groupId, identity, aware, forgot, tenancy);
   }
 
   NodeDisk withEvidence() {
     return new NodeDisk(
-        incarnation, hardState, entries, groupId, existingGroup, entries.isEmpty(), forgot);
+        incarnation,
+        hardState,
+        entries,
+        groupId,
+        existingGroup,
+        entries.isEmpty(),
+        forgot,
+        tenancy);
   }
 
   Awareness awareness() {

@@ -14,10 +14,22 @@ enum NodeEvent {
   /** The argument is the position of the request in the scope, counting its setup first. */
   CHANGE("membership request", Limit.CHANGES),
   /** The argument is the number of the message. */
-  RECEIVE("delayed message arrives", null);
+  RECEIVE("delayed message arrives", null),
+  /** The timer of a leader that may quiesce, with its round of heartbeats. */
+  ROUND("heartbeat timer", Limit.ROUNDS),
+  /** The argument is the position of the other node. */
+  TOGGLE("changes its opinion whether this node is up:", Limit.OPINIONS),
+  /** The argument is the position of the other node. */
+  SUSPECT_RESTART("sees a restart of", Limit.OPINIONS),
+  PAUSE("presumes its followers alive after a pause", Limit.OPINIONS),
+  WAKE("wake-up", Limit.WAKES),
+  READ("read", Limit.READS),
+  /** The node audits its own replica, answers the audits of the others, and requests replicas. */
+  AUDIT("audit", null),
+  DESTROY("terminal entry", Limit.DESTROYS);
 
   private static final NodeEvent[] ALL = values();
-  private static final int BITS = 4;
+  private static final int BITS = 5;
 
   private final String text;
   private final Limit limit;

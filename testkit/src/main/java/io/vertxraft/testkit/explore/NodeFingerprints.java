@@ -25,6 +25,9 @@ final class NodeFingerprints {
           "Follower.lastLeaderContact",
           "MembershipDriver.now",
           "MembershipDriver.waitsFor",
+          "Quiescence.cause",
+          // The owner is always idle.
+          "Quiescence.isOwnerIdle",
           // These only decide when a timer is due, and here it is always due.
           "Follower.timeoutsPassed",
           "Follower.isLeaderless",
@@ -44,6 +47,7 @@ final class NodeFingerprints {
           "Progress.toldCommit",
           "Progress.knownCommit",
           // Second references to the same object.
+          "LeaderQuiescence.followers",
           "MembershipDriver.followers",
           "MembershipDriver.transfer");
 
@@ -73,7 +77,27 @@ final class NodeFingerprints {
   /** Fields that are only read while they are recent, which is during a round of heartbeats. */
   static final Set<String> OF_ROUNDS = Set.of("Progress.other");
 
+  /** Fields that only count if members may quiesce. */
+  static final Set<String> OF_QUIESCENCE =
+      Set.of(
+          "MemberState.quiescence",
+          "Leader.quiescence",
+          "Follower.quiescence",
+          "Progress.presumedAliveAt",
+          "Progress.contacted",
+          "Progress.features",
+          "HeartbeatRounds.startedAt",
+          "HeartbeatRounds.reads");
+
+  /** Exceeds the time that all rounds of a term take. */
+  private static final long ROUNDS_HORIZON = 1L << 30;
+
   private final Fingerprint[] fingerprints = new Fingerprint[16];
+  private final boolean mayQuiesce;
+
+  NodeFingerprints(Hosting hosting) {
+    this.mayQuiesce = hosting == Hosting.QUIESCENCE;
+  }
 
   /** Returns the fingerprint that omits the fields without effect in the state of {@code core}. */
   Fingerprint of(RaftCore core, boolean isInRound) {
@@ -90,7 +114,11 @@ final class NodeFingerprints {
       omitted.addAll(isStable ? OF_CHANGES : Set.of());
       omitted.addAll(counts ? OF_LEARNERS : Set.of());
       omitted.addAll(isInRound ? Set.of() : OF_ROUNDS);
-      fingerprints[kind] = Fingerprint.withCoarseTime(omitted);
+      omitted.removeAll(mayQuiesce ? OF_QUIESCENCE : Set.of());
+      fingerprints[kind] =
+          mayQuiesce
+              ? Fingerprint.withHorizon(omitted, ROUNDS_HORIZON)
+              : Fingerprint.withCoarseTime(omitted);
     }
     return fingerprints[kind];
   }

@@ -28,6 +28,7 @@ final class NodeStates {
    * @param event the event by which it was first reached
    * @param group the number of the log that holds only the first entry
    * @param committed the number of the log prefix that the node knows to be committed
+   * @param seesAllUp whether its host takes all other nodes for up
    */
   record State(
       int node,
@@ -38,7 +39,9 @@ final class NodeStates {
       long term,
       int log,
       int group,
-      int committed) {
+      int committed,
+      boolean isQuiescent,
+      boolean seesAllUp) {
     boolean isLeader() {
       return role == RoleKind.LEADER;
     }
@@ -61,7 +64,7 @@ final class NodeStates {
 
   private final Scope scope;
   private final LogTree logs;
-  private final NodeFingerprints fingerprints = new NodeFingerprints();
+  private final NodeFingerprints fingerprints;
   private final Set<Mark> marks = EnumSet.noneOf(Mark.class);
   private final Map<Key, Integer> stateNumbers = new HashMap<>();
   private final List<State> states = new ArrayList<>();
@@ -79,6 +82,7 @@ final class NodeStates {
   NodeStates(Scope scope, LogTree logs) {
     this.scope = scope;
     this.logs = logs;
+    this.fingerprints = new NodeFingerprints(scope.hosting());
     this.newest = new Node[scope.nodes().size()];
     this.newestState = new int[newest.length];
   }
@@ -107,6 +111,8 @@ final class NodeStates {
       if (!node.take(event, arrival(event))) {
         return new Step(-1, NOTHING, false, false, null);
       }
+    } catch (IdleHost.UnconfirmedRead e) {
+      return new Step(number, NOTHING, false, false, e.getMessage());
     } catch (RuntimeException | AssertionError e) {
       return new Step(number, NOTHING, false, false, "the core failed: " + e);
     }
@@ -167,7 +173,9 @@ final class NodeStates {
             core.term(),
             log,
             logs.prefix(log, 1),
-            logs.prefix(log, core.commitIndex())));
+            logs.prefix(log, core.commitIndex()),
+            core.quiescence().isQuiescent(),
+            node.seesAllUp()));
     return states.size() - 1;
   }
 
@@ -208,10 +216,14 @@ final class NodeStates {
   /** Describes a state in one line. */
   String text(int number) {
     State state = states.get(number);
+    if (!state.disk().tenancy().hasReplica()) {
+      return scope.nodes().get(state.node()) + " has no replica";
+    }
     return format(
-        "%s:%d is %s of term %d, commit %d, log %s",
+        "%s:%d is %s%s of term %d, commit %d, log %s",
         scope.nodes().get(state.node()),
         state.disk().incarnation(),
+        state.isQuiescent() ? "quiescent " : "",
         state.role().name().toLowerCase(Locale.ROOT),
         state.term(),
         logs.length(state.committed()),

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
  *
  * @param nodes the ids of all nodes
  * @param initial the initial members, which every node has in its options
+ * @param hosting the part of a host that is modelled
  * @param established whether the search starts with a group that has bootstrapped and is idle;
  *     otherwise all disks are empty
  * @param setup membership requests that an established group completes before the search
@@ -23,11 +24,12 @@ import java.util.stream.Collectors;
 record Scope(
     List<String> nodes,
     List<String> initial,
+    Hosting hosting,
     boolean established,
     List<Change> setup,
     List<Change> requests,
     boolean never,
-    int budgets,
+    long budgets,
     int states) {
 
   private static final int STATES_DEFAULT = 30_000_000;
@@ -35,7 +37,15 @@ record Scope(
   /** Returns a scope of empty nodes without any budget. Each letter is a node. */
   static Scope empty(String nodes, String initial) {
     return new Scope(
-        ids(nodes), ids(initial), false, List.of(), List.of(), false, 0, STATES_DEFAULT);
+        ids(nodes),
+        ids(initial),
+        Hosting.NONE,
+        false,
+        List.of(),
+        List.of(),
+        false,
+        0,
+        STATES_DEFAULT);
   }
 
   private static List<String> ids(String letters) {
@@ -44,12 +54,19 @@ record Scope(
 
   /** Returns this scope with a group that has bootstrapped and completed the given requests. */
   Scope establishedWith(String... changes) {
-    return new Scope(nodes, initial, true, parse(changes), requests, never, budgets, states);
+    return new Scope(
+        nodes, initial, hosting, true, parse(changes), requests, never, budgets, states);
   }
 
   /** Returns this scope with the requests that the search may submit. */
   Scope requesting(String... changes) {
-    return new Scope(nodes, initial, established, setup, parse(changes), never, budgets, states);
+    return new Scope(
+        nodes, initial, hosting, established, setup, parse(changes), never, budgets, states);
+  }
+
+  /** Returns this scope with members that are replicas of hosts. */
+  Scope hosted(Hosting part) {
+    return new Scope(nodes, initial, part, established, setup, requests, true, budgets, states);
   }
 
   private static List<Change> parse(String... changes) {
@@ -72,23 +89,39 @@ record Scope(
 
   private Scope with(String name, int value) {
     if (name.equals("never")) {
-      return new Scope(nodes, initial, established, setup, requests, value != 0, budgets, states);
+      return new Scope(
+          nodes, initial, hosting, established, setup, requests, value != 0, budgets, states);
     }
     if (name.equals("states")) {
       Bounds.check(name, value, 1, VisitedStates.MAX);
-      return new Scope(nodes, initial, established, setup, requests, never, budgets, value);
+      return new Scope(
+          nodes, initial, hosting, established, setup, requests, never, budgets, value);
     }
-    for (Limit limit : Limit.values()) {
+    for (Limit limit : limits()) {
       if (limit.key().equals(name)) {
-        Bounds.check(name, value, 0, limit == Limit.DELAYS ? Exchange.HELD_MAX : Bounds.COUNT_MAX);
-        int changed = limit.add(budgets, value - limit.left(budgets));
-        return new Scope(nodes, initial, established, setup, requests, never, changed, states);
+        Bounds.check(name, value, 0, max(limit));
+        long changed = limit.add(budgets, value - limit.left(budgets));
+        return new Scope(
+            nodes, initial, hosting, established, setup, requests, never, changed, states);
       }
     }
     throw new IllegalArgumentException(
         format(
             "unknown bound %s; use one of %s, never or states",
-            name, Arrays.stream(Limit.values()).map(Limit::key).toList()));
+            name, limits().stream().map(Limit::key).toList()));
+  }
+
+  private List<Limit> limits() {
+    return Arrays.stream(Limit.values()).filter(limit -> limit.appliesTo(hosting)).toList();
+  }
+
+  /** Delays and duplicates share the slots for messages that are held back. */
+  private int max(Limit limit) {
+    return switch (limit) {
+      case DELAYS -> Exchange.HELD_MAX - Limit.DUPLICATES.left(budgets);
+      case DUPLICATES -> Exchange.HELD_MAX - Limit.DELAYS.left(budgets);
+      default -> Bounds.COUNT_MAX;
+    };
   }
 
   /** Returns the request at a position, counting those of the setup first. */
@@ -109,7 +142,7 @@ record Scope(
         initial,
         established ? "established " + setup : "empty disks",
         requests,
-        Arrays.stream(Limit.values())
+        limits().stream()
             .map(limit -> limit.key() + "=" + limit.left(budgets))
             .collect(Collectors.joining(" ")),
         never ? 1 : 0,

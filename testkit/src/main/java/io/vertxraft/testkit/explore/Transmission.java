@@ -11,10 +11,17 @@ import io.vertxraft.protocol.Origin;
 /**
  * A message between two {@link Node}s, with the origin that the transport attaches.
  *
+ * @param message the message for the replica, or null
+ * @param call the message for the host, or null
  * @param voter what the sender of a vote knew, otherwise null; only the search reads this
  */
 record Transmission(
-    String from, String to, Origin origin, Message message, NodeDisk.Awareness voter) {
+    String from,
+    String to,
+    Origin origin,
+    Message message,
+    HostCall call,
+    NodeDisk.Awareness voter) {
 
   /** Returns whether the message proves to its receiver that a group exists. */
   boolean provesGroup() {
@@ -30,7 +37,8 @@ record Transmission(
           beat.commitTerm(),
           instant,
           beat.healIndex(),
-          beat.leaseInUse());
+          beat.leaseInUse(),
+          beat.quiesceIndex());
     }
     return message instanceof HeartbeatReply reply
         ? new HeartbeatReply(
@@ -47,6 +55,7 @@ record Transmission(
   @Override
   public String toString() {
     return format(
-        "%s:%d -> %s, group %d, %s", from, origin.incarnation(), to, origin.groupId(), message);
+        "%s:%d -> %s, group %d, %s",
+        from, origin.incarnation(), to, origin.groupId(), message == null ? call : message);
   }
 }

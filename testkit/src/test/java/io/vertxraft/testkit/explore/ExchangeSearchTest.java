@@ -1,6 +1,7 @@
 package io.vertxraft.testkit.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertxraft.consensus.Mark;
 import io.vertxraft.testkit.explore.Exchange.Fault;
@@ -50,6 +51,38 @@ class ExchangeSearchTest {
     exhaust(preset, bounds, subject);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "QUIESCENCE, opinions=1, QUIESCENT_AND_BEHIND",
+    "QUIESCENT_ELECTION, restarts=0 opinions=0 wakes=2, QUIESCENT_AFTER_ELECTION",
+    "QUIESCENT_MESSAGES, wakes=0 delays=0, QUIESCENT_AFTER_COMMAND",
+    "READMISSION, delays=1, VOTES_AGAIN",
+    "DESTRUCTION, timeouts=0, DESTROYED_WHILE_OFFLINE"
+  })
+  void small_scopes_of_hosted_groups_are_safe(
+      GroupPreset preset, String bounds, Milestone subject) {
+    ExchangeSearch search = search(preset, bounds);
+
+    Result result = search.run();
+
+    assertThat(result.violation()).isNull();
+    assertThat(result.complete()).isTrue();
+    assertThat(search.milestones()).contains(subject);
+  }
+
+  @Test
+  void a_read_of_a_quiescent_group_is_granted_only_after_a_later_round() {
+    exhaust(GroupPreset.QUIESCENT_READ, "timeouts=0 wakes=0", Mark.READ_CONFIRMED);
+  }
+
+  @Test
+  void a_scope_refuses_bounds_that_it_cannot_honour() {
+    assertThatThrownBy(() -> search(GroupPreset.DISK_LOSS, "opinions=1"))
+        .hasMessageContaining("unknown bound opinions");
+    assertThatThrownBy(() -> search(GroupPreset.QUIESCENT_MESSAGES, "duplicates=2"))
+        .hasMessageContaining("duplicates");
+  }
+
   @Test
   void bootstraps_are_excluded_only_in_the_mode_auto_and_with_an_empty_majority() {
     assertThat(excluded("diskLosses=2")).isPositive();
@@ -74,7 +107,7 @@ class ExchangeSearchTest {
 
   @Test
   void a_move_survives_packing() {
-    Move move = new Move(4, NodeEvent.CHANGE.code(15), 31, 17, Fault.DELAY, 255);
+    Move move = new Move(4, NodeEvent.CHANGE.code(15), 31, 17, Fault.DUPLICATE, 255);
 
     assertThat(Move.unpack(move.pack())).isEqualTo(move);
   }

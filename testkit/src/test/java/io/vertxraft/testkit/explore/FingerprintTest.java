@@ -101,6 +101,7 @@ class FingerprintTest {
     named.addAll(NodeFingerprints.OF_BOOTSTRAP);
     named.addAll(NodeFingerprints.OF_LEARNERS);
     named.addAll(NodeFingerprints.OF_ROUNDS);
+    named.addAll(NodeFingerprints.OF_QUIESCENCE);
     for (String name : named) {
       String[] parts = name.split("\\.", -1);
       Class<?> type = Class.forName(RaftCore.class.getPackageName() + "." + parts[0]);

@@ -2,8 +2,10 @@ package io.vertxraft.testkit.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.core.Future;
 import io.vertxraft.consensus.RaftCore;
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
 import java.io.PrintStream;
@@ -16,6 +18,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
@@ -36,12 +40,18 @@ final class MutantCore {
 
   /** Compiles {@code file} of the core into {@code directory} with {@code line} replaced. */
   static MutantCore of(Path directory, String file, String line, String replacement) {
+    return of(directory, SOURCES.resolve(file), line, replacement);
+  }
+
+  /** The same for any source file of the core or the explorer. */
+  static MutantCore of(Path directory, Path file, String line, String replacement) {
     try {
-      String source = Files.readString(SOURCES.resolve(file));
+      String source = Files.readString(file);
       assertThat(source.split(Pattern.quote(line), -1))
           .as("%s contains once: %s", file, line)
           .hasSize(2);
-      Path mutant = Files.createDirectories(directory.resolve("source")).resolve(file);
+      Path mutant =
+          Files.createDirectories(directory.resolve("source")).resolve(file.getFileName());
       Files.writeString(mutant, source.replace(line, replacement));
       Path classes = Files.createDirectories(directory.resolve("classes"));
       compile(mutant, classes);
@@ -61,8 +71,8 @@ final class MutantCore {
     ByteArrayOutputStream errors = new ByteArrayOutputStream();
     try (StandardJavaFileManager files =
         compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
-      List<String> options =
-          List.of("-proc:none", "-cp", pathOf(RaftCore.class).toString(), "-d", classes.toString());
+      String path = libraries().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+      List<String> options = List.of("-proc:none", "-cp", path, "-d", classes.toString());
       boolean compiled =
           compiler
               .getTask(
@@ -80,9 +90,8 @@ final class MutantCore {
   /** What {@link ExplorerMain} prints with the given arguments. */
   String explore(String... arguments) {
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
-    URL[] path = {
-      url(classes), url(pathOf(RaftCore.class)), url(pathOf(ExplorerMain.class)),
-    };
+    URL[] path =
+        Stream.concat(Stream.of(classes), libraries()).map(MutantCore::url).toArray(URL[]::new);
     try (URLClassLoader loader = new URLClassLoader(path, ClassLoader.getPlatformClassLoader());
         PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8)) {
       Class<?> main = loader.loadClass(ExplorerMain.class.getName());
@@ -92,6 +101,10 @@ final class MutantCore {
       throw new IllegalStateException("the explorer did not run", e);
     }
     return printed.toString(StandardCharsets.UTF_8);
+  }
+
+  private static Stream<Path> libraries() {
+    return Stream.of(RaftCore.class, ExplorerMain.class, Future.class).map(MutantCore::pathOf);
   }
 
   private static Path pathOf(Class<?> type) {
