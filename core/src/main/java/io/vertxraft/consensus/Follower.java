@@ -7,6 +7,7 @@ import io.vertxraft.protocol.HeartbeatReply;
 import io.vertxraft.protocol.InstallSnapshot;
 import io.vertxraft.protocol.InstallSnapshotReply;
 import io.vertxraft.protocol.LogEntry;
+import io.vertxraft.protocol.PreVoteReply;
 import io.vertxraft.protocol.TimeoutNow;
 
 /** The follower role: accepts the leader's entries, votes, and campaigns after a timeout (§5.2). */
@@ -110,6 +111,11 @@ final class Follower extends Role {
       quiescence.end(cause);
       electionDeadline = heard + state.waits().forLeader();
       state.eligibility().keepSilent(heard);
+      if (cause != WakeCause.COMMAND && cause != WakeCause.READ) {
+        // The leader may not have seen the cause. If it slept until this member's timeout, one
+        // member without a link to it could depose it. A refusal wakes it, and changes nothing.
+        state.effects().send(leaderId, new PreVoteReply(state.term(), state.term(), false));
+      }
     }
   }
 

@@ -106,6 +106,10 @@ final class LeaderQuiescence {
 
   /** Records a heartbeat reply, after the rounds have counted it. */
   void answered(Progress follower, HeartbeatReply reply, long now) {
+    if (isQuiescent) {
+      // The reply to a round that was still in flight has renewed the lease.
+      promiseOwnVote(now);
+    }
     boolean isNewest = reply.sentAtNanos() == follower.lastContact();
     if (index == 0 || !isNewest || reply.sentAtNanos() - requestedAfter <= 0) {
       return;
@@ -126,11 +130,15 @@ final class LeaderQuiescence {
         followers.values().stream().allMatch(each -> isDead(each, now) || sleeps(each));
     if (isComplete && isQuorumUp() && !isQuiescent) {
       isQuiescent = true;
-      // This leader may step down as soon as pings fail, but its own vote is part of its lease.
-      LeaseState lease = leader.rounds().lease(now);
-      if (lease.kind() == LeaseState.Kind.VALID) {
-        state.eligibility().promiseSilenceUntil(lease.untilNanos());
-      }
+      promiseOwnVote(now);
+    }
+  }
+
+  /** This leader may step down as soon as pings fail, but its own vote is part of its lease. */
+  private void promiseOwnVote(long now) {
+    LeaseState lease = leader.rounds().lease(now);
+    if (lease.kind() == LeaseState.Kind.VALID) {
+      state.eligibility().promiseSilenceUntil(lease.untilNanos());
     }
   }
 

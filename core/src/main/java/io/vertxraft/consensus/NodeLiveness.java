@@ -9,9 +9,9 @@ public interface NodeLiveness {
   enum State {
     /** It answers pings. */
     UP,
-    /** It does not answer, or is unknown. */
+    /** It does not answer. */
     DOWN,
-    /** It is connected but runs no host, so it sends no pings. */
+    /** Pings say nothing about it: it is connected but runs no host, or is not in the node list. */
     NO_HOST,
     /** It answers, but has another election timeout or bound on clock drift. */
     OTHER_TIMING

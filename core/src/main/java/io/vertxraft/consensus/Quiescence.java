@@ -2,6 +2,7 @@ package io.vertxraft.consensus;
 
 import io.vertxraft.protocol.Heartbeat;
 import io.vertxraft.protocol.HeartbeatReply;
+import io.vertxraft.protocol.PreVoteReply;
 import io.vertxraft.protocol.RaftMessage;
 import java.util.function.BooleanSupplier;
 
@@ -89,7 +90,9 @@ public final class Quiescence {
   /** Wakes this member for any message except its own term's heartbeats and their replies. */
   void received(RaftMessage message, long now) {
     boolean isRound = message instanceof Heartbeat || message instanceof HeartbeatReply;
-    if (liveness != null && isQuiescent() && !(isRound && message.term() == state.term())) {
+    // A follower reports its waking by a pre-vote reply, which also withdraws a pending request.
+    boolean mayWake = liveness != null && (isQuiescent() || message instanceof PreVoteReply);
+    if (mayWake && !(isRound && message.term() == state.term())) {
       wake(WakeCause.MESSAGE, now);
     }
   }

@@ -583,6 +583,7 @@ final class GroupMember {
 
   private boolean mayQuiesce() {
     return stuck == null
+        && core.appliedIndex() >= core.commitIndex()
         && !applier.isLoading()
         && !core.eligibility().isIsolated()
         && proposals.inFlight() == 0

@@ -100,6 +100,16 @@ class QuiescenceTest {
     assertThat(isQuiescent()).isTrue();
   }
 
+  /** Leads until a request for quiescence is out, which only n2 has acknowledged. */
+  private void leaderThatAwaitsN3() {
+    node.leading("n2", "n3");
+    for (int i = 0; i < 25; i++) {
+      rounds(1, "n2");
+      reply("n3", lastHeartbeat(), HOSTED);
+    }
+    assertThat(lastHeartbeat().quiesceIndex()).isPositive();
+  }
+
   private boolean acknowledges(long round, long quiesceIndex) {
     node.receive("n2", new Heartbeat(1, 1, 1, round, 0, false, quiesceIndex));
     return (node.lastSent("n2", HeartbeatReply.class).features() & QUIESCENT) != 0;
@@ -182,6 +192,17 @@ class QuiescenceTest {
   }
 
   @Test
+  void aFollowerThatWakesAfterItsAcknowledgementWithdrawsIt() {
+    leaderThatAwaitsN3();
+    Heartbeat request = lastHeartbeat();
+
+    node.receive("n2", new PreVoteReply(core.term(), core.term(), false));
+    reply("n3", request, HOSTED | QUIESCENT);
+
+    assertThat(isQuiescent()).isFalse();
+  }
+
+  @Test
   void aCommandWakesTheLeaderWhichSendsARoundAtOnce() {
     quiescentLeader();
     node.pass(100 * TIMEOUT);
@@ -235,6 +256,26 @@ class QuiescenceTest {
     nodes.become(State.DOWN, "n3");
 
     assertThat(core.isLeader()).isFalse();
+    assertThat(node.votesFor("n2", DrivenCore.originOf("n2"), 9)).isFalse();
+  }
+
+  @Test
+  void aLeaderDoesNotVoteWithinALeaseThatALateReplyHasRenewed() {
+    core.leadership().useLease(node.now);
+    leaderThatAwaitsN3();
+    node.pass(HEARTBEAT);
+    Heartbeat earlier = lastHeartbeat();
+    node.pass(5 * HEARTBEAT);
+    reply("n2", earlier, HOSTED | QUIESCENT);
+    reply("n3", earlier, HOSTED | QUIESCENT);
+    reply("n2", lastHeartbeat(), HOSTED | QUIESCENT);
+    assertThat(isQuiescent()).isTrue();
+    LeaseState lease = core.leadership().lease(node.now);
+    assertThat(lease.kind()).isEqualTo(LeaseState.Kind.VALID);
+
+    nodes.become(State.DOWN, "n2", "n3");
+    node.now = lease.untilNanos() - 1;
+
     assertThat(node.votesFor("n2", DrivenCore.originOf("n2"), 9)).isFalse();
   }
 

@@ -20,6 +20,9 @@ import java.util.concurrent.TimeUnit;
 public final class LogTime {
   private static final long TICK_GAP_MS = 20;
 
+  /** A state machine may name a time so distant that the wait would overflow in nanoseconds. */
+  private static final long WAIT_MS_MAX = TimeUnit.DAYS.toMillis(1);
+
   /** A leader change adds at most this fraction of the remaining wait to a wake-up. */
   private static final int WAKE_UP_STEPS = 20;
 
@@ -94,7 +97,8 @@ public final class LogTime {
         && (timer == null || dueMs < timerMs)) {
       stop();
       timerMs = dueMs;
-      timer = scheduler.schedule(TimeUnit.MILLISECONDS.toNanos(dueMs - now), this::timerFired);
+      long waitMs = Math.min(dueMs - now, WAIT_MS_MAX);
+      timer = scheduler.schedule(TimeUnit.MILLISECONDS.toNanos(waitMs), this::timerFired);
     }
   }
 

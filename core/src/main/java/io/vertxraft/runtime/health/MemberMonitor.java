@@ -64,6 +64,7 @@ final class MemberMonitor {
   private boolean led;
   private long lookedAt;
   private boolean hadForgotten;
+  private boolean hasEnded;
   private Supplier<Map<String, String>> strangers = Map::of;
   private Set<String> reportedStrangers = Set.of();
   private Supplier<String> certificates = () -> null;
@@ -210,12 +211,17 @@ final class MemberMonitor {
   void describe(RaftStatus target, long now) {
     if (core.quiescence().isQuiescent()) {
       countPings(now);
+      if (!hasEnded) {
+        // Queries and snapshots run without waking the member, and so without the periodic checks.
+        lookAtStateMachine(now);
+      }
     }
     target.setContacts(contacts.describe(members(), now)).setAlarms(alarms.describe(now));
   }
 
   /** Drops all alarms, because the member has stopped. */
   void end() {
+    hasEnded = true;
     alarms.forget();
   }
 

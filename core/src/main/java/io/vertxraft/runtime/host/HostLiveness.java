@@ -170,7 +170,7 @@ public final class HostLiveness implements NodeLiveness {
   @Override
   public State state(String nodeId) {
     PeerHost peer = peer(nodeId);
-    return peer == null ? State.DOWN : peer.state();
+    return peer == null ? State.NO_HOST : peer.state();
   }
 
   @Override

@@ -3,20 +3,25 @@ package io.vertxraft.testkit.impl.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.Command;
 import io.vertxraft.Consistency;
 import io.vertxraft.LeaderLease;
+import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.StateMachine;
 import io.vertxraft.consensus.RoleKind;
 import io.vertxraft.protocol.PreVoteRequest;
+import io.vertxraft.runtime.host.HostParts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -118,6 +123,61 @@ class HostLivenessTest {
     hosts.network().isolate("n1");
 
     hosts.require(() -> areLedWithout("n1"), 1_500, "the other nodes lead");
+  }
+
+  @Test
+  void aFollowerThatIsCutOffOnlyFromItsLeaderDoesNotDeposeIt() {
+    start(12);
+    groups.removeIf(group -> !hosts.leader(group).nodeId().equals("n1"));
+    assertThat(groups).isNotEmpty();
+    List<Long> terms = terms();
+
+    hosts.network().cut("n1", "n3");
+    hosts.run(20_000);
+
+    assertThat(terms()).isEqualTo(terms);
+  }
+
+  @Test
+  void aMemberThatNoHostPingsKeepsItsGroupAwake() {
+    start(1);
+    hosts.host("n3").kill();
+    for (String node : List.of("n1", "n2")) {
+      HostParts parts = hosts.host(node).api().parts();
+      parts.scheduler().execute(() -> parts.nodes().forget("n3"));
+      hosts.run(1);
+    }
+    hosts.require(() -> areLedWithout("n3"), 5_000, "the other nodes lead");
+    hosts.write("n1", "g0");
+
+    assertThat(hosts.runUntil(() -> hosts.isQuiescent("g0"), 10_000)).isFalse();
+  }
+
+  @Test
+  void aFollowerWithASlowStateMachineRaisesAndClearsItsAlarm() {
+    Map<String, Promise<List<Buffer>>> replies = new TreeMap<>();
+    hosts =
+        new SimHosts(1, 3, options)
+            .withoutOracles()
+            .stateMachines(
+                (node, group) ->
+                    batch -> replies.computeIfAbsent(node, id -> Promise.promise()).future());
+    start(1);
+    String leader = hosts.leader("g0").nodeId();
+    RaftNode follower = hosts.host(leader.equals("n1") ? "n2" : "n1").node("g0");
+    hosts.api(leader).group("g0").applyAll(List.of(Buffer.buffer("slow")));
+    hosts.require(() -> replies.size() == 3, 1_000, "all apply the command");
+    Promise<List<Buffer>> slow = replies.remove(follower.nodeId());
+    replies.values().forEach(reply -> reply.complete(List.of(Buffer.buffer())));
+
+    hosts.run(60_000);
+    assertThat(hosts.await(follower.status()).getAlarms())
+        .extracting(RaftAlarm::getCode)
+        .containsExactly(RaftAlarm.STATE_MACHINE_SLOW);
+    slow.complete(List.of(Buffer.buffer()));
+    awaitQuiescence();
+
+    assertThat(hosts.await(follower.status()).getAlarms()).isEmpty();
   }
 
   @Test
