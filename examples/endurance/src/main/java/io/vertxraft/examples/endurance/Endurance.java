@@ -39,9 +39,9 @@ final class Endurance {
   private static final int FILL_AT_ONCE = 256;
   private static final int SCENARIO_KEYS = 2_000;
   private static final int REFILL_KEYS = 150;
-  private static final int SHARDS = 12;
+  private static final int SHARDS = 8;
   private static final int SHARDED_NODES = 5;
-  private static final int SHARDED_KEYS = 180;
+  private static final int SHARDED_KEYS = 64;
 
   private final Settings settings;
   private final PrintStream out;

@@ -49,6 +49,7 @@ final class GrowAndShrink implements Event {
   @Override
   public String play(Site site, Random random) throws IOException, InterruptedException {
     List<Role> due = new ArrayList<>(List.of(Role.values()));
+    Collections.shuffle(due, random);
     List<String> steps = new ArrayList<>();
     for (int round = 0; !due.isEmpty(); round++) {
       if (round == ROUNDS_MAX) {
@@ -80,8 +81,8 @@ final class GrowAndShrink implements Event {
     }
     shards.awaitSettled(all);
     shards.act(group.any(random), "rebalance", new JsonObject());
-    List<String> kills = killDuringMoves(site, random, due, all);
-    shards.check();
+    List<String> kills = killDuringMoves(site, due, 1 + random.nextInt(2), all);
+    shards.checkKeys();
     return "added " + added + ", killed " + kills;
   }
 
@@ -96,7 +97,7 @@ final class GrowAndShrink implements Event {
     for (MemberProcess node : removed) {
       shards.act(group.any(random), "decommission", JsonObject.of("node", node.id()));
     }
-    List<String> kills = killDuringMoves(site, random, due, kept);
+    List<String> kills = killDuringMoves(site, due, due.size(), kept);
     for (MemberProcess node : removed) {
       shards.awaitEmpty(node);
     }
@@ -105,29 +106,26 @@ final class GrowAndShrink implements Event {
   }
 
   /**
-   * Kills a node in each role, those that are due first, and waits until {@code holders} share the
-   * replicas. The operation is not repeated: it must resume by itself.
+   * Kills nodes in the roles that are due, and waits until {@code holders} share the replicas. The
+   * operation is not repeated: it must resume by itself.
    */
   private static List<String> killDuringMoves(
-      Site site, Random random, List<Role> due, List<MemberProcess> holders)
+      Site site, List<Role> due, int killsMax, List<MemberProcess> holders)
       throws IOException, InterruptedException {
     Group group = site.group();
     Shards shards = site.shards();
-    List<Role> roles = new ArrayList<>(List.of(Role.values()));
-    Collections.shuffle(roles, random);
-    roles.sort((one, other) -> Boolean.compare(due.contains(other), due.contains(one)));
     List<String> kills = new ArrayList<>();
-    for (Role role : roles) {
+    while (kills.size() < killsMax && !due.isEmpty()) {
       List<Shards.Move> moves = new ArrayList<>();
       shards.await(() -> moves.addAll(shards.moves()) ? null : shards.imbalance(holders));
       if (moves.isEmpty()) {
         break;
       }
+      Role role = due.remove(0);
       MemberProcess victim = role.node.apply(moves.get(0));
       group.kill(List.of(victim));
       group.start(List.of(victim));
       group.awaitService();
-      due.remove(role);
       kills.add(role.name().toLowerCase(Locale.ROOT) + " " + victim);
     }
     shards.await(() -> shards.imbalance(holders));

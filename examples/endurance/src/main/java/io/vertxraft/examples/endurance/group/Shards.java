@@ -24,8 +24,8 @@ public final class Shards {
 
   private static final String API = "/raft/api/v1/";
   private static final long PATIENCE_SECONDS = 120;
-  private static final int LOOK_MS = 100;
-  private static final int PAGE_KEYS = 100;
+  private static final int LOOK_MS = 200;
+  private static final int PAGE_KEYS = 25;
 
   /** A condition to wait for. */
   public interface Goal {
@@ -171,22 +171,28 @@ public final class Shards {
   }
 
   /**
-   * Reads and lists every key through every node, and compares the replicas of every shard.
+   * Reads and lists every key through every node.
    *
    * @return the number of reads
    */
-  public int check() throws IOException, InterruptedException {
+  public int checkKeys() throws IOException, InterruptedException {
     List<MemberProcess> nodes = nodes();
     int reads =
         Group.await(group.load().check(nodes.stream().map(MemberProcess::httpPort).toList(), 0));
     for (MemberProcess node : nodes) {
       checkListing(node);
     }
-    for (JsonObject shard : shards()) {
+    return reads;
+  }
+
+  /** Compares the replicas of every shard. */
+  void checkReplicas() throws IOException, InterruptedException {
+    List<JsonObject> all = new ArrayList<>();
+    await(() -> all.addAll(shards()) ? null : "the shards are not listed");
+    for (JsonObject shard : all) {
       await(() -> unverified(shard.getString("groupId")));
     }
     Replicas.requireNoAlarm(group.members());
-    return reads;
   }
 
   private void checkListing(MemberProcess node) throws IOException, InterruptedException {

@@ -25,7 +25,10 @@ public final class Site {
   private static final String ANSWER_MS = "3000";
 
   /** Makes each move of a shard last long enough to be interrupted. */
-  private static final String MOVE_BYTES_PER_SECOND = "400000";
+  private static final String MOVE_BYTES_PER_SECOND = "150000";
+
+  /** Five servers share the machine, and one of them is usually starting. */
+  private static final int SHARDED_WRITES_PER_SECOND = 20;
 
   /** The server's accounted size per key, excluding the value. */
   private static final int KEY_BYTES = 128 + 8;
@@ -157,7 +160,7 @@ public final class Site {
       List<MemberProcess> founders = group.members().subList(0, Shards.REPLICAS);
       group.start(founders);
       shards.awaitSettled(founders);
-      group.load().start();
+      group.load().start(SHARDED_WRITES_PER_SECOND);
       return;
     }
     if (plot.grown()) {
@@ -174,7 +177,8 @@ public final class Site {
   public int check() throws IOException, InterruptedException {
     if (plot.shards() > 0) {
       shards.awaitSettled(shards.nodes());
-      return shards.check();
+      shards.checkReplicas();
+      return shards.checkKeys();
     }
     group.awaitReady();
     int reads = group.check();

@@ -119,7 +119,12 @@ public final class Load {
 
   /** Begins to write at the rate of the workload. */
   public void start() {
-    context.runOnContext(start -> timer = vertx.setPeriodic(TICK_MS, this::tick));
+    start(workload.writesPerSecond());
+  }
+
+  /** Begins to write at another rate. */
+  public void start(int writesPerSecond) {
+    context.runOnContext(start -> timer = vertx.setPeriodic(TICK_MS, id -> tick(writesPerSecond)));
   }
 
   /** Stops the load permanently; completes when no request is in flight. */
@@ -141,8 +146,8 @@ public final class Load {
     return stopped.future();
   }
 
-  private void tick(long id) {
-    due = Math.min(due + workload.writesPerSecond() * TICK_MS / 1_000.0, IN_FLIGHT_MAX);
+  private void tick(int writesPerSecond) {
+    due = Math.min(due + writesPerSecond * TICK_MS / 1_000.0, IN_FLIGHT_MAX);
     while (due >= 1 && inFlight < IN_FLIGHT_MAX) {
       due--;
       int key = random.nextInt(ledger.keys());
