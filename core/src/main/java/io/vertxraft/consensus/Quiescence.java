@@ -19,7 +19,9 @@ public final class Quiescence {
 
   private long afterNanos;
   private BooleanSupplier isOwnerIdle;
-  private WakeCause cause;
+
+  /** A fault can end quiescence by changing the role, which records no cause. */
+  private WakeCause cause = WakeCause.FAULT;
 
   Quiescence(MemberState state) {
     this.state = state;
@@ -43,7 +45,7 @@ public final class Quiescence {
     return state.role().isQuiescent();
   }
 
-  /** Returns why this member has last woken, or null if it never has. */
+  /** Returns why this member has last woken; never null. */
   public WakeCause lastCause() {
     return cause;
   }

@@ -110,6 +110,16 @@ class QuiescenceTest {
     assertThat(lastHeartbeat().quiesceIndex()).isPositive();
   }
 
+  @Test
+  void aMemberThatIsFencedWakesForAFault() {
+    quiescentLeader();
+
+    core.fence("claimed", node.now);
+
+    assertThat(isQuiescent()).isFalse();
+    assertThat(core.quiescence().lastCause()).isEqualTo(WakeCause.FAULT);
+  }
+
   private boolean acknowledges(long round, long quiesceIndex) {
     node.receive("n2", new Heartbeat(1, 1, 1, round, 0, false, quiesceIndex));
     return (node.lastSent("n2", HeartbeatReply.class).features() & QUIESCENT) != 0;
