@@ -25,9 +25,15 @@ public interface GroupCatalog {
    *
    * @param incarnation the value of {@link GroupStorage#incarnation()} for this replica
    * @param record the host's record; empty for a group that a plain node has written
+   * @param groupIdentity the value of {@link GroupStorage#groupIdentity()} for this replica
    */
   @SuppressWarnings("ArrayRecordComponent")
-  record Replica(String groupId, long incarnation, byte[] record) {}
+  record Replica(String groupId, long incarnation, byte[] record, long groupIdentity) {
+    /** Creates a replica for which no group identity is stored. */
+    public Replica(String groupId, long incarnation, byte[] record) {
+      this(groupId, incarnation, record, 0);
+    }
+  }
 
   /**
    * The permanent trace of a former replica. A group id has one per buried incarnation.

@@ -35,7 +35,8 @@ final class LevelDbCatalog implements GroupCatalog {
   }
 
   private static Replica replica(ReplicaRecord record) {
-    return new Replica(record.groupId(), record.incarnation(), record.record());
+    return new Replica(
+        record.groupId(), record.incarnation(), record.record(), record.groupIdentity());
   }
 
   private static Tombstone tombstone(ReplicaRecord record) {

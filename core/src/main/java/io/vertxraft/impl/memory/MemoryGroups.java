@@ -50,7 +50,13 @@ final class MemoryGroups {
 
   List<Replica> replicas() {
     return replicas.entrySet().stream()
-        .map(at -> new Replica(at.getKey(), at.getValue().incarnation, at.getValue().record))
+        .map(
+            at ->
+                new Replica(
+                    at.getKey(),
+                    at.getValue().incarnation,
+                    at.getValue().record,
+                    at.getValue().log.groupIdentity()))
         .toList();
   }
 

@@ -1,6 +1,6 @@
 package io.vertxraft.runtime.context;
 
-/** Notifies a host of the end of a group. Called on the replica's context. */
+/** A host's part in the end of a replica. Called on the replica's context. */
 @FunctionalInterface
 public interface ReplicaFate {
   /** Notifies nobody. */
@@ -8,4 +8,12 @@ public interface ReplicaFate {
 
   /** Reports that the replica has reached the committed entry that destroys the given group. */
   void destroyed(long identity);
+
+  /**
+   * Returns whether the replica may have bootstrapped a second group by mistake, and so yields to
+   * another group that counts its node as a member.
+   */
+  default boolean canBeClaimed() {
+    return true;
+  }
 }

@@ -9,6 +9,7 @@ import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.context.ReplicaView;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,6 +80,28 @@ final class Inventory {
    * @param isNeeded selects the nodes that are asked even if they seem to be down
    */
   Future<Holdings> take(String groupId, long identity, Predicate<String> isNeeded) {
+    return askAll(groupId, identity, isNeeded)
+        .compose(
+            found -> {
+              long suspect = identity == 0 ? suspect(found) : 0;
+              return suspect == 0
+                  ? Future.succeededFuture(found)
+                  : askAll(groupId, suspect, isNeeded);
+            });
+  }
+
+  /** Returns the identity of a replica whose tombstones may be too old to be listed, or 0. */
+  private static long suspect(Holdings found) {
+    if (found.byNode().values().stream().allMatch(each -> each.tombstones() <= TOMBSTONES_MAX)) {
+      return 0;
+    }
+    return found.live().values().stream()
+        .min(Comparator.comparing(held -> held.leaderId() != null))
+        .map(Holding.Held::identity)
+        .orElse(0L);
+  }
+
+  private Future<Holdings> askAll(String groupId, long identity, Predicate<String> isNeeded) {
     Map<String, Future<Holding>> answers = new TreeMap<>();
     for (Member node : parts.nodes().all()) {
       String id = node.getNodeId();

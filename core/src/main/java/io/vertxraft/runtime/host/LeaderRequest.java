@@ -24,6 +24,10 @@ final class LeaderRequest {
   private final Inventory inventory;
   private final String groupId;
   private long identity;
+
+  /** False while the replicas found may be left over from a group that has a successor. */
+  private boolean isIdentityFinal;
+
   private String leader;
   private Holdings found;
   private long deadline;
@@ -96,13 +100,16 @@ final class LeaderRequest {
   }
 
   private void choose(boolean wereAllAsked) {
-    if (identity == 0) {
+    if (!isIdentityFinal) {
+      // A replica that a forced recovery has left behind has another identity, and no leader.
       identity =
           found.live().values().stream()
+              .sorted(Comparator.comparing(held -> held.leaderId() == null))
               .mapToLong(Holding.Held::identity)
               .filter(known -> known != 0)
               .findFirst()
               .orElse(0);
+      isIdentityFinal = identity != 0 && !found.isDoubtful();
     }
     if (identity != 0 && found.isDestroyed(identity)) {
       throw Rejections.destroyed(groupId);

@@ -15,6 +15,7 @@ import io.vertxraft.logging.Logs;
 import io.vertxraft.runtime.NodeRuntime;
 import io.vertxraft.runtime.ReplicaControl;
 import io.vertxraft.runtime.context.GuardedCalls;
+import io.vertxraft.runtime.context.ReplicaFate;
 import io.vertxraft.runtime.context.StateMachineContext;
 import io.vertxraft.spi.GroupCatalog;
 import io.vertxraft.spi.RaftStorage;
@@ -108,7 +109,10 @@ final class LocalReplicas {
   Replica list(GroupCatalog.Replica stored) {
     Replica replica =
         new Replica(
-            stored.groupId(), stored.incarnation(), ReplicaRecord.of(stored, parts.nodeId()));
+            stored.groupId(),
+            stored.incarnation(),
+            stored.groupIdentity(),
+            ReplicaRecord.of(stored, parts.nodeId()));
     table.add(replica);
     return replica;
   }
@@ -178,12 +182,27 @@ final class LocalReplicas {
                 record.stage() == ReplicaRecord.Stage.ADOPTED
                     ? shared
                     : new ReplicaStorage(shared, record),
-                identity -> parts.scheduler().execute(() -> destroyed(groupId, identity)),
+                fate(groupId, record),
                 replica::view);
     runs.put(groupId, new Run(node, stateMachine, options));
     replica.view(replica.view().ended(NodeState.STARTING, null));
     replica.node(node);
     return node;
+  }
+
+  private ReplicaFate fate(String groupId, ReplicaRecord record) {
+    return new ReplicaFate() {
+      @Override
+      public void destroyed(long identity) {
+        parts.scheduler().execute(() -> LocalReplicas.this.destroyed(groupId, identity));
+      }
+
+      /** Hosts bootstrap nothing, and the claimant may be the old leader of a destroyed group. */
+      @Override
+      public boolean canBeClaimed() {
+        return record.stage() == ReplicaRecord.Stage.ADOPTED;
+      }
+    };
   }
 
   private StateMachine newStateMachine(String groupId) {

@@ -8,6 +8,10 @@ import io.vertxraft.runtime.context.ReplicaView;
 public final class Replica {
   private final String groupId;
   private final long incarnation;
+
+  /** The identity that the storage held at the start, or 0. A forced recovery changes only this. */
+  private final long storedIdentity;
+
   private volatile ReplicaRecord record;
   private volatile NodeRuntime node;
   private volatile ReplicaView view = ReplicaView.STARTING;
@@ -18,7 +22,8 @@ public final class Replica {
   /** The consecutive sweeps of {@link ReplicaAudit} in which the replica had no leader. */
   private int doubts;
 
-  Replica(String groupId, long incarnation, ReplicaRecord record) {
+  Replica(String groupId, long incarnation, long storedIdentity, ReplicaRecord record) {
+    this.storedIdentity = storedIdentity;
     this.groupId = groupId;
     this.incarnation = incarnation;
     this.record = record;
@@ -36,7 +41,8 @@ public final class Replica {
   /** Returns the group's identity, also while the replica is not running; 0 if it is unknown. */
   public long identity() {
     long running = view.identity();
-    return running == 0 ? record.identity() : running;
+    long known = running == 0 ? storedIdentity : running;
+    return known == 0 ? record.identity() : known;
   }
 
   /** Returns whether the replica is only reserved for a creation that may still be aborted. */

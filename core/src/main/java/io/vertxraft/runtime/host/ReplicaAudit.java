@@ -106,7 +106,8 @@ final class ReplicaAudit {
     if (replica.isPrepared()) {
       return resolve(replica, found, started.values());
     }
-    if (replica.record().stage() == ReplicaRecord.Stage.ADOPTED) {
+    boolean isAdopted = replica.record().stage() == ReplicaRecord.Stage.ADOPTED;
+    if (isAdopted) {
       // Its admission is unknown, so the old configurations in its own log prove nothing.
       started.remove(parts.nodeId());
     }
@@ -118,11 +119,13 @@ final class ReplicaAudit {
             started.values(),
             Comparator.comparingLong(Holding.Held::index)
                 .thenComparingLong(Holding.Held::leaderTerm));
+    // With neither an admission nor a log, a deposed leader's proof could precede the replica.
     return replicas
         .standing(replica)
         .compose(
             own ->
-                provesRemoval(proof, parts.nodeId(), replica.record().admission(), own)
+                (!isAdopted || own.identity() != 0)
+                        && provesRemoval(proof, parts.nodeId(), replica.record().admission(), own)
                     ? replicas.remove(replica, proof.index())
                     : Future.succeededFuture());
   }

@@ -429,6 +429,7 @@ public final class StartupHandshake {
       return;
     }
     if (core.eligibility().isFenced()
+        || !parts.shared().fate().canBeClaimed()
         || identity.ancestry().leftBehind(claimant)
         || !SecondGroup.isClaimed(claim, CurrentMembers.self(parts.options()))) {
       return;

@@ -51,7 +51,15 @@ final class SimCatalog implements GroupCatalog {
 
   @Override
   public List<Replica> replicas() {
-    return List.copyOf(opened.replicas.values());
+    return opened.replicas.values().stream()
+        .map(
+            at ->
+                new Replica(
+                    at.groupId(),
+                    at.incarnation(),
+                    at.record(),
+                    disk.image(at.groupId()).groupIdentity()))
+        .toList();
   }
 
   @Override

@@ -99,7 +99,10 @@ public abstract class CatalogContract extends StorageFixture {
     assertThat(catalog.hostRecord()).isEqualTo(bytes("first"));
     assertThat(catalog.replicas())
         .usingRecursiveComparison()
-        .isEqualTo(List.of(first, new Replica("z", last.incarnation(), bytes("updated"))));
+        .isEqualTo(
+            List.of(
+                new Replica(ID, first.incarnation(), first.record(), 77),
+                new Replica("z", last.incarnation(), bytes("updated"))));
     assertThat(first.incarnation()).isNotZero().isNotEqualTo(last.incarnation());
     assertFilled(GROUP);
   }
@@ -110,7 +113,7 @@ public abstract class CatalogContract extends StorageFixture {
     restart();
     assertThat(catalog.replicas())
         .usingRecursiveComparison()
-        .isEqualTo(List.of(new Replica(ID, incarnation, new byte[0])));
+        .isEqualTo(List.of(new Replica(ID, incarnation, new byte[0], 77)));
     assertIllegalState(() -> catalog.create(ID, bytes("again")));
     assertThat(create("other").incarnation()).isNotEqualTo(incarnation);
     restart();
