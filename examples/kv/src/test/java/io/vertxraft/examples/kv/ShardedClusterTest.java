@@ -61,7 +61,9 @@ class ShardedClusterTest {
     start("n2", flags);
     fill("n3");
 
-    assertThat(groups("n2")).hasSize(6).allMatch(group -> group.voters().size() == 2);
+    await(
+        "six shards of two voters",
+        () -> groups("n2").stream().filter(group -> group.voters().size() == 2).count() == 6);
     for (String id : running.keySet()) {
       assertThat(result(running.get(id).host().status()).replicaCount()).isEqualTo(4);
       assertHasAllKeys(id);
@@ -101,8 +103,19 @@ class ShardedClusterTest {
     start("n3", flags);
     assertHasAllKeys("n3");
     RaftHost added = running.get("n3").host();
-    for (GroupInfo group : groups("n3")) {
-      result(added.moveReplica(group.groupId(), group.voters().get(0), "n3"));
+    for (int shard = 0; shard < 2; shard++) {
+      String groupId = new Sharding(2).groupId(shard);
+      String from = "n" + (shard + 1);
+      // A move is refused until the leader sees that n3 is up.
+      await(
+          "the move of " + groupId,
+          () ->
+              result(added.moveReplica(groupId, from, "n3").map(true).otherwise(false))
+                  || groups("n3").stream()
+                      .anyMatch(
+                          group ->
+                              group.groupId().equals(groupId)
+                                  && group.voters().equals(List.of("n3"))));
     }
 
     stop("n1");
