@@ -61,7 +61,7 @@ final class GroupCreation {
     this.calls = calls;
     this.inventory = inventory;
     this.placement = new ReplicaPlacement(parts);
-    this.throttle = new Throttle(parts.scheduler(), IN_FLIGHT_MAX);
+    this.throttle = new Throttle(parts.scheduler(), IN_FLIGHT_MAX, parts.electionTimeoutNanos());
     parts.calls().handle(CONFIRM, (from, request) -> confirm(request.getLong("token")));
   }
 

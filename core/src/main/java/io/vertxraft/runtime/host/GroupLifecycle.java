@@ -57,7 +57,7 @@ public final class GroupLifecycle {
       }
     }
     audit.start();
-    Throttle openings = new Throttle(parts.scheduler(), parts.options().getCampaignsMax());
+    Throttle openings = new Throttle(parts.scheduler(), parts.options().getCampaignsMax(), parts.electionTimeoutNanos() / 4);
     return LifecycleCalls.settled(
         stored.stream()
             .filter(replica -> !replica.isPrepared())

@@ -7,14 +7,35 @@ import io.vertxraft.spi.RaftScheduler;
 import java.util.ArrayDeque;
 import java.util.function.Supplier;
 
-/** Limits the number of operations in flight, and queues the others. Confined to one context. */
+/**
+ * Limits the number of operations in flight, and queues the others. Confined to one context.
+ *
+ * <p>The limit can adapt to the operations' latency. On a cold or busy JVM, a full window of work
+ * would delay the pings on the same event loop until the peers consider the node down.
+ */
 final class Throttle {
+  private static final int WINDOW_MIN = 2;
+
   private final RaftScheduler scheduler;
   private final int inFlightMax;
   private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
+  private final long targetNanos;
+  private int window;
   private int inFlight;
 
+  /** Creates a fixed limit. */
   Throttle(RaftScheduler scheduler, int inFlightMax) {
+    this(scheduler, inFlightMax, Long.MAX_VALUE);
+    window = inFlightMax;
+  }
+
+  /**
+   * Creates a limit with slow start. It grows by one with each operation that succeeds within
+   * {@code targetNanos}, and shrinks by one with each slower success.
+   */
+  Throttle(RaftScheduler scheduler, int inFlightMax, long targetNanos) {
+    this.targetNanos = targetNanos;
+    this.window = Math.min(WINDOW_MIN, inFlightMax);
     this.scheduler = scheduler;
     this.inFlightMax = inFlightMax;
   }
@@ -28,20 +49,29 @@ final class Throttle {
   <T> Future<T> run(Supplier<Future<T>> operation) {
     Promise<T> result = Promise.promise();
     waiting.add(
-        () ->
-            GuardedCalls.guarded(operation)
-                .onComplete(
-                    done -> {
-                      inFlight--;
-                      next();
-                      result.handle(done);
-                    }));
+        () -> {
+          long start = scheduler.nanoTime();
+          GuardedCalls.guarded(operation)
+              .onComplete(
+                  done -> {
+                    inFlight--;
+                    if (done.succeeded()) {
+ adapt(scheduler.nanoTime() - start <= targetNanos);
+ }
+                    next();
+                    result.handle(done);
+                  });
+        });
     next();
     return result.future();
   }
 
+  private void adapt(boolean wasTimely) {
+    window = Math.min(inFlightMax, Math.max(WINDOW_MIN, window + (wasTimely ? 1 : -1)));
+  }
+
   private void next() {
-    if (inFlight < inFlightMax && !waiting.isEmpty()) {
+    while (inFlight < window && !waiting.isEmpty()) {
       inFlight++;
       scheduler.execute(waiting.poll());
     }
