@@ -57,7 +57,9 @@ public final class GroupLifecycle {
       }
     }
     audit.start();
-    Throttle openings = new Throttle(parts.scheduler(), parts.options().getCampaignsMax(), parts.electionTimeoutNanos() / 4);
+    Throttle openings =
+        new Throttle(
+            parts.scheduler(), parts.options().getCampaignsMax(), parts.electionTimeoutNanos() / 4);
     return LifecycleCalls.settled(
         stored.stream()
             .filter(replica -> !replica.isPrepared())

@@ -56,8 +56,8 @@ final class Throttle {
                   done -> {
                     inFlight--;
                     if (done.succeeded()) {
- adapt(scheduler.nanoTime() - start <= targetNanos);
- }
+                      adapt(scheduler.nanoTime() - start <= targetNanos);
+                    }
                     next();
                     result.handle(done);
                   });
