@@ -9,6 +9,9 @@ import java.util.TreeMap;
  * follower has acknowledged one, and then stops sending them.
  */
 final class LeaderQuiescence {
+  /** How long a leader stays awake after an event that is no sign of further use, in heartbeats. */
+  private static final int BRIEF_HEARTBEATS = 2;
+
   private final MemberState state;
   private final Leader leader;
   private final Map<String, Progress> followers;
@@ -31,7 +34,14 @@ final class LeaderQuiescence {
     this.state = state;
     this.leader = leader;
     this.followers = followers;
-    this.activeAt = now;
+    this.activeIndex = state.log().lastIndex() + 1;
+    this.activeAt = state.leadership().usesLease(now) ? now : brieflyActiveAt(now);
+  }
+
+  /** Elections and restarts wake thousands of groups at once, which must not all stay awake. */
+  private long brieflyActiveAt(long now) {
+    long brief = BRIEF_HEARTBEATS * state.settings().heartbeatNanos();
+    return now - Math.max(0, state.quiescence().afterNanos() - brief);
   }
 
   boolean isQuiescent() {
@@ -87,8 +97,16 @@ final class LeaderQuiescence {
   }
 
   private boolean isDead(Progress follower, long now) {
-    return state.quiescence().liveness().state(follower.nodeId()) == NodeLiveness.State.DOWN
-        && !leader.rounds().isAlive(follower.nodeId(), now);
+    return isAway(follower)
+        && (!follower.contacted()
+            || now - follower.lastContact() >= state.settings().electionTimeoutNanos());
+  }
+
+  /** Returns whether the follower's node will be reported again before its replica is needed. */
+  private boolean isAway(Progress follower) {
+    NodeLiveness nodes = state.quiescence().liveness();
+    return nodes.state(follower.nodeId()) == NodeLiveness.State.DOWN
+        || nodes.isRestarting(follower.nodeId());
   }
 
   private boolean isCaughtUp(Progress follower) {
@@ -171,8 +189,7 @@ final class LeaderQuiescence {
   }
 
   private boolean needsHeartbeat(Progress follower) {
-    return state.quiescence().liveness().state(follower.nodeId()) != NodeLiveness.State.DOWN
-        && !sleeps(follower);
+    return !isAway(follower) && !sleeps(follower);
   }
 
   void refreshContacts(long now) {
@@ -184,7 +201,8 @@ final class LeaderQuiescence {
   }
 
   void wake(WakeCause cause, long now) {
-    activeAt = now;
+    long at = cause == WakeCause.COMMAND || cause == WakeCause.READ ? now : brieflyActiveAt(now);
+    activeAt = at - activeAt > 0 ? at : activeAt;
     if (!isQuiescent) {
       request(0);
       return;

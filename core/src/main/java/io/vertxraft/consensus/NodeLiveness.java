@@ -30,4 +30,12 @@ public interface NodeLiveness {
 
   /** Returns whether a node, which may be the local one, should lead only as a last resort. */
   boolean isDraining(String nodeId);
+
+  /**
+   * Returns whether a live node is opening or closing its replicas, which takes long if it has
+   * many. Leaders do not wait for the silent ones meanwhile.
+   */
+  default boolean isRestarting(String nodeId) {
+    return false;
+  }
 }

@@ -50,7 +50,10 @@ public final class Quiescence {
     return cause;
   }
 
-  /** Restarts the timers if they are stopped. A leader stays awake for a whole idle period. */
+  /**
+   * Restarts the timers if they are stopped. After a command or read, a leader stays awake for a
+   * whole idle period.
+   */
   public void wake(WakeCause why, long now) {
     if (liveness != null) {
       state.role().wake(why, now);

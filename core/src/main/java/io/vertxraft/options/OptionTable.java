@@ -78,11 +78,15 @@ public final class OptionTable {
       if (!option.atLeast().isEmpty()) {
         String other = option.atLeast();
         long min = has(other) ? get(options, other) : of(shared.getClass()).get(shared, other);
-        requireRange(prefix + name, value, min, max(name), format(" when %s is %d", other, min));
+        if (value < min || value > max(name)) {
+          requireRange(prefix + name, value, min, max(name), format(" when %s is %d", other, min));
+        }
       } else if (!option.atMostHalfOf().isEmpty()) {
         long whole = get(options, option.atMostHalfOf());
-        String condition = format(" when %s is %d", option.atMostHalfOf(), whole);
-        requireRange(prefix + name, value, option.min(), whole / 2, condition);
+        if (value < option.min() || value > whole / 2) {
+          String condition = format(" when %s is %d", option.atMostHalfOf(), whole);
+          requireRange(prefix + name, value, option.min(), whole / 2, condition);
+        }
       }
       check(name, value);
     }

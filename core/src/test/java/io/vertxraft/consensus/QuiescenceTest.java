@@ -27,6 +27,7 @@ class QuiescenceTest {
     final Map<String, State> states = new TreeMap<>();
     final Map<String, Long> epochs = new TreeMap<>();
     final Set<String> draining = new TreeSet<>();
+    final Set<String> restarting = new TreeSet<>();
     long silence;
 
     @Override
@@ -47,6 +48,11 @@ class QuiescenceTest {
     @Override
     public boolean isDraining(String nodeId) {
       return draining.contains(nodeId);
+    }
+
+    @Override
+    public boolean isRestarting(String nodeId) {
+      return restarting.contains(nodeId);
     }
 
     void become(State state, String... nodeIds) {
@@ -140,7 +146,10 @@ class QuiescenceTest {
 
   @Test
   void aLeaderQuiescesOnlyAfterTheIdlePeriodAndThenIgnoresTicks() {
-    node.leading("n2", "n3");
+    quiescentLeader();
+    node.propose();
+    node.acknowledgeFrom("n2", DrivenCore.originOf("n2"));
+    node.acknowledgeFrom("n3", DrivenCore.originOf("n3"));
     rounds(19, "n2", "n3");
     assertThat(lastHeartbeat().quiesceIndex()).isZero();
     rounds(3, "n2", "n3");
@@ -151,6 +160,31 @@ class QuiescenceTest {
 
     assertThat(isQuiescent()).isTrue();
     assertThat(node.sent).isEmpty();
+  }
+
+  @Test
+  void anElectionOrAStrayMessageKeepsALeaderAwakeOnlyBriefly() {
+    node.leading("n2", "n3");
+    rounds(2, "n2", "n3");
+    assertThat(isQuiescent()).isTrue();
+
+    node.receive("n3", new PreVoteRequest(9, 1, 1));
+    assertThat(isQuiescent()).isFalse();
+    rounds(2, "n2", "n3");
+    assertThat(isQuiescent()).isTrue();
+  }
+
+  @Test
+  void aRestartingNodeWakesALeaderOnlyOnceItHasOpenedAllReplicas() {
+    quiescentLeader();
+    nodes.restarting.add("n3");
+    nodes.epochs.put("n3", 2L);
+    nodes.changed();
+    assertThat(isQuiescent()).isTrue();
+
+    nodes.restarting.clear();
+    nodes.changed();
+    assertThat(isQuiescent()).isFalse();
   }
 
   @Test

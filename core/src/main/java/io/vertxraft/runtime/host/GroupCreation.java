@@ -67,7 +67,10 @@ final class GroupCreation {
 
   Future<Void> create(String groupId, GroupOptions given) {
     // The overrides are compared with stored ones, so they must have the form that JSON gives them.
-    GroupOptions options = new GroupOptions(new JsonObject(given.validate().toJson().encode()));
+    GroupOptions options =
+        given.validate().getOverrides().isEmpty()
+            ? given
+            : new GroupOptions(new JsonObject(given.toJson().encode()));
     int count = Math.max(options.getReplicaCount(), options.getReplicas().size());
     if (count > VOTERS_MAX) {
       throw new IllegalArgumentException(

@@ -50,6 +50,7 @@ public final class HostLiveness implements NodeLiveness {
 
   private volatile Map<String, PeerHost> peers = Map.of();
   private volatile int flags;
+  private boolean isRestarting = true;
   private String stall;
   private long pings;
   private RaftScheduler.Timer timer;
@@ -128,6 +129,12 @@ public final class HostLiveness implements NodeLiveness {
     flags = (isDraining ? Ping.DRAINING : 0) | (isDecommissioning ? Ping.DECOMMISSIONING : 0);
   }
 
+  /** Sets whether pings announce that this host is opening or closing its replicas. */
+  void restarting(boolean restarts) {
+    isRestarting = restarts;
+    peers().forEach(peer -> ping(peer, scheduler.nanoTime()));
+  }
+
   /** Returns the number of groups that this node leads. */
   public int leaders() {
     return digests.leaders();
@@ -188,6 +195,12 @@ public final class HostLiveness implements NodeLiveness {
   }
 
   @Override
+  public boolean isRestarting(String nodeId) {
+    PeerHost peer = peer(nodeId);
+    return peer != null && peer.isRestarting();
+  }
+
+  @Override
   public boolean isDraining(String nodeId) {
     PeerHost peer = peer(nodeId);
     return peer == null
@@ -229,7 +242,7 @@ public final class HostLiveness implements NodeLiveness {
             digests.ledHash(peer.nodeId()),
             leaders(),
             replicas.getAsInt(),
-            flags,
+            flags | (isRestarting ? Ping.RESTARTING : 0),
             (int) timing().getElectionTimeoutMs(),
             timing().getClockDriftMaxPercent(),
             nodes.get(options.getNodeId()));
@@ -249,13 +262,17 @@ public final class HostLiveness implements NodeLiveness {
       return;
     }
     long now = scheduler.nanoTime();
+    boolean wasRestarting = peer.isRestarting();
     peer.heard(ping, epoch, now);
     if (judge(peer, now) || !isSameProcess) {
       changed(peer);
       // Answer at once, so that both sides are up after one more message.
       ping(peer, now);
+    } else if (wasRestarting && !peer.isRestarting()) {
+      notifyReplicas(from);
     }
-    if (peer.isUp()) {
+    // While replicas are missing here, a comparison would wake all their leaders.
+    if (peer.isUp() && !isRestarting) {
       digests.pinged(from, ping.ledHash(), now);
     }
   }
@@ -287,10 +304,14 @@ public final class HostLiveness implements NodeLiveness {
   }
 
   private void changed(PeerHost peer) {
-    digests.peerChanged(peer.nodeId());
-    loops().forEach(loop -> loop.livenessChanged(peer.nodeId()));
+    notifyReplicas(peer.nodeId());
     sendList(peer);
     listeners.forEach(listener -> listener.accept(peer));
+  }
+
+  private void notifyReplicas(String nodeId) {
+    digests.peerChanged(nodeId);
+    loops().forEach(loop -> loop.livenessChanged(nodeId));
   }
 
   // --- node list --------------------------------------------------------------------------------
@@ -327,7 +348,7 @@ public final class HostLiveness implements NodeLiveness {
     }
     List<String> left = peers.keySet().stream().filter(id -> !next.containsKey(id)).toList();
     peers = Collections.unmodifiableMap(new LinkedHashMap<>(next));
-    left.forEach(id -> loops().forEach(loop -> loop.livenessChanged(id)));
+    left.forEach(this::notifyReplicas);
     endpoint.nodes(nodes.addresses());
   }
 }

@@ -175,7 +175,8 @@ public final class HostRuntime implements RaftHost {
     Future<Void> reopened = host.lifecycle().start();
     Future<Void> operating = host.operations().start();
     host.parts().liveness().start();
-    return here(Future.all(reopened, operating).mapEmpty());
+    return here(Future.all(reopened, operating).<Void>mapEmpty())
+        .onSuccess(done -> host.parts().liveness().restarting(isClosing));
   }
 
   @Override
@@ -198,6 +199,7 @@ public final class HostRuntime implements RaftHost {
 
   /** Pings continue until the replicas have handed over their leaderships. */
   private Future<Void> stop(Running host) {
+    host.parts().liveness().restarting(true);
     return here(host.operations().close())
         .transform(done -> here(host.lifecycle().close()))
         .transform(done -> here(host.router().close()))

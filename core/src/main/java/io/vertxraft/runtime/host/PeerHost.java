@@ -74,6 +74,11 @@ public final class PeerHost {
     return last != null && (last.flags() & Ping.DECOMMISSIONING) != 0;
   }
 
+  /** Returns whether the peer is opening or closing its replicas. */
+  public boolean isRestarting() {
+    return last != null && (last.flags() & Ping.RESTARTING) != 0;
+  }
+
   /** Returns the peer's election timeout, or 0 before its first ping. */
   public int electionTimeoutMs() {
     return last == null ? 0 : last.electionTimeoutMs();

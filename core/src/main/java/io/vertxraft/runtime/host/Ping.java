@@ -14,7 +14,7 @@ import java.nio.charset.StandardCharsets;
  * @param echoEpoch the epoch of the last ping that the sender has received, or 0
  * @param echoSentAt the send time of that ping
  * @param ledHash the hash of the groups that the sender leads and the receiver replicates
- * @param flags {@link #DRAINING} and {@link #DECOMMISSIONING}
+ * @param flags {@link #DRAINING}, {@link #DECOMMISSIONING} and {@link #RESTARTING}
  * @param sender the sender's address and priority
  */
 record Ping(
@@ -31,6 +31,7 @@ record Ping(
     Member sender) {
   static final int DRAINING = 1;
   static final int DECOMMISSIONING = 1 << 1;
+  static final int RESTARTING = 1 << 2;
 
   private static final int FIXED_BYTES = 63;
 
