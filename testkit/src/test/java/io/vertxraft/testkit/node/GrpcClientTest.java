@@ -112,6 +112,8 @@ class GrpcClientTest {
         .handler(
             update ->
                 seen.add((update.isState() ? update.state() : update.command().payload()) + ""));
+    // A state that is taken later would contain the first commands.
+    group.until(() -> !seen.isEmpty());
     List<String> expected = new ArrayList<>(List.of("1"));
     for (int i = 0; i < 60; i++) {
       if (i == 30) {

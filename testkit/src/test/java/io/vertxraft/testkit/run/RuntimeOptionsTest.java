@@ -86,7 +86,9 @@ class RuntimeOptionsTest {
     group.startAll(this::stateMachine);
     group.node("n1").leaderLease();
     setTimeout("20s", ApplicationGroup.IDS);
-    group.run(10_000);
+    group.run(5_000);
+    group.node("n1").leaderLease();
+    group.run(5_000);
     assertThat(group.node("n1").leaderLease().getRemainingMicros() / 1_000).isBetween(500L, 1_000L);
   }
 

@@ -237,7 +237,8 @@ class HostRoutingTest {
     hosts.create("g", "n1", "n2", "n3");
     RaftClient client = hosts.api("n5").client(new SessionOptions()).group("g");
     hosts.await(client.apply(hosts.nextCommand()));
-    hosts.run(25_000);
+    // One replica check follows the command, within two of its intervals.
+    hosts.run(45_000);
     assertThat(hosts.isQuiescent("g")).isTrue();
 
     long messages = hosts.traffic().groupMessages("g");
