@@ -116,10 +116,20 @@ final class HostedMember implements Supervision.Supervised {
   }
 
   @Override
-  public void livenessChanged(String nodeId) {
-    if (!core.configuration().isMember(nodeId) && !nodeId.equals(core.leaderId())) {
-      return;
+  public boolean isQuiescent() {
+    return core.quiescence().isQuiescent();
+  }
+
+  @Override
+  public boolean dependsOn(String nodeId) {
+    if (isQuiescent() && !core.isLeader()) {
+      return nodeId.equals(core.leaderId());
     }
+    return (isQuiescent() || core.leaderId() == null) && core.configuration().isMember(nodeId);
+  }
+
+  @Override
+  public void livenessChanged() {
     if (core.quiescence().isQuiescent()) {
       parts.host().step(raft -> raft.quiescence().livenessChanged(parts.scheduler().nanoTime()));
       views.refresh();

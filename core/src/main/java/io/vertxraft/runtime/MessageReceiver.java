@@ -118,7 +118,8 @@ final class MessageReceiver {
 
   /** Handles the transport's report that a peer's process appears to have exited. */
   void gone(String peer) {
-    if (peers != null) {
+    // The host paces this report for its quiescent replicas.
+    if (peers != null && !hosted.isQuiescent()) {
       parts.host().step(raft -> raft.gone(peer, parts.scheduler().nanoTime()));
     }
   }

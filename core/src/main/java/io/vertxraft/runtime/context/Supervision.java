@@ -14,8 +14,13 @@ public interface Supervision {
 
   /** The replica, as its host calls it on the replica's context. */
   interface Supervised {
-    /** Reports that a node has gone down, come up or restarted. */
-    void livenessChanged(String nodeId);
+    /** Returns whether the liveness of a node matters to this replica now. */
+    boolean dependsOn(String nodeId);
+
+    /** Reports that such a node has gone down, returned or restarted. */
+    void livenessChanged();
+
+    boolean isQuiescent();
 
     void wake(WakeCause cause);
 

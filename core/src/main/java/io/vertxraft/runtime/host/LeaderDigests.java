@@ -3,7 +3,6 @@ package io.vertxraft.runtime.host;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import io.vertxraft.consensus.WakeCause;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.context.ReplicaView;
 import java.util.ArrayList;
@@ -188,7 +187,7 @@ final class LeaderDigests {
 
   private static void wake(ReplicaSupervision replica) {
     if (replica != null) {
-      replica.wake(WakeCause.LEADER_MISMATCH);
+      replica.mismatched();
     }
   }
 }

@@ -21,7 +21,7 @@ final class ReplicaAudit {
   private static final int PAUSE_SWEEPS_MAX = 8;
 
   /** The limit of the audits that sweeps keep in flight. */
-  private static final int IN_FLIGHT_MAX = 1_024;
+  private static final int IN_FLIGHT_MAX = 64;
 
   private final HostParts parts;
   private final LifecycleCalls calls;

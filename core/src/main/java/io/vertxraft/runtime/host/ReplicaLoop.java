@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * What the replicas on one event loop share: one timer that detects pauses, and the campaign slots.
- * Confined to that event loop unless stated otherwise.
+ * What the replicas on one event loop share: one timer that detects pauses, the queue of wake-ups
+ * and the campaign slots. Confined to that event loop unless stated otherwise.
  */
 final class ReplicaLoop {
   private final RaftScheduler scheduler;
@@ -21,6 +21,7 @@ final class ReplicaLoop {
   private final PauseMeter pauses;
   private final PauseGrace grace;
   private final CampaignSlots<Supervised> campaigns;
+  private final WakeQueue wakeUps;
   private final Set<Supervised> members = new LinkedHashSet<>();
 
   /** The sum of the parts of all pauses that exceeded {@link #gapNanosMax}. */
@@ -36,6 +37,7 @@ final class ReplicaLoop {
     this.campaigns = new CampaignSlots<>(campaignsMax, scheduler, Supervised::mayCampaign);
     this.pauses =
         new PauseMeter(scheduler, intervalNanos, pause -> forEach(member -> member.paused(pause)));
+    this.wakeUps = new WakeQueue(scheduler, 2 * campaignsMax);
     pauses.onCheck(this::tick);
   }
 
@@ -61,7 +63,11 @@ final class ReplicaLoop {
 
   /** Notifies all replicas, after the new state has become visible. Thread-safe. */
   void livenessChanged(String nodeId) {
-    scheduler.execute(() -> forEach(member -> member.livenessChanged(nodeId)));
+    scheduler.execute(
+        () ->
+            members.stream()
+                .filter(member -> member.dependsOn(nodeId))
+                .forEach(member -> wakeUps.add(member, false)));
   }
 
   private void forEach(Consumer<Supervised> action) {
@@ -73,6 +79,7 @@ final class ReplicaLoop {
     pausedNanos = now - runningNanos(now);
     grace.ran(now);
     campaigns.expire(now - timeoutNanos / 4);
+    wakeUps.expire(now - timeoutNanos);
   }
 
   long runningNanos(long now) {
@@ -91,11 +98,16 @@ final class ReplicaLoop {
     return campaigns;
   }
 
+  WakeQueue wakeUps() {
+    return wakeUps;
+  }
+
   void add(Supervised member) {
     members.add(member);
   }
 
   void remove(Supervised member) {
     members.remove(member);
+    wakeUps.remove(member);
   }
 }

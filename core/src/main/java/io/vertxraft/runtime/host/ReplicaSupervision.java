@@ -37,13 +37,13 @@ final class ReplicaSupervision implements Supervision {
     return groupId;
   }
 
-  /** Wakes the replica if it is quiescent. Thread-safe. */
-  void wake(WakeCause cause) {
+  /** Wakes the replica, because its peer disagrees about its leader. Thread-safe. */
+  void mismatched() {
     loop.scheduler()
         .execute(
             () -> {
               if (member != null) {
-                member.wake(cause);
+                loop.wakeUps().add(member, true);
               }
             });
   }
@@ -71,6 +71,9 @@ final class ReplicaSupervision implements Supervision {
   public void publish(ReplicaView view) {
     ReplicaView before = last;
     last = view;
+    if (view.quiescent() || (before.leaderId() == null && view.leaderId() != null)) {
+      loop.wakeUps().settled(member);
+    }
     host.execute(
         () -> {
           liveness.digests().viewChanged(this, before, view);

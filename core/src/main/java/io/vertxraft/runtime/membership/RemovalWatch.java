@@ -9,6 +9,7 @@ import io.vertxraft.NodeState;
 import io.vertxraft.RaftEventType;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftStatus;
+import io.vertxraft.consensus.NodeLiveness;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.protocol.StatusReply;
 import io.vertxraft.runtime.context.CurrentMembers;
@@ -104,7 +105,7 @@ public final class RemovalWatch {
               format("%s is no longer a member: close it, or add it again", core.nodeId()));
     }
     said &= state == NodeState.REMOVED;
-    if (core.leaderId() == null && core.log().memberships().inForce().isKnown()) {
+    if (core.leaderId() == null && core.log().memberships().inForce().isKnown() && !areAllHosts()) {
       for (Member member : CurrentMembers.of(parts.options(), core)) {
         if (!member.getNodeId().equals(core.nodeId())) {
           peerCalls
@@ -114,6 +115,15 @@ public final class RemovalWatch {
       }
     }
     timer = parts.scheduler().schedule(pauseNanos, this::look);
+  }
+
+  /** Hosts ask each other about removals, at a bounded rate. */
+  private boolean areAllHosts() {
+    NodeLiveness nodes = parts.shared().supervision().liveness();
+    return nodes != null
+        && core.configuration().members().stream()
+            .allMatch(
+                id -> id.equals(core.nodeId()) || nodes.state(id) != NodeLiveness.State.NO_HOST);
   }
 
   private void heard(StatusReply reply) {

@@ -215,6 +215,21 @@ class HostLivenessTest {
     assertThat(most[0]).isBetween(1, 2);
   }
 
+  @Test
+  void mostGroupsSleepThroughABriefOutageOfTheirQuorum() {
+    options.setCampaignsMax(2);
+    start(30);
+
+    hosts.host("n1").pause(1_300);
+    hosts.host("n2").pause(1_300);
+    hosts.run(1_250);
+    assertThat(hosts.host("n3").replicas())
+        .filteredOn(replica -> !replica.isQuiescent())
+        .hasSizeBetween(1, 4);
+
+    hosts.require(() -> groups.stream().allMatch(hosts::isQuiescent), 10_000, "all groups are led");
+  }
+
   private int campaigns(String nodeId) {
     return (int)
         hosts.host(nodeId).replicas().stream()
