@@ -11,8 +11,6 @@ import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.metrics.MetricsOptions;
 import io.vertx.core.net.SocketAddress;
-import io.vertx.core.net.TcpClientConfig;
-import io.vertx.core.spi.metrics.TransportMetrics;
 import io.vertx.core.spi.metrics.VertxMetrics;
 import io.vertxraft.Command;
 import io.vertxraft.Consistency;
@@ -33,6 +31,9 @@ import io.vertxraft.impl.memory.InMemoryStorage;
 import io.vertxraft.peer.Certificates;
 import io.vertxraft.peer.TestNode;
 import io.vertxraft.spi.ClientRequest;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -86,20 +87,30 @@ class HostClientGrpcTest {
   private final Vertx clients =
       Vertx.builder()
           .with(new VertxOptions().setMetricsOptions(new MetricsOptions().setEnabled(true)))
-          .withMetrics(options -> new ConnectionCounter())
+          .withMetrics(options -> connectionCounter(VertxMetrics.class))
           .build();
 
-  private final class ConnectionCounter implements VertxMetrics, TransportMetrics<Object> {
-    @Override
-    public TransportMetrics<?> createTcpClientMetrics(TcpClientConfig config, String protocol) {
-      return this;
-    }
+  /** Implements metrics by reflection, because their types differ between the Vert.x versions. */
+  private <T> T connectionCounter(Class<T> type) {
+    InvocationHandler handler =
+        (proxy, method, arguments) -> {
+          Class<?> result = method.getReturnType();
+          if (isConnected(method)) {
+            connections.add(((SocketAddress) arguments[0]).port());
+            return arguments[0];
+          }
+          if (Arrays.stream(result.getMethods()).anyMatch(HostClientGrpcTest::isConnected)) {
+            return connectionCounter(result);
+          }
+          return method.isDefault()
+              ? InvocationHandler.invokeDefault(proxy, method, arguments)
+              : method.invoke(this, arguments);
+        };
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+  }
 
-    @Override
-    public Object connected(SocketAddress remote, String name) {
-      connections.add(remote.port());
-      return remote;
-    }
+  private static boolean isConnected(Method method) {
+    return method.getName().equals("connected") && method.getParameterCount() == 2;
   }
 
   @AfterEach
