@@ -2,6 +2,7 @@ package io.vertxraft.metrics;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonArray;
@@ -41,7 +42,7 @@ public final class RaftHealth {
    * A leaderless, recovering or isolated member is alive; a restart would not end an isolation.
    */
   public static Handler<Promise<Status>> liveness(RaftNode node) {
-    return promise -> node.status().map(RaftHealth::live).onComplete(promise);
+    return promise -> report(node.status().map(RaftHealth::live), promise);
   }
 
   /**
@@ -51,7 +52,7 @@ public final class RaftHealth {
    * again, so that a rolling restart does not proceed to the next one.
    */
   public static Handler<Promise<Status>> readiness(RaftNode node) {
-    return promise -> node.status().map(RaftHealth::ready).onComplete(promise);
+    return promise -> report(node.status().map(RaftHealth::ready), promise);
   }
 
   /**
@@ -59,7 +60,7 @@ public final class RaftHealth {
    * replicas do not count, because a restart would disturb all other groups.
    */
   public static Handler<Promise<Status>> liveness(RaftHost host) {
-    return promise -> host.status().map(HostHealth::live).onComplete(promise);
+    return promise -> report(host.status().map(HostHealth::live), promise);
   }
 
   /**
@@ -68,7 +69,12 @@ public final class RaftHealth {
    * leaderless group never makes it down; the field {@code replicas} counts them.
    */
   public static Handler<Promise<Status>> readiness(RaftHost host) {
-    return promise -> host.status().map(HostHealth::ready).onComplete(promise);
+    return promise -> report(host.status().map(HostHealth::ready), promise);
+  }
+
+  /** The check may have timed out by now, which has completed its promise. */
+  private static void report(Future<Status> status, Promise<Status> promise) {
+    status.onComplete(promise::tryComplete, promise::tryFail);
   }
 
   private static Status live(RaftStatus status) {

@@ -206,4 +206,14 @@ class RaftHealthTest {
     assertThat(ready.isOk()).isFalse();
     assertThat(ready.getData().getString("explanation")).contains("raftctl replicas repair");
   }
+
+  @Test
+  void a_status_that_arrives_after_the_timeout_of_the_check_is_dropped() {
+    Promise<Status> timedOut = Promise.promise();
+    timedOut.fail("Timeout");
+
+    RaftHealth.readiness(new Scripted(Scripted.follower()).node()).handle(timedOut);
+
+    assertThat(timedOut.future().cause()).hasMessage("Timeout");
+  }
 }
