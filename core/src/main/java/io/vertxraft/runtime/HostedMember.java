@@ -140,9 +140,7 @@ final class HostedMember implements Supervision.Supervised {
 
   @Override
   public void paused(PauseMeter.Pause pause) {
-    if (!isQuiescent) {
-      health.paused(pause);
-    }
+    health.paused(pause);
   }
 
   @Override

@@ -5,16 +5,17 @@ import io.vertxraft.runtime.context.PauseMeter;
 import io.vertxraft.runtime.context.Supervision.Supervised;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
 /**
  * What the replicas on one event loop share: one timer that detects pauses, the queue of wake-ups
  * and the campaign slots. Confined to that event loop unless stated otherwise.
  */
 final class ReplicaLoop {
+  /** An event for each of thousands of awake replicas would cause the next pause. */
+  private static final int PAUSE_EVENTS_MAX = 16;
+
   private final RaftScheduler scheduler;
   private final long timeoutNanos;
   private final long gapNanosMax;
@@ -35,8 +36,7 @@ final class ReplicaLoop {
     this.gapNanosMax = Math.max(timeoutNanos / 2, 2 * intervalNanos);
     this.grace = new PauseGrace(timing, scheduler.nanoTime());
     this.campaigns = new CampaignSlots<>(campaignsMax, scheduler, Supervised::mayCampaign);
-    this.pauses =
-        new PauseMeter(scheduler, intervalNanos, pause -> forEach(member -> member.paused(pause)));
+    this.pauses = new PauseMeter(scheduler, intervalNanos, this::paused);
     this.wakeUps = new WakeQueue(scheduler, 2 * campaignsMax);
     pauses.onCheck(this::tick);
   }
@@ -70,8 +70,12 @@ final class ReplicaLoop {
                 .forEach(member -> wakeUps.add(member, false)));
   }
 
-  private void forEach(Consumer<Supervised> action) {
-    List.copyOf(members).forEach(action);
+  private void paused(PauseMeter.Pause pause) {
+    members.stream()
+        .filter(member -> !member.isQuiescent())
+        .limit(PAUSE_EVENTS_MAX)
+        .toList()
+        .forEach(member -> member.paused(pause));
   }
 
   private void tick() {
