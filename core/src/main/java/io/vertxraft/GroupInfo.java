@@ -15,6 +15,9 @@ import java.util.List;
  * @param learners the ids of the learners
  * @param commitIndex the commit index, which may lag while the group is active
  * @param detail the reason for a state other than active or quiescent, or null
+ * @param inSync the voters that have answered, follow the leader and keep up with it, including the
+ *     leader; empty if no leader has answered. In a {@linkplain GroupFilter#isLocal() local}
+ *     listing, a follower knows only of itself
  */
 public record GroupInfo(
     String groupId,
@@ -24,11 +27,26 @@ public record GroupInfo(
     List<String> voters,
     List<String> learners,
     long commitIndex,
-    String detail) {
+    String detail,
+    List<String> inSync) {
   /** Copies the collections. */
   public GroupInfo {
     voters = List.copyOf(voters);
     learners = List.copyOf(learners);
+    inSync = List.copyOf(inSync);
+  }
+
+  /** Creates a group of which no voter is known to be in sync. */
+  public GroupInfo(
+      String groupId,
+      GroupState state,
+      String leaderId,
+      long term,
+      List<String> voters,
+      List<String> learners,
+      long commitIndex,
+      String detail) {
+    this(groupId, state, leaderId, term, voters, learners, commitIndex, detail, List.of());
   }
 
   /** Reads the JSON form. */
@@ -41,7 +59,8 @@ public record GroupInfo(
         JsonLists.strings(json.getJsonArray("voters")),
         JsonLists.strings(json.getJsonArray("learners")),
         json.getLong("commitIndex", 0L),
-        json.getString("detail"));
+        json.getString("detail"),
+        JsonLists.strings(json.getJsonArray("inSync")));
   }
 
   /** Returns the JSON form. */
@@ -54,6 +73,7 @@ public record GroupInfo(
         .put("voters", JsonLists.array(voters, id -> id))
         .put("learners", JsonLists.array(learners, id -> id))
         .put("commitIndex", commitIndex)
-        .put("detail", detail);
+        .put("detail", detail)
+        .put("inSync", JsonLists.array(inSync, id -> id));
   }
 }

@@ -159,6 +159,8 @@ class RealHostTest {
         .as("%s%s", out, err)
         .isEqualTo(ExitCodes.REFUSED);
     eventually("n4", "groups --state degraded --on-node n3", ExitCodes.UNHEALTHY, "b +degraded");
+    eventually("n4", "safe-to-stop n1", ExitCodes.NO_LEADER, "1 of 3 groups. Group b: n3 is down");
+    succeeds("n4", "safe-to-stop n3", "Safe: stopping n3 affects 3 groups");
     succeeds("n3", "groups start b --node n3", "is running");
 
     eventually("n4", "groups destroy c", ExitCodes.USAGE, "add --confirm c");
@@ -207,8 +209,12 @@ class RealHostTest {
         });
 
     get(hosts.remove("n3").close());
+    assertThat(raftctl("n1", "safe-to-stop n2"))
+        .as("%s%s", out, err)
+        .isEqualTo(ExitCodes.NO_LEADER);
     eventually("n1", "nodes", ExitCodes.UNHEALTHY, "n3 is down; 1 group is degraded");
     eventually("n1", "outages", ExitCodes.NO_LEADER, "n3 has been down for");
+    eventually("n1", "why", ExitCodes.NO_LEADER, ": n3 has been down for");
   }
 
   private boolean isQuiescent() {
@@ -230,6 +236,7 @@ class RealHostTest {
                 "members list --group a",
                 "log --group a",
                 "settings --group a",
+                "safe-to-stop n1",
                 "safe-to-stop n1 --group a",
                 "explain --group a")
             .allMatch(line -> raftctl("n1", line) == ExitCodes.OK)

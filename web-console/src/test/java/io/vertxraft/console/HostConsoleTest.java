@@ -125,6 +125,51 @@ class HostConsoleTest {
     assertThat(await(console.openCount())).isZero();
   }
 
+  private String safeToStop(String nodes) {
+    Answer answer = get("api/v1/safe-to-stop?nodes=" + nodes);
+    return answer.status() + " " + answer.json().getString("text", answer.body());
+  }
+
+  @Test
+  void aNodeIsSafeToStopOnlyIfEachOfItsGroupsKeepsItsQuorum() {
+    serve(10, builder -> builder);
+    assertThat(safeToStop("")).startsWith("200 Safe: stopping n1 affects 6 groups");
+    assertThat(safeToStop("n1,n2")).startsWith("409 Not safe: stopping n1 and n2 endangers 4 of 8");
+    assertThat(safeToStop("n9")).startsWith("400").contains("'n9', which is not a node");
+
+    host.down.add("n2");
+    assertThat(safeToStop("n1"))
+        .startsWith("409")
+        .endsWith(
+            "g00000: n2 is down or not in sync, so 1 of 3 voters would remain, and it requires 2.");
+    assertThat(safeToStop("n2")).startsWith("200");
+
+    host.down.clear();
+    host.set("g00001", GroupState.MOVING, null);
+    host.set("g00002", GroupState.NO_LEADER, null);
+    assertThat(safeToStop("n1")).startsWith("200");
+    assertThat(safeToStop("n2")).startsWith("409").contains("g00001: its members are changing");
+    assertThat(safeToStop("n5")).startsWith("409").contains("g00002: no leader");
+  }
+
+  @Test
+  void aNodeThatReachesNoOtherCannotTellWhetherStoppingOneIsSafe() {
+    serve(0, builder -> builder);
+    host.down.addAll(List.of("n2", "n3", "n4", "n5"));
+
+    assertThat(safeToStop("n2")).startsWith("409").contains("cannot tell");
+  }
+
+  @Test
+  void theStopCheckReadsAllPagesOfTheListing() {
+    serve(12_600, builder -> builder);
+
+    JsonObject answer = get("api/v1/safe-to-stop?nodes=n1,n2").json();
+
+    assertThat(answer.getInteger("affected")).isEqualTo(10_080);
+    assertThat(answer.getJsonArray("groups")).hasSize(10);
+  }
+
   @Test
   void quiescentGroupsAreHealthyAndViewersShareAListing() {
     serve(10, builder -> builder);

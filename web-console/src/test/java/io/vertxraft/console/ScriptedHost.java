@@ -165,11 +165,26 @@ public final class ScriptedHost {
     int from = filter.getAfter() == null ? 0 : Integer.parseInt(filter.getAfter());
     int to = Math.min(matching.size(), from + filter.getLimit());
     return new GroupPage(
-        matching.subList(from, to),
+        matching.subList(from, to).stream().map(this::withInSync).toList(),
         to < matching.size() ? String.valueOf(to) : null,
         matching.size(),
         found.stream().collect(Collectors.toMap(GroupInfo::state, g -> 1, Integer::sum)),
         List.copyOf(down));
+  }
+
+  private GroupInfo withInSync(GroupInfo g) {
+    List<String> inSync =
+        g.voters().stream().filter(id -> g.leaderId() != null && !down.contains(id)).toList();
+    return new GroupInfo(
+        g.groupId(),
+        g.state(),
+        g.leaderId(),
+        g.term(),
+        g.voters(),
+        g.learners(),
+        g.commitIndex(),
+        g.detail(),
+        inSync);
   }
 
   private DrainReport operate(String name, DrainOptions options) {

@@ -5,6 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertxraft.GroupInfo;
 import io.vertxraft.GroupState;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -49,6 +50,7 @@ final class GroupMerge {
     } else if (leaderId == null && best.state() == GroupState.MOVING) {
       best = with(best, GroupState.NO_LEADER, null, "no member has answered");
     }
+    best = withInSync(best, inSync(best, rows));
     for (Map.Entry<String, ReplicaRow> each : rows.entrySet()) {
       GroupInfo own = each.getValue().info();
       if (own.state() == GroupState.FAILED
@@ -79,6 +81,41 @@ final class GroupMerge {
         group.voters(),
         group.learners(),
         group.commitIndex(),
-        detail);
+        detail,
+        group.inSync());
+  }
+
+  /**
+   * Returns the voters that both the leader and they themselves consider in sync. The leader alone
+   * notices a stopped or emptied member only after an election timeout.
+   */
+  private static List<String> inSync(GroupInfo group, Map<String, ReplicaRow> rows) {
+    ReplicaRow leader = group.leaderId() == null ? null : rows.get(group.leaderId());
+    if (leader == null) {
+      return List.of();
+    }
+    return leader.info().inSync().stream()
+        .filter(
+            id -> {
+              ReplicaRow own = rows.get(id);
+              return own != null
+                  && own.identity() == leader.identity()
+                  && own.info().term() == leader.info().term()
+                  && own.info().inSync().contains(id);
+            })
+        .toList();
+  }
+
+  private static GroupInfo withInSync(GroupInfo group, List<String> inSync) {
+    return new GroupInfo(
+        group.groupId(),
+        group.state(),
+        group.leaderId(),
+        group.term(),
+        group.voters(),
+        group.learners(),
+        group.commitIndex(),
+        group.detail(),
+        inSync);
   }
 }

@@ -50,8 +50,20 @@ record ReplicaRow(GroupInfo info, long identity, boolean leads) {
             voters,
             learners,
             view.commitIndex(),
-            detail);
+            detail,
+            leader == null ? List.of() : inSync(view, voters, parts));
     return new ReplicaRow(info, view.identity(), view.leads());
+  }
+
+  /** A leader judges all voters. A follower vouches only for its own directory. */
+  private static List<String> inSync(ReplicaView view, List<String> voters, HostParts parts) {
+    if (view.failure() != null
+        || !view.configuration().counts(parts.nodeId(), view.incarnation())) {
+      return List.of();
+    }
+    return voters.stream()
+        .filter(id -> view.leads() ? !view.lagging().contains(id) : id.equals(parts.nodeId()))
+        .toList();
   }
 
   /** A replica's state, and its reason or null. */
@@ -118,7 +130,8 @@ record ReplicaRow(GroupInfo info, long identity, boolean leads) {
         .add(info.commitIndex())
         .add(info.detail())
         .add(identity)
-        .add(leads);
+        .add(leads)
+        .add(String.join(",", info.inSync()));
   }
 
   /** Reads the compact form; {@code lists} shares the member lists, of which there are few. */
@@ -134,7 +147,8 @@ record ReplicaRow(GroupInfo info, long identity, boolean leads) {
             lists.computeIfAbsent(json.getString(4), split),
             lists.computeIfAbsent(json.getString(5), split),
             json.getLong(6),
-            json.getString(7));
+            json.getString(7),
+            json.size() > 10 ? lists.computeIfAbsent(json.getString(10), split) : List.of());
     return new ReplicaRow(info, json.getLong(8), json.getBoolean(9));
   }
 }

@@ -30,9 +30,37 @@ class GroupListingTest {
     String sent = "[\"g\",\"DEGRADED\",\"n1\",4,\"n1,n2,n3\",\"\",9,\"why\",-7,true";
     ReplicaRow row = row(GroupState.DEGRADED, "n1", 4, -7, true);
 
-    assertThat(row.toJson().encode()).isEqualTo(sent + "]");
-    assertThat(ReplicaRow.fromJson(new JsonArray(sent + ",\"later\"]"), new TreeMap<>()))
-        .isEqualTo(row);
+    assertThat(row.toJson().encode()).isEqualTo(sent + ",\"\"]");
+    assertThat(ReplicaRow.fromJson(new JsonArray(sent + "]"), new TreeMap<>())).isEqualTo(row);
+    JsonArray grown = new JsonArray(sent + ",\"n1,n3\",\"later\"]");
+    assertThat(ReplicaRow.fromJson(grown, new TreeMap<>()).info().inSync())
+        .containsExactly("n1", "n3");
+  }
+
+  private static ReplicaRow ledByN1(boolean leads, long term, String... inSync) {
+    GroupInfo info =
+        new GroupInfo(
+            "g", GroupState.ACTIVE, "n1", term, THREE, List.of(), 9, null, List.of(inSync));
+    return new ReplicaRow(info, 1, leads);
+  }
+
+  private static List<String> inSync(Map<String, ReplicaRow> rows) {
+    return GroupMerge.of(rows, rows.keySet()).inSync();
+  }
+
+  @Test
+  void aVoterIsInSyncOnlyIfTheLeaderAndTheVoterItselfReportIt() {
+    ReplicaRow leader = ledByN1(true, 4, "n1", "n2", "n3");
+    ReplicaRow n2 = ledByN1(false, 4, "n2");
+    ReplicaRow n3 = ledByN1(false, 4, "n3");
+
+    assertThat(inSync(Map.of("n1", leader, "n2", n2, "n3", n3))).isEqualTo(THREE);
+    assertThat(inSync(Map.of("n1", leader, "n3", n3))).containsExactly("n1", "n3");
+    assertThat(inSync(Map.of("n1", leader, "n2", ledByN1(false, 4), "n3", ledByN1(false, 3, "n3"))))
+        .containsExactly("n1");
+    assertThat(inSync(Map.of("n1", ledByN1(true, 4, "n1", "n2"), "n2", n2, "n3", n3)))
+        .containsExactly("n1", "n2");
+    assertThat(inSync(Map.of("n2", n2, "n3", n3))).isEmpty();
   }
 
   @Test

@@ -19,6 +19,7 @@ import picocli.CommandLine.Parameters;
     name = "safe-to-stop",
     description = {
       "Checks whether members can be stopped now without losing the quorum.",
+      "On a host, it checks all groups of these nodes unless --group names one.",
       "Exit code: 0 if it is safe, 3 if it is not or the member cannot tell."
     },
     mixinStandardHelpOptions = true)

@@ -34,7 +34,7 @@ public final class WhyCommand extends ConsoleCommand {
       out.println(
           Timestamps.moment(last.getLong("fromMs", 0L))
               + ": "
-              + PlainText.text(last.getString("text")));
+              + PlainText.text(last.getString("text", last.getString("headline"))));
     }
     return OutagesCommand.exitCode(outages);
   }

@@ -202,7 +202,8 @@ public final class HostConsole implements RaftConsole {
 
   /** Returns the body of the {@code capabilities} endpoint. Thread-safe. */
   JsonObject capabilities(RoutingContext request) {
-    JsonArray endpoints = JsonArray.of("capabilities", "groups", "nodes", "health", "outages");
+    JsonArray endpoints =
+        JsonArray.of("capabilities", "groups", "nodes", "health", "outages", "safe-to-stop");
     if (setup.hasActions()) {
       endpoints.add("actions").add("runs").add("audit");
     }

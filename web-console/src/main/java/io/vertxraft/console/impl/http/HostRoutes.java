@@ -16,6 +16,7 @@ import io.vertxraft.console.impl.actions.HostActions;
 import io.vertxraft.console.impl.host.HostPicture;
 import io.vertxraft.console.impl.host.HostSurvey;
 import io.vertxraft.console.impl.host.NodeOutages;
+import io.vertxraft.console.impl.host.StopCheck;
 import io.vertxraft.console.impl.text.Words;
 import io.vertxraft.console.impl.text.WrongParameter;
 import io.vertxraft.spi.GroupIdentity;
@@ -48,6 +49,7 @@ final class HostRoutes {
     get(API + "nodes", this::nodes);
     get(API + "health", this::health);
     get(API + "outages", this::outages);
+    get(API + "safe-to-stop", this::safeToStop);
     if (setup.hasActions()) {
       get(API + "audit", this::audit);
       get(API + "runs/:id", this::run);
@@ -147,6 +149,16 @@ final class HostRoutes {
     long limit =
         QueryParameters.number(request, "limit", OUTAGES_DEFAULT, 1, NodeOutages.REPORTS_MAX);
     ok(request, () -> console.outages((int) limit));
+  }
+
+  private void safeToStop(RoutingContext request) {
+    List<String> named = QueryParameters.list(request, "nodes");
+    List<String> ids = named.isEmpty() ? List.of(console.host().nodeId()) : named;
+    reply(
+        request,
+        () ->
+            StopCheck.of(console.host(), ids)
+                .map(body -> new ActionRuns.Reply(body.getBoolean("safe") ? 200 : 409, body)));
   }
 
   private void audit(RoutingContext request) {
