@@ -1,11 +1,11 @@
 package io.vertxraft.runtime;
 
+import static io.vertxraft.impl.context.CallerFutures.onContext;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Deployable;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.streams.ReadStream;
@@ -228,12 +228,12 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
 
   @Override
   public Future<Void> start() {
-    return onContext(life::start);
+    return onContext(scheduler, life::start);
   }
 
   @Override
   public Future<Void> whenReady() {
-    return onContext(calls.readiness()::future);
+    return onContext(scheduler, calls.readiness()::future);
   }
 
   @Override
@@ -273,6 +273,7 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
   public Future<RaftSession> session(SessionOptions sessionOptions) {
     SessionOptions valid = new SessionOptions(sessionOptions).validate();
     return onContext(
+        scheduler,
         () ->
             ClientSession.open(scheduler, localSender(), valid, calls.questions())
                 .map(this::adopt));
@@ -446,6 +447,7 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
         .recover(
             failure ->
                 onContext(
+                    scheduler,
                     () ->
                         life.takesPart()
                             ? member().replicas().explain(failure, "read-only mode")
@@ -500,6 +502,7 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
   /** Runs a call that needs only the log, and so is allowed after the state machine has failed. */
   private <T> Future<T> whileTakingPart(Supplier<Future<T>> call) {
     return onContext(
+        scheduler,
         () ->
             life.takesPart()
                 ? call.get()
@@ -510,6 +513,7 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
 
   private <T> Future<T> whileRunning(Rejected.Reason otherwise, Supplier<Future<T>> call) {
     return onContext(
+        scheduler,
         () ->
             life.state() == NodeState.RUNNING
                 ? call.get()
@@ -519,7 +523,7 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
 
   @Override
   public Future<RaftStatus> status() {
-    return onContext(() -> Future.succeededFuture(life.status()));
+    return onContext(scheduler, () -> Future.succeededFuture(life.status()));
   }
 
   @Override
@@ -533,6 +537,7 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
       return status();
     }
     return onContext(
+        scheduler,
         () ->
             !isMember(nodeId)
                 ? Future.failedFuture(notMember(nodeId))
@@ -567,7 +572,7 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
   @Override
   public Future<List<RaftEvent>> history() {
     return onContext(
-        () -> Future.succeededFuture(member() == null ? List.of() : member().history()));
+        scheduler, () -> Future.succeededFuture(member() == null ? List.of() : member().history()));
   }
 
   @Override
@@ -597,25 +602,11 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
 
   @Override
   public Future<Void> close() {
-    return onContext(() -> leaderTasks.close().compose(stopped -> life.close()));
+    return onContext(scheduler, () -> leaderTasks.close().compose(stopped -> life.close()));
   }
 
   /** Completes when the node is closed. */
   Future<Void> closed() {
     return life.closed();
-  }
-
-  /** Runs {@code call} on the node's context and completes on the caller's. */
-  private <T> Future<T> onContext(Supplier<Future<T>> call) {
-    Executor caller = scheduler.callerContext();
-    Promise<T> promise = CallerFutures.promise(scheduler);
-    // compose turns a thrown exception into a failure, so that the future always completes.
-    scheduler.execute(
-        () ->
-            Future.succeededFuture()
-                .compose(ignored -> call.get())
-                .onComplete(
-                    (result, cause) -> caller.execute(() -> promise.complete(result, cause))));
-    return promise.future();
   }
 }

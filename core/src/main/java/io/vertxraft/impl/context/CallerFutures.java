@@ -4,8 +4,10 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.FutureInternal;
+import io.vertxraft.spi.RaftScheduler;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
 
 /**
  * Creates futures that are bound to the context of the calling thread. Completing a plain {@code
@@ -62,6 +64,26 @@ public final class CallerFutures {
       future.onComplete((result, cause) -> complete(bound, result, cause));
     }
     return bound.future();
+  }
+
+  /** Runs {@code call} on the owner's context, and completes on the caller's even if it throws. */
+  public static <T> Future<T> onContext(RaftScheduler owner, Supplier<Future<T>> call) {
+    Executor caller = owner.callerContext();
+    Promise<T> promise = promise(owner);
+    owner.execute(
+        () ->
+            Future.succeededFuture()
+                .compose(ignored -> call.get())
+                .onComplete(
+                    (result, cause) -> caller.execute(() -> promise.complete(result, cause))));
+    return promise.future();
+  }
+
+  /** Returns the outcome of {@code future} in a later task of {@code context}. */
+  public static <T> Future<T> completeOn(Executor context, Future<T> future) {
+    Promise<T> promise = Promise.promise();
+    future.onComplete(done -> context.execute(() -> promise.handle(done)));
+    return promise.future();
   }
 
   /** Completes a caller's promise from another context, even if the caller has been undeployed. */

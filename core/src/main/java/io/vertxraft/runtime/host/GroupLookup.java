@@ -104,11 +104,7 @@ final class GroupLookup {
     } else if (isDestroyed) {
       result.fail(Rejections.destroyed(groupId));
     } else if (unreachable.isEmpty()) {
-      result.fail(
-          new Rejected(
-              Rejected.Reason.GROUP_NOT_FOUND,
-              format("no node holds group '%s': check the id, or create the group", groupId),
-              null));
+      result.fail(LifecycleErrors.notFound(groupId));
     } else {
       result.fail(
           new Rejected(

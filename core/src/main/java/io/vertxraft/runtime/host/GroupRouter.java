@@ -3,7 +3,6 @@ package io.vertxraft.runtime.host;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.client.MemberList;
@@ -16,7 +15,6 @@ import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.HostChannel;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.List;
-import java.util.concurrent.Executor;
 
 /**
  * Serves single attempts of client requests for any group: through the local replica if it can, and
@@ -107,9 +105,8 @@ public final class GroupRouter {
    */
   private Future<ClientReply> serveElsewhere(
       String groupId, ClientRequest request, ClientReply local) {
-    Executor caller = scheduler.callerContext();
-    Promise<ClientReply> reply = CallerFutures.promise(scheduler);
-    scheduler.execute(
+    return CallerFutures.onContext(
+        scheduler,
         () ->
             route(groupId, request, local)
                 .compose(
@@ -117,9 +114,7 @@ public final class GroupRouter {
                         isMisrouted(first)
                             ? route(groupId, request, local)
                             : Future.succeededFuture(first))
-                .map(last -> isMisrouted(last) ? ClientReply.refused(last.message()) : last)
-                .onSuccess(last -> caller.execute(() -> reply.complete(last))));
-    return reply.future();
+                .map(last -> isMisrouted(last) ? ClientReply.refused(last.message()) : last));
   }
 
   private static boolean isMisrouted(ClientReply reply) {

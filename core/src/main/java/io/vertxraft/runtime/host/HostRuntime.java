@@ -1,5 +1,7 @@
 package io.vertxraft.runtime.host;
 
+import static io.vertxraft.impl.context.CallerFutures.completeOn;
+import static io.vertxraft.impl.context.CallerFutures.onContext;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
@@ -24,7 +26,6 @@ import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.runtime.Attributes;
-import io.vertxraft.runtime.context.GuardedCalls;
 import io.vertxraft.runtime.context.HostBudgets;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
@@ -37,9 +38,7 @@ import io.vertxraft.spi.Transport;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.Executor;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * Implements the host API by moving each call to the host's context and passing it to a component.
@@ -109,6 +108,7 @@ public final class HostRuntime implements RaftHost {
   @Override
   public Future<Void> start() {
     return onContext(
+        scheduler,
         () -> {
           if (isClosing) {
             return Future.failedFuture(notRunning());
@@ -125,8 +125,10 @@ public final class HostRuntime implements RaftHost {
   private Future<Running> listen(GroupCatalog catalog) {
     HostRecord stored = new HostRecord(catalog);
     NodeDirectory nodes = new NodeDirectory(options, stored);
-    return here(transport.joinHost(
-            options.getClusterId(), nodeId(), nodes.addresses(), scheduler, new Inbound()))
+    return completeOn(
+            scheduler,
+            transport.joinHost(
+                options.getClusterId(), nodeId(), nodes.addresses(), scheduler, new Inbound()))
         .map(
             joined -> {
               endpoint = joined;
@@ -175,13 +177,13 @@ public final class HostRuntime implements RaftHost {
     Future<Void> reopened = host.lifecycle().start();
     Future<Void> operating = host.operations().start();
     host.parts().liveness().start();
-    return here(Future.all(reopened, operating).<Void>mapEmpty())
+    return completeOn(scheduler, Future.all(reopened, operating).<Void>mapEmpty())
         .onSuccess(done -> host.parts().liveness().restarting(isClosing));
   }
 
   @Override
   public Future<Void> close() {
-    return onContext(this::shutDown);
+    return onContext(scheduler, this::shutDown);
   }
 
   private Future<Void> shutDown() {
@@ -190,7 +192,11 @@ public final class HostRuntime implements RaftHost {
       Future<Running> host = opened == null ? Future.succeededFuture() : opened.otherwiseEmpty();
       host.compose(parts -> parts == null ? Future.succeededFuture() : stop(parts))
           .transform(done -> access.close())
-          .transform(done -> endpoint == null ? Future.succeededFuture() : here(endpoint.close()))
+          .transform(
+              done ->
+                  endpoint == null
+                      ? Future.succeededFuture()
+                      : completeOn(scheduler, endpoint.close()))
           .transform(done -> contexts.close())
           .onComplete(done -> closed.complete());
     }
@@ -200,9 +206,9 @@ public final class HostRuntime implements RaftHost {
   /** Pings continue until the replicas have handed over their leaderships. */
   private Future<Void> stop(Running host) {
     host.parts().liveness().restarting(true);
-    return here(host.operations().close())
-        .transform(done -> here(host.lifecycle().close()))
-        .transform(done -> here(host.router().close()))
+    return completeOn(scheduler, host.operations().close())
+        .transform(done -> completeOn(scheduler, host.lifecycle().close()))
+        .transform(done -> completeOn(scheduler, host.router().close()))
         .onComplete(
             done -> {
               host.parts().liveness().stop();
@@ -279,6 +285,7 @@ public final class HostRuntime implements RaftHost {
   @Override
   public Future<HostStatus> status() {
     return onContext(
+        scheduler,
         () ->
             started != null && started.succeeded() && !isClosing
                 ? running.operations().nodeStatus(nodeId())
@@ -370,6 +377,7 @@ public final class HostRuntime implements RaftHost {
 
   private <T> Future<T> whileRunning(Function<Running, Future<T>> call) {
     return onContext(
+        scheduler,
         () ->
             running == null || isClosing ? Future.failedFuture(notRunning()) : call.apply(running));
   }
@@ -381,24 +389,5 @@ public final class HostRuntime implements RaftHost {
             ? format("the host %s is closed: create a new one", nodeId())
             : format("the host %s has not started: wait for start()", nodeId()),
         null);
-  }
-
-  /** Runs {@code call} on the host's context and completes on the caller's. */
-  private <T> Future<T> onContext(Supplier<Future<T>> call) {
-    Executor caller = scheduler.callerContext();
-    Promise<T> promise = CallerFutures.promise(scheduler);
-    scheduler.execute(
-        () ->
-            GuardedCalls.guarded(call)
-                .onComplete(
-                    (result, cause) -> caller.execute(() -> promise.complete(result, cause))));
-    return promise.future();
-  }
-
-  /** Returns a future that completes on the host's context. */
-  private <T> Future<T> here(Future<T> future) {
-    Promise<T> promise = Promise.promise();
-    future.onComplete(done -> scheduler.execute(() -> promise.handle(done)));
-    return promise.future();
   }
 }

@@ -1,11 +1,11 @@
 package io.vertxraft.runtime.host;
 
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftStatus;
+import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.json.JsonLists;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.context.ReplicaView;
@@ -126,13 +126,9 @@ final class LeaderOffers {
   private <T> Future<T> onReplica(String groupId, Function<RaftNode, Future<T>> call) {
     Replica replica = parts.replicas().get(groupId);
     RaftNode node = replica == null ? null : replica.node();
-    Promise<T> result = Promise.promise();
-    if (node == null) {
-      result.fail("the replica on " + parts.nodeId() + " is not running");
-    } else {
-      call.apply(node).onComplete(done -> parts.scheduler().execute(() -> result.handle(done)));
-    }
-    return result.future();
+    return node == null
+        ? Future.failedFuture("the replica on " + parts.nodeId() + " is not running")
+        : CallerFutures.completeOn(parts.scheduler(), call.apply(node));
   }
 
   // --- the target -------------------------------------------------------------------------------

@@ -8,6 +8,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftException.Unknown;
+import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.runtime.context.GuardedCalls;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.RaftScheduler;
@@ -70,9 +71,7 @@ final class LifecycleCalls {
 
   /** Returns a future that completes on the host's context. */
   <T> Future<T> here(Future<T> future) {
-    Promise<T> promise = Promise.promise();
-    future.onComplete(done -> scheduler.execute(() -> promise.handle(done)));
-    return promise.future();
+    return CallerFutures.completeOn(scheduler, future);
   }
 
   /** Waits for a future of any context until it has completed or the time is over. Never fails. */

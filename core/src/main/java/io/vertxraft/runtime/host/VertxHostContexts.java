@@ -2,10 +2,10 @@ package io.vertxraft.runtime.host;
 
 import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import io.vertxraft.RaftOptions;
+import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.context.Contexts;
 import io.vertxraft.runtime.context.StateMachineContext;
 import io.vertxraft.runtime.context.VertxScheduler;
@@ -69,9 +69,7 @@ public final class VertxHostContexts implements HostContexts {
     return new StateMachineContext() {
       @Override
       public Future<Executor> open() {
-        Promise<Executor> opened = Promise.promise();
-        shared.executor().onComplete(done -> loops.get(loop).execute(() -> opened.handle(done)));
-        return opened.future();
+        return CallerFutures.completeOn(loops.get(loop), shared.executor());
       }
 
       @Override
