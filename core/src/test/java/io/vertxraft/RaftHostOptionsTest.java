@@ -42,6 +42,12 @@ class RaftHostOptionsTest {
   }
 
   @Test
+  void theLimitsDefaultTo10000GroupsAndAQuarterOfTheHeap() {
+    assertThat(host.getGroupsMax()).isEqualTo(10_000);
+    assertThat(host.effectiveMemoryBytesMax()).isEqualTo(Runtime.getRuntime().maxMemory() / 4);
+  }
+
+  @Test
   void valuesSurviveJson() {
     GroupInfo info =
         new GroupInfo("g", GroupState.NO_LEADER, null, 3, List.of("n1"), List.of("n2"), 9, "why");

@@ -12,6 +12,7 @@ import io.vertxraft.LeaderLease;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftNode;
+import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.StateMachine;
 import io.vertxraft.consensus.RoleKind;
@@ -25,6 +26,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Quiescence on whole hosts: traffic, failover, pauses, campaign slots and log time. */
 class HostLivenessTest {
@@ -106,6 +109,36 @@ class HostLivenessTest {
       assertThat(leader.leaderLease().getState()).isEqualTo(LeaderLease.State.VALID);
       hosts.run(100);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aPeerWithOtherTimingKeepsGroupsAwakeAndDoesNotCountForLeases(boolean isTimeout) {
+    hosts = new SimHosts(1, 3, options);
+    RaftOptions other = hosts.host("n3").options().getGroupDefaults();
+    if (isTimeout) {
+      other.setElectionTimeoutMs(1_500);
+    } else {
+      other.setClockDriftMaxPercent(other.getClockDriftMaxPercent() + 1);
+    }
+    hosts.startAll().create("alike", "n1", "n2");
+    hosts.create("mixed", "n1", "n3");
+
+    assertThat(hosts.await(hosts.api("n1").status()).alarms())
+        .extracting(RaftAlarm::getCode)
+        .containsExactly(RaftAlarm.TIMING_DIFFERS);
+    assertThat(hosts.runUntil(() -> hosts.isQuiescent("mixed"), 6_000)).isFalse();
+    assertThat(hosts.isQuiescent("alike")).isTrue();
+    assertThat(obtainsLease("mixed")).isFalse();
+    assertThat(obtainsLease("alike")).isTrue();
+  }
+
+  private boolean obtainsLease(String groupId) {
+    RaftNode leader = hosts.leader(groupId).host().node(groupId);
+    for (int i = 0; i < 50 && leader.leaderLease().getState() != LeaderLease.State.VALID; i++) {
+      hosts.run(100);
+    }
+    return leader.leaderLease().getState() == LeaderLease.State.VALID;
   }
 
   @Test
