@@ -64,7 +64,8 @@ public interface RaftHost {
 
   /**
    * Destroys a group permanently, from any node. Each replica deletes its data; a replica that is
-   * offline does so when it returns. The id can then be used for a new group.
+   * offline does so when it returns. The id can then be used for a new group. A group that has
+   * permanently lost its quorum needs a forced recovery first.
    */
   Future<Void> destroyGroup(String groupId);
 
@@ -74,7 +75,11 @@ public interface RaftHost {
    */
   Future<Void> moveReplica(String groupId, String from, String to);
 
-  /** Stops this node's replica of a group. It keeps its data and remains a member. */
+  /**
+   * Stops this node's replica of a group. It keeps its data and remains a member. If a forced
+   * recovery has left the replica behind, stopping it allows the recovered group to replace it when
+   * this node is added to that group.
+   */
   Future<Void> stopReplica(String groupId);
 
   /** Starts this node's stopped or failed replica of a group with a new state machine. */

@@ -102,7 +102,11 @@ public final class GroupLifecycle {
         replica ->
             replicas
                 .close(replica)
-                .onSuccess(closed -> replica.view(replica.view().ended(NodeState.STOPPED, null))));
+                .onSuccess(
+                    closed -> {
+                      replica.stopped(true);
+                      replica.view(replica.view().ended(NodeState.STOPPED, null));
+                    }));
   }
 
   Future<Void> startReplica(String groupId) {

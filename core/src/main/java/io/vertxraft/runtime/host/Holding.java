@@ -41,6 +41,9 @@ record Holding(
    * @param leaderId the leader that it knows, or null
    * @param index the index of its newest committed configuration, or 0
    * @param members the members of that configuration, without those that have left
+   * @param formerIdentities the identities that forced recoveries have replaced, as of that
+   *     configuration
+   * @param isStopped whether {@code stopReplica} has stopped it
    */
   record Held(
       long identity,
@@ -49,7 +52,9 @@ record Holding(
       long leaderTerm,
       String leaderId,
       long index,
-      List<String> members) {
+      List<String> members,
+      List<Long> formerIdentities,
+      boolean isStopped) {
 
     private static Held fromJson(JsonObject json) {
       return new Held(
@@ -59,7 +64,9 @@ record Holding(
           json.getLong("leaderTerm"),
           json.getString("leaderId"),
           json.getLong("index"),
-          json.getJsonArray("members").stream().map(String.class::cast).toList());
+          json.getJsonArray("members").stream().map(String.class::cast).toList(),
+          identities(json.getJsonArray("former")),
+          json.getBoolean("stopped", false));
     }
 
     private JsonObject toJson() {
@@ -70,7 +77,9 @@ record Holding(
           .put("leaderTerm", leaderTerm)
           .put("leaderId", leaderId)
           .put("index", index)
-          .put("members", new JsonArray(members));
+          .put("members", new JsonArray(members))
+          .put("former", new JsonArray(formerIdentities))
+          .put("stopped", isStopped);
     }
   }
 

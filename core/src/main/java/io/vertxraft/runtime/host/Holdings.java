@@ -59,6 +59,18 @@ record Holdings(Map<String, Holding> byNode, List<String> unreachable) {
         && live.stream().allMatch(held -> held.leaderId() == null);
   }
 
+  /** Returns whether any replica of the given group knows a leader. */
+  boolean isLed(long identity) {
+    return started(identity).values().stream().anyMatch(held -> held.leaderId() != null);
+  }
+
+  /** Returns whether a group that a forced recovery has made of the given one lists a node. */
+  boolean hasSuccessorOn(long identity, String nodeId) {
+    return live().values().stream()
+        .anyMatch(
+            held -> held.formerIdentities().contains(identity) && held.members().contains(nodeId));
+  }
+
   /** Returns the replicas of the given group, unless they are only prepared. */
   Map<String, Holding.Held> started(long identity) {
     return replicas(held -> !held.isPrepared() && held.identity() == identity);

@@ -234,6 +234,8 @@ final class Inventory {
         proof.members().stream()
             .filter(member -> !proof.hasLeft(member))
             .map(MembershipEntry.Member::id)
-            .toList());
+            .toList(),
+        proof.ancestry().formerIds(),
+        replica.isStopped());
   }
 }

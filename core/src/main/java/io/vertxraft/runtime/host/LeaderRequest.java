@@ -162,7 +162,8 @@ final class LeaderRequest {
     String message =
         format(
             "no leader of group '%s' has made progress within %d ms: check that a quorum of its"
-                + " replicas is running, and retry",
+                + " replicas is running, and retry; if the quorum is permanently lost, first recover the"
+                + " group with 'raftctl storage force-members'",
             groupId, TimeUnit.NANOSECONDS.toMillis(calls.patienceNanos()));
     return isSent
         ? new Unknown(Unknown.Reason.DEADLINE, message, null)

@@ -35,6 +35,24 @@ final class LifecycleErrors {
             nodeId, groupId, founders));
   }
 
+  static Rejected leftBehind(String nodeId, String groupId) {
+    return rejected(
+        Rejected.Reason.GROUP_EXISTS,
+        format(
+            "%s holds a replica of group '%s' from before its forced recovery: stop that replica"
+                + " and retry, which deletes its data, or choose another node",
+            nodeId, groupId));
+  }
+
+  static Rejected formerGroupIsLed(String nodeId, String groupId) {
+    return rejected(
+        Rejected.Reason.GROUP_EXISTS,
+        format(
+            "%s holds a replica of group '%s' from before its forced recovery, and that group still"
+                + " has a leader: decide which group to keep, and stop all replicas of the other",
+            nodeId, groupId));
+  }
+
   static Rejected full(String nodeId, int groupsMax) {
     return rejected(
         Rejected.Reason.HOST_FULL,

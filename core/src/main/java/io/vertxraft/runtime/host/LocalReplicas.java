@@ -149,6 +149,7 @@ final class LocalReplicas {
     if (calls.isClosed()) {
       return Future.failedFuture(LifecycleErrors.closed(parts.nodeId()));
     }
+    replica.stopped(false);
     return GuardedCalls.guarded(() -> calls.here(newNode(replica).control().open(isNew)))
         .recover(
             cause ->

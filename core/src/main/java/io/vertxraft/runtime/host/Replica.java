@@ -19,6 +19,9 @@ public final class Replica {
   /** The replica's standing when its last node was closed. */
   private ReplicaControl.Standing lastStanding = ReplicaControl.Standing.NONE;
 
+  /** Whether {@code stopReplica} has stopped it, as opposed to a failure or a restart. */
+  private boolean isStopped;
+
   /** The consecutive sweeps of {@link ReplicaAudit} in which the replica had no leader. */
   private int doubts;
 
@@ -82,6 +85,14 @@ public final class Replica {
 
   void lastStanding(ReplicaControl.Standing standing) {
     lastStanding = standing;
+  }
+
+  boolean isStopped() {
+    return isStopped;
+  }
+
+  void stopped(boolean stopped) {
+    isStopped = stopped;
   }
 
   int doubts() {

@@ -10,8 +10,8 @@ import java.util.NavigableMap;
 
 /**
  * Finds out what has become of the groups of replicas that have no leader: whether their creation
- * was committed or aborted, the group was destroyed, or the replica was removed. Timers decide only
- * when to ask. Confined to the host's context.
+ * was committed or aborted, the group was destroyed, or the replica was removed or superseded.
+ * Timers decide only when to ask. Confined to the host's context.
  */
 final class ReplicaAudit {
   /** Asks a node to audit its replica now. */
@@ -105,6 +105,12 @@ final class ReplicaAudit {
     Map<String, Holding.Held> started = found.started(replica.identity());
     if (replica.isPrepared()) {
       return resolve(replica, found, started.values());
+    }
+    // The former group may hold writes that the recovered one lacks, so the operator must consent.
+    if (replica.isStopped()
+        && found.hasSuccessorOn(replica.identity(), parts.nodeId())
+        && !found.isLed(replica.identity())) {
+      return replicas.remove(replica, Tombstone.SUPERSEDED);
     }
     boolean isAdopted = replica.record().stage() == ReplicaRecord.Stage.ADOPTED;
     if (isAdopted) {

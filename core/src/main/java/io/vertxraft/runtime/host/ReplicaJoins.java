@@ -65,7 +65,9 @@ final class ReplicaJoins {
       answer(from, GroupDestruction.DESTROYED, groupId, identity);
     } else if (replica == null && isOfLeader(message)) {
       answer(from, UNKNOWN, groupId, identity);
-    } else if (replica != null && replica.isPrepared() && mayAnswer(parts.nodeId(), groupId)) {
+    } else if (replica != null
+        && (replica.isPrepared() || (replica.isStopped() && replica.identity() != identity))
+        && mayAnswer(parts.nodeId(), groupId)) {
       Future<Void> unused = audit.audit(replica);
     }
   }

@@ -186,11 +186,18 @@ final class ReplicaMoves {
           ? Future.failedFuture(LifecycleErrors.older(to))
           : Future.succeededFuture(new JsonObject().put(TARGET_SILENT, true));
     }
-    if (target.replica() != null || target.isDeleting()) {
+    Holding.Held held = found.live().get(to);
+    if (held != null && replica.view().committed().ancestry().leftBehind(held.identity())) {
+      // The target deletes this replica once the change lists it; see ReplicaAudit.
+      if (found.isLed(held.identity())) {
+        return Future.failedFuture(LifecycleErrors.formerGroupIsLed(to, groupId));
+      }
+      if (!held.isStopped()) {
+        return Future.failedFuture(LifecycleErrors.leftBehind(to, groupId));
+      }
+    } else if (target.replica() != null || target.isDeleting()) {
       // A former replica must be gone first, so that the new one gets a new incarnation.
-      boolean isOfOtherGroup =
-          found.live().containsKey(to) && target.replica().identity() != replica.identity();
-      return isOfOtherGroup
+      return held != null && held.identity() != replica.identity()
           ? Future.failedFuture(
               LifecycleErrors.rejected(
                   Rejected.Reason.GROUP_EXISTS,

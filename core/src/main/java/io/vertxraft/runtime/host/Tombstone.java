@@ -8,13 +8,19 @@ import io.vertx.core.json.JsonObject;
  * The permanent record of a former replica. The format is JSON with a version.
  *
  * @param identity the identity of the replica's group
- * @param removalIndex the index of the committed configuration that omits the replica, or {@link
- *     #DESTROYED} if the whole group has ended
+ * @param removalIndex the index of the committed configuration that omits the replica, {@link
+ *     #SUPERSEDED}, or {@link #DESTROYED} if the whole group has ended
  * @param threading where {@link StateMachine#destroy} runs if it is resumed after a crash
  */
 record Tombstone(long identity, long removalIndex, ThreadingModel threading) {
   /** The removal index of a destroyed group, which no admission can follow. */
   static final long DESTROYED = Long.MAX_VALUE;
+
+  /**
+   * The removal index of a replica that has made way for a recovered group. It refuses no
+   * admission, so to the former group the node has only lost its disk.
+   */
+  static final long SUPERSEDED = 0;
 
   private static final int VERSION = 1;
 

@@ -129,11 +129,19 @@ public final class ForeignGroups {
   /** Returns why a node cannot be added with its current data, or null. */
   public String obstacle(String node) {
     Foreigner foreigner = foreigners.get(node);
-    return foreigner == null || foreigner.isBesideMember || !isActive(foreigner)
+    return foreigner == null
+            || foreigner.isBesideMember
+            || !isActive(foreigner)
+            || isReplaceable(foreigner)
         ? null
         : format(
             "%s has data of another group of this name (identity %s): give it an empty directory",
             node, Origin.text(foreigner.identity));
+  }
+
+  /** A host deletes a replica that a forced recovery has left behind, once it is stopped. */
+  private boolean isReplaceable(Foreigner foreigner) {
+    return parts.shared().isHosted() && identity.ancestry().leftBehind(foreigner.identity);
   }
 
   /** Returns why a member's messages are dropped, or null. */
@@ -144,9 +152,11 @@ public final class ForeignGroups {
     }
     if (identity.ancestry().leftBehind(foreigner.identity)) {
       return format(
-          "its storage directory predates a forced recovery, in which %s: restart it with"
-              + " an empty directory",
-          identity.ancestry().words());
+          "its storage directory predates a forced recovery, in which %s: %s",
+          identity.ancestry().words(),
+          isReplaceable(foreigner)
+              ? "stop its replica, which deletes that data"
+              : "restart it with an empty directory");
     }
     return format(
         "its storage directory belongs to another group '%s' (identity %s, here %s): correct the"

@@ -460,11 +460,14 @@ public final class StartupHandshake {
   }
 
   private void leftBehind(MembershipEntry.Ancestry ancestry) {
+    String remedy =
+        parts.shared().isHosted()
+            ? "stop this replica and add the node to the group, which deletes that data"
+            : "empty this directory, and start with bootstrap set to never";
     leftBehind =
         format(
-            "the storage directory of '%s' has obsolete data of group '%s': %s: empty this"
-                + " directory, and start with bootstrap set to never",
-            core.nodeId(), parts.options().getGroupId(), ancestry.words());
+            "the storage directory of '%s' has obsolete data of group '%s': %s: %s",
+            core.nodeId(), parts.options().getGroupId(), ancestry.words(), remedy);
     endSoon(() -> leftBehind, () -> !isLed && core.leaderId() == null);
   }
 

@@ -72,7 +72,8 @@ class ReplicaRecordTest {
 
   private static boolean proves(long index, long leaderTerm, String... members) {
     Holding.Held proof =
-        new Holding.Held(42, CHARTER, false, leaderTerm, null, index, List.of(members));
+        new Holding.Held(
+            42, CHARTER, false, leaderTerm, null, index, List.of(members), List.of(), false);
     MembershipEntry listed = CHARTER.firstEntry();
     // The replica was admitted at index 10; its log has a configuration at 20, and ends in term 3.
     ReplicaControl.Standing own =
@@ -95,7 +96,8 @@ class ReplicaRecordTest {
     LongPredicate proves =
         leaderTerm ->
             ReplicaAudit.provesRemoval(
-                new Holding.Held(42, CHARTER, false, leaderTerm, null, 30, List.of("n2")),
+                new Holding.Held(
+                    42, CHARTER, false, leaderTerm, null, 30, List.of("n2"), List.of(), false),
                 "n1",
                 10,
                 ReplicaControl.Standing.NONE);

@@ -43,7 +43,9 @@ final class HostDecisions {
             proof.leaderTerm(),
             null,
             proof.index(),
-            proof.members());
+            proof.members(),
+            List.of(),
+            false);
     return ask(
         "ReplicaAudit",
         "provesRemoval",

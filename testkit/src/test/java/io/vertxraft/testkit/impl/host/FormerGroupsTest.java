@@ -1,5 +1,6 @@
 package io.vertxraft.testkit.impl.host;
 
+import static io.vertxraft.testkit.impl.host.LifecycleFixture.forceRecovery;
 import static io.vertxraft.testkit.impl.host.LifecycleFixture.holders;
 import static io.vertxraft.testkit.impl.host.LifecycleFixture.on;
 import static io.vertxraft.testkit.impl.host.LifecycleFixture.requireOn;
@@ -8,13 +9,7 @@ import static io.vertxraft.testkit.impl.host.LifecycleFixture.started;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
-import io.vertxraft.Member;
 import io.vertxraft.RaftHostOptions;
-import io.vertxraft.spi.GroupIdentity;
-import io.vertxraft.spi.GroupStorage;
-import io.vertxraft.spi.PeerAddress;
-import io.vertxraft.spi.Survivor;
-import io.vertxraft.testkit.sim.SimMachine;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -114,26 +109,5 @@ class FormerGroupsTest {
     hosts.await(call);
 
     assertThat(holders(hosts, "g")).isEmpty();
-  }
-
-  /** Stops a node, and makes its replica the only voter of a new group. */
-  private static void forceRecovery(SimHosts hosts, String nodeId) {
-    SimHost host = hosts.host(nodeId);
-    long former = host.api().parts().replicas().get("g").identity();
-    host.kill();
-    SimMachine.Life life = host.machine().boot();
-    GroupIdentity owner = new GroupIdentity(host.options().getClusterId(), "g", nodeId);
-    GroupStorage group = hosts.await(life.storage().open(owner, life.scheduler()));
-    Survivor survivor = new Survivor(owner, group.recovered(), null);
-    Member node =
-        host.options().getNodes().stream()
-            .filter(each -> each.getNodeId().equals(nodeId))
-            .findFirst()
-            .orElseThrow();
-    PeerAddress address = new PeerAddress(nodeId, node.getHost(), node.getPort());
-    hosts.await(
-        group.write(survivor.write(survivor.alone(group.incarnation(), former, 77, address))));
-    hosts.await(group.rememberGroup(77));
-    host.machine().crash();
   }
 }

@@ -4,11 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
 import io.vertxraft.GroupOptions;
+import io.vertxraft.Member;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.host.HostParts;
 import io.vertxraft.spi.GroupCatalog;
+import io.vertxraft.spi.GroupIdentity;
+import io.vertxraft.spi.GroupStorage;
+import io.vertxraft.spi.PeerAddress;
+import io.vertxraft.spi.Survivor;
+import io.vertxraft.testkit.sim.SimMachine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -127,5 +133,28 @@ final class LifecycleFixture {
     hosts.require(() -> sent[0] >= count || call.isComplete(), SETTLE_MS, "the call proceeds");
     stop.run();
     return !call.isComplete();
+  }
+
+  /** Stops a node, and makes its replica of "g" the only voter of a new group. */
+  static void forceRecovery(SimHosts hosts, String nodeId) {
+    SimHost host = hosts.host(nodeId);
+    long former = host.api().parts().replicas().get("g").identity();
+    long identity = 77 + hosts.nowMs();
+    host.kill();
+    SimMachine.Life life = host.machine().boot();
+    GroupIdentity owner = new GroupIdentity(host.options().getClusterId(), "g", nodeId);
+    GroupStorage group = hosts.await(life.storage().open(owner, life.scheduler()));
+    Survivor survivor = new Survivor(owner, group.recovered(), null);
+    Member node =
+        host.options().getNodes().stream()
+            .filter(each -> each.getNodeId().equals(nodeId))
+            .findFirst()
+            .orElseThrow();
+    PeerAddress address = new PeerAddress(nodeId, node.getHost(), node.getPort());
+    hosts.await(
+        group.write(
+            survivor.write(survivor.alone(group.incarnation(), former, identity, address))));
+    hosts.await(group.rememberGroup(identity));
+    host.machine().crash();
   }
 }
