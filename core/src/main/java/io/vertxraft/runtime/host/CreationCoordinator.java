@@ -65,7 +65,7 @@ final class CreationCoordinator {
     Attempt attempt =
         new Attempt(
             groupId,
-            new GroupOptions(request.getJsonObject("options")),
+            options(request.getJsonObject("options")),
             from,
             request.getLong("token"),
             request.getBoolean("early"));
@@ -290,5 +290,12 @@ final class CreationCoordinator {
         started.stream().map(MembershipEntry.Member::id).toList(),
         Founders.ELECT,
         LifecycleCalls.about(groupId, charter.identity()).put("leader", leader));
+  }
+
+  /** Skips the fields of later releases, which the constructor would reject as misspelled. */
+  private static GroupOptions options(JsonObject sent) {
+    JsonObject known = new GroupOptions().toJson();
+    known.getMap().replaceAll(sent::getValue);
+    return new GroupOptions(known);
   }
 }

@@ -30,6 +30,11 @@ import java.util.function.BooleanSupplier;
  *
  * <p>An unanswered request is repeated, and the network may duplicate or delay it, so handlers must
  * be idempotent. Repetitions are ignored while a handler is still running.
+ *
+ * <p>Hosts of different releases exchange these messages. A receiver ignores unknown fields and
+ * refuses unknown kinds. A release may therefore add fields that are safe to ignore, and must read
+ * them as optional; any other change needs a new kind. {@code HostCallsGoldenTest} records the
+ * format.
  */
 public final class HostCalls {
   /** Answers the requests of one kind. */
@@ -73,6 +78,11 @@ public final class HostCalls {
   /** Sets the handler of a kind of request. */
   public void handle(String kind, Handler handler) {
     handlers.put(kind, handler);
+  }
+
+  /** Returns the kinds of requests that this host answers, in alphabetical order. */
+  public List<String> kinds() {
+    return List.copyOf(handlers.keySet());
   }
 
   /** Sends a request with a timeout of three election timeouts. */
