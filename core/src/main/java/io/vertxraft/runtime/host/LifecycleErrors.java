@@ -64,7 +64,7 @@ final class LifecycleErrors {
     return rejected(
         Rejected.Reason.NODE_UNAVAILABLE,
         format(
-            "no answer from %s: start it or check its connectivity, and retry",
+            "no answer from %s: start it or check its connectivity, and retry; decommission it if it is lost",
             String.join(", ", nodeIds)));
   }
 

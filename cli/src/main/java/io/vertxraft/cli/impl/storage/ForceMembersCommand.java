@@ -179,7 +179,9 @@ final class ForceMembersCommand extends DirectoryCommand {
             + " empty nodes can create a second group.%n"
             + "2. Start %1$s.%n"
             + "3. Start the other nodes with empty directories.%n"
-            + "4. Add each of them: raftctl members add ID=HOST:PORT%n",
+            + "4. Add each of them: raftctl members add ID=HOST:PORT%n"
+            + "On hosts, skip steps 1 and 3, because their directories hold other groups too:"
+            + " stop each remaining replica of this group before you add its node.%n",
         node,
         survivor.owner().groupId(),
         alone.ancestry().epoch(),

@@ -5,12 +5,14 @@ import static io.vertxraft.testkit.impl.host.LifecycleFixture.assertRejected;
 import static io.vertxraft.testkit.impl.host.LifecycleFixture.forceRecovery;
 import static io.vertxraft.testkit.impl.host.LifecycleFixture.holders;
 import static io.vertxraft.testkit.impl.host.LifecycleFixture.incarnation;
+import static io.vertxraft.testkit.impl.host.LifecycleFixture.on;
 import static io.vertxraft.testkit.impl.host.LifecycleFixture.requireGone;
 import static io.vertxraft.testkit.impl.host.LifecycleFixture.requireOn;
 import static io.vertxraft.testkit.impl.host.LifecycleFixture.start;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
+import io.vertxraft.DrainOptions;
 import io.vertxraft.Member;
 import io.vertxraft.MembershipChange;
 import io.vertxraft.NodeState;
@@ -112,6 +114,21 @@ class LostQuorumTest {
     assertThat(incarnation(hosts, "n2", "g")).isNotEqualTo(former);
     hosts.host("n2").crash();
     assertThat(hosts.startAll().write("n2", "g").count()).isEqualTo(3);
+  }
+
+  @Test
+  void theIdOfAReplacedReplicaIsReusedOnceTheLostNodeIsDecommissioned() {
+    leaveN2Behind();
+    hosts.await(hosts.api("n2").stopReplica("g"));
+    hosts.await(addN2());
+    hosts.await(hosts.api("n4").destroyGroup("g"));
+    Future<Void> early = hosts.api("n4").createGroup("g", on("n1", "n2"));
+    assertRejected(hosts, early, Reason.NODE_UNAVAILABLE, "n3");
+
+    hosts.await(hosts.api("n4").decommission(new DrainOptions().setNodeId("n3")));
+
+    hosts.create("g", "n1", "n2");
+    assertThat(hosts.write("n1", "g").count()).isEqualTo(1);
   }
 
   @Test
