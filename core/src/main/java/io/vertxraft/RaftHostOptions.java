@@ -326,7 +326,7 @@ public class RaftHostOptions {
     return this;
   }
 
-  /** Returns how many replicas may campaign or introduce themselves at a time. */
+  /** Returns how many replicas may campaign, wake after a node failure, or start at a time. */
   public int getCampaignsMax() {
     return campaignsMax;
   }

@@ -87,9 +87,14 @@ public final class Quiescence {
   public boolean mayHaveQuorum() {
     return liveness == null
         || state.configuration().voters().isEmpty()
-        || Quorum.reached(
-            state.configuration(),
-            id -> id.equals(state.nodeId()) || liveness.state(id) != NodeLiveness.State.DOWN);
+        || Quorum.reached(state.configuration(), id -> id.equals(state.nodeId()) || mayRun(id));
+  }
+
+  /** A restarting node takes long to open its replicas, and each one then introduces itself. */
+  private boolean mayRun(String peer) {
+    Introductions handshake = state.introductions();
+    return liveness.state(peer) != NodeLiveness.State.DOWN
+        && (!liveness.isRestarting(peer) || handshake.isSkipped() || handshake.hasAnswered(peer));
   }
 
   /** Wakes this member for any message except its own term's heartbeats and their replies. */

@@ -52,12 +52,15 @@ final class CampaignGate implements ConsensusHost.Gate {
     }
     if (!mayWin) {
       // A silent leader is forgotten on time.
-      long wait = core.leaderId() == null ? Math.max(0, attemptAt + rareNanos - now) : 0;
+      long due = attemptAt + supervision.pollNanos(rareNanos);
+      long wait = core.leaderId() == null ? Math.max(0, due - now) : 0;
       attemptAt = wait == 0 ? now : attemptAt;
       return wait;
     }
     holdsSlot = supervision.takeCampaignSlot(isUrgent);
     isQueued = !holdsSlot;
+    // One call earns one attempt, so that groups which cannot win do not starve the others.
+    isUrgent &= isQueued;
     return holdsSlot ? 0 : UNTIL_NOTIFIED;
   }
 

@@ -60,6 +60,11 @@ public interface Supervision {
     return now;
   }
 
+  /** Returns the pause between the polls of a leaderless replica; it grows with their number. */
+  default long pollNanos(long usualNanos) {
+    return usualNanos;
+  }
+
   /** Returns the recent pauses of the event loop, oldest first. */
   default Iterable<PauseMeter.Pause> pauses(long now) {
     return List.of();

@@ -44,9 +44,11 @@ final class Alarms {
 
   private final RaftOptions options;
   private final MemberEvents events;
+  private final boolean isHosted;
   private final Map<String, Raised> raised = new TreeMap<>();
 
-  Alarms(RaftOptions options, MemberEvents events) {
+  Alarms(RaftOptions options, MemberEvents events, boolean isHosted) {
+    this.isHosted = isHosted;
     this.options = options;
     this.events = events;
   }
@@ -69,6 +71,7 @@ final class Alarms {
     alarm.toldAt = now;
     boolean critical = RaftAlarm.isCritical(code);
     log(
+        code,
         critical ? Logger.Level.ERROR : Logger.Level.WARNING,
         "for " + seconds(now - alarm.since) + " s: " + text + (critical ? " [" + code + "]" : ""));
     events.publish(RaftEventType.ALARM_RAISED, peer, text);
@@ -83,7 +86,7 @@ final class Alarms {
     Raised alarm = raised.isEmpty() ? null : raised.remove(key(code, peer));
     if (alarm != null) {
       String text = how.get();
-      log(Logger.Level.INFO, "cleared after " + seconds(now - alarm.since) + " s: " + text);
+      log(code, Logger.Level.INFO, "cleared after " + seconds(now - alarm.since) + " s: " + text);
       events.publish(RaftEventType.ALARM_CLEARED, peer, text);
     }
   }
@@ -119,9 +122,11 @@ final class Alarms {
     return described;
   }
 
-  private void log(Logger.Level level, String words) {
+  private void log(String code, Logger.Level level, String words) {
+    // A host logs one line for all its leaderless replicas.
+    boolean isSummarized = isHosted && code.equals(RaftAlarm.NO_LEADER);
     LOG.log(
-        level,
+        isSummarized ? Logger.Level.DEBUG : level,
         () ->
             format(
                 "group '%s' on node '%s', %s", options.getGroupId(), options.getNodeId(), words));

@@ -79,11 +79,11 @@ public final class MemberHealth {
   /** Raises and clears alarms; must be called at least once every two election timeouts. */
   public void check() {
     monitor.look();
+    vitals.check();
   }
 
-  /** Stops the timers while the member is quiescent. */
+  /** Reports that the member has become quiescent or has woken. */
   public void quiescent(boolean isQuiescent) {
-    vitals.quiescent(isQuiescent);
     monitor.quiescent(isQuiescent);
   }
 

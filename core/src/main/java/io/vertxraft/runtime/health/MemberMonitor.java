@@ -83,7 +83,7 @@ final class MemberMonitor {
     this.options = options;
     this.scheduler = scheduler;
     this.core = core;
-    this.alarms = new Alarms(options, events);
+    this.alarms = new Alarms(options, events, nodes != null);
     this.contacts = new PeerContacts(options.getNodeId());
     this.stateMachine = new StateMachineCalls(stateMachine, scheduler::nanoTime);
     this.ledAt = scheduler.nanoTime();
@@ -215,6 +215,9 @@ final class MemberMonitor {
         // Queries and snapshots run without waking the member, and so without the periodic checks.
         lookAtStateMachine(now);
       }
+    } else if (nodes != null && core.leaderId() == null && !hasEnded) {
+      // A host delays the timers of a leaderless replica.
+      look();
     }
     target.setContacts(contacts.describe(members(), now)).setAlarms(alarms.describe(now));
   }

@@ -56,6 +56,7 @@ final class MemberVitals implements StageMeter.PaceListener {
   private List<MemberHealth.Stage> stages = List.of();
   private RaftScheduler.Timer timer;
   private long looks;
+  private long lookedAt;
   private long toldAt;
   private boolean told;
 
@@ -64,6 +65,7 @@ final class MemberVitals implements StageMeter.PaceListener {
     this.supervision = supervision;
     this.scheduler = scheduler;
     this.events = events;
+    this.lookedAt = scheduler.nanoTime();
     this.startTimeMs = scheduler.wallMillis();
     long periodMs =
         Math.min(PERIOD_MS_MAX, Math.max(PERIOD_MS_MIN, options.getHeartbeatIntervalMs()));
@@ -78,40 +80,45 @@ final class MemberVitals implements StageMeter.PaceListener {
     stages = newStages;
     if (pauses != null) {
       pauses.start();
+      arm();
     }
-    arm();
   }
 
   void stop() {
     if (pauses != null) {
       pauses.stop();
     }
-    quiescent(true);
+    if (timer != null) {
+      timer.cancel();
+    }
   }
 
-  void quiescent(boolean isQuiescent) {
-    if (!isQuiescent) {
-      arm();
-    } else if (timer != null) {
-      timer.cancel();
-      timer = null;
+  /** Runs a hosted member's checks if they are due. It has no timer for them. */
+  void check() {
+    if (pauses == null && scheduler.nanoTime() - lookedAt >= LOOK_NANOS) {
+      look();
     }
   }
 
   private void arm() {
-    timer = scheduler.schedule(LOOK_NANOS, this::look);
+    timer = scheduler.schedule(LOOK_NANOS, this::tick);
+  }
+
+  private void tick() {
+    if (++looks % LOOKS_PER_MARK == 0) {
+      events.markAlive();
+    }
+    look();
+    arm();
   }
 
   private void look() {
     long now = scheduler.nanoTime();
-    if (pauses != null && ++looks % LOOKS_PER_MARK == 0) {
-      events.markAlive();
-    }
+    lookedAt = now;
     stages.forEach(stage -> stage.look(now, this));
     if (!gathered.isEmpty() && now - toldAt >= GATHER_NANOS) {
       tellPauses(now);
     }
-    arm();
   }
 
   // --- pauses -----------------------------------------------------------------------------------

@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 
 /**
  * Limits the concurrent campaigns on one event loop. Replicas for which callers wait go first.
@@ -15,7 +16,7 @@ import java.util.function.Consumer;
  * @param <T> a replica
  */
 final class CampaignSlots<T> {
-  private final int slots;
+  private final IntSupplier slots;
   private final RaftScheduler scheduler;
   private final Consumer<T> granted;
 
@@ -27,7 +28,7 @@ final class CampaignSlots<T> {
   private boolean isGranting;
 
   /** Creates free slots; {@code granted} is called when a queued replica has been given one. */
-  CampaignSlots(int slots, RaftScheduler scheduler, Consumer<T> granted) {
+  CampaignSlots(IntSupplier slots, RaftScheduler scheduler, Consumer<T> granted) {
     this.slots = slots;
     this.scheduler = scheduler;
     this.granted = granted;
@@ -38,7 +39,7 @@ final class CampaignSlots<T> {
     if (held.containsKey(replica)) {
       return true;
     }
-    if (held.size() < slots && urgent.isEmpty() && waiting.isEmpty()) {
+    if (held.size() < slots.getAsInt() && urgent.isEmpty() && waiting.isEmpty()) {
       held.put(replica, scheduler.nanoTime());
       return true;
     }
@@ -63,7 +64,7 @@ final class CampaignSlots<T> {
   }
 
   private boolean canGrant() {
-    return held.size() < slots && !(urgent.isEmpty() && waiting.isEmpty());
+    return held.size() < slots.getAsInt() && !(urgent.isEmpty() && waiting.isEmpty());
   }
 
   /** Grants in a task of its own, so that one replica never runs within another's turn. */

@@ -1,6 +1,7 @@
 package io.vertxraft.runtime.host;
 
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertxraft.GroupOptions;
 import io.vertxraft.NodeState;
 import io.vertxraft.protocol.Message;
@@ -63,8 +64,18 @@ public final class GroupLifecycle {
     return LifecycleCalls.settled(
         stored.stream()
             .filter(replica -> !replica.isPrepared())
-            .map(replica -> openings.run(() -> reopen(replica)))
+            .map(replica -> reopen(replica, openings))
             .toList());
+  }
+
+  /**
+   * A state machine that is slow to open delays the next replica by one election timeout at most.
+   */
+  private Future<Void> reopen(Replica replica, Throttle openings) {
+    Promise<Void> opened = Promise.promise();
+    return openings
+        .run(() -> calls.atMost(parts.electionTimeoutNanos(), reopen(replica).onComplete(opened)))
+        .compose(begun -> opened.future());
   }
 
   /** Skips a replica that was started, stopped or deleted while it waited. */

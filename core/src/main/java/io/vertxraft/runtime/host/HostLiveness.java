@@ -8,6 +8,7 @@ import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.consensus.NodeLiveness;
 import io.vertxraft.consensus.WakeCause;
+import io.vertxraft.spi.GroupCatalog;
 import io.vertxraft.spi.HostEndpoint;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.ArrayList;
@@ -42,6 +43,8 @@ public final class HostLiveness implements NodeLiveness {
   private final long timeoutNanos;
   private final long intervalNanos;
   private final long epoch;
+  private final Congestion congestion;
+  private final List<ReplicaLoop> loops;
   private final StallWatch stalls;
   private final PauseGrace grace;
   private final LeaderDigests digests;
@@ -57,15 +60,14 @@ public final class HostLiveness implements NodeLiveness {
 
   HostLiveness(
       RaftHostOptions options,
-      RaftScheduler scheduler,
+      HostContexts contexts,
       HostEndpoint endpoint,
       HostCalls calls,
       NodeDirectory nodes,
-      StallWatch stalls,
+      GroupCatalog catalog,
       IntSupplier replicas) {
-    this.stalls = stalls;
     this.options = options;
-    this.scheduler = scheduler;
+    this.scheduler = contexts.host();
     this.endpoint = endpoint;
     this.calls = calls;
     this.nodes = nodes;
@@ -73,6 +75,13 @@ public final class HostLiveness implements NodeLiveness {
     this.timeoutNanos = TimeUnit.MILLISECONDS.toNanos(timing().getElectionTimeoutMs());
     this.intervalNanos = TimeUnit.MILLISECONDS.toNanos(timing().getHeartbeatIntervalMs());
     this.epoch = 1 + scheduler.random(Long.MAX_VALUE);
+    this.congestion = new Congestion(timeoutNanos);
+    int campaignsMax = Math.max(1, options.getCampaignsMax() / contexts.loops().size());
+    this.loops =
+        contexts.loops().stream()
+            .map(loop -> new ReplicaLoop(loop, timing(), congestion, campaignsMax))
+            .toList();
+    this.stalls = new StallWatch(timing(), loops, catalog);
     this.grace = new PauseGrace(timing(), scheduler.nanoTime());
     this.digests = new LeaderDigests(options.getNodeId(), calls, timeoutNanos);
     nodes.onChange(this::nodesChanged);
@@ -154,8 +163,13 @@ public final class HostLiveness implements NodeLiveness {
     return stall;
   }
 
+  /** Returns the replicas' event loops, in the order of {@link HostContexts#loops()}. */
   List<ReplicaLoop> loops() {
-    return stalls.loops();
+    return loops;
+  }
+
+  Congestion congestion() {
+    return congestion;
   }
 
   /** Thread-safe. */
@@ -213,6 +227,9 @@ public final class HostLiveness implements NodeLiveness {
   private void tick() {
     timer = scheduler.schedule(intervalNanos, this::tick);
     long now = scheduler.nanoTime();
+    congestion.lagged(grace.age(now) - intervalNanos);
+    loops.forEach(loop -> congestion.lagged(loop.lag(now)));
+    congestion.adapt();
     grace.ran(now);
     if (grace.remaining(now) == 0) {
       stall = stalls.check(now);
@@ -263,6 +280,10 @@ public final class HostLiveness implements NodeLiveness {
     }
     long now = scheduler.nanoTime();
     boolean wasRestarting = peer.isRestarting();
+    if (isSameProcess && ping.echoEpoch() == epoch && ping.echoSentAt() != before.echoSentAt()) {
+      // The peer has held the echo for up to one interval; the rest is queueing in both directions.
+      congestion.lagged((peer.excessRoundTrip(now - ping.echoSentAt()) - intervalNanos) / 2);
+    }
     peer.heard(ping, epoch, now);
     if (judge(peer, now) || !isSameProcess) {
       changed(peer);
@@ -271,9 +292,8 @@ public final class HostLiveness implements NodeLiveness {
     } else if (wasRestarting && !peer.isRestarting()) {
       notifyReplicas(from);
     }
-    // While replicas are missing here, a comparison would wake all their leaders.
-    if (peer.isUp() && !isRestarting) {
-      digests.pinged(from, ping.ledHash(), now);
+    if (peer.isUp()) {
+      digests.pinged(from, ping.ledHash(), isRestarting, now);
     }
   }
 

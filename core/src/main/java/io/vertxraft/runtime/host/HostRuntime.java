@@ -135,13 +135,7 @@ public final class HostRuntime implements RaftHost {
               HostCalls calls = new HostCalls(options, scheduler, joined);
               HostLiveness liveness =
                   new HostLiveness(
-                      options,
-                      scheduler,
-                      joined,
-                      calls,
-                      nodes,
-                      new StallWatch(options, contexts, catalog),
-                      replicas::size);
+                      options, contexts, joined, calls, nodes, catalog, replicas::size);
               NodeFactory factory =
                   new NodeFactory(contexts, storage, transport, liveness, HostBudgets.of(options));
               HostParts parts =

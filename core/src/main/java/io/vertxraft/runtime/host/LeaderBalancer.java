@@ -57,6 +57,7 @@ final class LeaderBalancer {
   private boolean isStable(PeerHost peer, long now) {
     return peer.isUp()
         && !peer.isDraining()
+        && !peer.isRestarting()
         && now - peer.since() >= STABLE_TIMEOUTS * parts.electionTimeoutNanos();
   }
 
@@ -117,7 +118,8 @@ final class LeaderBalancer {
       int count = targets.get(target);
       int sum = own + targets.values().stream().mapToInt(Integer::intValue).sum();
       int toMean = Math.max(1, sum / (targets.size() + 1) - count);
-      int size = Math.min(LeaderOffers.BATCH_MAX, Math.min(toMean, (own - count) / 2));
+      int sizeMax = parts.liveness().congestion().limit(LeaderOffers.BATCH_MAX);
+      int size = Math.min(sizeMax, Math.min(toMean, (own - count) / 2));
       return leaders.stream().filter(replica -> mayMove(replica, target)).limit(size).toList();
     }
 

@@ -120,8 +120,13 @@ final class LeaderDigests {
     return spread ^ (spread >>> 29);
   }
 
-  /** Compares the hash in a live peer's ping. */
-  void pinged(String peer, long ledHash, long now) {
+  /**
+   * Compares the hash in a live peer's ping.
+   *
+   * @param isPartial whether this host is opening or closing its replicas. The missing ones are
+   *     then no reason to wake their leaders
+   */
+  void pinged(String peer, long ledHash, boolean isPartial, long now) {
     Shared shared = with(peer);
     long difference = ledHash ^ shared.followed.hash;
     if (difference == 0) {
@@ -131,9 +136,10 @@ final class LeaderDigests {
       shared.differs = true;
       shared.differsSince = now;
     } else if (now - shared.differsSince
-        >= (difference == shared.compared ? REPEAT_TIMEOUTS : 1) * timeoutNanos) {
+        >= (isPartial || difference == shared.compared ? REPEAT_TIMEOUTS : 1) * timeoutNanos) {
       shared.differsSince = now;
-      sendList(peer, shared.followed).onSuccess(done -> shared.compared = difference);
+      sendList(peer, shared.followed, isPartial)
+          .onSuccess(done -> shared.compared = isPartial ? 0 : difference);
     }
   }
 
@@ -142,7 +148,7 @@ final class LeaderDigests {
     with(peer).compared = 0;
   }
 
-  private Future<?> sendList(String peer, Digest followed) {
+  private Future<?> sendList(String peer, Digest followed, boolean isPartial) {
     List<Long> keys = List.copyOf(followed.groups.keySet());
     List<Future<?>> pages = new ArrayList<>();
     for (int from = 0; from == 0 || from < keys.size(); from += PAGE_KEYS) {
@@ -151,6 +157,7 @@ final class LeaderDigests {
           new JsonObject()
               .put("first", from == 0 ? Long.MIN_VALUE : keys.get(from))
               .put("last", to == keys.size() ? Long.MAX_VALUE : keys.get(to) - 1)
+              .put("partial", isPartial)
               .put("keys", new JsonArray(keys.subList(from, to)));
       pages.add(
           calls
@@ -165,13 +172,14 @@ final class LeaderDigests {
    */
   private Future<JsonObject> compare(String peer, JsonObject page) {
     Set<Long> followed = keys(page);
+    boolean isPartial = page.getBoolean("partial", false);
     with(peer)
         .led
         .groups
         .subMap(page.getLong("first"), true, page.getLong("last"), true)
         .forEach(
             (key, replica) -> {
-              if (!followed.remove(key)) {
+              if (!followed.remove(key) && !isPartial) {
                 wake(replica);
               }
             });

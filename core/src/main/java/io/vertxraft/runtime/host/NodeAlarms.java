@@ -2,12 +2,15 @@ package io.vertxraft.runtime.host;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.NodeState;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.consensus.NodeLiveness;
 import io.vertxraft.logging.Logs;
+import io.vertxraft.runtime.context.ReplicaView;
 import java.lang.System.Logger;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Raises the alarms that concern all groups of a host: one for each node that is down or has other
- * timing, and those about TLS. Confined to the host's context.
+ * timing, one for all leaderless replicas, and those about TLS. Confined to the host's context.
  */
 final class NodeAlarms {
   private static final Logger LOG = Logs.of(NodeAlarms.class);
@@ -23,7 +26,13 @@ final class NodeAlarms {
   /** A shorter outage, such as a restart, raises no alarm. */
   private static final int DOWN_TIMEOUTS = 20;
 
+  /** An election that takes longer raises an alarm. */
+  private static final int LEADERLESS_TIMEOUTS = 10;
+
   private final HostParts parts;
+
+  /** Since when each running replica has been seen without a leader, by group id. */
+  private Map<String, Long> leaderlessSince = Map.of();
 
   /** When each raised alarm was logged, by its code and node. */
   private Map<String, Long> logged = Map.of();
@@ -43,10 +52,39 @@ final class NodeAlarms {
         alarms.add(alarm(RaftAlarm.PEER_UNREACHABLE, peer, ageNanos, down(peer)));
       }
     }
+    addLocal(alarms, RaftAlarm.NO_LEADER, leaderless(now), now);
     addLocal(alarms, RaftAlarm.CERTIFICATE_EXPIRES, parts.endpoint().certificateTrouble(), now);
     addLocal(alarms, RaftAlarm.CERTIFICATE_TRUST, parts.endpoint().trustTrouble(), now);
     addLocal(alarms, RaftAlarm.TLS_OPTIONAL, parts.endpoint().plainTextWarning(), now);
     return alarms;
+  }
+
+  private String leaderless(long now) {
+    List<String> groups =
+        leaderlessSince.entrySet().stream()
+            .filter(
+                each -> now - each.getValue() >= LEADERLESS_TIMEOUTS * parts.electionTimeoutNanos())
+            .map(Map.Entry::getKey)
+            .toList();
+    return groups.isEmpty()
+        ? null
+        : format(
+            "no leader is known for %s, so writes are unavailable there: start the nodes that are"
+                + " down, or see the status of the replica for the cause",
+            groups.size() == 1
+                ? format("group '%s'", groups.get(0))
+                : format("%d groups, such as '%s'", groups.size(), groups.get(0)));
+  }
+
+  private void findLeaderless(long now) {
+    Map<String, Long> found = new LinkedHashMap<>();
+    for (Replica replica : parts.replicas().all().values()) {
+      ReplicaView view = replica.view();
+      if (view.leaderId() == null && view.state() == NodeState.RUNNING) {
+        found.put(replica.groupId(), leaderlessSince.getOrDefault(replica.groupId(), now));
+      }
+    }
+    leaderlessSince = found;
   }
 
   private void addLocal(List<RaftAlarm> alarms, String code, String trouble, long now) {
@@ -86,6 +124,7 @@ final class NodeAlarms {
 
   /** Logs each alarm when it is raised and when it is cleared. */
   void tick(long now) {
+    findLeaderless(now);
     Map<String, Long> raised = new TreeMap<>();
     for (RaftAlarm alarm : current(now)) {
       String name =

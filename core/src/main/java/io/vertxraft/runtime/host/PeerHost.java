@@ -18,6 +18,9 @@ public final class PeerHost {
 
   private boolean hasEchoed;
 
+  /** The shortest round trip to the peer's present process, which approximates its distance. */
+  private long roundTripMin = Long.MAX_VALUE;
+
   PeerHost(String nodeId, long now) {
     this.nodeId = nodeId;
     this.since = now;
@@ -97,6 +100,7 @@ public final class PeerHost {
   void heard(Ping ping, long ownEpoch, long now) {
     if (ping.epoch() != epoch()) {
       since = now;
+      roundTripMin = Long.MAX_VALUE;
       hasEchoed = false;
     }
     lastContact = now;
@@ -105,6 +109,12 @@ public final class PeerHost {
       echoed = ping.echoSentAt();
       hasEchoed = true;
     }
+  }
+
+  /** Records a round trip, and returns by how much it exceeds the shortest one. */
+  long excessRoundTrip(long nanos) {
+    roundTripMin = Math.min(roundTripMin, nanos);
+    return nanos - roundTripMin;
   }
 
   /** Records that the peer's process has ended. */

@@ -68,7 +68,7 @@ final class ReplicaAudit {
     }
     int doubts = replica.doubts() + 1;
     boolean isDue = doubts == 2 || doubts == 4 || doubts % PAUSE_SWEEPS_MAX == 0;
-    if (isDue && inFlight >= IN_FLIGHT_MAX) {
+    if (isDue && inFlight >= parts.liveness().congestion().limit(IN_FLIGHT_MAX)) {
       return;
     }
     replica.doubts(doubts);

@@ -7,6 +7,7 @@ import io.vertxraft.spi.RaftScheduler;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 
 /**
  * What the replicas on one event loop share: one timer that detects pauses, the queue of wake-ups
@@ -16,7 +17,12 @@ final class ReplicaLoop {
   /** An event for each of thousands of awake replicas would cause the next pause. */
   private static final int PAUSE_EVENTS_MAX = 16;
 
+  /** The number of leaderless replicas whose own timers may fire per election timeout. */
+  private static final int POLLS_PER_TIMEOUT = 50;
+
   private final RaftScheduler scheduler;
+  private final Congestion congestion;
+  private final long intervalNanos;
   private final long timeoutNanos;
   private final long gapNanosMax;
   private final PauseMeter pauses;
@@ -29,15 +35,18 @@ final class ReplicaLoop {
   private long pausedNanos;
 
   /** Creates the loop; may be called on any thread. */
-  ReplicaLoop(RaftScheduler scheduler, RaftOptions timing, int campaignsMax) {
-    long intervalNanos = TimeUnit.MILLISECONDS.toNanos(timing.getHeartbeatIntervalMs());
+  ReplicaLoop(
+      RaftScheduler scheduler, RaftOptions timing, Congestion congestion, int campaignsMax) {
+    this.congestion = congestion;
+    this.intervalNanos = TimeUnit.MILLISECONDS.toNanos(timing.getHeartbeatIntervalMs());
     this.scheduler = scheduler;
     this.timeoutNanos = TimeUnit.MILLISECONDS.toNanos(timing.getElectionTimeoutMs());
     this.gapNanosMax = Math.max(timeoutNanos / 2, 2 * intervalNanos);
     this.grace = new PauseGrace(timing, scheduler.nanoTime());
-    this.campaigns = new CampaignSlots<>(campaignsMax, scheduler, Supervised::mayCampaign);
+    IntSupplier limit = () -> congestion.limit(campaignsMax);
+    this.campaigns = new CampaignSlots<>(limit, scheduler, Supervised::mayCampaign);
     this.pauses = new PauseMeter(scheduler, intervalNanos, this::paused);
-    this.wakeUps = new WakeQueue(scheduler, 2 * campaignsMax);
+    this.wakeUps = new WakeQueue(scheduler, limit);
     pauses.onCheck(this::tick);
   }
 
@@ -61,6 +70,11 @@ final class ReplicaLoop {
     return grace.age(now) > timeoutNanos;
   }
 
+  /** Returns how overdue the event loop's timer is. Thread-safe. */
+  long lag(long now) {
+    return grace.age(now) - intervalNanos;
+  }
+
   /** Notifies all replicas, after the new state has become visible. Thread-safe. */
   void livenessChanged(String nodeId) {
     scheduler.execute(
@@ -81,9 +95,17 @@ final class ReplicaLoop {
   private void tick() {
     long now = scheduler.nanoTime();
     pausedNanos = now - runningNanos(now);
+    congestion.lagged(lag(now));
     grace.ran(now);
-    campaigns.expire(now - timeoutNanos / 4);
-    wakeUps.expire(now - timeoutNanos);
+    // Under congestion, an old slot belongs to a slow group rather than to one that is stuck.
+    int patience = congestion.isCongested() ? 4 : 1;
+    campaigns.expire(now - patience * timeoutNanos / 4);
+    wakeUps.expire(now - patience * timeoutNanos);
+  }
+
+  /** Returns a pause between polls that keeps their total rate bounded. */
+  long pollNanos(long usualNanos) {
+    return Math.max(usualNanos, members.size() * (timeoutNanos / POLLS_PER_TIMEOUT));
   }
 
   long runningNanos(long now) {

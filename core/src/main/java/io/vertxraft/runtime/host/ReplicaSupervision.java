@@ -71,7 +71,7 @@ final class ReplicaSupervision implements Supervision {
   public void publish(ReplicaView view) {
     ReplicaView before = last;
     last = view;
-    if (view.quiescent() || (before.leaderId() == null && view.leaderId() != null)) {
+    if (view.quiescent()) {
       loop.wakeUps().settled(member);
     }
     host.execute(
@@ -94,6 +94,11 @@ final class ReplicaSupervision implements Supervision {
   @Override
   public long runningNanos(long now) {
     return loop.runningNanos(now);
+  }
+
+  @Override
+  public long pollNanos(long usualNanos) {
+    return loop.pollNanos(usualNanos);
   }
 
   @Override

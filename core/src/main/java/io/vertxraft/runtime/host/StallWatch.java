@@ -1,9 +1,7 @@
 package io.vertxraft.runtime.host;
 
-import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.spi.GroupCatalog;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -12,22 +10,15 @@ import java.util.concurrent.TimeUnit;
  */
 final class StallWatch {
   private final GroupCatalog catalog;
-  private final List<ReplicaLoop> loops = new ArrayList<>();
+  private final List<ReplicaLoop> loops;
   private final long storageNanosMax;
 
-  StallWatch(RaftHostOptions options, HostContexts contexts, GroupCatalog catalog) {
-    RaftOptions timing = options.getGroupDefaults();
+  StallWatch(RaftOptions timing, List<ReplicaLoop> loops, GroupCatalog catalog) {
     long stallMs = timing.getStorageStallMs();
     this.catalog = catalog;
     this.storageNanosMax =
         TimeUnit.MILLISECONDS.toNanos(stallMs == 0 ? 2 * timing.getElectionTimeoutMs() : stallMs);
-    int campaigns = Math.max(1, options.getCampaignsMax() / contexts.loops().size());
-    contexts.loops().forEach(loop -> loops.add(new ReplicaLoop(loop, timing, campaigns)));
-  }
-
-  /** Returns the event loops that are watched, in the order of {@link HostContexts#loops()}. */
-  List<ReplicaLoop> loops() {
-    return loops;
+    this.loops = loops;
   }
 
   /** Returns what has stalled, or null. */

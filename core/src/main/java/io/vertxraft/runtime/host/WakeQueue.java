@@ -5,6 +5,7 @@ import io.vertxraft.runtime.context.Supervision.Supervised;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.IntSupplier;
 
 /**
  * Paces the wake-ups that a change of node liveness causes on one event loop. Thousands at once
@@ -16,17 +17,17 @@ final class WakeQueue {
   private static final int CHECKS_PER_TASK = 64;
 
   private final RaftScheduler scheduler;
-  private final int wakingMax;
+  private final IntSupplier wakingMax;
 
   /** The replicas to check, each with whether it must wake whatever the liveness is. */
   private final Map<Supervised, Boolean> waiting = new LinkedHashMap<>();
 
-  /** The replicas that have woken and not settled yet, with the times of their wake-ups. */
+  /** The replicas that have woken and are not quiescent again, with the times of their wake-ups. */
   private final Map<Supervised, Long> waking = new LinkedHashMap<>();
 
   private boolean isScheduled;
 
-  WakeQueue(RaftScheduler scheduler, int wakingMax) {
+  WakeQueue(RaftScheduler scheduler, IntSupplier wakingMax) {
     this.scheduler = scheduler;
     this.wakingMax = wakingMax;
   }
@@ -36,7 +37,7 @@ final class WakeQueue {
     schedule();
   }
 
-  /** Reports that a replica has found a leader or is quiescent again. */
+  /** Reports that a replica is quiescent again. */
   void settled(Supervised replica) {
     waking.remove(replica);
     schedule();
@@ -54,7 +55,7 @@ final class WakeQueue {
   }
 
   private boolean mayGoOn() {
-    return !waiting.isEmpty() && waking.size() < wakingMax;
+    return !waiting.isEmpty() && waking.size() < wakingMax.getAsInt();
   }
 
   private void schedule() {

@@ -171,6 +171,10 @@ public final class StartupHandshake {
       done.tryComplete();
     }
     completeIfOver(now);
+    if (asksSparingly()) {
+      askSparingly(now);
+      return;
+    }
     boolean areOver = core.introductions().areOver(now);
     // Keep querying late peers for as long as that may help to elect a leader.
     List<String> asked =
@@ -183,16 +187,46 @@ public final class StartupHandshake {
     }
     parts.host().step(raft -> raft.introductions().lookAround(now));
     asked.forEach(member -> ask(member, now));
-    long pauseMs =
+    boolean polls =
         core.introductions().isNew()
-                && core.introductions().isOver(now)
-                && !core.bootstrap().isListening(now)
+            && core.introductions().isOver(now)
+            && !core.bootstrap().isListening(now);
+    long pauseMs =
+        polls
             ? parts.options().getElectionTimeoutMs() / 2
             : parts.options().getHeartbeatIntervalMs();
+    long pause = TimeUnit.MILLISECONDS.toNanos(Math.max(1, pauseMs));
     timer =
         parts
             .scheduler()
-            .schedule(TimeUnit.MILLISECONDS.toNanos(Math.max(1, pauseMs)), this::askAll);
+            .schedule(polls ? parts.shared().supervision().pollNanos(pause) : pause, this::askAll);
+  }
+
+  /**
+   * Queries only the silent peers, and only until the handshake is over. A host may open thousands
+   * of replicas long before its peers do. A late peer is queried when it is first heard.
+   */
+  private void askSparingly(long now) {
+    if (stopped) {
+      return;
+    }
+    parts.host().step(raft -> raft.introductions().lookAround(now));
+    long left = core.introductions().remainingNanos(now);
+    if (left > 0) {
+      core.configuration().members().stream()
+          .filter(this::isSilent)
+          .forEach(member -> ask(member, now));
+      long heartbeat = TimeUnit.MILLISECONDS.toNanos(parts.options().getHeartbeatIntervalMs());
+      timer = parts.scheduler().schedule(Math.min(left, heartbeat), this::askAll);
+    }
+  }
+
+  private boolean asksSparingly() {
+    return compares && parts.shared().isHosted();
+  }
+
+  private boolean isSilent(String member) {
+    return !member.equals(core.nodeId()) && !core.introductions().hasAnswered(member);
   }
 
   /** The start of a sole initial member includes its listening period: it leads right after. */
@@ -283,6 +317,10 @@ public final class StartupHandshake {
     accusedAt.remove(member);
     Origin origin = origins.getOrDefault(member, Origin.NONE);
     parts.host().step(raft -> raft.introductions().answered(member, origin, answer, now));
+    if (asksSparingly()) {
+      // The host may have delayed a campaign for lack of this peer.
+      parts.host().lookAtDeadline();
+    }
     completeIfOver(now);
   }
 
@@ -304,6 +342,10 @@ public final class StartupHandshake {
     } else {
       strangers.remove(from);
       accusedAt.remove(from);
+    }
+    boolean isPeer = core.configuration().isMember(from) && !strangers.containsKey(from);
+    if (asksSparingly() && isPeer && isSilent(from) && isDue(from)) {
+      ask(from, parts.scheduler().nanoTime());
     }
     LogView log = core.log();
     long last = Math.min(request.lastIndex(), log.durableIndex());

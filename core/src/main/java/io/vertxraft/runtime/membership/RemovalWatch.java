@@ -55,7 +55,8 @@ public final class RemovalWatch {
   }
 
   public void start() {
-    timer = parts.scheduler().schedule(pauseNanos, this::look);
+    long nanos = parts.shared().supervision().pollNanos(pauseNanos);
+    timer = parts.scheduler().schedule(nanos, this::look);
   }
 
   public void stop() {
@@ -114,7 +115,7 @@ public final class RemovalWatch {
         }
       }
     }
-    timer = parts.scheduler().schedule(pauseNanos, this::look);
+    start();
   }
 
   /** Hosts ask each other about removals, at a bounded rate. */
