@@ -113,6 +113,8 @@ final class CertificateAuthority implements AutoCloseable {
   private Identity make(String alias, String name, int days, List<String> more) throws IOException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
+    // The process is too short to benefit from the optimizing compiler.
+    command.addAll(List.of("-J-XX:+IgnoreUnrecognizedVMOptions", "-J-XX:TieredStopAtLevel=1"));
     command.addAll(List.of("-genkeypair", "-alias", alias, "-dname", "CN=" + name));
     command.addAll(List.of("-keyalg", "EC", "-groupname", "secp256r1"));
     command.addAll(List.of("-startdate", BEGIN, "-validity", Integer.toString(days)));
