@@ -15,17 +15,18 @@ class EarlierReleaseTest {
   @ParameterizedTest
   @ValueSource(strings = {"1dc2ad6", "bac874ae"})
   void everyCommandAndFlagOfAnEarlierReleaseIsThere(String release) throws Exception {
+    CommandLine raftctl = RaftCtl.commandLine();
     List<String> gone = new ArrayList<>();
     for (String line : Files.readAllLines(Path.of("../compatibility", release, "flags.txt"))) {
-      if (line.startsWith("raftctl ") && !isKnown(line.split(" "))) {
+      if (line.startsWith("raftctl ") && !isKnown(raftctl, line.split(" "))) {
         gone.add(line);
       }
     }
     assertThat(gone).isEmpty();
   }
 
-  private static boolean isKnown(String... words) {
-    CommandLine at = RaftCtl.commandLine();
+  private static boolean isKnown(CommandLine raftctl, String... words) {
+    CommandLine at = raftctl;
     for (int word = 1; word < words.length; word++) {
       if (words[word].startsWith("--")) {
         return at.getCommandSpec().findOption(words[word]) != null;
