@@ -81,7 +81,7 @@ final class HostCommands {
 
   private Void work(AtomicLong next) {
     long seed;
-    while ((seed = next.getAndIncrement()) <= options.lastSeed() && !hasEnoughFailures()) {
+    while ((seed = next.getAndIncrement()) <= options.lastSeed() && !isDone()) {
       try {
         add(HostSimulation.run(seed, options.groups(), options.timeMs()));
       } catch (RuntimeException e) {
@@ -91,8 +91,9 @@ final class HostCommands {
     return null;
   }
 
-  private synchronized boolean hasEnoughFailures() {
-    return failures >= options.failuresMax();
+  private synchronized boolean isDone() {
+    return failures >= options.failuresMax()
+        || (seeds >= options.seedsMin() && marks.size() == HostMark.values().length);
   }
 
   private synchronized void add(Result result) {

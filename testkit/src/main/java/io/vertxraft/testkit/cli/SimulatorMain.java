@@ -136,7 +136,7 @@ public final class SimulatorMain {
     ProgressBar bar = new ProgressBar(out, terminal, options.lastSeed() - options.firstSeed() + 1);
     Summary summary =
         new SimulationBatch(seed -> run(planOf(seed)), options.threads(), bar::show)
-            .run(options.firstSeed(), options.lastSeed(), options.failuresMax());
+            .runUntil(options.firstSeed(), options.lastSeed(), this::isDone);
     bar.clear();
     for (SimulationResult failure : summary.failures()) {
       out.println(failure);
@@ -160,6 +160,12 @@ public final class SimulatorMain {
     }
     out.println(sum(summary));
     return summary.failures().isEmpty() && !missed ? ExitCode.OK : EXIT_VIOLATION;
+  }
+
+  private boolean isDone(Summary summary) {
+    return summary.failures().size() >= options.failuresMax()
+        || (summary.seeds() >= options.seedsMin()
+            && summary.coverage().missed(options.profile()).isEmpty());
   }
 
   static String sum(Summary summary) {

@@ -177,6 +177,14 @@ final class SimulatorOptions {
   private boolean requireMarks;
 
   @Option(
+      names = "--seeds-min",
+      paramLabel = "N",
+      description =
+          "with --require-marks: stop once N seeds have run and every mark is reached"
+              + " (default: run all seeds)")
+  private Long seedsMin;
+
+  @Option(
       names = {"-h", "--help"},
       usageHelp = true,
       description = "show this help and exit")
@@ -238,6 +246,11 @@ final class SimulatorOptions {
           "--bug and --hunt derive all settings from the seed: remove --profile,"
               + " --members and --load");
     }
+    if (seedsMin != null && !requireMarks) {
+      throw new ParameterException(
+          command.commandLine(), "--seeds-min needs --require-marks: add it");
+    }
+    range("--seeds-min", seedsMin(), 1, Long.MAX_VALUE);
     validateHosts();
   }
 
@@ -271,7 +284,8 @@ final class SimulatorOptions {
                 "--threads",
                 "--failures",
                 "--marks",
-                "--require-marks")
+                "--require-marks",
+                "--seeds-min")
             : List.of("--sizing", "--seed");
     for (OptionSpec given : command.commandLine().getParseResult().matchedOptions()) {
       if (!allowed.contains(given.longestName())) {
@@ -416,6 +430,11 @@ final class SimulatorOptions {
   /** Returns whether a batch fails that misses a mark. */
   boolean requireMarks() {
     return requireMarks;
+  }
+
+  /** Returns the number of seeds after which a batch ends if it has reached every mark. */
+  long seedsMin() {
+    return seedsMin == null ? Long.MAX_VALUE : seedsMin;
   }
 
   boolean marks() {

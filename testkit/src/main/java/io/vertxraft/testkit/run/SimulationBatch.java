@@ -12,6 +12,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 
 /**
  * Runs many seeds in parallel, each on a single thread, and aggregates the results. Not
@@ -73,12 +74,21 @@ public final class SimulationBatch {
    * no further run is started.
    */
   public Summary run(long first, long last, int failuresMax) throws InterruptedException {
+    return runUntil(first, last, summary -> summary.failures().size() >= failuresMax);
+  }
+
+  /**
+   * Runs the seeds {@code first} up to {@code last} inclusive. No further run is started once the
+   * finished runs satisfy {@code done}, which is never called concurrently.
+   */
+  public Summary runUntil(long first, long last, Predicate<Summary> done)
+      throws InterruptedException {
     AtomicLong next = new AtomicLong(first);
     ExecutorService pool = Executors.newFixedThreadPool(threads);
     try {
       List<Future<?>> workers = new ArrayList<>();
       for (int i = 0; i < threads; i++) {
-        workers.add(pool.submit(() -> work(next, last, failuresMax)));
+        workers.add(pool.submit(() -> work(next, last, done)));
       }
       for (Future<?> worker : workers) {
         worker.get();
@@ -91,9 +101,9 @@ public final class SimulationBatch {
     return summary();
   }
 
-  private void work(AtomicLong next, long last, int failuresMax) {
+  private void work(AtomicLong next, long last, Predicate<Summary> done) {
     long seed;
-    while ((seed = next.getAndIncrement()) <= last && failureCount() < failuresMax) {
+    while ((seed = next.getAndIncrement()) <= last && !satisfies(done)) {
       try {
         add(run.apply(seed));
       } catch (RuntimeException e) {
@@ -102,8 +112,8 @@ public final class SimulationBatch {
     }
   }
 
-  private synchronized int failureCount() {
-    return failures.size();
+  private synchronized boolean satisfies(Predicate<Summary> condition) {
+    return condition.test(summary());
   }
 
   private synchronized void add(SimulationResult result) {

@@ -122,6 +122,16 @@ class SimulatorMainTest {
   }
 
   @Test
+  void aBatchGoesBeyondItsMinimumOfSeedsWhileAMarkIsMissing() throws InterruptedException {
+    assertThat(
+            run("--seeds=0..3", "--time=1s", "--profile=calm", "--require-marks", "--seeds-min=1"))
+        .isEqualTo(1);
+
+    assertThat(output()).contains("4 seeds, ", "coverage marks not reached");
+    assertThat(run("--seeds-min=1")).isEqualTo(2);
+  }
+
+  @Test
   void theBankIsListed() throws InterruptedException {
     assertThat(run("--bugs")).isZero();
 
