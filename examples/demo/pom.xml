@@ -118,7 +118,7 @@
         </dependency>
       </dependencies>
     </profile>
-    <!-- The guide's applications with 100,000 commands each, under faults. -->
+    <!-- The guide's applications with 50,000 commands each, under faults. -->
     <profile>
       <id>size</id>
       <properties>

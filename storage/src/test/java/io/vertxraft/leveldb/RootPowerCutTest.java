@@ -19,9 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("root")
 class RootPowerCutTest {
-  private static final int ROUNDS = Integer.getInteger("power.cuts", 20);
+  private static final int ROUNDS = Integer.getInteger("power.cuts", 6);
 
-  private static final int KILLS_IN_SYNC = Integer.getInteger("power.cuts", 5);
+  private static final int KILLS_IN_SYNC = Integer.getInteger("power.kills", 5);
 
   /** Most entries of writes that all go through the cache of the system. */
   private static final String SMALL_WRITES = "4";

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BugHuntTest {
   private static final long MS = 20_000;
   private static final int SEEDS_MAX = 300;
+  private static final BugPlanter PLANTER = new BugPlanter();
 
   @ParameterizedTest
   @ValueSource(
@@ -69,7 +70,7 @@ class BugHuntTest {
     "unknown-id-accepted, 25, I18"
   })
   void oneOfTheFirst2000SeedsFindsIt(String name, long knownSeed, String rule) {
-    PlantedProduct product = new BugPlanter().plant(BugBank.find(name));
+    PlantedProduct product = PLANTER.plant(BugBank.find(name));
 
     Optional<Finding> found = Optional.empty();
     for (long seed = knownSeed; seed <= 2_000 && found.isEmpty(); seed++) {

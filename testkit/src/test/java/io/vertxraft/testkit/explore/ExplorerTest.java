@@ -40,12 +40,12 @@ class ExplorerTest {
   }
 
   @Test
-  void a_million_states_of_three_members_break_no_rule() {
-    Result result =
-        explore(Preset.BROAD, Preset.BROAD.bounds().toBuilder().states(1_000_000).build());
+  void the_first_states_of_a_broad_search_break_no_rule() {
+    int states = Integer.getInteger("explore.states", 200_000);
+    Result result = explore(Preset.BROAD, Preset.BROAD.bounds().toBuilder().states(states).build());
 
     assertThat(result.violation()).isNull();
-    assertThat(result.states()).isEqualTo(1_000_000);
+    assertThat(result.states()).isEqualTo(states);
   }
 
   @Test

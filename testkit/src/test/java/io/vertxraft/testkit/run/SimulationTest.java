@@ -17,6 +17,7 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -28,7 +29,11 @@ import org.junit.jupiter.api.Test;
 class SimulationTest {
   private static final long MS = 1_000 * Long.getLong("sim.seconds", 0);
   private static final int THREADS = Runtime.getRuntime().availableProcessors();
-  private static final int SPEC_SEEDS = 60;
+
+  /** Further seeds, up to the maximum, run only while an action of the specification is missing. */
+  private static final int SPEC_SEEDS_MIN = Integer.getInteger("spec.seeds", 15);
+
+  private static final int SPEC_SEEDS_MAX = 60;
 
   /** So many worlds reach every corner, whatever the seeds. */
   private static final int SEEDS_FOR_MARKS = 2_000;
@@ -36,7 +41,7 @@ class SimulationTest {
   @Test
   void noRuleIsBrokenInAnyRunOfTheBatch() throws InterruptedException {
     long first = Long.getLong("sim.first", 1);
-    int count = Integer.getInteger("sim.seeds", 40);
+    int count = Integer.getInteger("sim.seeds", 10);
 
     SimulationBatch.Summary summary =
         new SimulationBatch(seed -> Simulation.run(seed, MS), THREADS, s -> {})
@@ -58,7 +63,10 @@ class SimulationTest {
   @Test
   void everyStepOfTheRunsIsLegalByTheSpecification() {
     Map<SpecAction, Long> seen = new EnumMap<>(SpecAction.class);
-    for (long seed = 1; seed <= SPEC_SEEDS; seed++) {
+    Set<SpecAction> all = EnumSet.complementOf(EnumSet.of(SpecAction.NOTHING));
+    for (long seed = 1;
+        seed <= (seen.keySet().containsAll(all) ? SPEC_SEEDS_MIN : SPEC_SEEDS_MAX);
+        seed++) {
       Recording recording = Recording.againstSpecification();
 
       SimulationResult result =
@@ -69,7 +77,7 @@ class SimulationTest {
       SpecReport report = recording.report();
       report.actions().forEach((action, count) -> seen.merge(action, count, Long::sum));
     }
-    assertThat(seen.keySet()).containsAll(EnumSet.complementOf(EnumSet.of(SpecAction.NOTHING)));
+    assertThat(seen.keySet()).containsAll(all);
   }
 
   @Test

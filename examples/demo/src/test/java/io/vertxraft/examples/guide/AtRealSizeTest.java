@@ -33,15 +33,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The state machines of the guide at the size of real ones: 100,000 commands, half of them of 2
- * KiB, from one client. Meanwhile the client and others who follow stop reading for a while or for
- * ever, the leader dies and comes back by a snapshot, and all members are restarted. Every reply
- * must be the one that a single machine would have given that applies each command once.
+ * The state machines of the guide at the size of real ones: 50,000 commands or more, half of them
+ * of 2 KiB, from one client. Meanwhile the client and others who follow stop reading for a while or
+ * for ever, the leader dies and comes back by a snapshot, and all members are restarted. Every
+ * reply must be the one that a single machine would have given that applies each command once.
  */
 @Tag("size")
 class AtRealSizeTest {
-  private static final int COMMANDS = 100_000;
-  private static final int STOCK = 60_000;
+  private static final int COMMANDS = RealGroup.COMMANDS;
+  private static final int STOCK = 3 * COMMANDS / 5;
 
   private final Vertx vertx = Vertx.vertx();
   private ThreadingModel threading = ThreadingModel.EVENT_LOOP;

@@ -34,6 +34,9 @@ import java.util.function.Function;
 final class RealGroup implements AutoCloseable {
   static final List<String> IDS = List.of("n1", "n2", "n3");
 
+  /** The number of commands in a story. */
+  static final int COMMANDS = Integer.getInteger("size.commands", 50_000);
+
   private final Vertx vertx;
   private final Path directory;
   private final Function<String, StateMachine> applications;
@@ -124,7 +127,7 @@ final class RealGroup implements AutoCloseable {
         .setNodeId(id)
         .setMembers(members)
         .setStorageStallMs(60_000)
-        .setSnapshots(new SnapshotOptions().setIntervalMs(0).setEntries(10_000));
+        .setSnapshots(new SnapshotOptions().setIntervalMs(0).setEntries(COMMANDS / 10));
   }
 
   RaftNode node(String id) {

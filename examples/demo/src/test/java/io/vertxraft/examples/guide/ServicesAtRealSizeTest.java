@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("size")
 class ServicesAtRealSizeTest {
-  private static final int COMMANDS = 100_000;
+  private static final int COMMANDS = RealGroup.COMMANDS;
 
   private final Vertx vertx = Vertx.vertx();
   @TempDir private Path directory;

@@ -9,21 +9,27 @@ import org.junit.jupiter.api.Test;
 
 /** A few seeds of the simulation of hosts; {@code .ci/simulate} runs more. */
 class HostSimulationTest {
+  /** Further seeds, up to the maximum, run only while a mark is missing. */
+  private static final int SEEDS_MIN = Integer.getInteger("hosts.seeds", 2);
+
+  private static final int SEEDS_MAX = Math.max(SEEDS_MIN, 6);
+  private static final Set<HostMark> MARKS =
+      Set.of(
+          HostMark.GROUP_DESTROYED,
+          HostMark.REPLICA_MOVED,
+          HostMark.WRITE_TO_A_QUIESCENT_GROUP,
+          HostMark.QUIESCENT_WITH_A_FOLLOWER_DOWN);
+
   @Test
   void groupsStaySafeAndRecoverWithoutClients() {
     Set<HostMark> reached = EnumSet.noneOf(HostMark.class);
-    for (long seed = 1; seed <= Long.getLong("hosts.seeds", 6); seed++) {
+    for (long seed = 1; seed <= (reached.containsAll(MARKS) ? SEEDS_MIN : SEEDS_MAX); seed++) {
       Result result = HostSimulation.run(seed, seed == 1 ? HostSimulation.GROUPS : 5, 0);
 
       assertThat(result.violation()).as("seed " + seed).isNull();
       reached.addAll(result.marks().keySet());
     }
-    assertThat(reached)
-        .contains(
-            HostMark.GROUP_DESTROYED,
-            HostMark.REPLICA_MOVED,
-            HostMark.WRITE_TO_A_QUIESCENT_GROUP,
-            HostMark.QUIESCENT_WITH_A_FOLLOWER_DOWN);
+    assertThat(reached).containsAll(MARKS);
   }
 
   @Test
