@@ -111,6 +111,10 @@
     <tests.included/>
     <!-- Most tests are too short to benefit from C2 and G1; these options halve their CPU time. -->
     <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</tests.jvm>
+    <!-- Further options of the test JVMs; .ci/run sets those that suit the machine. -->
+    <tests.tuning/>
+    <!-- True keeps the runnable jars of an earlier build. -->
+    <runnable.skip>false</runnable.skip>
     <!-- Test classes are independent, and many mostly wait. -->
     <tests.forks>2</tests.forks>
     <jdk.nativeAccess.argLine/>
@@ -395,6 +399,8 @@
           <configuration>
             <doclint>all,-missing</doclint>
             <quiet>true</quiet>
+            <!-- Each run is too short to benefit from the optimizing compiler. -->
+            <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
             <!-- The class path for all: on the module path it misses what optional libraries need. -->
             <legacyMode>true</legacyMode>
             <!-- The internal packages and verification tools of docs/compatibility.md. -->
@@ -406,7 +412,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <argLine>${tests.jvm} ${jdk.nativeAccess.argLine} ${jdk.unsafeMemory.argLine}</argLine>
+            <argLine>${tests.jvm} ${tests.tuning} ${jdk.nativeAccess.argLine} ${jdk.unsafeMemory.argLine}</argLine>
             <forkCount>${tests.forks}</forkCount>
             <!-- Vert.x encrypts each TLS key again in memory; 10,000 rounds of key derivation dominate such tests. -->
             <systemPropertyVariables>
@@ -431,7 +437,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <argLine>${tests.jvm} ${jdk.nativeAccess.argLine} ${jdk.unsafeMemory.argLine}</argLine>
+            <argLine>${tests.jvm} ${tests.tuning} ${jdk.nativeAccess.argLine} ${jdk.unsafeMemory.argLine}</argLine>
             <groups>${tests.included}</groups>
             <excludedGroups>${tests.excluded}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
@@ -467,6 +473,7 @@
                 <goal>shade</goal>
               </goals>
               <configuration>
+                <skip>${runnable.skip}</skip>
                 <outputFile>${project.build.directory}/${runnable.name}.jar</outputFile>
                 <createDependencyReducedPom>false</createDependencyReducedPom>
                 <filters>
@@ -968,6 +975,12 @@
                 <browser.allThemes>true</browser.allThemes>
                 <app.entries>1000000</app.entries>
                 <balance.groups>1000</balance.groups>
+                <spec.seeds>60</spec.seeds>
+                <hosts.seeds>6</hosts.seeds>
+                <explore.states>1000000</explore.states>
+                <failover.rounds>10</failover.rounds>
+                <size.commands>100000</size.commands>
+                <power.cuts>20</power.cuts>
                 <lifecycle.stride>1</lifecycle.stride>
               </systemPropertyVariables>
             </configuration>

@@ -1,6 +1,16 @@
 # shellcheck shell=bash
 # Functions that the scripts in this directory share.
 
+# Verifying classes takes a quarter of the CPU time in which a server starts. The stages demo, oldest-vertx and release
+# still verify what they run.
+unverified='-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote'
+# For JVMs that load many classes and run for more than a few seconds.
+roomy_jvm='-XX:ReservedCodeCacheSize=256m -XX:MetaspaceSize=256m'
+if grep -qsF '[madvise]' /sys/kernel/mm/transparent_hugepage/enabled; then roomy_jvm+=' -XX:+UseTransparentHugePages'; fi
+# Maven's JVM would spend over a third of its CPU time in the optimizing compiler, which the tests then lack.
+# shellcheck disable=SC2034 # The scripts that source this file use it.
+maven_jvm="-XX:TieredStopAtLevel=1 -XX:+UseParallelGC $roomy_jvm $unverified"
+
 fail() {
   echo "$*" >&2
   exit 1
@@ -27,6 +37,17 @@ need() {
   apt-get -qq update
   DEBIAN_FRONTEND=noninteractive apt-get -qq install -y --no-install-recommends "$@" >/dev/null
 }
+
+# Sets peer_port and http_port to loopback ports on which nothing listens.
+choose_ports() {
+  while true; do
+    peer_port=$((10000 + RANDOM % 4000))
+    http_port=$((peer_port + 1))
+    if ! { (: <"/dev/tcp/127.0.0.1/$peer_port") || (: <"/dev/tcp/127.0.0.1/$http_port"); } 2>/dev/null; then return; fi
+  done
+}
+
+request() { curl -fs --max-time 10 "$@"; }
 
 # Prints the home of a JDK 25, or nothing. JDK25_HOME overrides the search.
 jdk_25_home() {

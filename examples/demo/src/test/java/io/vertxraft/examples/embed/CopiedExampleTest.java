@@ -197,6 +197,7 @@ class CopiedExampleTest {
 
   private void maven(Path project, String... arguments) throws Exception {
     Launcher.of("mvn", "-B", "-ntp", "-Dmaven.repo.local=" + repository)
+        .arguments("-DargLine=" + String.join(" ", Launcher.LIGHT_JVM))
         .arguments(arguments)
         .directory(project)
         .runChecked();

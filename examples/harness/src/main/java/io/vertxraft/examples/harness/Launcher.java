@@ -40,14 +40,34 @@ public final class Launcher {
     return new Launcher(List.of(command));
   }
 
-  /** Describes a tool of the JDK that runs this code, such as {@code java} or {@code jcmd}. */
+  /**
+   * Describes a tool of the JDK that runs this code, such as {@code java} or {@code jcmd}. The
+   * options in the variable {@code HARNESS_JAVA_OPTIONS}, separated by spaces, are passed to {@code
+   * java}.
+   */
   public static Launcher jdkTool(String name) {
-    return of(Path.of(System.getProperty("java.home"), "bin", name).toString());
+    Launcher tool = of(Path.of(System.getProperty("java.home"), "bin", name).toString());
+    String options = System.getenv().getOrDefault("HARNESS_JAVA_OPTIONS", "").strip();
+    return name.equals("java") && !options.isEmpty()
+        ? tool.arguments(options.split(" +", -1))
+        : tool;
   }
 
-  /** Describes a runnable jar on the JDK that runs this code. */
+  /**
+   * Describes a runnable jar on the JDK that runs this code. If the directory in the variable
+   * {@code HARNESS_CLASS_DATA} has a class-data archive {@code NAME.jar.jsa}, the JVM starts with
+   * it.
+   */
   public static Launcher jar(Path jar, List<String> jvmOptions) {
-    return jdkTool("java").arguments(jvmOptions).arguments("-jar", jar.toString());
+    Launcher java = jdkTool("java");
+    String directory = System.getenv("HARNESS_CLASS_DATA");
+    Path archive = directory == null ? null : Path.of(directory, jar.getFileName() + ".jsa");
+    if (archive != null && Files.exists(archive)) {
+      // The JVM ignores the archive of another jar or JDK, but would report that on standard
+      // output.
+      java.arguments("-XX:SharedArchiveFile=" + archive, "-Xlog:cds*=off");
+    }
+    return java.arguments(jvmOptions).arguments("-jar", jar.toString());
   }
 
   /** Appends arguments. */

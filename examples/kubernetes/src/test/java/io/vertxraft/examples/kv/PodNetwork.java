@@ -144,11 +144,9 @@ final class PodNetwork {
   }
 
   private static List<String> java(String heap, Path jar) {
-    return Launcher.jdkTool("java")
-        .arguments(heap)
-        .arguments(Launcher.LIGHT_JVM)
-        .arguments("-jar", jar.toString())
-        .command();
+    List<String> options = new ArrayList<>(Launcher.LIGHT_JVM);
+    options.add(heap);
+    return Launcher.jar(jar, options).command();
   }
 
   private Path volume(String pod) {

@@ -80,11 +80,12 @@ public final class MemberProcess {
   }
 
   void start() throws IOException {
+    List<String> jvmOptions =
+        Stream.concat(Stream.of("-Xmx" + heapMegabytes + "m"), Launcher.LIGHT_JVM.stream())
+            .toList();
     Launcher server =
-        Launcher.jdkTool("java")
-            .arguments("-Xmx" + heapMegabytes + "m")
-            .arguments(Launcher.LIGHT_JVM)
-            .arguments("-jar", jar.toString(), "--id", id, "--data", data().toString())
+        Launcher.jar(jar, jvmOptions)
+            .arguments("--id", id, "--data", data().toString())
             .arguments("--http", "127.0.0.1:" + httpPort)
             .environment(environment);
     options.forEach((name, value) -> server.arguments(name, value));
