@@ -5,9 +5,11 @@ import io.vertxraft.GroupInfo;
 import io.vertxraft.GroupState;
 import io.vertxraft.NodeState;
 import io.vertxraft.consensus.NodeLiveness;
+import io.vertxraft.consensus.Quorum;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.context.ReplicaView;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -90,6 +92,12 @@ record ReplicaRow(GroupInfo info, long identity, boolean leads) {
       return new Condition(
           GroupState.NO_LEADER, "the last leader, " + view.leaderId() + ", is down");
     }
+    if (view.leads()
+        && view.quiescent()
+        && !Quorum.reached(members.configuration(), id -> !isDown(id, parts))) {
+      // The leader steps down only when its turn to wake comes.
+      return new Condition(GroupState.NO_LEADER, "the nodes of a quorum are down");
+    }
     if (members.isChanging() || view.committed().isChanging()) {
       return new Condition(GroupState.MOVING, "the members are changing");
     }
@@ -141,7 +149,7 @@ record ReplicaRow(GroupInfo info, long identity, boolean leads) {
     GroupInfo info =
         new GroupInfo(
             json.getString(0),
-            GroupState.valueOf(json.getString(1)),
+            state(json.getString(1)),
             json.getString(2),
             json.getLong(3),
             lists.computeIfAbsent(json.getString(4), split),
@@ -150,5 +158,13 @@ record ReplicaRow(GroupInfo info, long identity, boolean leads) {
             json.getString(7),
             json.size() > 10 ? lists.computeIfAbsent(json.getString(10), split) : List.of());
     return new ReplicaRow(info, json.getLong(8), json.getBoolean(9));
+  }
+
+  /** A state that a later release has added must not fail the whole listing. */
+  private static GroupState state(String name) {
+    return Arrays.stream(GroupState.values())
+        .filter(state -> state.name().equals(name))
+        .findFirst()
+        .orElse(GroupState.DEGRADED);
   }
 }

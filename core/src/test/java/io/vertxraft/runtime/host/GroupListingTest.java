@@ -35,6 +35,8 @@ class GroupListingTest {
     JsonArray grown = new JsonArray(sent + ",\"n1,n3\",\"later\"]");
     assertThat(ReplicaRow.fromJson(grown, new TreeMap<>()).info().inSync())
         .containsExactly("n1", "n3");
+    JsonArray newer = new JsonArray(sent.replace("DEGRADED", "SPLITTING") + "]");
+    assertThat(ReplicaRow.fromJson(newer, new TreeMap<>())).isEqualTo(row);
   }
 
   private static ReplicaRow ledByN1(boolean leads, long term, String... inSync) {

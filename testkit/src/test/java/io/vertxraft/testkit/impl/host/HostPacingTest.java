@@ -6,7 +6,9 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Command;
+import io.vertxraft.GroupFilter;
 import io.vertxraft.GroupOptions;
+import io.vertxraft.GroupState;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.StateMachine;
@@ -117,11 +119,16 @@ class HostPacingTest {
   }
 
   @Test
-  void groupsWithoutAQuorumRaiseOneAlarm() {
+  void groupsWithoutAQuorumAreListedAtOnceAndRaiseOneAlarm() {
+    options.setCampaignsMax(5);
     start(20);
     hosts.host("n2").kill();
     hosts.host("n3").kill();
-    hosts.run(13_000);
+    hosts.run(200);
+    assertThat(hosts.await(hosts.api("n1").listGroups(new GroupFilter())).groups())
+        .hasSize(20)
+        .allMatch(group -> group.state() == GroupState.NO_LEADER);
+    hosts.run(16_000);
 
     assertThat(hosts.await(hosts.api("n1").status()).alarms())
         .singleElement()
