@@ -63,6 +63,9 @@ public class RaftAlarm {
    */
   public static final String TIMING_DIFFERS = "TIMING_DIFFERS";
 
+  /** The disk of this {@link RaftHost} is too full for its replicas to accept entries. */
+  public static final String DISK_FULL = "DISK_FULL";
+
   private String code;
   private String peerId;
   private String text;

@@ -7,13 +7,16 @@ import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.context.Supervision;
 import io.vertxraft.runtime.identity.MemberIdentity;
+import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.RaftScheduler;
+import io.vertxraft.spi.Room;
 import java.util.Objects;
 
 /** Publishes a hosted replica's {@link ReplicaView} when it changes. Confined to its context. */
 final class ViewPublisher {
   private final RaftCore core;
   private final RaftScheduler scheduler;
+  private final GroupStorage storage;
   private final Supervision supervision;
   private final MemberIdentity identity;
   private ReplicaView view = ReplicaView.STARTING;
@@ -23,6 +26,7 @@ final class ViewPublisher {
   ViewPublisher(MemberContext parts, MemberIdentity identity) {
     this.core = parts.core();
     this.scheduler = parts.scheduler();
+    this.storage = parts.storage();
     this.supervision = parts.shared().supervision();
     this.identity = identity;
     this.hasEnded = !parts.shared().isHosted();
@@ -43,6 +47,7 @@ final class ViewPublisher {
         || view.quiescent() != core.quiescence().isQuiescent()
         || view.configuration() != memberships.inForce()
         || view.committed() != memberships.at(core.commitIndex())
+        || (view.shortage() != null) != storage.room().low()
         || view.identity() != identity.origin().groupId();
   }
 
@@ -52,6 +57,7 @@ final class ViewPublisher {
       return;
     }
     MembershipLog memberships = core.log().memberships();
+    Room room = storage.room();
     ReplicaView next =
         new ReplicaView(
             failure == null ? NodeState.RUNNING : NodeState.FAILED,
@@ -67,7 +73,8 @@ final class ViewPublisher {
             memberships.committedIndex(core.commitIndex()),
             core.commitIndex(),
             core.leadership().laggingFollowers(scheduler.nanoTime()),
-            failure);
+            failure,
+            room.low() ? room.reason() : null);
     if (!next.equals(view)) {
       supervision.publish(next);
     }

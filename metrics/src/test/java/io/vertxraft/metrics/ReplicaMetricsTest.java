@@ -17,8 +17,11 @@ import org.junit.jupiter.api.Test;
 class ReplicaMetricsTest {
   @Test
   void every_alarm_code_has_a_gauge() {
-    // Only hosts raise this one, and their gauges need no list of codes.
-    assertThat(Stream.concat(Catalogue.ALARMS.stream(), Stream.of(RaftAlarm.TIMING_DIFFERS)))
+    // Only hosts raise these, and their gauges need no list of codes.
+    assertThat(
+            Stream.concat(
+                Catalogue.ALARMS.stream(),
+                Stream.of(RaftAlarm.TIMING_DIFFERS, RaftAlarm.DISK_FULL)))
         .hasSameElementsAs(Stream.of(RaftAlarm.class.getFields()).map(Field::getName).toList());
   }
 

@@ -14,6 +14,7 @@ import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertxraft.GroupState;
+import io.vertxraft.RaftAlarm;
 import io.vertxraft.console.ConsoleServer.Answer;
 import io.vertxraft.console.impl.http.HostConsole;
 import java.io.IOException;
@@ -123,6 +124,20 @@ class HostConsoleTest {
         .isNotEmpty()
         .allSatisfy(node -> assertThat(node.questions).hasValue(0));
     assertThat(await(console.openCount())).isZero();
+  }
+
+  @Test
+  void theAlarmsOfOtherNodesAreShownUnlessTheyConcernAPeer() {
+    serve(10, builder -> builder);
+    RaftAlarm silent =
+        new RaftAlarm().setCode(RaftAlarm.PEER_UNREACHABLE).setPeerId("n5").setText("n5 is silent");
+    RaftAlarm full = new RaftAlarm().setCode(RaftAlarm.DISK_FULL).setText("no space");
+    host.alarms.putAll(Map.of("n1", List.of(silent), "n3", List.of(silent, full)));
+
+    JsonObject nodes = get("api/v1/nodes").json();
+
+    assertThat(column(nodes, "alarms", "text")).containsExactly("n5 is silent", "n3: no space");
+    assertThat(column(nodes, "alarms", "nodeId")).containsExactly("n1", "n3");
   }
 
   private String safeToStop(String nodes) {

@@ -13,6 +13,7 @@ import io.vertxraft.HostStatus;
 import io.vertxraft.Member;
 import io.vertxraft.NodeInfo;
 import io.vertxraft.NodeState;
+import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftHost;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftNode;
@@ -46,6 +47,7 @@ public final class ScriptedHost {
   public final Set<String> down = ConcurrentHashMap.newKeySet();
   final AtomicInteger listings = new AtomicInteger();
   final Map<String, ScriptedNode> replicas = new ConcurrentHashMap<>();
+  final Map<String, List<RaftAlarm>> alarms = new ConcurrentHashMap<>();
   volatile Future<Void> outcome = Future.succeededFuture();
   volatile List<DrainReport> operations = List.of();
   private final Map<String, GroupInfo> groups = new ConcurrentSkipListMap<>();
@@ -138,7 +140,7 @@ public final class ScriptedHost {
         size / 5,
         Map.of(),
         new HostStatus.Budget(10_000, 1 << 28, 1 << 16, 1 << 24, 0, 0, 0, 0, 0),
-        List.of(),
+        alarms.getOrDefault(nodeId, List.of()),
         nodeId.equals("n1") ? operations : List.of(),
         nodes,
         Map.of(

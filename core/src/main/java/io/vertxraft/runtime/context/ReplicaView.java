@@ -20,6 +20,7 @@ import java.util.List;
  * @param lagging on a leader, the followers that are silent, corrupt or not catching up in time;
  *     refreshed likewise
  * @param failure why the replica has failed, or null
+ * @param shortage why its disk accepts no entries, or null
  */
 public record ReplicaView(
     NodeState state,
@@ -35,7 +36,8 @@ public record ReplicaView(
     long committedIndex,
     long commitIndex,
     List<String> lagging,
-    String failure) {
+    String failure,
+    String shortage) {
   /** The view of a replica that has not started yet. */
   public static final ReplicaView STARTING =
       new ReplicaView(
@@ -52,6 +54,7 @@ public record ReplicaView(
           0,
           0,
           List.of(),
+          null,
           null);
 
   /** Returns the view after the replica has stopped or failed. */
@@ -70,6 +73,7 @@ public record ReplicaView(
         committedIndex,
         commitIndex,
         List.of(),
-        why);
+        why,
+        null);
   }
 }

@@ -68,6 +68,13 @@ final class GroupMerge {
             format("the replica on %s is %s", node, row == null ? "missing" : "stopped");
         return with(best, GroupState.DEGRADED, best.leaderId(), detail);
       }
+      // A member knows why it is out of sync, which its leader sees late or not at all.
+      if (row != null
+          && row.info().state() == GroupState.DEGRADED
+          && row.info().inSync().isEmpty()
+          && best.voters().contains(node)) {
+        return with(best, GroupState.DEGRADED, best.leaderId(), row.info().detail());
+      }
     }
     return best;
   }

@@ -67,7 +67,7 @@ final class HostAccess {
                 .setInFlightMax(IN_FLIGHT_MAX));
   }
 
-  /** Returns a replica's node if it runs and is a member, and otherwise null. */
+  /** Returns a replica's node if it runs, is a member and can follow its leader; otherwise null. */
   static NodeRuntime servingNode(Replica replica, String nodeId) {
     if (replica == null) {
       return null;
@@ -77,7 +77,9 @@ final class HostAccess {
     // The log of an adopted group may not record its members.
     boolean isMember =
         configuration.isKnown() ? configuration.member(nodeId) != null : view.leaderId() != null;
-    return view.state() == NodeState.RUNNING && isMember ? replica.node() : null;
+    // A follower with a full disk applies nothing new, so its reads would time out.
+    boolean isStuck = view.shortage() != null && view.leaderId() != null && !view.leads();
+    return view.state() == NodeState.RUNNING && isMember && !isStuck ? replica.node() : null;
   }
 
   /** See {@link io.vertxraft.RaftHost#group}. */

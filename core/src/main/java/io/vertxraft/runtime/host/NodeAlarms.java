@@ -18,7 +18,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Raises the alarms that concern all groups of a host: one for each node that is down or has other
- * timing, one for all leaderless replicas, and those about TLS. Confined to the host's context.
+ * timing, one for all leaderless replicas, and those about TLS and disk space. Confined to the
+ * host's context.
  */
 final class NodeAlarms {
   private static final Logger LOG = Logs.of(NodeAlarms.class);
@@ -56,6 +57,7 @@ final class NodeAlarms {
     addLocal(alarms, RaftAlarm.CERTIFICATE_EXPIRES, parts.endpoint().certificateTrouble(), now);
     addLocal(alarms, RaftAlarm.CERTIFICATE_TRUST, parts.endpoint().trustTrouble(), now);
     addLocal(alarms, RaftAlarm.TLS_OPTIONAL, parts.endpoint().plainTextWarning(), now);
+    addLocal(alarms, RaftAlarm.DISK_FULL, shortage(), now);
     return alarms;
   }
 
@@ -85,6 +87,17 @@ final class NodeAlarms {
       }
     }
     leaderlessSince = found;
+  }
+
+  /** The replicas share one storage, so any running one knows. */
+  private String shortage() {
+    for (Replica replica : parts.replicas().all().values()) {
+      ReplicaView view = replica.view();
+      if (view.state() == NodeState.RUNNING) {
+        return view.shortage();
+      }
+    }
+    return null;
   }
 
   private void addLocal(List<RaftAlarm> alarms, String code, String trouble, long now) {

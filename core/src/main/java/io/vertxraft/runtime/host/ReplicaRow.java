@@ -37,7 +37,7 @@ record ReplicaRow(GroupInfo info, long identity, boolean leads) {
         }
       }
     }
-    Condition condition = condition(view, parts);
+    Condition condition = condition(groupId, view, parts);
     String leader = condition.state() == GroupState.NO_LEADER ? null : view.leaderId();
     String detail = condition.detail();
     if (detail != null && detail.length() > DETAIL_CHARS_MAX) {
@@ -60,6 +60,7 @@ record ReplicaRow(GroupInfo info, long identity, boolean leads) {
   /** A leader judges all voters. A follower vouches only for its own directory. */
   private static List<String> inSync(ReplicaView view, List<String> voters, HostParts parts) {
     if (view.failure() != null
+        || view.shortage() != null
         || !view.configuration().counts(parts.nodeId(), view.incarnation())) {
       return List.of();
     }
@@ -71,7 +72,7 @@ record ReplicaRow(GroupInfo info, long identity, boolean leads) {
   /** A replica's state, and its reason or null. */
   private record Condition(GroupState state, String detail) {}
 
-  private static Condition condition(ReplicaView view, HostParts parts) {
+  private static Condition condition(String groupId, ReplicaView view, HostParts parts) {
     if (view.state() == NodeState.FAILED
         || (view.failure() != null && view.state() != NodeState.STOPPED)) {
       return new Condition(GroupState.FAILED, view.failure());
@@ -101,6 +102,13 @@ record ReplicaRow(GroupInfo info, long identity, boolean leads) {
     if (members.isChanging() || view.committed().isChanging()) {
       return new Condition(GroupState.MOVING, "the members are changing");
     }
+    if (view.shortage() != null) {
+      return new Condition(GroupState.DEGRADED, "the disk of " + parts.nodeId() + " is full");
+    }
+    if (!members.isKnown() && isJoiner(parts.replicas().get(groupId))) {
+      return new Condition(
+          GroupState.DEGRADED, "the replica on " + parts.nodeId() + " is empty and will be filled");
+    }
     for (MembershipEntry.Member member : members.members()) {
       if (!members.hasLeft(member) && isDown(member.id(), parts)) {
         return new Condition(GroupState.DEGRADED, member.id() + " is down");
@@ -110,6 +118,10 @@ record ReplicaRow(GroupInfo info, long identity, boolean leads) {
       return new Condition(GroupState.DEGRADED, view.lagging().get(0) + " is not keeping up");
     }
     return new Condition(view.quiescent() ? GroupState.QUIESCENT : GroupState.ACTIVE, null);
+  }
+
+  private static boolean isJoiner(Replica replica) {
+    return replica != null && replica.record().stage() == ReplicaRecord.Stage.JOINER;
   }
 
   /** A node that runs no host sends no pings, so only its groups can tell whether it works. */

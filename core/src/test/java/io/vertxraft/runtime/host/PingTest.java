@@ -62,6 +62,7 @@ class PingTest {
             0,
             0,
             List.of(),
+            null,
             null);
 
     assertThat(LeaderDigests.key("t42", view)).isEqualTo(4756673254522552307L);

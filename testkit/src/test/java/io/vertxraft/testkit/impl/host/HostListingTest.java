@@ -11,6 +11,7 @@ import static io.vertxraft.testkit.impl.host.OperatedHosts.unbalanced;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
+import io.vertxraft.Consistency;
 import io.vertxraft.GroupFilter;
 import io.vertxraft.GroupInfo;
 import io.vertxraft.GroupOptions;
@@ -88,6 +89,50 @@ class HostListingTest {
     assertThat(ids(list(hosts, "n4", new GroupFilter().setNodeId("n4")))).isEmpty();
     assertThat(hosts.failureOf(hosts.api("n4").listGroups(worst.setWorstFirst(false))))
         .isInstanceOf(IllegalArgumentException.class);
+  }
+
+  @Test
+  void aFullDiskIsReportedEvenByAnIdleGroupAndItsHostRelaysRequests() {
+    createGroups(started(hosts), 1, "n1", "n2", "n3");
+    leadAll(hosts, "n1");
+    hosts.run(5_000);
+    assertThat(group(id(0)).inSync()).containsExactly("n1", "n2", "n3");
+
+    hosts.host("n3").machine().disk().runLow();
+    hosts.run(5_000);
+
+    assertThat(group(id(0)).state()).isEqualTo(GroupState.DEGRADED);
+    assertThat(group(id(0)).detail()).isEqualTo("the disk of n3 is full");
+    assertThat(group(id(0)).inSync()).containsExactly("n1", "n2");
+    assertThat(status(hosts, "n3").alarms())
+        .extracting(RaftAlarm::getCode)
+        .containsExactly(RaftAlarm.DISK_FULL);
+    long written = hosts.write("n3", id(0)).count();
+    assertThat(hosts.read("n3", id(0), Consistency.LINEARIZABLE).count()).isEqualTo(written);
+
+    hosts.host("n3").machine().disk().freeSpace();
+    hosts.run(10_000);
+
+    assertThat(status(hosts, "n3").alarms()).isEmpty();
+    assertThat(group(id(0)).state()).isEqualTo(GroupState.QUIESCENT);
+    assertThat(group(id(0)).inSync()).containsExactly("n1", "n2", "n3");
+  }
+
+  @Test
+  void anEmptiedNodeIsNeitherHealthyNorInSyncUntilItIsRefilled() {
+    createGroups(started(hosts), 1, "n1", "n2", "n3");
+    leadAll(hosts, "n1");
+    hosts.host("n3").wipe();
+    hosts.startAll().run(3_000);
+
+    assertThat(group(id(0)).detail()).isEqualTo("the replica on n3 is empty and will be filled");
+    assertThat(group(id(0)).inSync()).containsExactly("n1", "n2");
+    assertThat(status(hosts, "n3").replicas()).containsEntry(GroupState.DEGRADED, 1);
+
+    hosts.run(20_000);
+
+    assertThat(group(id(0)).state()).isEqualTo(GroupState.QUIESCENT);
+    assertThat(group(id(0)).inSync()).containsExactly("n1", "n2", "n3");
   }
 
   @Test

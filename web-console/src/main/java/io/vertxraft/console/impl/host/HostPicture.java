@@ -9,6 +9,7 @@ import io.vertxraft.GroupPage;
 import io.vertxraft.GroupState;
 import io.vertxraft.HostStatus;
 import io.vertxraft.NodeInfo;
+import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.console.ClusterHealth;
 import io.vertxraft.console.impl.text.Words;
@@ -114,7 +115,16 @@ public record HostPicture(
       status.operations().forEach(one -> operations.add(brief(one).put("runsOn", status.nodeId())));
     }
     JsonArray alarms = new JsonArray();
-    own().alarms().forEach(alarm -> alarms.add(alarm.toJson()));
+    own().alarms().forEach(alarm -> alarms.add(alarm.toJson().put("nodeId", own().nodeId())));
+    // Alarms about peers would be repeated by every node.
+    for (HostStatus status : statuses.subList(1, statuses.size())) {
+      for (RaftAlarm alarm : status.alarms()) {
+        if (alarm.getPeerId() == null) {
+          String text = status.nodeId() + ": " + alarm.getText();
+          alarms.add(alarm.toJson().put("nodeId", status.nodeId()).put("text", text));
+        }
+      }
+    }
     return healthJson().put("nodes", nodes).put("operations", operations).put("alarms", alarms);
   }
 
