@@ -140,6 +140,16 @@ class HostConsoleTest {
     assertThat(column(nodes, "alarms", "nodeId")).containsExactly("n1", "n3");
   }
 
+  @Test
+  void aNodeThatRunsNoHostIsNotReportedAsDown() {
+    serve(10, builder -> builder);
+    host.plain.add("n3");
+    host.down.add("n4");
+
+    assertThat(get("api/v1/health").json().getString("headline"))
+        .isEqualTo("n4 is down; n3 does not answer as a host");
+  }
+
   private String safeToStop(String nodes) {
     Answer answer = get("api/v1/safe-to-stop?nodes=" + nodes);
     return answer.status() + " " + answer.json().getString("text", answer.body());

@@ -45,6 +45,10 @@ public final class ScriptedHost {
   public final List<String> changes = new CopyOnWriteArrayList<>();
 
   public final Set<String> down = ConcurrentHashMap.newKeySet();
+
+  /** The nodes that are up and run no host. */
+  final Set<String> plain = ConcurrentHashMap.newKeySet();
+
   final AtomicInteger listings = new AtomicInteger();
   final Map<String, ScriptedNode> replicas = new ConcurrentHashMap<>();
   final Map<String, List<RaftAlarm>> alarms = new ConcurrentHashMap<>();
@@ -171,7 +175,7 @@ public final class ScriptedHost {
         to < matching.size() ? String.valueOf(to) : null,
         matching.size(),
         found.stream().collect(Collectors.toMap(GroupInfo::state, g -> 1, Integer::sum)),
-        List.copyOf(down));
+        NODES.stream().filter(id -> down.contains(id) || plain.contains(id)).toList());
   }
 
   private GroupInfo withInSync(GroupInfo g) {

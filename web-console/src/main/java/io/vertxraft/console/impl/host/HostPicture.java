@@ -52,16 +52,22 @@ public record HostPicture(
   }
 
   private List<String> down() {
+    return own().nodes().stream().filter(node -> !node.up()).map(NodeInfo::nodeId).toList();
+  }
+
+  /** Returns the nodes that are up and have not listed their groups, such as plain nodes. */
+  private List<String> unlisted() {
     return own().nodes().stream()
-        .filter(node -> !node.up() || groups.unreachable().contains(node.nodeId()))
+        .filter(node -> node.up() && groups.unreachable().contains(node.nodeId()))
         .map(NodeInfo::nodeId)
         .toList();
   }
 
-  /** Returns the health of the worst group; at best degraded while a node is down. */
+  /** Returns the health of the worst group; at best degraded while a node does not answer. */
   public ClusterHealth health() {
+    boolean isComplete = down().isEmpty() && unlisted().isEmpty();
     return Stream.concat(
-            Stream.of(down().isEmpty() ? ClusterHealth.HEALTHY : ClusterHealth.DEGRADED),
+            Stream.of(isComplete ? ClusterHealth.HEALTHY : ClusterHealth.DEGRADED),
             groups.counts().entrySet().stream()
                 .filter(count -> count.getValue() > 0)
                 .map(count -> GroupRows.health(count.getKey())))
@@ -71,12 +77,8 @@ public record HostPicture(
 
   private String headline() {
     List<String> problems = new ArrayList<>();
-    List<String> down = down();
-    if (!down.isEmpty()) {
-      problems.add(
-          (down.size() > NAMES_MAX ? down.size() + " nodes" : Words.list(down))
-              + (down.size() == 1 ? " is down" : " are down"));
-    }
+    name(problems, down(), " is down", " are down");
+    name(problems, unlisted(), " does not answer as a host", " do not answer as hosts");
     count(problems, GroupState.FAILED, "has a failed replica", "have a failed replica");
     count(problems, GroupState.NO_LEADER, "has no leader", "have no leader");
     count(problems, GroupState.DEGRADED, "is degraded", "are degraded");
@@ -87,6 +89,14 @@ public record HostPicture(
             Words.count(GroupRows.total(groups), "group", "groups"),
             Words.count(own().nodes().size(), "node", "nodes"))
         : String.join("; ", problems);
+  }
+
+  private static void name(List<String> problems, List<String> nodes, String one, String many) {
+    if (!nodes.isEmpty()) {
+      problems.add(
+          (nodes.size() > NAMES_MAX ? nodes.size() + " nodes" : Words.list(nodes))
+              + (nodes.size() == 1 ? one : many));
+    }
   }
 
   private void count(List<String> problems, GroupState state, String one, String many) {
