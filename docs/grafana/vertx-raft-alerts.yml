@@ -243,7 +243,7 @@ groups:
           summary: "{{ $labels.node }} rejects commands for lack of memory"
           description: "Raise memoryBytesMax, or reduce the commands in flight."
       - alert: RaftHostAlarm
-        expr: raft_host_alarms{code!="PEER_UNREACHABLE"} > 0
+        expr: raft_host_alarms{code!~"PEER_UNREACHABLE|NO_LEADER|DISK_FULL"} > 0
         for: 1m
         labels: {severity: warning}
         annotations:

@@ -356,6 +356,8 @@ tests:
       - {series: 'raft_host_resource_used_ratio{cluster="shop", node="n1", resource="disk"}', values: '0.85x20'}
       - {series: 'raft_host_overloads_total{cluster="shop", node="n1"}', values: '0+10x20'}
       - {series: 'raft_host_alarms{cluster="shop", node="n1", code="TLS_OPTIONAL"}', values: '1x20'}
+      - {series: 'raft_host_alarms{cluster="shop", node="n1", code="NO_LEADER"}', values: '1x20'}
+      - {series: 'raft_host_alarms{cluster="shop", node="n1", code="DISK_FULL"}', values: '1x20'}
       - {series: 'raft_host_nodes{cluster="shop", node="n1"}', values: '3x2'}
     alert_rule_test:
       - {eval_time: 20s, alertname: RaftHostGroupsNoLeader}
