@@ -47,7 +47,17 @@ final class Conditions {
             + (plan.fresh()
                 ? "fresh clusters in each round"
                 : "one fresh cluster per library for all rounds, idle while the others are measured")
-            + "; election timeout 1 s, all on loopback, all synced");
+            + "; election timeout 1 s, all on loopback, all synced; no snapshots and no delay unless a title states them");
+    if (plan.measures().contains(Measure.STEADY)) {
+      conditions.add(
+          "with snapshots: "
+              + plan.steadySeconds()
+              + " s each; SOFAJRaft's state machine requests them, and jgroups-raft has the equivalent max_log_size");
+    }
+    if (plan.measures().contains(Measure.DELAY)) {
+      conditions.add(
+          "with a round trip: a TCP proxy before each member delays both directions; its CPU time is not counted; jgroups-raft runs without FD_SOCK2");
+    }
     for (Library library : plan.libraries()) {
       conditions.add(library.key() + " (" + library.title() + "): " + library.settings());
     }

@@ -63,6 +63,8 @@ final class LoadMeasure {
       for (Library library : run.plan().libraries()) {
         if (scenarios.stream().anyMatch(scenario -> can(library, scenario))) {
           start(library, directory.resolve(library.key()), clusters);
+        } else {
+          run.tell(library.key() + ": skipped, because it does not support this measure");
         }
       }
       // The first round is a warm-up, because each load uses different code paths.
@@ -92,7 +94,9 @@ final class LoadMeasure {
           case READ_INDEX -> library.can(ReadKind.READ_INDEX);
           case LEASE -> library.can(ReadKind.LEASE);
         };
+    boolean plain = scenario.roundTripMillis() == 0 && !scenario.snapshots().enabled();
     return operation
+        && (plain || library.canSnapshotAndProxy())
         && (scenario.synced() || library.canSkipSync())
         && (scenario.groups() == 1 || library.canHaveGroups());
   }
@@ -110,7 +114,9 @@ final class LoadMeasure {
                   directory,
                   run.plan().jvmOptions(),
                   first.groups(),
-                  first.synced()));
+                  first.synced(),
+                  first.roundTripMillis(),
+                  first.snapshots()));
       clusters.put(library, cluster);
       run.warmUp(cluster, first.payloadBytes(), first.groups());
     } catch (MemberFailure failure) {
@@ -125,6 +131,7 @@ final class LoadMeasure {
       int round,
       boolean counted)
       throws InterruptedException {
+    boolean steady = counted && scenario.snapshots().enabled();
     LoadPlan load =
         new LoadPlan(
             scenario.operation(),
@@ -132,7 +139,7 @@ final class LoadMeasure {
             Math.max(1, scenario.inFlight() / scenario.groups()),
             scenario.ratePerSecond(),
             SETTLE_MILLIS,
-            run.plan().seconds() * 1_000L);
+            (steady ? run.plan().steadySeconds() : run.plan().seconds()) * 1_000L);
     try {
       Sample sample =
           Sample.of(library.key(), scenario, round, clusters.get(library).measure(load));

@@ -17,6 +17,10 @@ enum Measure {
   GROUPS,
   /** Commands without fsync. */
   NOFSYNC,
+  /** Commands for a longer time, with snapshots and log compaction. */
+  STEADY,
+  /** Commands with a delay between the members. */
+  DELAY,
   /** The time from killing the leader to the next acknowledged command. */
   FAILOVER,
   /** From the start of all processes to the first command, with a long log. */

@@ -26,6 +26,8 @@ final class PeersBenchmark {
         case LARGE -> new LoadMeasure(run, plan.large()).measure();
         case GROUPS -> groups();
         case NOFSYNC -> new LoadMeasure(run, plan.notSynced()).measure();
+        case STEADY -> new LoadMeasure(run, plan.steady()).measure();
+        case DELAY -> delay();
         case FAILOVER -> new FailOverMeasure(run).measure();
         case RESTART -> new RestartMeasure(run).measure();
         case LIMITS -> new LimitsMeasure(run).measure();
@@ -37,6 +39,12 @@ final class PeersBenchmark {
   private void groups() throws IOException, InterruptedException {
     for (Scenario scenario : plan.severalGroups()) {
       new LoadMeasure(run, List.of(scenario), true).measure();
+    }
+  }
+
+  private void delay() throws IOException, InterruptedException {
+    for (int roundTripMillis : plan.roundTripsMillis()) {
+      new LoadMeasure(run, plan.delayed(roundTripMillis)).measure();
     }
   }
 

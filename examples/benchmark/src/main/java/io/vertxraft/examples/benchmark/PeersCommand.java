@@ -2,6 +2,7 @@ package io.vertxraft.examples.benchmark;
 
 import io.vertxraft.examples.benchmark.member.Shape;
 import io.vertxraft.examples.benchmark.peer.Library;
+import io.vertxraft.examples.benchmark.peer.SnapshotPlan;
 import io.vertxraft.examples.benchmark.report.MarkdownReport;
 import io.vertxraft.examples.benchmark.report.Report;
 import java.io.IOException;
@@ -53,6 +54,8 @@ final class PeersCommand implements Callable<Integer> {
         "large: commands of 1 MiB;",
         "groups: --groups in three processes, 512 in flight in total, and their idle cost;",
         "nofsync: commands without fsync;",
+        "steady: commands with snapshots and log compaction, second by second;",
+        "delay: commands with each of --round-trips between the members;",
         "failover: kill -9 of the leader to the next command, ten times or more;",
         "restart: three processes with 1,000,000 commands of 16 B;",
         "limits: the disk and loopback without any library."
@@ -98,6 +101,35 @@ final class PeersCommand implements Callable<Integer> {
       paramLabel = "COUNT",
       description = "Number of groups for the measure 'groups' (${DEFAULT-VALUE}).")
   private List<Integer> groups;
+
+  @Option(
+      names = "--round-trips",
+      split = ",",
+      defaultValue = "2,30",
+      paramLabel = "MS",
+      description = "Round trips for the measure 'delay' (${DEFAULT-VALUE}).")
+  private List<Integer> roundTrips;
+
+  @Option(
+      names = "--snapshot-every",
+      defaultValue = "100000",
+      paramLabel = "COMMANDS",
+      description = "Commands between snapshots for the measure 'steady' (${DEFAULT-VALUE}).")
+  private int snapshotCommands;
+
+  @Option(
+      names = "--state",
+      defaultValue = "4",
+      paramLabel = "MIB",
+      description = "Size of a snapshot for the measure 'steady' (${DEFAULT-VALUE}).")
+  private int stateMib;
+
+  @Option(
+      names = "--steady-seconds",
+      defaultValue = "30",
+      paramLabel = "SECONDS",
+      description = "Length of each measurement of the measure 'steady' (${DEFAULT-VALUE}).")
+  private int steadySeconds;
 
   @Option(
       names = "--rounds",
@@ -192,10 +224,14 @@ final class PeersCommand implements Callable<Integer> {
     inFlight.forEach(count -> within("--in-flight", count, 0, 1 << 16));
     rates.forEach(rate -> within("--rates", rate, 0, 10_000_000));
     groups.forEach(count -> within("--groups", count, 1, 512));
+    roundTrips.forEach(millis -> within("--round-trips", millis, 1, 200));
+    within("--snapshot-every", snapshotCommands, 1, 1_000_000_000);
+    within("--steady-seconds", steadySeconds, 1, 3_600);
     within("--rounds", rounds, 1, 1_000);
     within("--seconds", seconds, 1, 3_600);
     within("--warm-up", warmUpSeconds, 0, 3_600);
     within("--heap", heapMib, 64, 1 << 20);
+    within("--state", stateMib, 0, Math.min(1_024, heapMib / 4));
     return new PeersPlan(
         chosen,
         libraries,
@@ -204,8 +240,11 @@ final class PeersCommand implements Callable<Integer> {
         inFlight.stream().filter(count -> count > 0).toList(),
         rates.stream().filter(rate -> rate > 0).toList(),
         groups,
+        roundTrips,
+        new SnapshotPlan(snapshotCommands, payloads.get(0), stateMib << 20),
         quick ? QUICK_ROUNDS : rounds,
         quick ? QUICK_SECONDS : seconds,
+        steadySeconds,
         quick ? QUICK_WARM_UP_SECONDS : warmUpSeconds,
         heapMib,
         fresh);

@@ -3,6 +3,7 @@ package io.vertxraft.examples.benchmark;
 import io.vertxraft.examples.benchmark.load.LoadPlan.Operation;
 import io.vertxraft.examples.benchmark.member.Shape;
 import io.vertxraft.examples.benchmark.peer.Library;
+import io.vertxraft.examples.benchmark.peer.SnapshotPlan;
 import io.vertxraft.examples.benchmark.report.Scenario;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,8 +22,11 @@ record PeersPlan(
     List<Integer> inFlight,
     List<Integer> ratesPerSecond,
     List<Integer> groups,
+    List<Integer> roundTripsMillis,
+    SnapshotPlan snapshots,
     int rounds,
     int seconds,
+    int steadySeconds,
     int warmUpSeconds,
     int heapMib,
     boolean fresh) {
@@ -46,6 +50,18 @@ record PeersPlan(
       scenarios.add(new Scenario(Operation.WRITE, shape, 1, true, payloadBytes, most, rate));
     }
     return scenarios;
+  }
+
+  List<Scenario> steady() {
+    return commands(Shape.B, snapshots.payloadBytes()).stream()
+        .map(scenario -> scenario.with(0, snapshots))
+        .toList();
+  }
+
+  List<Scenario> delayed(int roundTripMillis) {
+    return commands(Shape.B, payloadBytes.get(0)).stream()
+        .map(scenario -> scenario.with(roundTripMillis, SnapshotPlan.NONE))
+        .toList();
   }
 
   List<Scenario> reads() {

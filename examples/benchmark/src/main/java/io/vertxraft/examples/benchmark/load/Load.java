@@ -3,6 +3,8 @@ package io.vertxraft.examples.benchmark.load;
 import io.vertxraft.examples.benchmark.peer.Completion;
 import io.vertxraft.examples.benchmark.peer.RaftMember;
 import io.vertxraft.examples.benchmark.peer.ReadKind;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -58,6 +60,7 @@ public abstract class Load {
     long start = System.nanoTime();
     measuring = true;
     opened.run();
+    List<Long> eachSecond = sampleEachSecond(start);
     TimeUnit.NANOSECONDS.sleep(
         start + TimeUnit.MILLISECONDS.toNanos(plan.measureMillis()) - System.nanoTime());
     measuring = false;
@@ -73,9 +76,31 @@ public abstract class Load {
             failed.sum(),
             nanos,
             histogram,
+            eachSecond,
             failure == null ? "" : failure.toString());
     awaitEnd();
     return result;
+  }
+
+  /** Returns the rate of each whole second. Seconds that a pause spans share one rate. */
+  private List<Long> sampleEachSecond(long startNanos) throws InterruptedException {
+    List<Long> rates = new ArrayList<>();
+    long lastNanos = startNanos;
+    long lastCount = 0;
+    long seconds = plan.measureMillis() / 1_000;
+    while (rates.size() < seconds) {
+      long dueNanos = startNanos + TimeUnit.SECONDS.toNanos(rates.size() + 1L);
+      TimeUnit.NANOSECONDS.sleep(dueNanos - System.nanoTime());
+      long nanos = System.nanoTime();
+      long count = acknowledged.sum();
+      long rate = Math.round((count - lastCount) * 1e9 / (nanos - lastNanos));
+      while (rates.size() < Math.min(seconds, Math.round((nanos - startNanos) / 1e9))) {
+        rates.add(rate);
+      }
+      lastNanos = nanos;
+      lastCount = count;
+    }
+    return rates;
   }
 
   private void awaitEnd() throws InterruptedException {

@@ -3,6 +3,7 @@ package io.vertxraft.examples.benchmark.member;
 import io.vertxraft.examples.benchmark.load.LoadPlan;
 import io.vertxraft.examples.benchmark.load.LoadResult;
 import io.vertxraft.examples.benchmark.peer.Library;
+import io.vertxraft.examples.benchmark.peer.SnapshotPlan;
 import io.vertxraft.examples.harness.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ public final class Cluster implements AutoCloseable {
 
   private final Launch launch;
   private final List<MemberProcess> processes = new ArrayList<>();
+  private final List<DelayingProxy> proxies = new ArrayList<>();
   private List<MemberProcess> leading = List.of();
   private long probes;
 
@@ -36,6 +38,8 @@ public final class Cluster implements AutoCloseable {
    * @param jvmOptions the options of each process
    * @param groups the number of groups, each with three members and its own leader
    * @param synced whether logs are synced
+   * @param roundTripMillis the delay that is added to a round trip between members; 0 for none
+   * @param snapshots when members take snapshots
    */
   public record Spec(
       Library library,
@@ -43,13 +47,33 @@ public final class Cluster implements AutoCloseable {
       Path directory,
       List<String> jvmOptions,
       int groups,
-      boolean synced) {}
+      boolean synced,
+      int roundTripMillis,
+      SnapshotPlan snapshots) {
+    /** Creates the configuration of a cluster without delay and without snapshots. */
+    public Spec(
+        Library library,
+        Shape shape,
+        Path directory,
+        List<String> jvmOptions,
+        int groups,
+        boolean synced) {
+      this(library, shape, directory, jvmOptions, groups, synced, 0, SnapshotPlan.NONE);
+    }
+  }
 
   /** Starts members and waits for their leaders. */
   public static Cluster start(Spec spec) throws IOException, InterruptedException {
     Files.createDirectories(spec.directory());
-    Cluster cluster = new Cluster(new Launch(spec, FreePorts.find(MEMBERS)));
+    boolean delayed = spec.roundTripMillis() > 0;
+    List<Integer> ports = FreePorts.find(MEMBERS);
+    List<Integer> listenPorts = delayed ? FreePorts.find(MEMBERS) : ports;
+    Cluster cluster = new Cluster(new Launch(spec, ports, listenPorts));
     try {
+      for (int place = 0; delayed && place < MEMBERS; place++) {
+        cluster.proxies.add(
+            new DelayingProxy(ports.get(place), listenPorts.get(place), spec.roundTripMillis()));
+      }
       for (int process = 0; process < cluster.launch.processes(); process++) {
         cluster.processes.add(cluster.launch.start(process));
       }
@@ -162,12 +186,15 @@ public final class Cluster implements AutoCloseable {
     long applied = plan.kind() == LoadPlan.Operation.WRITE ? awaitSame(MEMBERS / 2 + 1) : 0;
     long allocatedBytes = 0;
     long heapBytes = 0;
+    long snapshots = 0;
     for (MemberProcess process : leading) {
       int place = processes.indexOf(process);
       allocatedBytes += after.get(place).allocatedBytes() - before.get(place).allocatedBytes();
       heapBytes += after.get(place).heapBytes();
+      snapshots += after.get(place).snapshots() - before.get(place).snapshots();
     }
-    return new Measured(result, cpuNanos(before, after), allocatedBytes, heapBytes, applied);
+    return new Measured(
+        result, cpuNanos(before, after), allocatedBytes, heapBytes, applied, snapshots);
   }
 
   private static long cpuNanos(List<Usage> before, List<Usage> after) {
@@ -241,6 +268,7 @@ public final class Cluster implements AutoCloseable {
   @Override
   public void close() {
     processes.forEach(MemberProcess::close);
+    proxies.forEach(DelayingProxy::close);
   }
 
   /**
@@ -251,13 +279,15 @@ public final class Cluster implements AutoCloseable {
    * @param leaderAllocatedBytes the allocation in the leaders' processes during the measurement
    * @param leaderHeapBytes the heap in use in the leaders' processes at the end
    * @param applied commands that a majority has applied since its start; 0 after reads
+   * @param leaderSnapshots the snapshots written in the leaders' processes during the measurement
    */
   public record Measured(
       LoadResult load,
       long cpuNanos,
       long leaderAllocatedBytes,
       long leaderHeapBytes,
-      long applied) {}
+      long applied,
+      long leaderSnapshots) {}
 
   /**
    * The resource usage of all processes without load.
@@ -276,22 +306,27 @@ public final class Cluster implements AutoCloseable {
   public record Restarted(double runMillis, double commandMillis) {}
 
   /** How processes are started, and started again. */
-  private record Launch(Spec spec, List<Integer> ports) {
+  private record Launch(Spec spec, List<Integer> ports, List<Integer> listenPorts) {
     int processes() {
       return spec.shape() == Shape.A ? 1 : MEMBERS;
     }
 
+    private static String join(List<Integer> ports) {
+      return String.join(",", ports.stream().map(Object::toString).toList());
+    }
+
     MemberProcess start(int process) throws IOException {
       String places = spec.shape() == Shape.A ? "0,1,2" : Integer.toString(process);
-      String all = String.join(",", ports.stream().map(Object::toString).toList());
       List<String> arguments =
           List.of(
               spec.library().key(),
-              all,
+              join(ports),
               places,
               spec.directory().toString(),
               Integer.toString(spec.groups()),
-              Boolean.toString(spec.synced()));
+              Boolean.toString(spec.synced()),
+              join(listenPorts),
+              spec.snapshots().encode());
       return new MemberProcess(
           JavaCommand.of(
               List.of(spec.library().libraries()),

@@ -19,6 +19,7 @@ import io.vertxraft.examples.benchmark.load.Loads;
 import io.vertxraft.examples.benchmark.peer.Library;
 import io.vertxraft.examples.benchmark.peer.MemberSetup;
 import io.vertxraft.examples.benchmark.peer.RaftMember;
+import io.vertxraft.examples.benchmark.peer.SnapshotPlan;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -45,7 +46,10 @@ public final class MemberMain {
     this.answers = answers;
   }
 
-  /** Arguments: library, ports, places to start members of here, directory, groups, synced. */
+  /**
+   * Arguments: library, ports, places to start members of here, directory, groups, synced, ports to
+   * bind, snapshot plan.
+   */
   public static void main(String[] arguments) throws Exception {
     PrintStream answers = System.out;
     System.setOut(System.err);
@@ -66,10 +70,15 @@ public final class MemberMain {
     List<Integer> ports = numbers(arguments[1]);
     int groups = Integer.parseInt(arguments[4]);
     boolean synced = Boolean.parseBoolean(arguments[5]);
+    List<Integer> listenPorts = numbers(arguments[6]);
+    SnapshotPlan snapshots = SnapshotPlan.decode(arguments[7]);
     for (int self : numbers(arguments[2])) {
       Path directory = Path.of(arguments[3], "member-" + (self + 1));
       Files.createDirectories(directory);
-      members.addAll(library.start(new MemberSetup(self, ports, directory, groups, synced)));
+      members.addAll(
+          library.start(
+              new MemberSetup(
+                  self, ports, directory, groups, synced, listenPorts.get(self), snapshots)));
     }
     for (RaftMember member : members) {
       member.awaitRunning();

@@ -13,21 +13,25 @@ import java.util.stream.Collectors;
  * @param cpuNanos the CPU time since its start, including child processes
  * @param allocatedBytes the allocation on the Java heap; see {@link Allocation}
  * @param heapBytes the heap in use, including garbage
+ * @param snapshots the snapshots that its members have written
  * @param applied the number of commands that each of its members has applied
  */
-public record Usage(long cpuNanos, long allocatedBytes, long heapBytes, List<Long> applied) {
+public record Usage(
+    long cpuNanos, long allocatedBytes, long heapBytes, long snapshots, List<Long> applied) {
   static Usage now(List<RaftMember> members) {
     OperatingSystemMXBean system =
         (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
     long heapBytes = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
     long beside = members.stream().mapToLong(RaftMember::cpuNanosBeside).sum();
     List<Long> applied = members.stream().map(RaftMember::applied).toList();
-    return new Usage(system.getProcessCpuTime() + beside, Allocation.bytes(), heapBytes, applied);
+    long snapshots = members.stream().mapToLong(RaftMember::snapshots).sum();
+    return new Usage(
+        system.getProcessCpuTime() + beside, Allocation.bytes(), heapBytes, snapshots, applied);
   }
 
   String encode() {
     String counts = applied.stream().map(Object::toString).collect(Collectors.joining(","));
-    return cpuNanos + " " + allocatedBytes + " " + heapBytes + " " + counts;
+    return cpuNanos + " " + allocatedBytes + " " + heapBytes + " " + snapshots + " " + counts;
   }
 
   static Usage decode(String line) {
@@ -36,6 +40,7 @@ public record Usage(long cpuNanos, long allocatedBytes, long heapBytes, List<Lon
         Long.parseLong(words[0]),
         Long.parseLong(words[1]),
         Long.parseLong(words[2]),
-        Arrays.stream(words[3].split(",", -1)).map(Long::parseLong).toList());
+        Long.parseLong(words[3]),
+        Arrays.stream(words[4].split(",", -1)).map(Long::parseLong).toList());
   }
 }

@@ -2,6 +2,7 @@ package io.vertxraft.examples.benchmark.peer;
 
 import java.io.DataInput;
 import java.io.DataOutput;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -28,6 +29,7 @@ import org.jgroups.protocols.raft.REDIRECT;
 import org.jgroups.raft.Options;
 import org.jgroups.raft.RaftHandle;
 import org.jgroups.raft.StateMachine;
+import org.jgroups.stack.Protocol;
 
 /** A member of jgroups-raft over TCP. */
 public final class JgroupsMember implements RaftMember {
@@ -35,11 +37,13 @@ public final class JgroupsMember implements RaftMember {
   private static final int CREDIT_BYTES = 8_000_000;
   private static final Options WITHOUT_ANSWER = Options.create(true);
 
-  private final Counting stateMachine = new Counting();
+  private final Counting stateMachine;
   private final RaftHandle handle;
 
   /** Starts it and returns once it has joined. Blocks. */
   public JgroupsMember(MemberSetup setup) throws Exception {
+    SnapshotPlan snapshots = setup.snapshots();
+    stateMachine = new Counting(snapshots.newState());
     InetAddress host = InetAddress.getByName(MemberSetup.HOST);
     List<String> names = new ArrayList<>();
     List<InetSocketAddress> hosts = new ArrayList<>();
@@ -49,7 +53,11 @@ public final class JgroupsMember implements RaftMember {
     }
     TCP tcp = new TCP();
     tcp.setBindAddress(host);
-    tcp.setBindPort(setup.ports().get(setup.self()));
+    tcp.setBindPort(setup.listenPort());
+    if (setup.proxied()) {
+      tcp.setExternalAddr(host);
+      tcp.setExternalPort(setup.ports().get(setup.self()));
+    }
     tcp.setPortRange(0);
     tcp.tcpNodelay(true);
     TCPPING discovery = new TCPPING();
@@ -64,25 +72,34 @@ public final class JgroupsMember implements RaftMember {
         .logDir(setup.directory().toString())
         .logPrefix("log")
         .logUseFsync(setup.synced())
-        .maxLogSize(Long.MAX_VALUE);
-    JChannel channel =
-        new JChannel(
-            tcp,
-            discovery,
-            new MERGE3(),
-            new FD_SOCK2(),
-            new FD_ALL3(),
-            new VERIFY_SUSPECT2(),
-            new NAKACK2(),
-            new UNICAST3(),
-            new STABLE(),
-            new NO_DUPES(),
-            new GMS(),
-            flowControl,
-            new FRAG4(),
-            new ELECTION(),
-            raft,
-            new REDIRECT());
+        .maxLogSize(
+            snapshots.enabled()
+                ? (long) snapshots.commands() * snapshots.payloadBytes()
+                : Long.MAX_VALUE);
+    List<Protocol> stack =
+        new ArrayList<>(
+            List.of(
+                tcp,
+                discovery,
+                new MERGE3(),
+                new FD_SOCK2(),
+                new FD_ALL3(),
+                new VERIFY_SUSPECT2(),
+                new NAKACK2(),
+                new UNICAST3(),
+                new STABLE(),
+                new NO_DUPES(),
+                new GMS(),
+                flowControl,
+                new FRAG4(),
+                new ELECTION(),
+                raft,
+                new REDIRECT()));
+    if (setup.proxied()) {
+      // This crash detector derives its ports from the advertised ones, which have no proxy.
+      stack.removeIf(FD_SOCK2.class::isInstance);
+    }
+    JChannel channel = new JChannel(stack);
     channel.name(names.get(setup.self()));
     handle = new RaftHandle(channel, stateMachine).raftId(names.get(setup.self()));
     channel.connect("bench");
@@ -90,7 +107,13 @@ public final class JgroupsMember implements RaftMember {
 
   /** Counts. */
   private static final class Counting implements StateMachine {
+    private final byte[] state;
     private volatile long applied;
+    private volatile long snapshots;
+
+    Counting(byte[] state) {
+      this.state = state;
+    }
 
     @Override
     public byte[] apply(byte[] data, int offset, int length, boolean serializeResponse) {
@@ -99,13 +122,16 @@ public final class JgroupsMember implements RaftMember {
     }
 
     @Override
-    public void readContentFrom(DataInput in) {
-      // There is no state.
+    public void readContentFrom(DataInput in) throws IOException {
+      applied = in.readLong();
+      in.readFully(state);
     }
 
     @Override
-    public void writeContentTo(DataOutput out) {
-      // There is no state.
+    public void writeContentTo(DataOutput out) throws IOException {
+      out.writeLong(applied);
+      out.write(state);
+      snapshots++;
     }
   }
 
@@ -139,6 +165,11 @@ public final class JgroupsMember implements RaftMember {
     } catch (Exception refused) {
       completion.done(refused);
     }
+  }
+
+  @Override
+  public long snapshots() {
+    return stateMachine.snapshots;
   }
 
   @Override

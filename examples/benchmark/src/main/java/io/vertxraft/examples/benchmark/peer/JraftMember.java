@@ -11,19 +11,28 @@ import com.alipay.sofa.jraft.core.StateMachineAdapter;
 import com.alipay.sofa.jraft.entity.LeaderChangeContext;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.Task;
+import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.option.ReadOnlyOption;
 import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
 import com.alipay.sofa.jraft.rpc.RpcServer;
 import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
+import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
+import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
+import com.alipay.sofa.jraft.util.Endpoint;
 import com.alipay.sofa.jraft.util.StorageOptionsFactory;
+import java.io.DataOutputStream;
+import java.io.File;
+import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ForkJoinPool;
 import org.rocksdb.RocksDB;
 
 /** A member of SOFAJRaft; the groups of a place share its server and timers. */
@@ -62,7 +71,9 @@ public final class JraftMember implements RaftMember {
           RocksDBLogStorage.class,
           StorageOptionsFactory.getDefaultRocksDBOptions().setAllowFAllocate(false));
     }
-    RpcServer server = RaftRpcServerFactory.createRaftRpcServer(self(setup).getEndpoint());
+    RpcServer server =
+        RaftRpcServerFactory.createRaftRpcServer(
+            new Endpoint(MemberSetup.HOST, setup.listenPort()));
     server.init(null);
     return server;
   }
@@ -70,10 +81,11 @@ public final class JraftMember implements RaftMember {
   /** Starts the member of one group, counted from 1. Blocks. */
   public static JraftMember start(MemberSetup setup, RpcServer server, int group)
       throws IOException {
-    Counting stateMachine = new Counting();
+    Counting stateMachine = new Counting(setup.snapshots());
     String id = "group-" + group;
     NodeOptions options = options(setup, id, stateMachine);
     Node node = new RaftGroupService(id, self(setup), options, server, true).start(false);
+    stateMachine.node = node;
     return new JraftMember(node, stateMachine);
   }
 
@@ -100,6 +112,9 @@ public final class JraftMember implements RaftMember {
     Path directory = Files.createDirectories(setup.directory().resolve(group));
     options.setLogUri(directory.resolve("log").toString());
     options.setRaftMetaUri(directory.resolve("meta").toString());
+    if (setup.snapshots().enabled()) {
+      options.setSnapshotUri(directory.resolve("snapshots").toString());
+    }
     options.setDisableCli(true);
     boolean shared = setup.groups() > 1;
     options.setSharedElectionTimer(shared);
@@ -110,10 +125,23 @@ public final class JraftMember implements RaftMember {
     return options;
   }
 
-  /** Counts, and completes. */
+  /** Counts, and completes. It requests snapshots itself, because the library only has a timer. */
   private static final class Counting extends StateMachineAdapter {
+    private static final String STATE_FILE = "state";
+
+    private final SnapshotPlan plan;
+    private final byte[] state;
+    private volatile Node node;
     private volatile long applied;
     private volatile long term;
+    private volatile long snapshots;
+    private volatile boolean requested;
+    private long appliedAtSnapshot;
+
+    Counting(SnapshotPlan plan) {
+      this.plan = plan;
+      this.state = plan.newState();
+    }
 
     @Override
     public void onLeaderStart(long newTerm) {
@@ -137,6 +165,45 @@ public final class JraftMember implements RaftMember {
         entries.next();
       }
       applied += count;
+      if (plan.enabled()
+          && applied - appliedAtSnapshot >= plan.commands()
+          && !requested
+          && node != null) {
+        requested = true;
+        node.snapshot(status -> requested = false);
+      }
+    }
+
+    @Override
+    public void onSnapshotSave(SnapshotWriter writer, Closure done) {
+      long count = applied;
+      appliedAtSnapshot = count;
+      ForkJoinPool.commonPool().execute(() -> done.run(save(writer, count)));
+    }
+
+    private Status save(SnapshotWriter writer, long count) {
+      try (FileOutputStream file = new FileOutputStream(new File(writer.getPath(), STATE_FILE))) {
+        new DataOutputStream(file).writeLong(count);
+        file.write(state);
+        file.getChannel().force(false);
+      } catch (IOException failure) {
+        return new Status(RaftError.EIO, "%s", failure);
+      }
+      writer.addFile(STATE_FILE);
+      snapshots++;
+      return Status.OK();
+    }
+
+    @Override
+    public boolean onSnapshotLoad(SnapshotReader reader) {
+      try {
+        applied =
+            ByteBuffer.wrap(Files.readAllBytes(Path.of(reader.getPath(), STATE_FILE))).getLong();
+        appliedAtSnapshot = applied;
+        return true;
+      } catch (IOException failure) {
+        throw new UncheckedIOException(failure);
+      }
     }
   }
 
@@ -170,6 +237,11 @@ public final class JraftMember implements RaftMember {
 
   private static Throwable failure(Status status) {
     return status.isOk() ? null : new IllegalStateException(status.toString());
+  }
+
+  @Override
+  public long snapshots() {
+    return stateMachine.snapshots;
   }
 
   @Override

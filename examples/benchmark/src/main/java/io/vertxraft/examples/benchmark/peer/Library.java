@@ -57,7 +57,7 @@ public enum Library {
       EnumSet.allOf(ReadKind.class),
       true,
       "RocksDB log storage with sync on, pipelined replication, rings of 16,384, batches of 32 tasks, rpc"
-          + " by bolt with epoll: its defaults; no snapshots; tasks with a closure at the leader; several groups share"
+          + " by bolt with epoll: its defaults; tasks with a closure at the leader; several groups share"
           + " the server and timers, and have a RocksDB each; above 64 groups, rings of 1,024 and no preallocation"),
   /** jgroups-raft. */
   JGROUPS(
@@ -66,7 +66,7 @@ public enum Library {
       "JgroupsMember",
       EnumSet.of(ReadKind.READ_INDEX),
       true,
-      "FileBasedLog with fsync, no snapshots (max_log_size unlimited), TCP without delay, UFC credits of 8 MB, FRAG4,"
+      "FileBasedLog with fsync, max_log_size unlimited unless snapshots are measured, TCP without delay, UFC credits of 8 MB, FRAG4,"
           + " NO_DUPES, ELECTION, REDIRECT; setAsync at the leader, whose answer is ignored"),
   /** Apache Ratis. */
   RATIS(
@@ -151,6 +151,11 @@ public enum Library {
   /** Returns whether several groups can share one process's resources. */
   public boolean canHaveGroups() {
     return isOurs() || this == JRAFT;
+  }
+
+  /** Returns whether it can be measured with a {@link SnapshotPlan}, and behind a proxy. */
+  public boolean canSnapshotAndProxy() {
+    return isOurs() || this == JRAFT || this == JGROUPS;
   }
 
   private boolean isOurs() {

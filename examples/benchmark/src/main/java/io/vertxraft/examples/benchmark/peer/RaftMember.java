@@ -39,6 +39,11 @@ public interface RaftMember {
   /** Commands applied by the state machine of this member since it started. */
   long applied();
 
+  /** Snapshots that the state machine of this member has written since it started. */
+  default long snapshots() {
+    return 0;
+  }
+
   /** CPU time of programs that it runs beside this process. */
   default long cpuNanosBeside() {
     return 0;

@@ -1,6 +1,7 @@
 package io.vertxraft.examples.benchmark.peer;
 
 import io.vertxraft.socket.SocketTransport;
+import io.vertxraft.socket.SocketTransportOptions;
 import java.util.List;
 
 /** As {@link VertxRaftSocketMember}, called from an event loop that is not the member's. */
@@ -9,7 +10,8 @@ public final class VertxRaftApartMember {
 
   /** Starts a member of each group and returns once they run. Blocks. */
   public static List<RaftMember> startAll(MemberSetup setup) throws Exception {
+    SocketTransportOptions options = new SocketTransportOptions().setBindPort(setup.listenPort());
     return VertxRaftMember.startAll(
-        setup, SocketTransport::create, VertxRaftMember.Caller.ELSEWHERE);
+        setup, vertx -> SocketTransport.create(vertx, options), VertxRaftMember.Caller.ELSEWHERE);
   }
 }

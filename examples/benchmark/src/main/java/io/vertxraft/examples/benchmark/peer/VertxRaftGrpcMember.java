@@ -12,7 +12,8 @@ public final class VertxRaftGrpcMember {
 
   /** Starts a member of each group and returns once they run. Blocks. */
   public static List<RaftMember> startAll(MemberSetup setup) throws Exception {
-    GrpcTransportOptions options = new GrpcTransportOptions().setPlainSockets(false);
+    GrpcTransportOptions options =
+        new GrpcTransportOptions().setPlainSockets(false).setBindPort(setup.listenPort());
     return VertxRaftMember.startAll(
         setup, vertx -> GrpcTransport.create(vertx, options), VertxRaftMember.Caller.IN_MEMBER);
   }

@@ -5,6 +5,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.streams.WriteStream;
 import io.vertxraft.Command;
 import io.vertxraft.Consistency;
 import io.vertxraft.Member;
@@ -13,8 +14,12 @@ import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftRole;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.RaftVerticle;
+import io.vertxraft.SnapshotOptions;
+import io.vertxraft.SnapshotReader;
+import io.vertxraft.SnapshotWriter;
 import io.vertxraft.StateMachine;
 import io.vertxraft.grpc.GrpcTransport;
+import io.vertxraft.grpc.GrpcTransportOptions;
 import io.vertxraft.leveldb.LevelDbOptions;
 import io.vertxraft.leveldb.LevelDbStorage;
 import io.vertxraft.spi.RaftStorage;
@@ -80,7 +85,8 @@ public final class VertxRaftMember implements RaftMember {
 
   /** Starts a member of each group and returns once they run. Blocks. */
   public static List<RaftMember> startAll(MemberSetup setup) throws Exception {
-    return startAll(setup, GrpcTransport::create, Caller.IN_MEMBER);
+    GrpcTransportOptions options = new GrpcTransportOptions().setBindPort(setup.listenPort());
+    return startAll(setup, vertx -> GrpcTransport.create(vertx, options), Caller.IN_MEMBER);
   }
 
   /** Starts the members with a given transport and caller context. */
@@ -98,13 +104,17 @@ public final class VertxRaftMember implements RaftMember {
             .setNodeId(members.get(setup.self()).getNodeId())
             .setMembers(members)
             .setElectionTimeoutMs(MemberSetup.ELECTION_TIMEOUT_MS);
+    SnapshotPlan snapshots = setup.snapshots();
+    if (snapshots.enabled()) {
+      options.setSnapshots(new SnapshotOptions().setEntries(snapshots.commands()).setLogBytes(0));
+    }
     Vertx vertx = Vertx.vertx(new VertxOptions().setPreferNativeTransport(true));
     LevelDbStorage storage =
         LevelDbStorage.create(new LevelDbOptions().setDirectory(setup.directory().toString()));
     Transport transport = factory.apply(vertx);
     List<RaftMember> started = new ArrayList<>();
     for (int group = 1; group <= setup.groups(); group++) {
-      Counting stateMachine = new Counting();
+      Counting stateMachine = snapshots.enabled() ? new Snapshotting(snapshots) : new Counting();
       Home verticle =
           new Home(
               new RaftOptions(options).setGroupId("group-" + group),
@@ -132,8 +142,9 @@ public final class VertxRaftMember implements RaftMember {
   }
 
   /** Counts, and answers. */
-  private static final class Counting implements StateMachine {
-    private volatile long applied;
+  private static class Counting implements StateMachine {
+    volatile long applied;
+    volatile long snapshots;
 
     @Override
     public Future<List<Buffer>> apply(List<Command> batch) {
@@ -144,6 +155,28 @@ public final class VertxRaftMember implements RaftMember {
     @Override
     public Future<Buffer> query(Buffer query) {
       return Future.succeededFuture(OK);
+    }
+  }
+
+  /** Also writes the count and a constant state to snapshots. */
+  private static final class Snapshotting extends Counting {
+    private final Buffer state;
+
+    Snapshotting(SnapshotPlan plan) {
+      state = Buffer.buffer(plan.newState());
+    }
+
+    @Override
+    public Future<Void> saveSnapshot(SnapshotWriter writer) {
+      WriteStream<Buffer> file = writer.file(SnapshotWriter.STATE_FILE);
+      return file.write(Buffer.buffer().appendLong(applied))
+          .compose(written -> file.end(state))
+          .onSuccess(ended -> snapshots++);
+    }
+
+    @Override
+    public Future<Void> loadSnapshot(SnapshotReader reader) {
+      return reader.load(content -> applied = content.getLong(0));
     }
   }
 
@@ -171,6 +204,11 @@ public final class VertxRaftMember implements RaftMember {
   @Override
   public Executor loadExecutor() {
     return task -> load.runOnContext(ignored -> task.run());
+  }
+
+  @Override
+  public long snapshots() {
+    return stateMachine.snapshots;
   }
 
   @Override

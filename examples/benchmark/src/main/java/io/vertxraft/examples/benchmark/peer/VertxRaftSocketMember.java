@@ -1,6 +1,7 @@
 package io.vertxraft.examples.benchmark.peer;
 
 import io.vertxraft.socket.SocketTransport;
+import io.vertxraft.socket.SocketTransportOptions;
 import java.util.List;
 
 /**
@@ -11,7 +12,8 @@ public final class VertxRaftSocketMember {
 
   /** Starts a member of each group and returns once they run. Blocks. */
   public static List<RaftMember> startAll(MemberSetup setup) throws Exception {
+    SocketTransportOptions options = new SocketTransportOptions().setBindPort(setup.listenPort());
     return VertxRaftMember.startAll(
-        setup, SocketTransport::create, VertxRaftMember.Caller.IN_MEMBER);
+        setup, vertx -> SocketTransport.create(vertx, options), VertxRaftMember.Caller.IN_MEMBER);
   }
 }

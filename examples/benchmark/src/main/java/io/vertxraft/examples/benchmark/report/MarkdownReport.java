@@ -68,6 +68,37 @@ public final class MarkdownReport {
         text.append(" | ").append(Numbers.brief(ratio)).append(" |\n");
       }
     }
+    if (scenarios.get(0).snapshots().enabled()) {
+      overTime(text, summary, scenarios);
+    }
+  }
+
+  /** Lists every round, because a median would hide the stalls that this table looks for. */
+  private static void overTime(StringBuilder text, Summary summary, List<Scenario> scenarios) {
+    text.append(
+        "\n| load | library | round | leader's snapshots | worst second | p99 ms | max ms | each second |\n");
+    text.append("|---|---|---|---|---|---|---|---|\n");
+    for (Scenario scenario : scenarios) {
+      for (String library : summary.libraries(scenario)) {
+        for (Sample sample : summary.of(scenario, library)) {
+          List<String> cells =
+              List.of(
+                  scenario.load(),
+                  library,
+                  Integer.toString(sample.round()),
+                  Long.toString(sample.leaderSnapshots()),
+                  Numbers.grouped(sample.worstSecond()),
+                  Numbers.brief(sample.p99Micros() / 1e3),
+                  Numbers.brief(sample.maxMicros() / 1e3),
+                  String.join(
+                      " · ",
+                      sample.eachSecond().stream()
+                          .map(rate -> Numbers.grouped(rate.doubleValue()))
+                          .toList()));
+          text.append("| ").append(String.join(" | ", cells)).append(" |\n");
+        }
+      }
+    }
   }
 
   private static void cell(

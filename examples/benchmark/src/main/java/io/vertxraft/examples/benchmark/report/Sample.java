@@ -1,6 +1,7 @@
 package io.vertxraft.examples.benchmark.report;
 
 import io.vertxraft.examples.benchmark.member.Cluster.Measured;
+import java.util.List;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -12,6 +13,8 @@ import org.HdrHistogram.Histogram;
  * @param leaderAllocatedBytes the allocation in the leader's process per operation
  * @param leaderHeapBytes the heap in use at the end, including garbage
  * @param failure the first failure's message, or the empty string
+ * @param eachSecond the operations acknowledged per second, for each whole second in order
+ * @param leaderSnapshots the snapshots that the leader wrote
  */
 public record Sample(
     String library,
@@ -28,7 +31,9 @@ public record Sample(
     double cpuMicros,
     double leaderAllocatedBytes,
     long leaderHeapBytes,
-    String failure) {
+    String failure,
+    List<Long> eachSecond,
+    long leaderSnapshots) {
   /** Creates a sample from a cluster's measurement. */
   public static Sample of(String library, Scenario scenario, int round, Measured measured) {
     Histogram latency = measured.load().latencyMicros();
@@ -48,6 +53,13 @@ public record Sample(
         measured.cpuNanos() / 1e3 / operations,
         measured.leaderAllocatedBytes() / operations,
         measured.leaderHeapBytes(),
-        measured.load().firstFailure());
+        measured.load().firstFailure(),
+        measured.load().eachSecond(),
+        measured.leaderSnapshots());
+  }
+
+  /** Returns the lowest rate of a whole second; NaN if the measurement was shorter. */
+  public double worstSecond() {
+    return eachSecond.stream().mapToDouble(Long::doubleValue).min().orElse(Double.NaN);
   }
 }

@@ -2,6 +2,7 @@ package io.vertxraft.examples.benchmark.report;
 
 import io.vertxraft.examples.benchmark.load.LoadPlan;
 import io.vertxraft.examples.benchmark.member.Shape;
+import io.vertxraft.examples.benchmark.peer.SnapshotPlan;
 
 /**
  * The workload at which libraries are compared.
@@ -9,6 +10,8 @@ import io.vertxraft.examples.benchmark.member.Shape;
  * @param groups the number of groups that share the processes
  * @param inFlight the operations in flight across all groups
  * @param ratePerSecond the rate of an open loop; 0 for a closed loop
+ * @param roundTripMillis the delay that is added to a round trip between members; 0 for none
+ * @param snapshots when members take snapshots
  */
 public record Scenario(
     LoadPlan.Operation operation,
@@ -17,7 +20,36 @@ public record Scenario(
     boolean synced,
     int payloadBytes,
     int inFlight,
-    int ratePerSecond) {
+    int ratePerSecond,
+    int roundTripMillis,
+    SnapshotPlan snapshots) {
+  /** Creates a scenario without delay and without snapshots. */
+  public Scenario(
+      LoadPlan.Operation operation,
+      Shape shape,
+      int groups,
+      boolean synced,
+      int payloadBytes,
+      int inFlight,
+      int ratePerSecond) {
+    this(
+        operation,
+        shape,
+        groups,
+        synced,
+        payloadBytes,
+        inFlight,
+        ratePerSecond,
+        0,
+        SnapshotPlan.NONE);
+  }
+
+  /** Returns the same load with another delay and snapshot plan. */
+  public Scenario with(int delayMillis, SnapshotPlan plan) {
+    return new Scenario(
+        operation, shape, groups, synced, payloadBytes, inFlight, ratePerSecond, delayMillis, plan);
+  }
+
   /** Describes the load. */
   public String load() {
     return ratePerSecond == 0
@@ -34,7 +66,15 @@ public record Scenario(
         }
         + (shape == Shape.A ? ", one JVM" : ", three JVMs")
         + (groups == 1 ? "" : ", " + groups(groups))
-        + (synced ? "" : ", not synced");
+        + (synced ? "" : ", not synced")
+        + (roundTripMillis == 0 ? "" : ", round trip of " + number(roundTripMillis) + " ms")
+        + (snapshots.enabled()
+            ? ", a snapshot of "
+                + number(snapshots.stateBytes() >> 20)
+                + " MiB every "
+                + number(snapshots.commands())
+                + " commands"
+            : "");
   }
 
   /** Formats a number of groups. */

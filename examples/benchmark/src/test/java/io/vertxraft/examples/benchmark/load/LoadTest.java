@@ -169,6 +169,19 @@ class LoadTest {
   }
 
   @Test
+  void eachWholeSecondHasARate() throws Exception {
+    LoadPlan plan = new LoadPlan(Operation.WRITE, 16, 3, 0, 0, 1_100);
+    LoadResult result =
+        runUntil(
+                s -> !s.result().eachSecond().contains(0L),
+                gauge -> Load.of(new Slow(gauge), plan).run(() -> {}, () -> {}))
+            .result();
+    assertThat(result.eachSecond()).hasSize(1).doesNotContain(0L);
+    assertThat(LoadResult.decode(result.encode()).eachSecond()).isEqualTo(result.eachSecond());
+    assertThat(result.plus(result).eachSecond()).containsExactly(2 * result.eachSecond().get(0));
+  }
+
+  @Test
   void aResultSurvivesItsTransport() throws Exception {
     LoadResult result = run(new Slow(new Gauge()), 3, 0);
     LoadResult again = LoadResult.decode(result.encode());

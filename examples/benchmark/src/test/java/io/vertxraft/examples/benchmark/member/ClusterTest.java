@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import io.vertxraft.examples.benchmark.load.LoadPlan;
 import io.vertxraft.examples.benchmark.load.LoadPlan.Operation;
 import io.vertxraft.examples.benchmark.peer.Library;
+import io.vertxraft.examples.benchmark.peer.SnapshotPlan;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,6 +46,24 @@ class ClusterTest {
       long before = measure(cluster).applied();
       assertThat(cluster.restart().commandMillis()).isPositive();
       assertThat(measure(cluster).applied()).isGreaterThan(before);
+    }
+  }
+
+  @Test
+  @Timeout(300)
+  void membersBehindProxiesTakeSnapshotsAndRestartFromThem() throws Exception {
+    SnapshotPlan snapshots = new SnapshotPlan(8, 16, 1_024);
+    try (Cluster cluster =
+        Cluster.start(
+            new Cluster.Spec(
+                Library.OURS, Shape.A, directory, List.of("-Xmx256m"), 1, true, 30, snapshots))) {
+      Cluster.Measured measured = measure(cluster);
+      while (measured.leaderSnapshots() == 0) {
+        measured = measure(cluster);
+      }
+      assertThat(measured.load().latencyMicros().getMinValue()).isGreaterThan(29_000);
+      cluster.restart();
+      assertThat(measure(cluster).applied()).isGreaterThan(measured.applied());
     }
   }
 

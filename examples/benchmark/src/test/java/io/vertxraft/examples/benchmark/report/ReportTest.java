@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.examples.benchmark.load.LoadPlan.Operation;
 import io.vertxraft.examples.benchmark.member.Shape;
+import io.vertxraft.examples.benchmark.peer.SnapshotPlan;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -35,8 +36,23 @@ class ReportTest {
 
   private static Sample sample(String library, Scenario scenario, int round, double perSecond) {
     return new Sample(
-        library, scenario, round, perSecond, 100, 2, 1_500, 2_000, 9_000, 12_000, 15_000, 12.34,
-        500, 64 << 20, "");
+        library,
+        scenario,
+        round,
+        perSecond,
+        100,
+        2,
+        1_500,
+        2_000,
+        9_000,
+        12_000,
+        15_000,
+        12.34,
+        500,
+        64 << 20,
+        "",
+        List.of(31_000L, 4_000L, 25_000L),
+        3);
   }
 
   @Test
@@ -60,6 +76,23 @@ class ReportTest {
     Scenario groups = new Scenario(Operation.WRITE, Shape.B, 16, true, 128, 512, 0);
     assertThat(groups.title()).isEqualTo("Commands of 128 B, three JVMs, 16 groups");
     assertThat(SMALL.title()).doesNotContain("group");
+  }
+
+  @Test
+  void theRoundTripIsNamedInTheTitle() {
+    assertThat(SMALL.with(30, SnapshotPlan.NONE).title())
+        .isEqualTo("Commands of 128 B, three JVMs, round trip of 30 ms");
+  }
+
+  @Test
+  void onlyAScenarioWithSnapshotsIsListedSecondBySecond() {
+    Scenario steady = SMALL.with(0, new SnapshotPlan(100_000, 128, 4 << 20));
+    List<Sample> samples = List.of(sample("ours", steady, 2, 20_000));
+    assertThat(MarkdownReport.of(new Report(List.of(), samples, List.of(), List.of())))
+        .contains("three JVMs, a snapshot of 4 MiB every 100,000 commands")
+        .contains(
+            "| 64 in flight | ours | 2 | 3 | 4,000 | 9.00 | 15.0 | 31,000 · 4,000 · 25,000 |");
+    assertThat(MarkdownReport.of(report)).doesNotContain("worst second");
   }
 
   @Test
