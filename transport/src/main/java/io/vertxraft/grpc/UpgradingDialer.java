@@ -7,8 +7,10 @@ import io.vertxraft.peer.Outlet;
 
 /**
  * Tries the upgrade to a plain socket, and falls back to gRPC if the peer declines. Every attempt
- * tries again, because the peer may have been upgraded. After an unanswered upgrade request, the
- * next attempt uses gRPC directly.
+ * tries again, because the peer may have been upgraded.
+ *
+ * <p>After an unanswered upgrade request, the next attempt uses gRPC directly. A peer that answers
+ * that may merely have been busy, so the upgrade gets a second chance before the stream is used.
  */
 final class UpgradingDialer implements Dialer {
   private final Dialer sockets;
@@ -16,6 +18,9 @@ final class UpgradingDialer implements Dialer {
 
   /** Whether the last upgrade request went unanswered, which a proxy can cause. */
   private boolean silent;
+
+  /** Whether the second chance has been given since the last successful upgrade. */
+  private boolean retried;
 
   UpgradingDialer(Dialer sockets, Dialer grpc) {
     this.sockets = sockets;
@@ -26,14 +31,36 @@ final class UpgradingDialer implements Dialer {
   public void dial(FrameReader reader, Listener listener) {
     if (silent) {
       silent = false;
-      grpc.dial(reader, listener);
-      return;
+      grpc.dial(reader, retried ? listener : retrying(reader, listener));
+    } else {
+      upgrade(reader, listener);
     }
+  }
+
+  /** Returns a listener that replaces an opened gRPC stream by another upgrade request. */
+  private Listener retrying(FrameReader reader, Listener listener) {
+    return new Listener() {
+      @Override
+      public void opened(Outlet unused) {
+        retried = true;
+        grpc.hangUp();
+        upgrade(reader, listener);
+      }
+
+      @Override
+      public void ended(String reason, Ending ending) {
+        listener.ended(reason, ending);
+      }
+    };
+  }
+
+  private void upgrade(FrameReader reader, Listener listener) {
     sockets.dial(
         reader,
         new Listener() {
           @Override
           public void opened(Outlet outlet) {
+            retried = false;
             listener.opened(outlet);
           }
 

@@ -78,6 +78,13 @@ class UpgradingTest {
     assertThat(openings).anyMatch(opening -> opening.startsWith("PRI * HTTP/2"));
   }
 
+  @Test
+  void aProxyThatNeverAnswersUpgradesLetsMembersMeetAllTheSame() {
+    proxy(true).ignore(opening -> opening.startsWith("GET "));
+    assertMeet(new GrpcTransportOptions().setConnectTimeoutMs(1_000), new GrpcTransportOptions());
+    assertThat(openings).anyMatch(opening -> opening.startsWith("PRI * HTTP/2"));
+  }
+
   private void assertMeet(GrpcTransportOptions first, GrpcTransportOptions second) {
     // First: a proxy without anybody behind it hangs up, as one does that knows HTTP/2 only.
     GrpcTransportOptions behind = new GrpcTransportOptions(second).setBindPort(n2.port());
@@ -93,16 +100,15 @@ class UpgradingTest {
   }
 
   /** Passes everything on, or nothing that begins as HTTP/1.1 does. */
-  private void proxy(boolean letsUpgradesPass) {
+  private Proxy proxy(boolean letsUpgradesPass) {
     seen = address("n2");
-    Proxy unused =
-        new Proxy(
-            vertx,
-            seen.port(),
-            n2.port(),
-            opening -> {
-              openings.add(opening);
-              return letsUpgradesPass || !opening.startsWith("GET ");
-            });
+    return new Proxy(
+        vertx,
+        seen.port(),
+        n2.port(),
+        opening -> {
+          openings.add(opening);
+          return letsUpgradesPass || !opening.startsWith("GET ");
+        });
   }
 }

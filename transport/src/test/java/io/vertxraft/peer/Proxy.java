@@ -18,6 +18,8 @@ public final class Proxy {
 
   private final Predicate<String> doorkeeper;
 
+  private volatile Predicate<String> ignored = opening -> false;
+
   private record Connection(NetSocket front, NetSocket back) {}
 
   public Proxy(Vertx vertx, int frontPort, int backPort) {
@@ -49,7 +51,9 @@ public final class Proxy {
     front
         .handler(
             opening -> {
-              if (doorkeeper.test(opening.toString())) {
+              if (ignored.test(opening.toString())) {
+                front.handler(more -> {});
+              } else if (doorkeeper.test(opening.toString())) {
                 front.handler(back::write);
                 back.write(opening);
               } else {
@@ -60,6 +64,11 @@ public final class Proxy {
     back.handler(front::write).closeHandler(v -> front.close());
     front.resume();
     accepted.countDown();
+  }
+
+  /** Neither answers nor closes connections whose first bytes match. */
+  public void ignore(Predicate<String> openings) {
+    ignored = openings;
   }
 
   /** Freezes all present connections; the latch opens when two new ones have come. */
