@@ -6,6 +6,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.LogEntry;
+import java.nio.ByteBuffer;
 import java.util.Objects;
 
 /** A committed command, as passed to the state machine. */
@@ -208,6 +209,17 @@ public final class Command {
     return part == null
         ? payload.setBytes(0, entry.encoded(), entry.payloadOffset(), entry.payloadBytes())
         : payload.setBytes(0, part.bytes, part.from, part.length);
+  }
+
+  /**
+   * Returns a read-only view of the {@link #payload()}, from position 0, without copying it. Use it
+   * to parse large commands. The content never changes, but a retained view keeps the whole log
+   * entry in memory.
+   */
+  public ByteBuffer payloadView() {
+    return part == null
+        ? entry.payload()
+        : ByteBuffer.wrap(part.bytes, part.from, part.length).slice().asReadOnlyBuffer();
   }
 
   @Override

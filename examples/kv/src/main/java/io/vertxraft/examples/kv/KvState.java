@@ -32,27 +32,38 @@ record KvState(TreePMap<KvKey, Entry> entries, long bytes, long checksum) {
 
     private static final byte[][] NO_CHUNKS = {};
 
+    /** The bytes of a value. */
+    interface Source {
+      /** Returns a copy of the bytes from {@code from} up to, but excluding, {@code to}. */
+      byte[] copy(int from, int to);
+    }
+
+    /** Creates an entry with a copy of the value. */
+    static Entry of(KvKey key, Buffer value, long index, long term) {
+      return of(key, value::getBytes, value.length(), index, term);
+    }
+
     /**
      * Creates an entry with a copy of the value. Members of different releases compare the hash, so
      * changing its definition requires a new application version.
      */
-    static Entry of(KvKey key, Buffer value, long index, long term) {
+    static Entry of(KvKey key, Source value, int length, long index, long term) {
       CRC32C keyCrc = new CRC32C();
       keyCrc.update(key.utf8());
       CRC32C valueCrc = new CRC32C();
-      byte[] head = chunk(value, 0, valueCrc);
-      int more = Math.max(0, value.length() - 1) / CHUNK_BYTES;
+      byte[] head = chunk(value, length, 0, valueCrc);
+      int more = Math.max(0, length - 1) / CHUNK_BYTES;
       byte[][] tail = more == 0 ? NO_CHUNKS : new byte[more][];
       for (int i = 0; i < more; i++) {
-        tail[i] = chunk(value, i + 1, valueCrc);
+        tail[i] = chunk(value, length, i + 1, valueCrc);
       }
       long content = (keyCrc.getValue() << Integer.SIZE) | valueCrc.getValue();
       return new Entry(head, tail, index, term, mix(mix(mix(content) + index) + term));
     }
 
-    private static byte[] chunk(Buffer value, int number, CRC32C crc) {
+    private static byte[] chunk(Source value, int length, int number, CRC32C crc) {
       int from = number * CHUNK_BYTES;
-      byte[] chunk = value.getBytes(from, Math.min(value.length(), from + CHUNK_BYTES));
+      byte[] chunk = value.copy(from, Math.min(length, from + CHUNK_BYTES));
       crc.update(chunk);
       return chunk;
     }

@@ -11,6 +11,7 @@ import io.vertxraft.examples.kv.KvReply.KeyInfo;
 import io.vertxraft.examples.kv.KvReply.Status;
 import io.vertxraft.examples.kv.KvState.Entry;
 import io.vertxraft.server.impl.http.Problem;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -26,6 +27,9 @@ import java.util.NavigableMap;
 public final class KvStateMachine implements StateMachine {
   /** The accounted overhead of an entry, in addition to its key and value: {@value}. */
   public static final int ENTRY_OVERHEAD_BYTES = 128;
+
+  /** More than any valid command has without its value, so that a longer one decodes alike. */
+  private static final int HEAD_BYTES = 4 * KvCodec.PUT_OVERHEAD_BYTES_MAX;
 
   private final KvSnapshot snapshot;
   private KvState state = KvState.EMPTY;
@@ -45,7 +49,7 @@ public final class KvStateMachine implements StateMachine {
     List<Buffer> replies = new ArrayList<>(batch.size());
     for (Command command : batch) {
       try {
-        replies.add(KvCodec.encode(apply(command.index(), command.term(), command.payload())));
+        replies.add(KvCodec.encode(apply(command)));
       } catch (RuntimeException e) {
         // Names the one command that an operator may skip.
         return Future.failedFuture(new CommandFailedException(command, e));
@@ -54,17 +58,48 @@ public final class KvStateMachine implements StateMachine {
     return Future.succeededFuture(replies);
   }
 
+  /** Copies a long value once, from the log entry into its chunks. */
+  private KvReply apply(Command command) {
+    if (command.payloadBytes() <= HEAD_BYTES) {
+      return apply(command.index(), command.term(), command.payload());
+    }
+    ByteBuffer payload = command.payloadView();
+    Entry.Source bytes =
+        (from, to) -> {
+          byte[] copy = new byte[to - from];
+          payload.get(from, copy);
+          return copy;
+        };
+    return apply(
+        command.index(),
+        command.term(),
+        Buffer.buffer(bytes.copy(0, HEAD_BYTES)),
+        bytes,
+        command.payloadBytes());
+  }
+
   /** Applies the command at {@code index}. */
   KvReply apply(long index, long term, Buffer payload) {
+    return apply(index, term, payload, payload::getBytes, payload.length());
+  }
+
+  /**
+   * Applies a command of {@code length} bytes, of which {@code head} has at least all but the
+   * value.
+   */
+  private KvReply apply(long index, long term, Buffer head, Entry.Source payload, int length) {
     KvCommand command;
     try {
-      command = KvCodec.decodeCommand(payload);
+      command = KvCodec.decodeCommand(head);
     } catch (IllegalArgumentException e) {
       return KvReply.of(Status.MALFORMED, index, term);
     }
-    return command instanceof KvCommand.Put put
-        ? put(put, index, term)
-        : delete((KvCommand.Delete) command, index, term);
+    if (!(command instanceof KvCommand.Put put)) {
+      return delete((KvCommand.Delete) command, index, term);
+    }
+    int valueAt = head.length() - put.value().length();
+    Entry.Source value = (from, to) -> payload.copy(valueAt + from, valueAt + to);
+    return put(put, value, length - valueAt, index, term);
   }
 
   @Override
@@ -112,12 +147,12 @@ public final class KvStateMachine implements StateMachine {
     return state.bytes();
   }
 
-  private KvReply put(KvCommand.Put put, long index, long term) {
+  private KvReply put(KvCommand.Put put, Entry.Source value, int length, long index, long term) {
     Entry current = state.get(put.key());
     if (!put.condition().holds(indexOf(current))) {
       return refusal(Status.PRECONDITION_FAILED, current);
     }
-    Entry next = Entry.of(put.key(), put.value(), index, term);
+    Entry next = Entry.of(put.key(), value, length, index, term);
     KvState after = state.with(put.key(), current, next);
     // A write that shrinks the map is accepted even above the limit.
     if (after.bytes() > put.storeBytesMax() && after.bytes() > state.bytes()) {

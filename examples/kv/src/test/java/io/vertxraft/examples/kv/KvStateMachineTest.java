@@ -134,6 +134,28 @@ class KvStateMachineTest {
   }
 
   @Test
+  void a_long_command_read_in_place_has_the_same_effect_as_its_copy() {
+    KvStateMachine copying = new KvStateMachine();
+    Random random = new Random(5);
+    for (KvKey key : List.of(KvKey.of("a"), KvKey.of("k".repeat(KvKey.BYTES_MAX)))) {
+      for (int length : List.of(3_000, 4_200, 16_384, 16_385, 100_000)) {
+        byte[] value = new byte[length];
+        random.nextBytes(value);
+        Buffer put =
+            KvCodec.encode(new KvCommand.Put(key, Buffer.buffer(value), Condition.NONE, NO_LIMIT));
+        Buffer malformed =
+            KvCodec.encode(new KvCommand.Delete(key, Condition.NONE)).appendBytes(value);
+        for (Buffer payload : List.of(put, malformed)) {
+          assertThat(machine.apply(List.of(Command.of(++index, payload))).result())
+              .containsExactly(KvCodec.encode(copying.apply(index, 1, payload)));
+        }
+        assertThat(query(new KvQuery.Get(key)).value().getBytes()).isEqualTo(value);
+        assertThat(machine.stateChecksum().result()).isEqualTo(copying.stateChecksum().result());
+      }
+    }
+  }
+
+  @Test
   void bytes_that_are_no_query_fail_the_query_and_nothing_else() {
     put("a", "x", Condition.NONE);
 
