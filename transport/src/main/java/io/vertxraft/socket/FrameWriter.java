@@ -22,13 +22,28 @@ final class FrameWriter {
 
   private FrameWriter() {}
 
+  /** Decides which entries are left out of the buffer, to be sent from their own arrays. */
+  interface Gaps {
+    /** Copies every entry. */
+    Gaps NONE = entry -> false;
+
+    /** Returns whether the caller sends this entry itself, at the buffer's writer index. */
+    boolean leave(byte[] entry);
+  }
+
   /** Writes a message. */
   static void write(ByteBuf out, Outgoing item) {
+    write(out, item, Gaps.NONE);
+  }
+
+  /** Writes a message, except for some entries. The length of the frame includes those. */
+  static void write(ByteBuf out, Outgoing item, Gaps gaps) {
     int start = out.writerIndex();
+    int gapBytes = 0;
     out.writeInt(0);
     Message message = item.message();
     if (message instanceof AppendEntries m) {
-      append(out, item.groupId(), m);
+      gapBytes = append(out, item.groupId(), m, gaps);
       origin(out, item.origin());
     } else if (message instanceof AppendEntriesReply m) {
       head(out, FrameType.APPEND_ENTRIES_REPLY, item.groupId());
@@ -73,7 +88,7 @@ final class FrameWriter {
     } else {
       envelope(out, MessageCodec.encode(item.groupId(), item.origin(), message));
     }
-    out.setInt(start, out.writerIndex() - start - Integer.BYTES);
+    out.setInt(start, out.writerIndex() - start - Integer.BYTES + gapBytes);
   }
 
   /** Writes a frame without content. */
@@ -81,17 +96,25 @@ final class FrameWriter {
     out.writeInt(1).writeByte(type);
   }
 
-  private static void append(ByteBuf out, String groupId, AppendEntries m) {
+  /** Returns the bytes that were left out. */
+  private static int append(ByteBuf out, String groupId, AppendEntries m, Gaps gaps) {
     head(out, FrameType.APPEND_ENTRIES, groupId);
     out.writeLong(m.term())
         .writeLong(m.prevLogIndex())
         .writeLong(m.prevLogTerm())
         .writeLong(m.leaderCommit())
         .writeInt(m.entries().size());
+    int gapBytes = 0;
     for (LogEntry entry : m.entries()) {
       byte[] encoded = entry.encoded();
-      out.writeInt(encoded.length).writeBytes(encoded);
+      out.writeInt(encoded.length);
+      if (gaps.leave(encoded)) {
+        gapBytes += encoded.length;
+      } else {
+        out.writeBytes(encoded);
+      }
     }
+    return gapBytes;
   }
 
   private static void origin(ByteBuf out, Origin origin) {

@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.CompositeByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.MultiMap;
 import io.vertxraft.peer.ProtocolException;
@@ -128,16 +129,13 @@ final class InboundDecoder {
     }
   }
 
+  /** Extends a large frame by a further array, so that the bytes so far are not copied again. */
   private void grow(int length, int bytes) {
     int capacity = (int) Math.min(length, 2L * (part.readableBytes() + bytes));
-    if (capacity <= DIRECT_BYTES_MAX) {
-      part.capacity(capacity);
-      return;
+    if (capacity > DIRECT_BYTES_MAX && !(part instanceof CompositeByteBuf)) {
+      part = Unpooled.compositeBuffer(Integer.MAX_VALUE).addComponent(true, part);
     }
-    ByteBuf larger = Unpooled.buffer(capacity, length);
-    larger.writeBytes(part);
-    part.release();
-    part = larger;
+    part.capacity(capacity);
   }
 
   /**

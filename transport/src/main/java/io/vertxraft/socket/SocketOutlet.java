@@ -1,7 +1,6 @@
 package io.vertxraft.socket;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.vertx.core.net.NetSocket;
 import io.vertxraft.peer.Outgoing;
 import io.vertxraft.peer.Outlet;
@@ -86,17 +85,13 @@ final class SocketOutlet implements Outlet {
     write(socket, out, () -> window.end(bytes));
   }
 
-  /** Encodes on the heap, to avoid a direct buffer as large as the message. */
   private void writeInPieces(List<Outgoing> batch, int bytesMax) {
-    ByteBuf out = Unpooled.buffer(bytesMax);
-    for (Outgoing item : batch) {
-      FrameWriter.write(out, item);
-    }
+    ByteBuf out = LargeBatch.encode(batch, bytesMax);
     int length = out.readableBytes();
     window.begin(length);
-    for (int from = 0; from < length; from += PIECE_BYTES) {
-      int bytes = Math.min(PIECE_BYTES, length - from);
-      RawSockets.write(socket, Unpooled.wrappedBuffer(out.array(), from, bytes))
+    while (out.isReadable()) {
+      int bytes = Math.min(PIECE_BYTES, out.readableBytes());
+      RawSockets.write(socket, out.readRetainedSlice(bytes))
           .onComplete(
               done -> {
                 if (done.succeeded()) {
@@ -105,6 +100,7 @@ final class SocketOutlet implements Outlet {
                 window.end(bytes);
               });
     }
+    out.release();
   }
 
   /** Writes a frame without content, bypassing the send queue. */

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 /** The network cuts what is sent where it likes. */
 class InboundDecoderTest {
   private static final int FRAME_BYTES_MAX = 10;
+  private static final int MIB = 1024 * 1024;
 
   private final List<String> seen = new ArrayList<>();
   private final UnpooledByteBufAllocator allocator = new UnpooledByteBufAllocator(false);
@@ -50,6 +51,27 @@ class InboundDecoderTest {
   }
 
   @Test
+  void aLargeFrameIsReassembledWithLittleDirectMemory() {
+    StringBuilder content = new StringBuilder();
+    for (int i = 0; content.length() < 5 * MIB; i++) {
+      content.append(i).append(' ');
+    }
+    ByteBuf stream = Unpooled.buffer();
+    stream.writeBytes(Greeting.encode(RawSocket.greeting("c", "n2", "n1")));
+    stream.writeInt(content.length()).writeCharSequence(content, StandardCharsets.US_ASCII);
+    byte[] all = ByteBufUtil.getBytes(stream.writeInt(1).writeByte('7'));
+    inflow = open(8 * MIB);
+    for (int from = 0; from < all.length; from += 50_000) {
+      arrive(all, from, Math.min(all.length, from + 50_000));
+      assertThat(allocator.metric().usedDirectMemory()).isLessThanOrEqualTo(MIB);
+    }
+    assertThat(seen.equals(List.of("greeted n2", content.toString(), "7")))
+        .as("same frames")
+        .isTrue();
+    assertThat(allocator.metric().usedDirectMemory()).as("kept").isZero();
+  }
+
+  @Test
   void nothingIsReadAfterALengthThatCannotBe() {
     ByteBuf bad = Unpooled.buffer().writeBytes(all());
     bad.writeInt(-1).writeByte(1).writeInt(1).writeByte(1);
@@ -76,9 +98,13 @@ class InboundDecoderTest {
   }
 
   private InboundDecoder open() {
+    return open(FRAME_BYTES_MAX);
+  }
+
+  private InboundDecoder open(int frameBytesMax) {
     return new InboundDecoder(
         allocator,
-        FRAME_BYTES_MAX,
+        frameBytesMax,
         new InboundDecoder.Sink() {
           @Override
           public void greeted(MultiMap greeting) {

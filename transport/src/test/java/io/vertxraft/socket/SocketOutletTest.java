@@ -3,17 +3,26 @@ package io.vertxraft.socket;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.ChannelHandlerContext;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertxraft.peer.Outgoing;
+import io.vertxraft.protocol.AppendEntries;
+import io.vertxraft.protocol.EntryCodec;
+import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.ForwardRequest;
+import io.vertxraft.protocol.LogEntry;
+import io.vertxraft.protocol.Origin;
 import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /** What a connection has not written when it ends is given back, and counts while it waits. */
@@ -108,6 +117,35 @@ class SocketOutletTest {
     writes.forEach(write -> write.promise.complete());
     assertThat(pieces).isEqualTo(all);
     assertThat(outlet.isFull()).isFalse();
+  }
+
+  @Test
+  void largeEntriesAreSentFromTheirOwnArraysInTheSameFrames() {
+    EntryCodec codec = new EntryCodec("g");
+    SplittableRandom random = new SplittableRandom(1);
+    List<LogEntry> entries = new ArrayList<>();
+    for (int bytes : List.of(600 * KIB, 10, 70 * KIB, 70 * KIB)) {
+      byte[] payload = new byte[bytes];
+      random.nextBytes(payload);
+      entries.add(codec.encode(entries.size() + 1, 1, EntryType.COMMAND, payload));
+    }
+    AppendEntries append = new AppendEntries(1, 0, 0, 0, entries);
+    List<Outgoing> batch =
+        List.of(
+            new Outgoing("g", new Origin(3, 4), append, 741 * KIB),
+            new Outgoing("g", append, 741 * KIB));
+    outlet.write(batch);
+    // Only a buffer that refers to the array sees this change.
+    entries.get(0).encoded()[100 * KIB]++;
+
+    ByteBuf expected = Unpooled.buffer();
+    batch.forEach(item -> FrameWriter.write(expected, item));
+    ByteBuf sent = Unpooled.buffer();
+    for (Write write : writes) {
+      sent.writeBytes(write.buffer);
+      write.buffer.release();
+    }
+    assertThat(ByteBufUtil.getBytes(sent)).isEqualTo(ByteBufUtil.getBytes(expected));
   }
 
   @Test

@@ -38,6 +38,9 @@ public final class HttpVerticle extends VerticleBase {
   /** Fits a query with two keys of 1 KiB whose every byte is percent-encoded. */
   private static final int REQUEST_LINE_BYTES_MAX = 8 * 1024;
 
+  /** The size of a socket read. Each smaller chunk would be a buffer and a call of its own. */
+  private static final int BODY_CHUNK_BYTES_MAX = 64 * 1024;
+
   /** Requests in flight at shutdown are aborted after this time. */
   private static final long SHUTDOWN_GRACE_MS = 5_000;
 
@@ -154,6 +157,7 @@ public final class HttpVerticle extends VerticleBase {
     HttpServerOptions http =
         new HttpServerOptions()
             .setMaxInitialLineLength(REQUEST_LINE_BYTES_MAX)
+            .setMaxChunkSize(BODY_CHUNK_BYTES_MAX)
             .setHttp2ClearTextEnabled(false);
     if (security.certificate() != null) {
       security.certificate().applyTo(http);
