@@ -96,26 +96,18 @@ class HostPacingTest {
   }
 
   @Test
-  void aReplicaDoesNotCampaignBeforeItsRestartingPeerHasOpenedIt() {
-    options.setCampaignsMax(2);
-    start(40);
-    hosts.host("n2").kill();
-    hosts.host("n3").kill();
-    hosts.host("n1").kill();
+  void aReplicaRarelyCampaignsUntilItsRestartingPeerHasOpenedIt() {
+    start(2);
+    hosts.hosts().forEach(SimHost::kill);
     hosts.await(hosts.host("n1").start());
-    hosts.run(8_000);
+    hosts.stateMachines((node, id) -> id.equals("g0") ? new Hanging() : new Tally(() -> 0));
+    assertThat(hosts.host("n2").start().isComplete()).isFalse();
+    hosts.require(() -> hosts.leader("g1") != null, 3_000, "g1 has a leader");
     sent.clear();
 
-    hosts.await(hosts.host("n2").start());
-    List<String> opened = new ArrayList<>();
-    for (HostTraffic.Sent each : sent) {
-      if (each.from().equals("n2") && each.message() instanceof IntroductionRequest) {
-        opened.add(each.groupId());
-      } else if (each.message() instanceof PreVoteRequest) {
-        assertThat(opened).contains(each.groupId());
-      }
-    }
-    assertThat(count(PreVoteRequest.class)).isPositive();
+    hosts.run(20_000);
+    // One attempt every five election timeouts, with a request to both peers.
+    assertThat(count(PreVoteRequest.class)).isBetween(2L, 2L * 4);
   }
 
   @Test
