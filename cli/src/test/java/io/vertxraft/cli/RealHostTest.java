@@ -209,9 +209,8 @@ class RealHostTest {
         });
 
     get(hosts.remove("n3").close());
-    assertThat(raftctl("n1", "safe-to-stop n2"))
-        .as("%s%s", out, err)
-        .isEqualTo(ExitCodes.NO_LEADER);
+    assertThat(raftctl("n1", "safe-to-stop n2")).as("%s%s", out, err).isNotEqualTo(ExitCodes.OK);
+    eventually("n1", "safe-to-stop n2", ExitCodes.NO_LEADER, "Group a: n3 is down");
     eventually("n1", "nodes", ExitCodes.UNHEALTHY, "n3 is down; 1 group is degraded");
     eventually("n1", "outages", ExitCodes.NO_LEADER, "n3 has been down for");
     eventually("n1", "why", ExitCodes.NO_LEADER, ": n3 has been down for");

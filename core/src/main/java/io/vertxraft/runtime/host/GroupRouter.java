@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Consistency;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.client.MemberList;
 import io.vertxraft.client.Replies;
@@ -23,6 +24,8 @@ import java.util.List;
 public final class GroupRouter {
   /** The reason with which a host rejects a relayed request for a group that it does not hold. */
   private static final String NO_REPLICA = "NO_REPLICA";
+
+  private static final String LOCAL = Consistency.LOCAL.toString();
 
   private final HostParts parts;
   private final RaftScheduler scheduler;
@@ -86,9 +89,12 @@ public final class GroupRouter {
 
   private NodeRuntime localNode(String groupId, ClientRequest request) {
     Replica replica = parts.replicas().get(groupId);
-    return replica != null && GroupLocator.matches(replica.view().identity(), request.group())
-        ? HostAccess.servingNode(replica, parts.nodeId())
-        : null;
+    if (replica == null || !GroupLocator.matches(replica.view().identity(), request.group())) {
+      return null;
+    }
+    return request.kind() == ClientRequest.Kind.READ && !LOCAL.equals(request.consistency())
+        ? HostAccess.currentNode(replica, parts.nodeId())
+        : HostAccess.servingNode(replica, parts.nodeId());
   }
 
   /** A request that has used up its time is left to the client. */

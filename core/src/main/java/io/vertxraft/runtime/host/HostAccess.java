@@ -67,7 +67,7 @@ final class HostAccess {
                 .setInFlightMax(IN_FLIGHT_MAX));
   }
 
-  /** Returns a replica's node if it runs, is a member and can follow its leader; otherwise null. */
+  /** Returns a replica's node if it runs and is a member, and otherwise null. */
   static NodeRuntime servingNode(Replica replica, String nodeId) {
     if (replica == null) {
       return null;
@@ -77,15 +77,28 @@ final class HostAccess {
     // The log of an adopted group may not record its members.
     boolean isMember =
         configuration.isKnown() ? configuration.member(nodeId) != null : view.leaderId() != null;
-    // A follower with a full disk applies nothing new, so its reads would time out.
-    boolean isStuck = view.shortage() != null && view.leaderId() != null && !view.leads();
-    return view.state() == NodeState.RUNNING && isMember && !isStuck ? replica.node() : null;
+    return view.state() == NodeState.RUNNING && isMember ? replica.node() : null;
+  }
+
+  /**
+   * Like {@link #servingNode}, for a read that waits for recent entries. A follower with a full
+   * disk accepts none, so the read would time out there.
+   */
+  static NodeRuntime currentNode(Replica replica, String nodeId) {
+    NodeRuntime node = servingNode(replica, nodeId);
+    if (node == null) {
+      return null;
+    }
+    ReplicaView view = replica.view();
+    return view.shortage() != null && view.leaderId() != null && !view.leads() ? null : node;
   }
 
   /** See {@link io.vertxraft.RaftHost#group}. */
   RaftCommands group(String groupId) {
     return new RoutedCommands(
-        () -> servingNode(replicas.get(groupId), nodeId), detour.group(groupId));
+        () -> servingNode(replicas.get(groupId), nodeId),
+        () -> currentNode(replicas.get(groupId), nodeId),
+        detour.group(groupId));
   }
 
   /** See {@link io.vertxraft.RaftHost#client}. */

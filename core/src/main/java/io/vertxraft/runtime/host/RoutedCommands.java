@@ -24,20 +24,23 @@ import java.util.function.Supplier;
  */
 final class RoutedCommands implements BoundedCommands {
   private final Supplier<NodeRuntime> local;
+  private final Supplier<NodeRuntime> current;
   private final GroupClient detour;
 
   /**
    * Creates the commands.
    *
    * @param local returns the local replica if it serves, otherwise null
+   * @param current likewise, for reads that are not local
    */
-  RoutedCommands(Supplier<NodeRuntime> local, GroupClient detour) {
+  RoutedCommands(Supplier<NodeRuntime> local, Supplier<NodeRuntime> current, GroupClient detour) {
     this.local = local;
+    this.current = current;
     this.detour = detour;
   }
 
-  private <T> Future<T> route(boolean isRead, Function<RaftCommands, Future<T>> call) {
-    NodeRuntime node = local.get();
+  private <T> Future<T> route(
+      NodeRuntime node, boolean isRead, Function<RaftCommands, Future<T>> call) {
     if (node == null) {
       return call.apply(detour);
     }
@@ -58,27 +61,28 @@ final class RoutedCommands implements BoundedCommands {
 
   @Override
   public Future<Buffer> apply(Buffer command) {
-    return route(false, target -> target.apply(command));
+    return route(local.get(), false, target -> target.apply(command));
   }
 
   @Override
   public Future<Buffer> apply(Buffer command, ApplyOptions options) {
-    return route(false, target -> target.apply(command, options));
+    return route(local.get(), false, target -> target.apply(command, options));
   }
 
   @Override
   public Future<List<Buffer>> applyAll(List<Buffer> commands) {
-    return route(false, target -> target.applyAll(commands));
+    return route(local.get(), false, target -> target.applyAll(commands));
   }
 
   @Override
   public Future<List<Buffer>> applyAll(List<Buffer> commands, ApplyOptions options) {
-    return route(false, target -> target.applyAll(commands, options));
+    return route(local.get(), false, target -> target.applyAll(commands, options));
   }
 
   @Override
   public Future<Buffer> read(Consistency consistency, Buffer query) {
-    return route(true, target -> target.read(consistency, query));
+    NodeRuntime node = Consistency.LOCAL.equals(consistency) ? local.get() : current.get();
+    return route(node, true, target -> target.read(consistency, query));
   }
 
   @Override

@@ -92,7 +92,7 @@ class HostListingTest {
   }
 
   @Test
-  void aFullDiskIsReportedEvenByAnIdleGroupAndItsHostRelaysRequests() {
+  void aFullDiskIsReportedEvenByAnIdleGroupAndItsHostRelaysReads() {
     createGroups(started(hosts), 1, "n1", "n2", "n3");
     leadAll(hosts, "n1");
     hosts.run(5_000);
@@ -109,6 +109,7 @@ class HostListingTest {
         .containsExactly(RaftAlarm.DISK_FULL);
     long written = hosts.write("n3", id(0)).count();
     assertThat(hosts.read("n3", id(0), Consistency.LINEARIZABLE).count()).isEqualTo(written);
+    assertThat(hosts.read("n3", id(0), Consistency.LOCAL).count()).isLessThan(written);
 
     hosts.host("n3").machine().disk().freeSpace();
     hosts.run(10_000);
@@ -116,6 +117,25 @@ class HostListingTest {
     assertThat(status(hosts, "n3").alarms()).isEmpty();
     assertThat(group(id(0)).state()).isEqualTo(GroupState.QUIESCENT);
     assertThat(group(id(0)).inSync()).containsExactly("n1", "n2", "n3");
+  }
+
+  @Test
+  void ifAllDisksAreFullAFollowerServesReadsAndRejectsCommandsAtOnce() {
+    createGroups(started(hosts), 1, "n1", "n2", "n3");
+    leadAll(hosts, "n1");
+    long written = hosts.write("n3", id(0)).count();
+    hosts.hosts().forEach(host -> host.machine().disk().runLow());
+    hosts.run(5_000);
+
+    for (String node : List.of("n1", "n2", "n3")) {
+      long begin = hosts.nowMs();
+      assertThat(hosts.read(node, id(0), Consistency.LINEARIZABLE).count()).isEqualTo(written);
+      assertThat(hosts.failureOf(hosts.api(node).group(id(0)).apply(hosts.nextCommand())))
+          .isInstanceOfSatisfying(
+              Rejected.class,
+              rejected -> assertThat(rejected.reason()).isEqualTo(Rejected.Reason.STORAGE_FULL));
+      assertThat(hosts.nowMs() - begin).isLessThan(1_000);
+    }
   }
 
   @Test
