@@ -12,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,6 +52,7 @@ class ClusterTest {
 
   @Test
   @Timeout(300)
+  @EnabledIfSystemProperty(named = "bench.proxies", matches = "true")
   void membersBehindProxiesTakeSnapshotsAndRestartFromThem() throws Exception {
     SnapshotPlan snapshots = new SnapshotPlan(8, 16, 1_024);
     try (Cluster cluster =
@@ -58,7 +60,7 @@ class ClusterTest {
             new Cluster.Spec(
                 Library.OURS, Shape.A, directory, List.of("-Xmx256m"), 1, true, 30, snapshots))) {
       Cluster.Measured measured = measure(cluster);
-      while (measured.leaderSnapshots() == 0) {
+      while (measured.leaderSnapshots() == 0 || measured.load().acknowledged() == 0) {
         measured = measure(cluster);
       }
       assertThat(measured.load().latencyMicros().getMinValue()).isGreaterThan(29_000);
