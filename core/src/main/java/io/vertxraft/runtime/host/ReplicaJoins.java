@@ -3,6 +3,7 @@ package io.vertxraft.runtime.host;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
+import io.vertxraft.consensus.NodeLiveness;
 import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.Heartbeat;
 import io.vertxraft.protocol.InstallSnapshot;
@@ -64,12 +65,24 @@ final class ReplicaJoins {
     if (parts.replicas().isDestroyed(groupId, identity)) {
       answer(from, GroupDestruction.DESTROYED, groupId, identity);
     } else if (replica == null && isOfLeader(message)) {
-      answer(from, UNKNOWN, groupId, identity);
+      hostsFor(from).forEach(host -> answer(host, UNKNOWN, groupId, identity));
     } else if (replica != null
         && (replica.isPrepared() || (replica.isStopped() && replica.identity() != identity))
         && mayAnswer(parts.nodeId(), groupId)) {
       Future<Void> unused = audit.audit(replica);
     }
+  }
+
+  /** A leader that runs no host cannot request a replica, so the hosts are told instead. */
+  private List<String> hostsFor(String leader) {
+    return runsNoHost(leader)
+        ? parts.liveness().peers().stream().filter(PeerHost::isUp).map(PeerHost::nodeId).toList()
+        : List.of(leader);
+  }
+
+  private boolean runsNoHost(String nodeId) {
+    return !nodeId.equals(parts.nodeId())
+        && parts.liveness().state(nodeId) == NodeLiveness.State.NO_HOST;
   }
 
   private static boolean isOfLeader(Message message) {
@@ -98,16 +111,19 @@ final class ReplicaJoins {
     NodeRuntime node = replica == null ? null : replica.node();
     boolean isDue =
         node != null
-            && replica.view().leads()
+            && replica.view().leaderId() != null
+            && (replica.view().leads() || runsNoHost(replica.view().leaderId()))
             && replica.identity() == answer.getLong(LifecycleCalls.IDENTITY)
             && stays(replica.view().committed(), from)
             && inFlight < JOINS_IN_FLIGHT_MAX;
     Key key = new Key(from, answer.getString(LifecycleCalls.GROUP));
     if (isDue && requested.add(key)) {
       inFlight++;
-      // Resolving a log position takes a ReadIndex, which a deposed leader cannot obtain.
+      Future<?> led = replica.view().leads() ? Future.succeededFuture() : node.triggerElection();
       calls
-          .here(node.resolve(1, 1))
+          .here(led)
+          // Resolving a log position takes a ReadIndex, which a deposed leader cannot obtain.
+          .compose(leads -> calls.here(node.resolve(1, 1)))
           .compose(confirmed -> replicas.standing(replica))
           .compose(standing -> request(from, replica, standing))
           .andThen(done -> inFlight--)

@@ -106,6 +106,24 @@ class HostRestartTest {
   }
 
   @Test
+  void aHostThatLosesItsDiskIsRefilledAlthoughAPlainNodeLeads() {
+    SimHosts hosts = new SimHosts(6, 3, new RaftHostOptions());
+    Stream.of("n1", "n2", "n3").forEach(id -> hosts.host(id).startPlain("g", "n1", "n2", "n3"));
+    hosts.require(() -> hosts.hasConverged("g"), 10_000, "the plain nodes elect a leader");
+    hosts.run(1_000);
+    hosts.host("n1").kill();
+    hosts.host("n2").kill();
+    hosts.startAll();
+    hosts.require(() -> hosts.hasConverged("g"), 10_000, "the hosts adopt their replicas");
+    hosts.await(hosts.host("n3").node("g").triggerElection());
+
+    hosts.host("n1").wipe();
+    hosts.startAll();
+    hosts.require(
+        () -> hosts.replicas("g").size() == 3 && hosts.hasConverged("g"), 30_000, "n1 is refilled");
+  }
+
+  @Test
   void hostsAdoptAGroupOfPlainNodesOneByOne() {
     SimHosts hosts = new SimHosts(5, 4, new RaftHostOptions());
     Stream.of("n1", "n2", "n3").forEach(id -> hosts.host(id).startPlain("g", "n1", "n2", "n3"));
