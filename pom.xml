@@ -981,6 +981,7 @@
                 <failover.rounds>10</failover.rounds>
                 <size.commands>100000</size.commands>
                 <power.cuts>20</power.cuts>
+                <bench.proxies>true</bench.proxies>
                 <lifecycle.stride>1</lifecycle.stride>
               </systemPropertyVariables>
             </configuration>
