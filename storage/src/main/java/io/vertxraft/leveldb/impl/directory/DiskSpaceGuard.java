@@ -133,9 +133,9 @@ public final class DiskSpaceGuard {
     return new StorageException(
         Kind.DISK_FULL,
         format(
-            "storage directory '%s' has %d bytes free on disk, too few to write %d more:"
+            "storage directory '%s' has %d bytes free on disk, too few to write%s:"
                 + " %d are reserved because a full disk can crash LevelDB. Nothing was written."
-                + " To continue, free some space; the member resumes automatically",
-            home, usable, bytes, floorBytes));
+                + " To continue, free some space; a running member resumes automatically",
+            home, usable, bytes == 0 ? "" : " " + bytes + " more", floorBytes));
   }
 }
