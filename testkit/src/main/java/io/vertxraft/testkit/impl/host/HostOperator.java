@@ -28,6 +28,9 @@ final class HostOperator {
   /** The creations whose outcome is unknown. Only an identical request completes them. */
   private final Map<String, GroupOptions> unfinished = new TreeMap<>();
 
+  /** The replicas whose stop has not completed yet. */
+  private final List<SimReplica> stopping = new ArrayList<>();
+
   /** The former places of moved replicas, by group. */
   private final Map<String, String> vacated = new TreeMap<>();
 
@@ -196,7 +199,9 @@ final class HostOperator {
     }
     SimHost host = replica.host();
     run.reachedIf(replica == leader && replica.isQuiescent(), HostMark.QUIESCENT_LEADER_STOPPED);
-    run.note(host.nodeId() + " stops " + groupId, host.api().stopReplica(groupId));
+    stopping.add(replica);
+    run.note(host.nodeId() + " stops " + groupId, host.api().stopReplica(groupId))
+        .onComplete(done -> stopping.remove(replica));
     run.later(
         random.exponential(3 * run.electionTimeoutMs),
         () -> {
@@ -244,7 +249,8 @@ final class HostOperator {
     for (String nodeId : HostRun.NODES) {
       SimHost host = hosts.host(nodeId);
       for (String groupId : run.groupIds) {
-        if (host.stores(groupId) && host.replica(groupId) == null) {
+        SimReplica replica = host.replica(groupId);
+        if (host.stores(groupId) && (replica == null || stopping.contains(replica))) {
           run.note(nodeId + " starts " + groupId, host.api().startReplica(groupId));
         }
       }
