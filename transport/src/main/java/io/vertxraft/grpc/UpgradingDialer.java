@@ -33,7 +33,7 @@ final class UpgradingDialer implements Dialer {
       silent = false;
       grpc.dial(reader, retried ? listener : retrying(reader, listener));
     } else {
-      upgrade(reader, listener);
+      upgrade(reader, listener, false);
     }
   }
 
@@ -44,7 +44,7 @@ final class UpgradingDialer implements Dialer {
       public void opened(Outlet unused) {
         retried = true;
         grpc.hangUp();
-        upgrade(reader, listener);
+        upgrade(reader, listener, true);
       }
 
       @Override
@@ -54,7 +54,7 @@ final class UpgradingDialer implements Dialer {
     };
   }
 
-  private void upgrade(FrameReader reader, Listener listener) {
+  private void upgrade(FrameReader reader, Listener listener, boolean isSecondChance) {
     sockets.dial(
         reader,
         new Listener() {
@@ -66,8 +66,10 @@ final class UpgradingDialer implements Dialer {
 
           @Override
           public void ended(String reason, Ending ending) {
-            silent = ending == Ending.SILENT;
-            if (ending == Ending.OTHER_PROTOCOL) {
+            // gRPC has just worked, so reporting silence could make optional TLS fall back.
+            boolean isIgnored = isSecondChance && ending == Ending.SILENT;
+            silent = ending == Ending.SILENT && !isIgnored;
+            if (ending == Ending.OTHER_PROTOCOL || isIgnored) {
               grpc.dial(reader, listener);
             } else {
               listener.ended(reason, ending);

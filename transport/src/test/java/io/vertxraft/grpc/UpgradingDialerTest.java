@@ -33,9 +33,9 @@ class UpgradingDialerTest {
   void aProxyThatNeverAnswersUpgradesGetsOneSecondChance() {
     dial().ended("no answer", Ending.SILENT);
     dial().opened(null);
-    pending.ended("no answer", Ending.SILENT);
     events.clear();
-    dial().opened(null);
+    pending.ended("no answer", Ending.SILENT);
+    pending.opened(null);
     pending.ended("closed", Ending.BROKEN);
     dial().ended("no answer", Ending.SILENT);
     dial().opened(null);
