@@ -16,8 +16,8 @@ import java.util.List;
  * @param commitIndex the commit index, which may lag while the group is active
  * @param detail the reason for a state other than active or quiescent, or null
  * @param inSync the voters that have answered, follow the leader and keep up with it, including the
- *     leader; empty if no leader has answered. In a {@linkplain GroupFilter#isLocal() local}
- *     listing, a follower knows only of itself
+ *     leader; empty if no leader has answered or the members are changing. In a {@linkplain
+ *     GroupFilter#isLocal() local} listing, a follower knows only of itself
  */
 public record GroupInfo(
     String groupId,

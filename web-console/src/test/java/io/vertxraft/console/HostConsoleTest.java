@@ -186,6 +186,16 @@ class HostConsoleTest {
   }
 
   @Test
+  void neitherARunningNodeWithoutAListingNorAGroupWithoutKnownVotersIsSafe() {
+    serve(0, builder -> builder);
+    host.plain.add("n2");
+    assertThat(safeToStop("n2")).startsWith("409").contains("cannot tell");
+
+    host.adoptWithoutVoters("old");
+    assertThat(safeToStop("n1")).startsWith("409").contains("old: its voters are unknown");
+  }
+
+  @Test
   void theStopCheckReadsAllPagesOfTheListing() {
     serve(12_600, builder -> builder);
 

@@ -75,6 +75,11 @@ public final class ScriptedHost {
             groupId, state, leader, 7, old.voters(), List.of(), old.commitIndex(), detail));
   }
 
+  void adoptWithoutVoters(String groupId) {
+    groups.put(
+        groupId, new GroupInfo(groupId, GroupState.ACTIVE, "n2", 7, List.of(), List.of(), 9, null));
+  }
+
   public RaftHost host() {
     return (RaftHost)
         Proxy.newProxyInstance(

@@ -57,10 +57,14 @@ record ReplicaRow(GroupInfo info, long identity, boolean leads) {
     return new ReplicaRow(info, view.identity(), view.leads());
   }
 
-  /** A leader judges all voters. A follower vouches only for its own directory. */
+  /**
+   * A leader judges all voters, unless they are changing. A follower vouches only for its own
+   * directory.
+   */
   private static List<String> inSync(ReplicaView view, List<String> voters, HostParts parts) {
     if (view.failure() != null
         || view.shortage() != null
+        || (view.leads() && (view.configuration().isChanging() || view.committed().isChanging()))
         || !view.configuration().counts(parts.nodeId(), view.incarnation())) {
       return List.of();
     }

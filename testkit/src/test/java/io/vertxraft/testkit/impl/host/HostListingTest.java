@@ -21,6 +21,7 @@ import io.vertxraft.HostStatus;
 import io.vertxraft.NodeInfo;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.protocol.AppendEntries;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -153,6 +154,18 @@ class HostListingTest {
 
     assertThat(group(id(0)).state()).isEqualTo(GroupState.QUIESCENT);
     assertThat(group(id(0)).inSync()).containsExactly("n1", "n2", "n3");
+  }
+
+  @Test
+  void noVoterCountsAsInSyncWhileTheMembersChange() {
+    createGroups(started(hosts), 1, "n1", "n2", "n3");
+    leadAll(hosts, "n1");
+    hosts.traffic().drop(sent -> sent.to().equals("n4") && sent.message() instanceof AppendEntries);
+    assertThat(hosts.api("n1").moveReplica(id(0), "n3", "n4").isComplete()).isFalse();
+    hosts.run(3_000);
+
+    assertThat(group(id(0)).state()).isEqualTo(GroupState.MOVING);
+    assertThat(group(id(0)).inSync()).isEmpty();
   }
 
   @Test

@@ -35,6 +35,7 @@ public final class StopCheck {
   private final Promise<JsonObject> answer = Promise.promise();
   private final Set<String> unreachable = new TreeSet<>();
   private final List<JsonObject> named = new ArrayList<>();
+  private List<String> running;
   private int affected;
   private int atRisk;
 
@@ -62,16 +63,13 @@ public final class StopCheck {
                     id, Words.list(nodes))));
       }
     }
+    running = status.nodes().stream().filter(NodeInfo::up).map(NodeInfo::nodeId).toList();
     list(null);
     return answer.future();
   }
 
   private void list(String after) {
-    GroupFilter filter =
-        new GroupFilter()
-            .setNodeId(stopped.size() == 1 ? stopped.get(0) : null)
-            .setLimit(GroupFilter.LIMIT_MAX)
-            .setAfter(after);
+    GroupFilter filter = new GroupFilter().setLimit(GroupFilter.LIMIT_MAX).setAfter(after);
     host.listGroups(filter).onSuccess(this::listed).onFailure(answer::fail);
   }
 
@@ -86,7 +84,8 @@ public final class StopCheck {
   }
 
   private void check(GroupInfo group) {
-    if (Collections.disjoint(group.voters(), stopped)
+    if (!group.voters().isEmpty()
+        && Collections.disjoint(group.voters(), stopped)
         && Collections.disjoint(group.learners(), stopped)) {
       return;
     }
@@ -101,6 +100,9 @@ public final class StopCheck {
   private String risk(GroupInfo group) {
     if (group.state() == GroupState.MOVING) {
       return "its members are changing";
+    }
+    if (group.voters().isEmpty()) {
+      return "its voters are unknown, so check it by itself with --group";
     }
     if (group.inSync().isEmpty()) {
       return "no leader reports which of its voters are in sync";
@@ -126,9 +128,10 @@ public final class StopCheck {
         required);
   }
 
-  /** A silent node may share groups with other silent nodes, which the listing then lacks. */
+  /** The listing lacks the groups that only silent nodes hold, which matters if one still runs. */
   private boolean mayMissGroups() {
-    return !Collections.disjoint(unreachable, stopped) && !stopped.containsAll(unreachable);
+    return !Collections.disjoint(unreachable, stopped)
+        && !(stopped.containsAll(unreachable) && Collections.disjoint(unreachable, running));
   }
 
   private String text() {
@@ -143,7 +146,7 @@ public final class StopCheck {
     }
     return mayMissGroups()
         ? format(
-            "Not safe: %s has no answer from %s, so it cannot tell which groups they share. Retry,"
+            "Not safe: %s has no answer from %s, so it cannot tell which groups they hold. Retry,"
                 + " or ask another node.",
             host.nodeId(), Words.list(List.copyOf(unreachable)))
         : format(
