@@ -30,6 +30,9 @@ final class ReplicaJoins {
 
   private static final int JOINS_IN_FLIGHT_MAX = 256;
 
+  /** The pause after a follower has taken over in vain, so that the leadership does not flap. */
+  private static final int TAKEOVER_PAUSE_TIMEOUTS = 60;
+
   /** A replica of any node. */
   private record Key(String nodeId, String groupId) {}
 
@@ -41,7 +44,7 @@ final class ReplicaJoins {
   /** The senders that were answered in this heartbeat interval. */
   private final Set<Key> answered = new HashSet<>();
 
-  /** The replicas that are being requested, or were refused within an election timeout. */
+  /** The replicas that are being requested, or were refused recently. */
   private final Set<Key> requested = new HashSet<>();
 
   private int inFlight;
@@ -119,15 +122,17 @@ final class ReplicaJoins {
     Key key = new Key(from, answer.getString(LifecycleCalls.GROUP));
     if (isDue && requested.add(key)) {
       inFlight++;
-      Future<?> led = replica.view().leads() ? Future.succeededFuture() : node.triggerElection();
+      boolean leads = replica.view().leads();
+      Future<?> led = leads ? Future.succeededFuture() : node.triggerElection();
+      long pauseNanos = (leads ? 1 : TAKEOVER_PAUSE_TIMEOUTS) * parts.electionTimeoutNanos();
       calls
           .here(led)
           // Resolving a log position takes a ReadIndex, which a deposed leader cannot obtain.
-          .compose(leads -> calls.here(node.resolve(1, 1)))
+          .compose(elected -> calls.here(node.resolve(1, 1)))
           .compose(confirmed -> replicas.standing(replica))
           .compose(standing -> request(from, replica, standing))
           .andThen(done -> inFlight--)
-          .recover(refusal -> calls.pause(parts.electionTimeoutNanos()))
+          .recover(refusal -> calls.pause(pauseNanos))
           .onComplete(done -> requested.remove(key));
     }
     return Future.succeededFuture();

@@ -116,11 +116,18 @@ class HostRestartTest {
     hosts.startAll();
     hosts.require(() -> hosts.hasConverged("g"), 10_000, "the hosts adopt their replicas");
     hosts.await(hosts.host("n3").node("g").triggerElection());
+    hosts.await(hosts.api("n2").drain());
+    long term = hosts.leader("g").core().term();
 
+    // A drained host returns the leadership, and must not take it again after each failed request.
+    Runnable deliver = hosts.traffic().drop(sent -> sent.mentions("replica.join"));
     hosts.host("n1").wipe();
-    hosts.startAll();
+    hosts.startAll().run(40_000);
+    assertThat(hosts.leader("g").core().term()).isBetween(term + 1, term + 2);
+
+    deliver.run();
     hosts.require(
-        () -> hosts.replicas("g").size() == 3 && hosts.hasConverged("g"), 30_000, "n1 is refilled");
+        () -> hosts.replicas("g").size() == 3 && hosts.hasConverged("g"), 90_000, "n1 is refilled");
   }
 
   @Test
