@@ -203,8 +203,8 @@ public final class StartupHandshake {
   }
 
   /**
-   * Queries only the silent peers, and only until the handshake is over. A host may open thousands
-   * of replicas long before its peers do. A late peer is queried when it is first heard.
+   * Queries the peers only until the handshake is over. A host may open thousands of replicas long
+   * before its peers do. A late peer is queried when it is first heard.
    */
   private void askSparingly(long now) {
     if (stopped) {
@@ -214,7 +214,7 @@ public final class StartupHandshake {
     long left = core.introductions().remainingNanos(now);
     if (left > 0) {
       core.configuration().members().stream()
-          .filter(this::isSilent)
+          .filter(member -> !member.equals(core.nodeId()))
           .forEach(member -> ask(member, now));
       long heartbeat = TimeUnit.MILLISECONDS.toNanos(parts.options().getHeartbeatIntervalMs());
       timer = parts.scheduler().schedule(Math.min(left, heartbeat), this::askAll);

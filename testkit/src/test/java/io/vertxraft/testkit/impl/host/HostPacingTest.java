@@ -96,6 +96,20 @@ class HostPacingTest {
   }
 
   @Test
+  void aPeerThatHasAnsweredIsQueriedUntilTheHandshakeIsOver() {
+    start(1);
+    hosts.host("n3").kill();
+    hosts.host("n1").kill();
+    hosts.await(hosts.host("n1").start());
+    hosts.run(3_000);
+
+    // It may learn of a commit meanwhile, which a restored directory must not contradict.
+    assertThat(sent)
+        .filteredOn(each -> each.message() instanceof IntroductionRequest && each.to().equals("n2"))
+        .hasSizeBetween(9, 12);
+  }
+
+  @Test
   void aReplicaRarelyCampaignsUntilItsRestartingPeerHasOpenedIt() {
     start(2);
     hosts.hosts().forEach(SimHost::kill);
