@@ -92,11 +92,6 @@ public final class Introductions {
         || haveAllAnswered();
   }
 
-  /** Returns the time until the handshake is over at the latest; 0 if it is over. */
-  public long remainingNanos(long now) {
-    return isOver(now) ? 0 : startedAt + state.settings().electionTimeoutNanos() - now;
-  }
-
   private boolean haveAllAnswered() {
     return answers.size() >= state.configuration().members().size() - 1;
   }

@@ -171,10 +171,6 @@ public final class StartupHandshake {
       done.tryComplete();
     }
     completeIfOver(now);
-    if (asksSparingly()) {
-      askSparingly(now);
-      return;
-    }
     boolean areOver = core.introductions().areOver(now);
     // Keep querying late peers for as long as that may help to elect a leader.
     List<String> asked =
@@ -186,6 +182,9 @@ public final class StartupHandshake {
       return;
     }
     parts.host().step(raft -> raft.introductions().lookAround(now));
+    if (areOver && waitsForLatePeers()) {
+      return;
+    }
     asked.forEach(member -> ask(member, now));
     boolean polls =
         core.introductions().isNew()
@@ -203,30 +202,11 @@ public final class StartupHandshake {
   }
 
   /**
-   * Queries the peers only until the handshake is over. A host may open thousands of replicas long
-   * before its peers do. A late peer is queried when it is first heard.
+   * Returns whether late peers are queried only when they are first heard. A host may open
+   * thousands of replicas long before its peers do.
    */
-  private void askSparingly(long now) {
-    if (stopped) {
-      return;
-    }
-    parts.host().step(raft -> raft.introductions().lookAround(now));
-    long left = core.introductions().remainingNanos(now);
-    if (left > 0) {
-      core.configuration().members().stream()
-          .filter(member -> !member.equals(core.nodeId()))
-          .forEach(member -> ask(member, now));
-      long heartbeat = TimeUnit.MILLISECONDS.toNanos(parts.options().getHeartbeatIntervalMs());
-      timer = parts.scheduler().schedule(Math.min(left, heartbeat), this::askAll);
-    }
-  }
-
-  private boolean asksSparingly() {
+  private boolean waitsForLatePeers() {
     return compares && parts.shared().isHosted();
-  }
-
-  private boolean isSilent(String member) {
-    return !member.equals(core.nodeId()) && !core.introductions().hasAnswered(member);
   }
 
   /** The start of a sole initial member includes its listening period: it leads right after. */
@@ -317,7 +297,7 @@ public final class StartupHandshake {
     accusedAt.remove(member);
     Origin origin = origins.getOrDefault(member, Origin.NONE);
     parts.host().step(raft -> raft.introductions().answered(member, origin, answer, now));
-    if (asksSparingly()) {
+    if (waitsForLatePeers()) {
       // The host may have delayed a campaign for lack of this peer.
       parts.host().lookAtDeadline();
     }
@@ -344,7 +324,7 @@ public final class StartupHandshake {
       accusedAt.remove(from);
     }
     boolean isPeer = core.configuration().isMember(from) && !strangers.containsKey(from);
-    if (asksSparingly() && isPeer && isSilent(from) && isDue(from)) {
+    if (waitsForLatePeers() && isPeer && !core.introductions().hasAnswered(from) && isDue(from)) {
       ask(from, parts.scheduler().nanoTime());
     }
     LogView log = core.log();
