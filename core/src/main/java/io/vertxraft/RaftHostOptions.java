@@ -65,7 +65,7 @@ public class RaftHostOptions {
   @NumericOption(
       min = 1,
       max = 1_000_000,
-      help = "Concurrent elections and introductions started by this node; others wait.")
+      help = "Concurrent elections, wake-ups and replica starts; others wait.")
   private int campaignsMax = DEFAULT_CAMPAIGNS_MAX;
 
   @NumericOption(max = 1_024, help = "Event loops that the replicas share; 0: one per processor.")
