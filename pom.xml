@@ -113,6 +113,10 @@
     <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</tests.jvm>
     <!-- Further options of the test JVMs; .ci/run sets those that suit the machine. -->
     <tests.tuning/>
+    <!-- Options that a Java agent in a module's tests needs. They override the tuning. -->
+    <tests.agent/>
+    <!-- Without verification the JVM drops stack map frames, and Jazzer then redefines classes with illegal code. -->
+    <jazzer.argLine>-XX:+UnlockDiagnosticVMOptions -XX:+BytecodeVerificationRemote</jazzer.argLine>
     <!-- True keeps the runnable jars of an earlier build. -->
     <runnable.skip>false</runnable.skip>
     <!-- Test classes are independent, and many mostly wait. -->
@@ -412,7 +416,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <argLine>${tests.jvm} ${tests.tuning} ${jdk.nativeAccess.argLine} ${jdk.unsafeMemory.argLine}</argLine>
+            <argLine>${tests.jvm} ${tests.tuning} ${tests.agent} ${jdk.nativeAccess.argLine} ${jdk.unsafeMemory.argLine}</argLine>
             <forkCount>${tests.forks}</forkCount>
             <!-- Vert.x encrypts each TLS key again in memory; 10,000 rounds of key derivation dominate such tests. -->
             <systemPropertyVariables>
@@ -437,7 +441,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <argLine>${tests.jvm} ${tests.tuning} ${jdk.nativeAccess.argLine} ${jdk.unsafeMemory.argLine}</argLine>
+            <argLine>${tests.jvm} ${tests.tuning} ${tests.agent} ${jdk.nativeAccess.argLine} ${jdk.unsafeMemory.argLine}</argLine>
             <groups>${tests.included}</groups>
             <excludedGroups>${tests.excluded}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>

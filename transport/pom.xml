@@ -15,6 +15,7 @@
 
   <properties>
     <java.module.name>io.vertxraft.grpc</java.module.name>
+    <tests.agent>${jazzer.argLine}</tests.agent>
   </properties>
 
   <dependencies>
