@@ -16,10 +16,12 @@ import io.vertxraft.spi.StorageException;
 import io.vertxraft.spi.StorageException.Kind;
 import io.vertxraft.spi.StorageWrite;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -124,6 +126,8 @@ class DamagedDirectoryTest {
         row("bit flip in a table", damaged, ok, d -> Damages.flip(Damages.table(d), 50_000)),
         row("bit flip in meta records", damaged, damaged, d -> Damages.flip(Damages.table(d), 50)),
         row("table truncated", damaged, damaged, d -> Damages.truncate(Damages.table(d), 20_000)),
+        row("huge index size in a footer", damaged, damaged, DamagedDirectoryTest::inflateIndex),
+        row("garbage in an index block", damaged, damaged, DamagedDirectoryTest::garbleIndex),
         row("table deleted", damaged, damaged, d -> Files.delete(Damages.table(d))),
         row("database deleted", damaged, damaged, d -> Damages.deleteAll(d.resolve("db"))),
         row("database replaced by an empty one", damaged, damaged, DamagedDirectoryTest::empty),
@@ -408,5 +412,21 @@ class DamagedDirectoryTest {
     } catch (Exception e) {
       throw new IOException(e);
     }
+  }
+
+  /** Declares an index block of 2^62 bytes, which the native library would try to allocate. */
+  private static void inflateIndex(Path directory) throws IOException {
+    overwriteEnd(Damages.table(directory), 48, "000000808080808080808040");
+  }
+
+  /** Overwrites the last restart offsets of the index block. */
+  private static void garbleIndex(Path directory) throws IOException {
+    overwriteEnd(Damages.table(directory), 65, "ffffff7fffffff7f");
+  }
+
+  private static void overwriteEnd(Path file, int distance, String hex) throws IOException {
+    byte[] bytes = Files.readAllBytes(file);
+    ByteBuffer.wrap(bytes).put(bytes.length - distance, HexFormat.of().parseHex(hex));
+    Files.write(file, bytes);
   }
 }

@@ -44,6 +44,7 @@ class StorageFuzzTest {
 
   @TempDir static Path shared;
   private static Path healthy;
+  private static Path tables;
 
   /** As after a kill: some changes are in the journal only. */
   private static Path killed;
@@ -59,6 +60,21 @@ class StorageFuzzTest {
     TestLog.await(group.write(new StorageWrite(HARD_STATE, 0, List.of())));
     killed = Damages.copy(healthy, shared.resolve("killed"));
     TestLog.await(storage.close());
+    // Long runs stay in the journal, so the tables need a directory of their own.
+    tables = shared.resolve("tables");
+    storage = LevelDbStorage.create(options(tables).settleBytes(1).longRunBytes(Integer.MAX_VALUE));
+    fill(TestLog.open(storage));
+    TestLog.await(storage.close());
+    assertThat(Damages.files(tables, "sst")).isNotEmpty();
+  }
+
+  private static void fill(GroupStorage group) throws Exception {
+    for (int from = 1; from <= COUNT; from += 20) {
+      TestLog.await(group.write(TestLog.append(from, from + 19, 1, 300)));
+      // The read moves the write into the database, so that it arrives in several batches.
+      assertThat(TestLog.await(group.read(from, from + 19, 1))).isNotEmpty();
+    }
+    TestLog.await(group.write(new StorageWrite(HARD_STATE, 0, List.of())));
   }
 
   private static LevelDbOptions options(Path directory) {
@@ -127,7 +143,7 @@ class StorageFuzzTest {
   /** Harms one file of a healthy directory, in up to three places. */
   @FuzzTest
   void aMutatedDirectoryIsNeverOpenedWithAWrongPrefix(FuzzedDataProvider data) throws Exception {
-    mutateAndCheck(healthy, data);
+    mutateAndCheck(data.consumeBoolean() ? healthy : tables, data);
   }
 
   /** As above, with a directory whose process was killed. */

@@ -8,6 +8,8 @@ import io.vertxraft.leveldb.impl.directory.StorageSettings;
 import io.vertxraft.leveldb.impl.engine.Engine;
 import io.vertxraft.leveldb.impl.engine.JavaEngine;
 import io.vertxraft.leveldb.impl.engine.NativeEngine;
+import io.vertxraft.leveldb.impl.engine.TableIndexes;
+import io.vertxraft.logging.Logs;
 import io.vertxraft.protocol.CorruptEntryException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -36,6 +38,8 @@ public final class Database implements AutoCloseable {
     /** Returns whether to continue. */
     boolean visit(byte[] key, byte[] value);
   }
+
+  private static final System.Logger LOG = Logs.of(Database.class);
 
   private final Path home;
   private final Path files;
@@ -75,10 +79,22 @@ public final class Database implements AutoCloseable {
       throws IOException {
     int bufferBytes = settings.writeBufferBytes();
     Engine db =
-        settings.nativeEngine()
+        settings.nativeEngine() && isSafeForNativeEngine(path)
             ? NativeEngine.open(path, create, bufferBytes, settings.cacheBytes())
             : JavaEngine.open(path, create, bufferBytes);
     return new Database(home, path, journal, db, sequence);
+  }
+
+  private static boolean isSafeForNativeEngine(Path path) throws IOException {
+    String corruption = TableIndexes.corruption(path);
+    if (corruption != null) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "using the Java storage engine for ''{0}'': {1}",
+          path,
+          corruption);
+    }
+    return corruption == null;
   }
 
   /** Returns the directory of the database. */
