@@ -4,6 +4,7 @@ import io.vertxraft.examples.benchmark.load.LoadPlan;
 import io.vertxraft.examples.benchmark.load.LoadResult;
 import io.vertxraft.examples.benchmark.peer.Library;
 import io.vertxraft.examples.benchmark.peer.SnapshotPlan;
+import io.vertxraft.examples.benchmark.timeline.Timeline;
 import io.vertxraft.examples.harness.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -203,6 +204,15 @@ public final class Cluster implements AutoCloseable {
       nanos += after.get(i).cpuNanos() - before.get(i).cpuNanos();
     }
     return nanos;
+  }
+
+  /** Returns the timelines of members that were started with {@link Timeline#PROPERTY}. */
+  public List<Timeline> timelines() throws InterruptedException {
+    List<Timeline> timelines = new ArrayList<>();
+    for (MemberProcess process : processes) {
+      timelines.add(Timeline.decode(process.ask(Words.TIMELINE)));
+    }
+    return timelines;
   }
 
   /** Measures the resource usage of all processes without load. */

@@ -20,6 +20,7 @@ import io.vertxraft.examples.benchmark.peer.Library;
 import io.vertxraft.examples.benchmark.peer.MemberSetup;
 import io.vertxraft.examples.benchmark.peer.RaftMember;
 import io.vertxraft.examples.benchmark.peer.SnapshotPlan;
+import io.vertxraft.examples.benchmark.timeline.Timeline;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -102,6 +103,7 @@ public final class MemberMain {
           System.gc();
           answer(COLLECT, "");
         }
+        case Words.TIMELINE -> answer(Words.TIMELINE, Timeline.OF_PROCESS.encode());
         case LOAD -> load(leaders(), LoadPlan.decode(words[1]));
         case PROBE -> probe.start(words[1], number -> answer(ACKNOWLEDGED, number));
         default -> throw new IllegalArgumentException("unknown command: " + line);

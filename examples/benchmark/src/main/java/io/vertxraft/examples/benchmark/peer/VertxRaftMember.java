@@ -18,6 +18,8 @@ import io.vertxraft.SnapshotOptions;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.SnapshotWriter;
 import io.vertxraft.StateMachine;
+import io.vertxraft.examples.benchmark.timeline.Timeline;
+import io.vertxraft.examples.benchmark.timeline.TimelineTaps;
 import io.vertxraft.grpc.GrpcTransport;
 import io.vertxraft.grpc.GrpcTransportOptions;
 import io.vertxraft.leveldb.LevelDbOptions;
@@ -35,6 +37,10 @@ import java.util.function.Function;
 public final class VertxRaftMember implements RaftMember {
   private static final Buffer OK = Buffer.buffer("ok");
   private static final long WAIT_SECONDS = 60;
+
+  /** Null unless this process records a timeline. */
+  private static final TimelineTaps TAPS =
+      Timeline.OF_PROCESS == null ? null : new TimelineTaps(Timeline.OF_PROCESS);
 
   /** Where the load is made. */
   enum Caller {
@@ -119,8 +125,8 @@ public final class VertxRaftMember implements RaftMember {
           new Home(
               new RaftOptions(options).setGroupId("group-" + group),
               stateMachine,
-              storage,
-              transport);
+              TAPS == null ? storage : TAPS.storage(storage),
+              TAPS == null ? transport : TAPS.transport(transport));
       await(vertx.deployVerticle(verticle));
       // Outside an event loop, Vert.x assigns the next one.
       Context load =
@@ -148,6 +154,9 @@ public final class VertxRaftMember implements RaftMember {
 
     @Override
     public Future<List<Buffer>> apply(List<Command> batch) {
+      if (TAPS != null) {
+        TAPS.applying(batch);
+      }
       applied += batch.size();
       return Future.succeededFuture(Collections.nCopies(batch.size(), OK));
     }
@@ -192,7 +201,17 @@ public final class VertxRaftMember implements RaftMember {
       known = new Wrapped(command);
       wrapped = known;
     }
-    node.apply(known.buffer).onComplete((reply, failure) -> completion.done(failure));
+    if (TAPS != null) {
+      TAPS.called();
+    }
+    node.apply(known.buffer)
+        .onComplete(
+            (reply, failure) -> {
+              if (TAPS != null) {
+                TAPS.completed();
+              }
+              completion.done(failure);
+            });
   }
 
   @Override

@@ -1,0 +1,2 @@
+/** Follows single commands through the threads of all members. */
+package io.vertxraft.examples.benchmark.timeline;
