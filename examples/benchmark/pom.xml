@@ -22,6 +22,8 @@
     <!-- JMH's generated code causes warnings. -->
     <compile.failOnWarning>false</compile.failOnWarning>
     <libraries>${project.build.directory}/raft-bench-lib</libraries>
+    <!-- What RaftApp adds to a member. Vert.x would initialize Jackson's databind at every start if it were present. -->
+    <app.libraries>vertx-raft,vertx-raft-console,vertx-raft-metrics,jackson-annotations,jackson-databind,micrometer-commons,micrometer-core,micrometer-observation,micrometer-registry-prometheus,vertx-auth-common,vertx-bridge-common,vertx-eventbus-bridge-common,vertx-health-check,vertx-micrometer-metrics,vertx-web,vertx-web-common</app.libraries>
 
     <jraft.version>1.4.1</jraft.version>
     <!-- The versions that SOFAJRaft is built with, where they differ from this project's. -->
@@ -208,8 +210,19 @@
             </goals>
             <configuration>
               <outputDirectory>${libraries}/ours</outputDirectory>
-              <includeGroupIds>io.vertxraft,io.vertx,io.micrometer,io.netty,com.fasterxml.jackson.core,com.google.protobuf,io.github.tronprotocol</includeGroupIds>
-              <excludeArtifactIds>vertx-raft-harness,vertx-raft-testkit,vertx-raft-cluster-manager,vertx-raft-coordination</excludeArtifactIds>
+              <includeGroupIds>io.vertxraft,io.vertx,io.netty,com.fasterxml.jackson.core,com.google.protobuf,io.github.tronprotocol</includeGroupIds>
+              <excludeArtifactIds>vertx-raft-harness,vertx-raft-testkit,vertx-raft-cluster-manager,vertx-raft-coordination,${app.libraries}</excludeArtifactIds>
+            </configuration>
+          </execution>
+          <execution>
+            <id>app</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${libraries}/app</outputDirectory>
+              <includeArtifactIds>${app.libraries}</includeArtifactIds>
             </configuration>
           </execution>
           <execution>

@@ -25,7 +25,8 @@ abstract class PartCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     return Launcher.of(
-            JavaCommand.of(List.of("ours", "rocksdb"), List.of(), main().getName(), arguments))
+            JavaCommand.of(
+                List.of("ours", "app", "rocksdb"), List.of(), main().getName(), arguments))
         .runAttached();
   }
 

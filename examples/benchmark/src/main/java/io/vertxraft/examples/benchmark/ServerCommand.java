@@ -23,7 +23,8 @@ abstract sealed class ServerCommand implements Callable<Integer> {
 
   @Override
   public final Integer call() throws IOException, InterruptedException {
-    return Launcher.of(JavaCommand.of(List.of("ours"), List.of(), benchmark.getName(), arguments))
+    return Launcher.of(
+            JavaCommand.of(List.of("ours", "app"), List.of(), benchmark.getName(), arguments))
         .runAttached();
   }
 
