@@ -50,7 +50,7 @@ public class RaftOptions {
   public static final int DEFAULT_APPEND_BYTES_MAX = 256 * 1024;
 
   /** Default {@link #getReplicationMessagesInFlightMax()}: {@value}. */
-  public static final int DEFAULT_REPLICATION_MESSAGES_IN_FLIGHT_MAX = 64;
+  public static final int DEFAULT_REPLICATION_MESSAGES_IN_FLIGHT_MAX = 256;
 
   /** Default {@link #getReplicationBytesInFlightMax()}: {@value}. */
   public static final long DEFAULT_REPLICATION_BYTES_IN_FLIGHT_MAX = 8L * 1024 * 1024;

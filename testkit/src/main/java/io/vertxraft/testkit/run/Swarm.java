@@ -226,6 +226,8 @@ final class Swarm {
             .setGroupId("sim")
             .setElectionTimeoutMs(draw.between(150, recovers || rolls ? 400 : 1_000))
             .setReplicaCheckIntervalMs(0)
+            // The simulated load would rarely fill the default window.
+            .setReplicationMessagesInFlightMax(64)
             .setApplyTimeoutMs(5_000);
     options.setHeartbeatIntervalMs(
         draw.between(options.getElectionTimeoutMs() / 10, options.getElectionTimeoutMs() / 3));
