@@ -2,7 +2,9 @@ package io.vertxraft.protocol;
 
 import java.util.AbstractList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.RandomAccess;
 
@@ -76,5 +78,31 @@ public final class LogEntries extends AbstractList<LogEntry> implements RandomAc
   @Override
   public int size() {
     return entries.length;
+  }
+
+  /** All lists share the inherited iterator, so the compiler cannot inline its calls. */
+  @Override
+  public Iterator<LogEntry> iterator() {
+    return new Iterator<>() {
+      private int next;
+
+      @Override
+      public boolean hasNext() {
+        return next < entries.length;
+      }
+
+      @Override
+      public LogEntry next() {
+        if (!hasNext()) {
+          throw new NoSuchElementException();
+        }
+        return entries[next++];
+      }
+    };
+  }
+
+  @Override
+  public Object[] toArray() {
+    return Arrays.copyOf(entries, entries.length, Object[].class);
   }
 }

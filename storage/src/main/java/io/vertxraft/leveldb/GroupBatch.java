@@ -48,9 +48,7 @@ final class GroupBatch {
     } else if (job.truncateFrom() > 0) {
       truncateFrom(job.truncateFrom());
     }
-    // Avoid addAll, which copies the list first.
-    appended.ensureCapacity(appended.size() + job.entries().size());
-    job.entries().forEach(appended::add);
+    appended.addAll(job.entries());
     meta = job.meta();
   }
 

@@ -404,11 +404,17 @@ final class LevelDbGroup implements GroupStorage, JournaledDatabase.Growing {
         && termRuns.get(termRuns.size() - 1).firstIndex() >= from) {
       termRuns.remove(termRuns.size() - 1);
     }
-    for (LogEntry entry : write.entries()) {
-      if (termRuns.isEmpty() || termRuns.get(termRuns.size() - 1).term() != entry.term()) {
-        termRuns.add(new TermRun(entry.index(), entry.term()));
+    List<LogEntry> entries = write.entries();
+    // Terms never decrease, so the last entry shows whether any of them starts a run.
+    for (int i = 0; i < entries.size() && startsRun(entries.get(entries.size() - 1)); i++) {
+      if (startsRun(entries.get(i))) {
+        termRuns.add(new TermRun(entries.get(i).index(), entries.get(i).term()));
       }
     }
+  }
+
+  private boolean startsRun(LogEntry entry) {
+    return termRuns.isEmpty() || termRuns.get(termRuns.size() - 1).term() != entry.term();
   }
 
   private IllegalArgumentException refused(String why) {

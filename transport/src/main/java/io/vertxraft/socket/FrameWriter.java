@@ -14,6 +14,7 @@ import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 
 /** Writes messages as frames, straight into a buffer. See the package for their format. */
 final class FrameWriter {
@@ -104,6 +105,10 @@ final class FrameWriter {
         .writeLong(m.prevLogTerm())
         .writeLong(m.leaderCommit())
         .writeInt(m.entries().size());
+    if (gaps == Gaps.NONE) {
+      copyEntries(out, m);
+      return 0;
+    }
     int gapBytes = 0;
     for (LogEntry entry : m.entries()) {
       byte[] encoded = entry.encoded();
@@ -115,6 +120,16 @@ final class FrameWriter {
       }
     }
     return gapBytes;
+  }
+
+  /** Writes through a view, because a Netty buffer checks its state again for every call. */
+  private static void copyEntries(ByteBuf out, AppendEntries m) {
+    int bytes = Math.toIntExact(m.entryBytes() + (long) Integer.BYTES * m.entries().size());
+    ByteBuffer view = out.ensureWritable(bytes).nioBuffer(out.writerIndex(), bytes);
+    for (LogEntry entry : m.entries()) {
+      view.putInt(entry.encodedBytes()).put(entry.encoded());
+    }
+    out.writerIndex(out.writerIndex() + bytes);
   }
 
   private static void origin(ByteBuf out, Origin origin) {
