@@ -8,6 +8,7 @@ import io.vertxraft.RaftException.Unknown;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.consensus.RoleKind;
 import io.vertxraft.protocol.AppendEntriesReply;
+import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.ForwardRequest;
 import io.vertxraft.protocol.Heartbeat;
 import io.vertxraft.protocol.HeartbeatReply;
@@ -17,6 +18,8 @@ import io.vertxraft.protocol.PreVoteReply;
 import io.vertxraft.protocol.TimeoutNow;
 import io.vertxraft.protocol.VoteReply;
 import io.vertxraft.runtime.command.GroupCommit;
+import io.vertxraft.spi.ClientReply;
+import io.vertxraft.spi.ClientRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +30,7 @@ class GroupCommitTest {
   private static final long SECOND = 1_000_000_000L;
 
   private final NodeFixture fixture = new NodeFixture();
+  private final List<Integer> completed = new ArrayList<>();
 
   private long lastAppended(NodeRuntime node) {
     return node.core().log().lastIndex();
@@ -176,6 +180,66 @@ class GroupCommitTest {
               StandardCharsets.UTF_8));
     }
     return payloads;
+  }
+
+  @Test
+  void aBurstIsAppendedInOrderAsTheCommitIndexAdvances() {
+    NodeRuntime node = leaderOfThree();
+    long before = lastAppended(node);
+    List<Future<Buffer>> results = burst(node, 40);
+    assertThat(lastAppended(node)).isEqualTo(before + 16);
+
+    acknowledge(before + 8);
+    assertThat(lastAppended(node)).isEqualTo(before + 24);
+    acknowledge(before + 24);
+    acknowledge(before + 40);
+
+    for (int i = 0; i < results.size(); i++) {
+      assertThat(results.get(i).result().getInt(0)).isEqualTo(i);
+    }
+    assertThat(completed).isSorted().hasSize(40);
+  }
+
+  @Test
+  void aKeepAlivePassesABurstThatWaitsForTheWindow() {
+    NodeRuntime node = leaderOfThree();
+    long before = lastAppended(node);
+    burst(node, 20);
+
+    Future<ClientReply> unused = node.serve(ClientRequest.keepAlive(7, 0, 0));
+    fixture.scheduler.run();
+
+    assertThat(lastAppended(node)).isEqualTo(before + 17);
+    assertThat(node.core().log().entryIfCached(before + 17).type()).isEqualTo(EntryType.ENVELOPE);
+  }
+
+  @Test
+  void aBurstThatWaitsForTheWindowIsForwardedToTheNextLeader() {
+    NodeRuntime node = leaderOfThree();
+    burst(node, 20);
+    fixture.sent.clear();
+
+    fixture.receiver.receive("n3", new Heartbeat(9, 0, 0, 0, 0));
+    fixture.scheduler.run();
+
+    assertThat(fixture.sent).filteredOn(ForwardRequest.class::isInstance).hasSize(4);
+  }
+
+  /** Submits numbered commands of 1 MiB at once. */
+  private List<Future<Buffer>> burst(NodeRuntime node, int count) {
+    acknowledge(lastAppended(node));
+    List<Future<Buffer>> results = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      Buffer command = Buffer.buffer(new byte[1 << 20]).setInt(0, i);
+      results.add(node.apply(command).onSuccess(reply -> completed.add(reply.getInt(0))));
+    }
+    fixture.scheduler.run();
+    return results;
+  }
+
+  private void acknowledge(long index) {
+    fixture.receiver.receive("n2", AppendEntriesReply.accepted(1, index));
+    fixture.scheduler.run();
   }
 
   private NodeRuntime leaderOfThree() {

@@ -477,6 +477,8 @@ public final class PendingProposals {
 
   private void expired(Proposal proposal) {
     probe.reached(Mark.DEADLINE_PASSED);
+    // Its capacity is freed, but a queue may still hold it.
+    byte[] unused = proposal.takeEncoded();
     fail(
         proposal,
         proposal.unknown(

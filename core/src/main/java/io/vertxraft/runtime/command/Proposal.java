@@ -59,7 +59,7 @@ public final class Proposal extends PendingCall {
     return deadline - conditions.allowedNanos;
   }
 
-  /** Returns the unsealed entry and gives up ownership of it; may be called once. */
+  /** Returns the unsealed entry and gives up ownership of it; null if it has been taken. */
   public byte[] takeEncoded() {
     byte[] taken = encoded;
     encoded = null;

@@ -46,6 +46,7 @@ public final class ProposalRouter {
   private final LogTime time;
   private final IntSupplier writesInFlight;
   private final GroupCommit groupCommit = new GroupCommit();
+  private final AppendWindow window;
   private Transport.Endpoint endpoint;
   private PeerCalls peerCalls;
   private boolean stopped;
@@ -83,6 +84,7 @@ public final class ProposalRouter {
     this.proposals = proposals;
     this.admission = admission;
     this.writesInFlight = writesInFlight;
+    this.window = new AppendWindow(options);
   }
 
   /** Sets the transport endpoint; call before the first command. */
@@ -131,9 +133,13 @@ public final class ProposalRouter {
     proposals.flush();
     groupCommit.add(mine);
     // If leadership was lost in this turn, they are held and routed again at its end.
-    if (core.isLeader() && groupCommit.isDue(writesInFlight.getAsInt())) {
-      append(groupCommit.take());
+    if (core.isLeader() && isAppendDue()) {
+      append(groupCommit.take(window.freeBytes()));
     }
+  }
+
+  private boolean isAppendDue() {
+    return groupCommit.isDue(writesInFlight.getAsInt(), window.freeBytes());
   }
 
   private Rejected notLeader() {
@@ -192,6 +198,10 @@ public final class ProposalRouter {
 
   /** Appends the leader's own entries, and releases the commands that need not wait any longer. */
   public void turnEnded() {
+    window.freeUpTo(core.commitIndex());
+    if (groupCommit.refreshBacklog()) {
+      written();
+    }
     if (stopped) {
       return;
     }
@@ -211,9 +221,9 @@ public final class ProposalRouter {
         && (versions.admits(awaitedVersion) || !versions.isUndecided(awaitedVersion));
   }
 
-  /** Routes the commands that were waiting for a log write to complete. */
+  /** Routes the commands that were waiting for a log write to complete, or for the window. */
   public void written() {
-    if (groupCommit.isDue(writesInFlight.getAsInt())) {
+    if (isAppendDue()) {
       // Route them again, because the role or other conditions may have changed.
       route(groupCommit.take());
     }
@@ -222,6 +232,7 @@ public final class ProposalRouter {
   /** Fails the uncommitted commands, and holds those not yet appended for the next leader. */
   public void leadershipLost() {
     proposals.leadershipLost(core.commitIndex(), core.leaderId());
+    window.freeUpTo(Long.MAX_VALUE);
     held.addAll(groupCommit.take());
   }
 
@@ -273,6 +284,7 @@ public final class ProposalRouter {
     }
     if (!taken.isEmpty()) {
       host.step(raft -> proposals.appended(taken, raft.propose(commands), raft.term()));
+      window.appended(taken);
     }
   }
 
