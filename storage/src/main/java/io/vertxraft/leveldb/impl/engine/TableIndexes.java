@@ -24,6 +24,8 @@ public final class TableIndexes {
         Object unused = reader.index();
       } catch (CorruptionException e) {
         return e.getMessage();
+      } catch (TableReader.CompressedException e) {
+        // Its checksum is valid.
       }
     }
     return null;

@@ -35,6 +35,13 @@ final class TableReader implements Closeable {
   static final int UNCOMPRESSED = 0;
   private static final int TRAILER_BYTES = 1 + Integer.BYTES;
 
+  /** An intact block that only the native library can decode. */
+  static final class CompressedException extends IOException {
+    CompressedException(Path file) {
+      super("'" + file + "' was compressed by another program: use the native storage engine");
+    }
+  }
+
   private final Table table;
   private final Path file;
   private final FileChannel channel;
@@ -85,8 +92,7 @@ final class TableReader implements Closeable {
         throw new CorruptionException(file, "block checksum mismatch at offset " + offset);
       }
       if (block.get(size) != UNCOMPRESSED) {
-        throw new IOException(
-            "'" + file + "' was compressed by another program: use the native storage engine");
+        throw new CompressedException(file);
       }
       return decode(block.limit(size));
     } catch (BufferUnderflowException e) {
