@@ -515,7 +515,6 @@ public final class ClientSession implements RaftSession, BoundedCommands {
               refusal =
                   new Rejected(Rejected.Reason.SHUTTING_DOWN, "session " + id + " is closed", null);
             }
-            keepAlives.stop();
             closeIfDone();
           }
           closed.future().onComplete(ended -> caller.execute(done::complete));

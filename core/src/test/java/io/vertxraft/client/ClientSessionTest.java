@@ -337,6 +337,18 @@ class ClientSessionTest {
   }
 
   @Test
+  void aClosingSessionIsKeptAliveWhileItsCommandsArePending() {
+    options.setAttemptTimeoutMs(60_000).setApplyTimeoutMs(60_000);
+    ClientSession session = open();
+    apply(session, "a");
+    session.close();
+
+    passMs(20_000);
+
+    assertThat(last().request.kind()).isEqualTo(Kind.KEEP_ALIVE);
+  }
+
+  @Test
   void aFailedKeepAliveIsRetriedWithinItsIntervalAndUntilTheSessionIsClosed() {
     options.setAttemptTimeoutMs(60_000);
     ClientSession session = open();
