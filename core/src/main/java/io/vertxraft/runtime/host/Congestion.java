@@ -3,9 +3,9 @@ package io.vertxraft.runtime.host;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Limits the work that a host starts by itself: opening, waking and auditing replicas, and their
- * campaigns. Without a limit, thousands of awake groups delay the pings, the nodes consider each
- * other down, and that wakes the remaining groups.
+ * Limits the work that a host starts by itself: waking and auditing replicas, and their campaigns.
+ * Without a limit, thousands of awake groups delay the pings, the nodes consider each other down,
+ * and that wakes the remaining groups.
  *
  * <p>The limits halve after each heartbeat interval in which a timer or a ping was late, and grow
  * linearly otherwise. They never reach zero, and never apply to callers or to Raft messages.
