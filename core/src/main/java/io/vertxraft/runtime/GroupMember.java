@@ -460,7 +460,7 @@ final class GroupMember {
 
   void propose(List<Proposal> batch) {
     hosted.called();
-    router.route(batch);
+    router.offer(batch);
   }
 
   void read(List<Read> batch) {

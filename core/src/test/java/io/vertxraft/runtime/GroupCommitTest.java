@@ -225,6 +225,37 @@ class GroupCommitTest {
     assertThat(fixture.sent).filteredOn(ForwardRequest.class::isInstance).hasSize(4);
   }
 
+  @Test
+  void aNewCommandDoesNotOvertakeWaitingOnesInTheTurnThatNamesTheNextLeader() {
+    NodeRuntime node = leaderOfThree();
+    fixture.diskIsStuck = true;
+    fixture.apply(node, "a");
+    fixture.apply(node, "b");
+
+    Future<Buffer> unused = node.apply(Buffer.buffer("c"));
+    fixture.receiver.receive("n3", new Heartbeat(9, 0, 0, 0, 0));
+    fixture.scheduler.run();
+
+    assertThat(fixture.sent)
+        .filteredOn(ForwardRequest.class::isInstance)
+        .map(message -> Buffer.buffer(((ForwardRequest) message).command()).toString())
+        .containsExactly("b", "c");
+  }
+
+  @Test
+  void aLeadershipTransferAppendsTheWholeBurst() {
+    NodeRuntime node = leaderOfThree();
+    fixture.scheduler.advance(SECOND / 10);
+    answerHeartbeats();
+    long before = lastAppended(node);
+    burst(node, 20);
+
+    Future<Void> unused = node.transferLeadership("n2");
+    fixture.scheduler.run();
+
+    assertThat(lastAppended(node)).isEqualTo(before + 20);
+  }
+
   /** Submits numbered commands of 1 MiB at once. */
   private List<Future<Buffer>> burst(NodeRuntime node, int count) {
     acknowledge(lastAppended(node));

@@ -57,11 +57,17 @@ public final class GroupCommit {
         && (hasUrgent || Math.min(bytes, RESUME_BYTES) <= freeBytes);
   }
 
+  boolean isEmpty() {
+    return waiting.isEmpty();
+  }
+
   /**
-   * Returns whether commands wait for the window, after dropping the oldest if they have expired.
+   * Returns whether commands wait for the window. Drops the expired ones if they are the majority.
+   *
+   * @param pending the number of all commands in flight
    */
-  boolean refreshBacklog() {
-    if (backlogged && waiting.get(0).isDone()) {
+  boolean refreshBacklog(int pending) {
+    if (backlogged && waiting.size() > 2L * pending) {
       keep(take());
     }
     return backlogged;

@@ -100,8 +100,30 @@ public final class ProposalRouter {
     time.stop();
   }
 
-  /** Appends the batch if this member is the leader; otherwise forwards or rejects it. */
-  public void route(List<Proposal> batch) {
+  /** Appends new commands if this member is the leader; otherwise forwards or rejects them. */
+  public void offer(List<Proposal> batch) {
+    if (hasOverdue()) {
+      held.addAll(groupCommit.take());
+      leaderKnown();
+    }
+    route(batch);
+  }
+
+  /**
+   * Returns whether this turn has ended the wait of earlier commands. They would be released only
+   * at its end, and new ones must not overtake them.
+   */
+  private boolean hasOverdue() {
+    if (!core.isLeader()) {
+      return core.leaderId() != null && !(held.isEmpty() && groupCommit.isEmpty());
+    }
+    return !held.isEmpty()
+        && awaitedVersion == 0
+        && undecided == null
+        && !core.leadership().holdsProposals();
+  }
+
+  private void route(List<Proposal> batch) {
     if (stopped || CurrentMembers.isRemoved(options, core)) {
       batch.forEach(late -> proposals.fail(late, notLeader()));
       proposals.flush();
@@ -133,13 +155,18 @@ public final class ProposalRouter {
     proposals.flush();
     groupCommit.add(mine);
     // If leadership was lost in this turn, they are held and routed again at its end.
-    if (core.isLeader() && isAppendDue()) {
-      append(groupCommit.take(window.freeBytes()));
+    while (core.isLeader() && isAppendDue()) {
+      append(groupCommit.take(freeBytes()));
     }
   }
 
+  /** A transfer lifts the limit, so that a backlog commits here instead of being forwarded. */
+  private long freeBytes() {
+    return core.leadership().transferTarget() == null ? window.freeBytes() : Long.MAX_VALUE;
+  }
+
   private boolean isAppendDue() {
-    return groupCommit.isDue(writesInFlight.getAsInt(), window.freeBytes());
+    return groupCommit.isDue(writesInFlight.getAsInt(), freeBytes());
   }
 
   private Rejected notLeader() {
@@ -199,7 +226,7 @@ public final class ProposalRouter {
   /** Appends the leader's own entries, and releases the commands that need not wait any longer. */
   public void turnEnded() {
     window.freeUpTo(core.commitIndex());
-    if (groupCommit.refreshBacklog()) {
+    if (groupCommit.refreshBacklog(proposals.inFlight())) {
       written();
     }
     if (stopped) {
