@@ -7,6 +7,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertxraft.RaftException.Unknown;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.consensus.RoleKind;
+import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.AppendEntriesReply;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.ForwardRequest;
@@ -254,6 +255,26 @@ class GroupCommitTest {
     fixture.scheduler.run();
 
     assertThat(lastAppended(node)).isEqualTo(before + 20);
+  }
+
+  @Test
+  void fiveThousandCommandsASecondAreSentAtOnceOverARoundTripOf30Millis() {
+    NodeRuntime node = leaderOfThree();
+    // The window opens by one message per acknowledgement.
+    for (int i = 0; i < 200; i++) {
+      fixture.apply(node, "a");
+      acknowledge(lastAppended(node));
+    }
+    fixture.sent.clear();
+
+    for (int i = 0; i < 150; i++) {
+      fixture.apply(node, "a");
+      fixture.scheduler.advance(SECOND / 5_000);
+    }
+
+    assertThat(fixture.sent)
+        .filteredOn(message -> message instanceof AppendEntries m && m.entries().size() == 1)
+        .hasSize(150);
   }
 
   /** Submits numbered commands of 1 MiB at once. */
