@@ -244,7 +244,7 @@ class GroupCommitTest {
   }
 
   @Test
-  void aLeadershipTransferAppendsTheWholeBurst() {
+  void aLeadershipTransferAppendsOnlyABurstThatIsTooLongToForward() {
     NodeRuntime node = leaderOfThree();
     fixture.scheduler.advance(SECOND / 10);
     answerHeartbeats();
@@ -254,7 +254,14 @@ class GroupCommitTest {
     Future<Void> unused = node.transferLeadership("n2");
     fixture.scheduler.run();
 
-    assertThat(lastAppended(node)).isEqualTo(before + 20);
+    assertThat(lastAppended(node)).isEqualTo(before + 16);
+
+    for (int i = 0; i < 10_000; i++) {
+      Future<Buffer> small = node.apply(Buffer.buffer("a"));
+      assertThat(small.isComplete()).isFalse();
+    }
+    fixture.scheduler.run();
+    assertThat(lastAppended(node)).isEqualTo(before + 10_020);
   }
 
   @Test

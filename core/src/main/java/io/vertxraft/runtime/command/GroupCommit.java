@@ -57,8 +57,8 @@ public final class GroupCommit {
         && (hasUrgent || Math.min(bytes, RESUME_BYTES) <= freeBytes);
   }
 
-  boolean isEmpty() {
-    return waiting.isEmpty();
+  int size() {
+    return waiting.size();
   }
 
   /**

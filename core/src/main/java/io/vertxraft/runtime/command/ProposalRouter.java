@@ -34,6 +34,9 @@ public final class ProposalRouter {
     boolean admits(byte[] entry);
   }
 
+  /** Half of the messages that a transport queues by default. */
+  private static final int FORWARDED_BACKLOG_MAX = 8_192;
+
   private final RaftOptions options;
   private final RaftCore core;
   private final ConsensusHost host;
@@ -115,7 +118,7 @@ public final class ProposalRouter {
    */
   private boolean hasOverdue() {
     if (!core.isLeader()) {
-      return core.leaderId() != null && !(held.isEmpty() && groupCommit.isEmpty());
+      return core.leaderId() != null && held.size() + groupCommit.size() > 0;
     }
     return !held.isEmpty()
         && awaitedVersion == 0
@@ -160,9 +163,11 @@ public final class ProposalRouter {
     }
   }
 
-  /** A transfer lifts the limit, so that a backlog commits here instead of being forwarded. */
+  /** A transfer lifts the limit for a backlog that is too long to be forwarded afterwards. */
   private long freeBytes() {
-    return core.leadership().transferTarget() == null ? window.freeBytes() : Long.MAX_VALUE;
+    boolean lifted =
+        groupCommit.size() > FORWARDED_BACKLOG_MAX && core.leadership().transferTarget() != null;
+    return lifted ? Long.MAX_VALUE : window.freeBytes();
   }
 
   private boolean isAppendDue() {
