@@ -20,7 +20,7 @@
   </licenses>
 
   <modules>
-    <module>bom</module>
+    <module>packaging/bom</module>
     <module>core</module>
     <module>transport</module>
     <module>testkit</module>
@@ -34,7 +34,7 @@
     <module>cluster-manager</module>
     <module>cli</module>
     <module>coordinator</module>
-    <module>module-path</module>
+    <module>packaging/module-path</module>
   </modules>
 
   <properties>
@@ -47,7 +47,7 @@
     <protobuf.version>4.29.3</protobuf.version>
     <!-- The natives of org.fusesource's 1.8, plus arm64. NativeLibraryTest pins their checksums. -->
     <leveldbjni.version>1.18.2</leveldbjni.version>
-    <!-- Measured against in examples/benchmark, and the database of an application in the guide's tests. -->
+    <!-- Measured against in tools/benchmark, and the database of an application in the guide's tests. -->
     <rocksdb.version>9.8.4</rocksdb.version>
     <slf4j.version>2.0.18</slf4j.version>
     <guava.version>32.1.2-jre</guava.version>
@@ -76,7 +76,7 @@
     <google-java-format.version>1.28.0</google-java-format.version>
 
     <!-- The recorded APIs of earlier releases, as seen from a top-level module. -->
-    <compatibility.directory>${project.basedir}/../compatibility</compatibility.directory>
+    <compatibility.directory>${project.basedir}/../packaging/compatibility</compatibility.directory>
 
     <!-- False in a module that compiles generated sources along with its own: those warn. -->
     <compile.failOnWarning>true</compile.failOnWarning>
@@ -681,15 +681,16 @@
         </property>
       </activation>
       <modules>
-        <module>examples/harness</module>
+        <module>tools/harness</module>
         <module>examples/demo</module>
         <module>examples/seats</module>
         <module>examples/cluster</module>
         <module>examples/kv</module>
         <module>examples/kubernetes</module>
-        <module>examples/benchmark</module>
-        <module>examples/endurance</module>
-        <module>distribution</module>
+        <module>tools/manual-tests</module>
+        <module>tools/benchmark</module>
+        <module>tools/endurance</module>
+        <module>packaging/distribution</module>
       </modules>
     </profile>
 

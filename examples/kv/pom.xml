@@ -15,7 +15,7 @@
   <description>A replicated key-value server, one process per member</description>
 
   <properties>
-    <compatibility.directory>${project.basedir}/../../compatibility</compatibility.directory>
+    <compatibility.directory>${project.basedir}/../../packaging/compatibility</compatibility.directory>
     <java.module.name>io.vertxraft.examples.kv</java.module.name>
     <runnable.name>raft-kv</runnable.name>
     <runnable.mainClass>io.vertxraft.examples.kv.KvMain</runnable.mainClass>

@@ -17,7 +17,7 @@ class EarlierReleaseTest {
   void everyCommandAndFlagOfAnEarlierReleaseIsThere(String release) throws Exception {
     CommandLine raftctl = RaftCtl.commandLine();
     List<String> gone = new ArrayList<>();
-    for (String line : Files.readAllLines(Path.of("../compatibility", release, "flags.txt"))) {
+    for (String line : Files.readAllLines(Path.of("../packaging/compatibility", release, "flags.txt"))) {
       if (line.startsWith("raftctl ") && !isKnown(raftctl, line.split(" "))) {
         gone.add(line);
       }

@@ -150,7 +150,7 @@ class SimulatorMainTest {
   }
 
   private static List<String> earlierFlags(String release) throws IOException {
-    Path flags = Path.of("../compatibility", release, "flags.txt");
+    Path flags = Path.of("../packaging/compatibility", release, "flags.txt");
     return Files.readAllLines(flags).stream()
         .filter(line -> line.startsWith("raft-sim "))
         .map(line -> line.substring("raft-sim ".length()))

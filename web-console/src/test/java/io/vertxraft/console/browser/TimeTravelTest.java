@@ -76,7 +76,7 @@ class TimeTravelTest {
   void a_bundle_of_an_earlier_release_opens_on_every_tab(
       String release, Visitor visitor, PageServer server) {
     visitor.opens(server.preview("healthy", 5));
-    visitor.at("#file").setInputFiles(Path.of("..", "compatibility", release, "bundle.zip"));
+    visitor.at("#file").setInputFiles(Path.of("../packaging/compatibility", release, "bundle.zip"));
 
     assertThat(visitor.at(".banner-state")).hasText("Degraded");
     assertThat(visitor.at("#nodes tbody tr")).hasCount(3);

@@ -75,7 +75,7 @@ class DemoOptionsTest {
   @CsvSource({"1dc2ad6", "bac874ae"})
   void everyFlagOfAnEarlierReleaseIsThere(String release) throws IOException {
     assertThat(run("--help")).isZero();
-    Path flags = Path.of("../../compatibility", release, "flags.txt");
+    Path flags = Path.of("../../packaging/compatibility", release, "flags.txt");
     assertThat(Files.readAllLines(flags))
         .filteredOn(line -> line.startsWith("raft-demo "))
         .isNotEmpty()

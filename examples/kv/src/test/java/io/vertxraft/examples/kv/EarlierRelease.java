@@ -40,6 +40,6 @@ enum EarlierRelease {
 
   Path file(String name) {
     String commit = name().substring("COMMIT_".length()).toLowerCase(Locale.ROOT);
-    return Path.of("../../compatibility", commit, name);
+    return Path.of("../../packaging/compatibility", commit, name);
   }
 }

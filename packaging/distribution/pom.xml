@@ -7,6 +7,7 @@
     <groupId>io.vertxraft</groupId>
     <artifactId>vertx-raft-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>vertx-raft-distribution</artifactId>

@@ -22,7 +22,7 @@
       <lineEnding>windows</lineEnding>
     </file>
     <file>
-      <source>${project.basedir}/../examples/kv/target/raft-kv.jar</source>
+      <source>${project.basedir}/../../examples/kv/target/raft-kv.jar</source>
       <outputDirectory>lib</outputDirectory>
       <fileMode>0644</fileMode>
     </file>
@@ -41,7 +41,7 @@
       <lineEnding>windows</lineEnding>
     </file>
     <file>
-      <source>${project.basedir}/../coordinator/target/raft-coordinator.jar</source>
+      <source>${project.basedir}/../../coordinator/target/raft-coordinator.jar</source>
       <outputDirectory>lib</outputDirectory>
       <fileMode>0644</fileMode>
     </file>
@@ -60,7 +60,7 @@
       <lineEnding>windows</lineEnding>
     </file>
     <file>
-      <source>${project.basedir}/../cli/target/raftctl.jar</source>
+      <source>${project.basedir}/../../cli/target/raftctl.jar</source>
       <outputDirectory>lib</outputDirectory>
       <fileMode>0644</fileMode>
     </file>
@@ -76,7 +76,7 @@
 
   <fileSets>
     <fileSet>
-      <directory>${project.basedir}/..</directory>
+      <directory>${project.basedir}/../..</directory>
       <outputDirectory/>
       <includes>
         <include>LICENSE</include>
