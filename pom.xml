@@ -21,6 +21,7 @@
 
   <modules>
     <module>packaging/bom</module>
+    <module>tools/harness</module>
     <module>core</module>
     <module>transport</module>
     <module>testkit</module>
@@ -269,7 +270,7 @@
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
-        <artifactId>archunit-junit5</artifactId>
+        <artifactId>archunit</artifactId>
         <version>${archunit.version}</version>
       </dependency>
       <dependency>
@@ -672,7 +673,7 @@
       </build>
     </profile>
 
-    <!-- Modules that no other module depends on. Omitted with -Dlibrary, together with the libraries that benchmarks compare with. -->
+    <!-- The samples and the key-value server. Omitted with -Dlibrary. -->
     <profile>
       <id>examples</id>
       <activation>
@@ -681,12 +682,18 @@
         </property>
       </activation>
       <modules>
-        <module>tools/harness</module>
         <module>examples/demo</module>
         <module>examples/seats</module>
         <module>examples/cluster</module>
         <module>examples/kv</module>
         <module>examples/kubernetes</module>
+      </modules>
+    </profile>
+
+    <!-- The project's own tools, and the distribution archive. -->
+    <profile>
+      <id>tools</id>
+      <modules>
         <module>tools/manual-tests</module>
         <module>tools/benchmark</module>
         <module>tools/endurance</module>
@@ -694,14 +701,12 @@
       </modules>
     </profile>
 
-    <!-- Static checks. Enabled unless -Dfast is given. -->
+    <!-- Static checks. They cost more than the tests, so only CI runs them by default. -->
     <profile>
-      <id>quality</id>
-      <activation>
-        <property>
-          <name>!fast</name>
-        </property>
-      </activation>
+      <id>checks</id>
+      <modules>
+        <module>tools/checks</module>
+      </modules>
       <build>
         <plugins>
           <plugin>

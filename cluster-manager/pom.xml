@@ -40,11 +40,6 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <groupId>com.tngtech.archunit</groupId>
-          <artifactId>archunit-junit5</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
           <groupId>io.vertx</groupId>
           <artifactId>vertx-core</artifactId>
           <type>test-jar</type>
@@ -195,12 +190,7 @@
     </profile>
 
     <profile>
-      <id>quality</id>
-      <activation>
-        <property>
-          <name>!fast</name>
-        </property>
-      </activation>
+      <id>checks</id>
       <build>
         <plugins>
           <plugin>

@@ -64,21 +64,6 @@
   </dependencies>
 
   <profiles>
-    <profile>
-      <id>test-dependencies</id>
-      <activation>
-        <property>
-          <name>!noTests</name>
-        </property>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>com.tngtech.archunit</groupId>
-          <artifactId>archunit-junit5</artifactId>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-    </profile>
     <!-- Maven Central requires a Javadoc jar, also of a module without API. -->
     <profile>
       <id>release</id>

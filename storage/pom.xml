@@ -60,11 +60,6 @@
           <artifactId>jazzer-junit</artifactId>
           <scope>test</scope>
         </dependency>
-        <dependency>
-          <groupId>com.tngtech.archunit</groupId>
-          <artifactId>archunit-junit5</artifactId>
-          <scope>test</scope>
-        </dependency>
       </dependencies>
     </profile>
     <!-- Power cuts, full and failing disks: mvn -Proot -pl storage -am test, as root on Linux. -->

@@ -103,11 +103,6 @@
           <artifactId>playwright</artifactId>
           <scope>test</scope>
         </dependency>
-        <dependency>
-          <groupId>com.tngtech.archunit</groupId>
-          <artifactId>archunit-junit5</artifactId>
-          <scope>test</scope>
-        </dependency>
       </dependencies>
     </profile>
     <!--

@@ -1,6 +1,6 @@
 # The key-value server and raftctl, for amd64 and arm64: the jars contain LevelDB for both.
 # From the root of the repository:
-#   mvn -ntp -Dfast -DnoTests -pl examples/kv,cli -am package
+#   mvn -ntp -DnoTests -pl examples/kv,cli -am package
 #   docker build -f examples/kubernetes/Dockerfile -t raft-kv:1 .
 # The native LevelDB library needs glibc. On Alpine, the server uses the Java engine instead.
 FROM eclipse-temurin:21-jre

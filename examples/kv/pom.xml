@@ -119,12 +119,7 @@
       </dependencies>
     </profile>
     <profile>
-      <id>quality</id>
-      <activation>
-        <property>
-          <name>!fast</name>
-        </property>
-      </activation>
+      <id>checks</id>
       <build>
         <plugins>
           <plugin>

@@ -513,12 +513,7 @@
 
   <profiles>
     <profile>
-      <id>quality</id>
-      <activation>
-        <property>
-          <name>!fast</name>
-        </property>
-      </activation>
+      <id>checks</id>
       <build>
         <plugins>
           <plugin>

@@ -1,4 +1,4 @@
-package io.vertxraft.house;
+package io.vertxraft.checks;
 
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.vertxraft.house;
+package io.vertxraft.checks;
 
 import static io.vertxraft.impl.text.Text.format;
 
@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The hand-written files of the whole repository: every module's, not only this one's. Build
+ * The hand-written files of the whole repository. Build
  * output, generated code and files taken over from others are left out.
  */
 final class SourceTree {
@@ -41,6 +41,10 @@ final class SourceTree {
       }
     }
     throw new IllegalStateException(format("no directory above %s holds .mvn", start));
+  }
+
+  Path root() {
+    return root;
   }
 
   /** Every file whose path, relative to the root and with slashes, is wanted; in a stable order. */

@@ -1,4 +1,4 @@
-package io.vertxraft.house;
+package io.vertxraft.checks;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;

@@ -1,4 +1,4 @@
-package io.vertxraft.house;
+package io.vertxraft.checks;
 
 import static io.vertxraft.impl.text.Text.format;
 

@@ -1,0 +1,243 @@
+package io.vertxraft.checks;
+
+import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.GeneralCodingRules.ACCESS_STANDARD_STREAMS;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
+import io.vertxraft.cli.RaftCtl;
+import io.vertxraft.console.AccessControl;
+import io.vertxraft.console.DiagnosticBundle;
+import io.vertxraft.console.Explain;
+import io.vertxraft.console.RaftConsole;
+import io.vertxraft.console.RaftConsoleBuilder;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Dependency rules that several modules share, and those of the modules around the core. */
+class ModuleArchitectureTest {
+  /** The classes of each module that may use the internals of Vert.x, as patterns of names. */
+  private static final Map<String, String> VERTX_ADAPTERS =
+      Map.of(
+          "core", "io\\.vertxraft\\.(impl\\.context|logging)\\.[^.]+",
+          // The second group only passes on the context type that the public WireProtocol declares.
+          "transport",
+              ".*\\.((EventLoops|RawSockets|NameLookup|PeerTransport)(\\$.*)?"
+                  + "|(Wire|Grpc|Socket)Protocol|UpgradedSockets)",
+          "server", ".*\\.IdleConnections",
+          "coordination", ".*\\.impl\\.host\\.Callers(\\$.*)?");
+
+  private static final String[] VERIFICATION_TOOLS = {
+    "..testkit.bugs..", "..testkit.explore..", "..testkit.cli.."
+  };
+
+  static List<String> modules() {
+    return ProductClasses.MODULES;
+  }
+
+  @ParameterizedTest
+  @MethodSource("modules")
+  void only_the_adapters_use_vertx_internals(String module) {
+    noClasses()
+        .that()
+        .haveNameNotMatching(VERTX_ADAPTERS.getOrDefault(module, ""))
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage("io.vertx..internal..", "io.vertx..impl..")
+        .check(ProductClasses.of(module));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "app",
+        "app-testkit",
+        "cli",
+        "cluster-manager",
+        "coordinator",
+        "metrics",
+        "server"
+      })
+  void the_upper_modules_do_not_use_the_runtime(String module) {
+    noClasses()
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(
+            "io.vertxraft.runtime..", "io.vertxraft.consensus..", "io.vertxraft.client..")
+        .check(ProductClasses.of(module));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"app", "app-testkit", "cluster-manager", "coordination", "core", "metrics"})
+  void nothing_prints_to_the_standard_streams(String module) {
+    noClasses().should(ACCESS_STANDARD_STREAMS).check(ProductClasses.of(module));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "app, io.vertxraft.app.impl.(*)",
+    "cli, io.vertxraft.(**)",
+    "cluster-manager, io.vertxraft.(**)",
+    "coordination, io.vertxraft.coordination.impl.(*)",
+    "metrics, io.vertxraft.(**)",
+    "server, io.vertxraft.(**)",
+    "storage, io.vertxraft.(**)",
+    "testkit, io.vertxraft.(**)",
+    "transport, io.vertxraft.(**)"
+  })
+  void packages_form_no_cycle(String module, String packages) {
+    slices().matching(packages).should().beFreeOfCycles().check(ProductClasses.of(module));
+  }
+
+  @Test
+  void the_packages_of_the_console_form_no_cycle_except_through_its_factories() {
+    Class<?>[] factories = {
+      AccessControl.class,
+      RaftConsole.class,
+      RaftConsoleBuilder.class,
+      DiagnosticBundle.class,
+      Explain.class
+    };
+    slices()
+        .matching("io.vertxraft.(**)")
+        .should()
+        .beFreeOfCycles()
+        .ignoreDependency(belongToAnyOf(factories), alwaysTrue())
+        .check(ProductClasses.of("web-console"));
+  }
+
+  @Test
+  void only_the_rx_package_of_the_application_api_needs_rxjava() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage("..app.rx")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage("io.reactivex..", "io.vertx.rxjava3..")
+        .check(ProductClasses.of("app"));
+  }
+
+  @Test
+  void only_the_main_class_of_raftctl_is_api() {
+    classes()
+        .that()
+        .resideOutsideOfPackage("..impl..")
+        .and()
+        .areTopLevelClasses()
+        .and()
+        .arePublic()
+        .should()
+        .be(RaftCtl.class)
+        .check(ProductClasses.of("cli"));
+  }
+
+  @Test
+  void the_storage_and_certificate_commands_work_offline() {
+    noClasses()
+        .that()
+        .resideInAnyPackage("..cli.impl.storage..", "..cli.impl.certs..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage("..cli.impl.http..", "..cli.impl.cluster..")
+        .check(ProductClasses.of("cli"));
+  }
+
+  @Test
+  void only_the_main_class_of_the_coordinator_is_api() {
+    classes()
+        .that()
+        .arePublic()
+        .should()
+        .haveSimpleName("CoordinatorMain")
+        .check(ProductClasses.of("coordinator"));
+  }
+
+  @Test
+  void simulated_coordination_code_has_no_clock_thread_or_randomness_of_its_own() {
+    noClasses()
+        .that()
+        .resideInAnyPackage("..impl.codec", "..impl.state", "..impl.client")
+        .should()
+        .dependOnClassesThat()
+        .belongToAnyOf(Vertx.class, Context.class, Thread.class, Random.class, UUID.class)
+        .orShould()
+        .callMethod(System.class, "nanoTime")
+        .orShould()
+        .callMethod(System.class, "currentTimeMillis")
+        .orShould()
+        .callMethod(Instant.class, "now")
+        .check(ProductClasses.of("coordination"));
+  }
+
+  @Test
+  void the_coordination_client_does_not_know_the_state() {
+    noClasses()
+        .that()
+        .resideInAnyPackage("..impl.client", "..impl.api")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("..impl.state")
+        .check(ProductClasses.of("coordination"));
+  }
+
+  @Test
+  void only_the_verification_tools_use_each_other() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackages(VERIFICATION_TOOLS)
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(VERIFICATION_TOOLS)
+        .check(ProductClasses.of("testkit"));
+  }
+
+  @Test
+  void the_verification_tools_are_deprecated_for_applications() {
+    classes()
+        .that()
+        .resideInAnyPackage(VERIFICATION_TOOLS)
+        .and()
+        .areTopLevelClasses()
+        .and()
+        .arePublic()
+        .should()
+        .beAnnotatedWith(Deprecated.class)
+        .check(ProductClasses.of("testkit"));
+  }
+
+  @Test
+  void only_the_command_line_of_the_testkit_needs_the_optional_picocli() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage("..testkit.cli..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("picocli..")
+        .check(ProductClasses.of("testkit"));
+  }
+
+  @Test
+  void the_checkers_share_no_code_with_the_implementation() {
+    noClasses()
+        .that()
+        .resideInAnyPackage("..testkit.spec..", "..testkit.linearizability..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(
+            "io.vertxraft.consensus..", "io.vertxraft.protocol..", "io.vertxraft.runtime..")
+        .check(ProductClasses.of("testkit"));
+  }
+}
