@@ -107,21 +107,20 @@
 
     <!-- Options only newer JDKs know; the profiles jdk21, jdk22 and jdk24 fill them. -->
     <jdk.lint/>
-    <!-- Test groups that are excluded by default. A profile of the same name enables each. -->
-    <tests.excluded>root,browser,size,long</tests.excluded>
+    <!-- The tags of the tests that do not run by default. A profile of the same name runs each. -->
+    <tests.excluded>long,search,fuzz,root,browser</tests.excluded>
     <tests.included/>
     <!-- Most tests are too short to benefit from C2 and G1; these options halve their CPU time. -->
     <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</tests.jvm>
+    <!-- Verifying what javac wrote takes a quarter of the time in which a JVM loads its classes. -->
+    <tests.verification>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</tests.verification>
     <!-- Further options of the test JVMs; .ci/run sets those that suit the machine. -->
     <tests.tuning/>
-    <!-- Options that a Java agent in a module's tests needs. They override the tuning. -->
-    <tests.agent/>
-    <!-- Without verification the JVM drops stack map frames, and Jazzer then redefines classes with illegal code. -->
-    <jazzer.argLine>-XX:+UnlockDiagnosticVMOptions -XX:+BytecodeVerificationRemote</jazzer.argLine>
-    <!-- True keeps the runnable jars of an earlier build. -->
-    <runnable.skip>false</runnable.skip>
-    <!-- Test classes are independent, and many mostly wait. -->
-    <tests.forks>2</tests.forks>
+    <!-- Each JVM loads Vert.x again, so only modules with many tests use two. -->
+    <tests.forks>1</tests.forks>
+    <!-- A hanging test fails with its name and stack; a hanging JVM is terminated. -->
+    <tests.methodTimeout>5 m</tests.methodTimeout>
+    <tests.jvmTimeoutSeconds>1800</tests.jvmTimeoutSeconds>
     <jdk.nativeAccess.argLine/>
     <jdk.unsafeMemory.argLine/>
   </properties>
@@ -417,7 +416,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <argLine>${tests.jvm} ${tests.tuning} ${tests.agent} ${jdk.nativeAccess.argLine} ${jdk.unsafeMemory.argLine}</argLine>
+            <argLine>${tests.jvm} -XX:ReservedCodeCacheSize=256m -XX:MetaspaceSize=256m ${tests.verification} ${tests.tuning} ${jdk.nativeAccess.argLine} ${jdk.unsafeMemory.argLine}</argLine>
             <forkCount>${tests.forks}</forkCount>
             <!-- Vert.x encrypts each TLS key again in memory; 10,000 rounds of key derivation dominate such tests. -->
             <systemPropertyVariables>
@@ -428,11 +427,10 @@
             <!-- Log output goes to files next to the test reports, not to the console. -->
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <trimStackTrace>false</trimStackTrace>
-            <!-- A hanging test fails with its name and stack; a hanging JVM is terminated. -->
-            <forkedProcessTimeoutInSeconds>900</forkedProcessTimeoutInSeconds>
+            <forkedProcessTimeoutInSeconds>${tests.jvmTimeoutSeconds}</forkedProcessTimeoutInSeconds>
             <properties>
               <configurationParameters>
-                junit.jupiter.execution.timeout.testable.method.default = 5 m
+                junit.jupiter.execution.timeout.testable.method.default = ${tests.methodTimeout}
               </configurationParameters>
             </properties>
           </configuration>
@@ -442,15 +440,14 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <argLine>${tests.jvm} ${tests.tuning} ${tests.agent} ${jdk.nativeAccess.argLine} ${jdk.unsafeMemory.argLine}</argLine>
+            <argLine>${tests.jvm} -XX:ReservedCodeCacheSize=256m -XX:MetaspaceSize=256m ${tests.verification} ${tests.tuning} ${jdk.nativeAccess.argLine} ${jdk.unsafeMemory.argLine}</argLine>
             <groups>${tests.included}</groups>
             <excludedGroups>${tests.excluded}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
-            <!-- A hanging test fails with its name and stack; a hanging JVM is terminated. -->
-            <forkedProcessTimeoutInSeconds>900</forkedProcessTimeoutInSeconds>
+            <forkedProcessTimeoutInSeconds>${tests.jvmTimeoutSeconds}</forkedProcessTimeoutInSeconds>
             <properties>
               <configurationParameters>
-                junit.jupiter.execution.timeout.testable.method.default = 5 m
+                junit.jupiter.execution.timeout.testable.method.default = ${tests.methodTimeout}
               </configurationParameters>
             </properties>
           </configuration>
@@ -478,7 +475,6 @@
                 <goal>shade</goal>
               </goals>
               <configuration>
-                <skip>${runnable.skip}</skip>
                 <outputFile>${project.build.directory}/${runnable.name}.jar</outputFile>
                 <createDependencyReducedPom>false</createDependencyReducedPom>
                 <filters>
@@ -955,13 +951,113 @@
       </properties>
     </profile>
 
-    <!-- Only the slow tests that rarely fail. -->
+    <!-- Tests that start processes or wait for real time. -->
     <profile>
       <id>long</id>
       <properties>
-        <tests.excluded>root,browser,size</tests.excluded>
+        <tests.excluded/>
         <tests.included>long</tests.included>
       </properties>
+    </profile>
+    <!-- Searches in virtual time: injected bugs, simulations, the explorer, exhaustive faults. -->
+    <profile>
+      <id>search</id>
+      <properties>
+        <tests.excluded/>
+        <tests.included>search</tests.included>
+        <!-- CI gives these tests only the CPU time that others leave. -->
+        <tests.methodTimeout>60 m</tests.methodTimeout>
+        <tests.jvmTimeoutSeconds>7200</tests.jvmTimeoutSeconds>
+      </properties>
+    </profile>
+    <!-- Jazzer's agent slows down every later test in its JVM, so its targets run apart. -->
+    <profile>
+      <id>fuzz</id>
+      <properties>
+        <tests.excluded/>
+        <tests.included>fuzz</tests.included>
+        <!-- Without verification the JVM drops stack map frames, and Jazzer then redefines classes with illegal code. -->
+        <tests.verification/>
+      </properties>
+    </profile>
+    <!-- Power cuts, full and failing disks, and pods in network namespaces, as root on Linux. -->
+    <profile>
+      <id>root</id>
+      <properties>
+        <tests.excluded/>
+        <tests.included>root</tests.included>
+      </properties>
+    </profile>
+    <!-- Pages in Chromium. The variables CHROMIUM and PLAYWRIGHT_NODEJS_PATH override the locations of the programs. -->
+    <profile>
+      <id>browser</id>
+      <properties>
+        <tests.excluded/>
+        <tests.included>browser</tests.included>
+      </properties>
+    </profile>
+
+    <!-- Tests the classes and jars of an earlier build. Nothing is compiled or packaged, so runs can overlap. -->
+    <profile>
+      <id>prebuilt</id>
+      <properties>
+        <enforcer.skip>true</enforcer.skip>
+        <!-- Skipped, not unbound: Maven finds the classes of another module only after its compile phase. -->
+        <maven.main.skip>true</maven.main.skip>
+        <protobuf.skip>true</protobuf.skip>
+        <mdep.skip>true</mdep.skip>
+        <maven.source.skip>true</maven.source.skip>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-resources-plugin</artifactId>
+              <executions>
+                <execution>
+                  <id>default-resources</id>
+                  <phase>none</phase>
+                </execution>
+                <execution>
+                  <id>default-testResources</id>
+                  <phase>none</phase>
+                </execution>
+              </executions>
+            </plugin>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <executions>
+                <execution>
+                  <id>default-testCompile</id>
+                  <phase>none</phase>
+                </execution>
+              </executions>
+            </plugin>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-jar-plugin</artifactId>
+              <executions>
+                <execution>
+                  <id>default-jar</id>
+                  <phase>none</phase>
+                </execution>
+              </executions>
+            </plugin>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-shade-plugin</artifactId>
+              <executions>
+                <execution>
+                  <id>runnable-jar</id>
+                  <phase>none</phase>
+                </execution>
+              </executions>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
     </profile>
 
     <!-- More repetitions of the randomized tests, for the nightly run: .ci/run with the option "extended". -->
@@ -973,7 +1069,6 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
-              <forkedProcessTimeoutInSeconds>1800</forkedProcessTimeoutInSeconds>
               <systemPropertyVariables>
                 <sim.seeds>400</sim.seeds>
                 <hunt.starts>3</hunt.starts>

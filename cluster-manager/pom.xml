@@ -15,6 +15,7 @@
 
   <properties>
     <java.module.name>io.vertxraft.cluster</java.module.name>
+    <tests.forks>2</tests.forks>
     <japicmp.skip>true</japicmp.skip>
   </properties>
 

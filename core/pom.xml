@@ -15,10 +15,8 @@
 
   <properties>
     <java.module.name>io.vertxraft.core</java.module.name>
+    <tests.forks>2</tests.forks>
     <compile.failOnWarning>false</compile.failOnWarning>
-    <skipTests>false</skipTests>
-    <!-- Whether to skip only the tests of this module, which is the same on every JDK. -->
-    <core.skipTests>${skipTests}</core.skipTests>
   </properties>
 
   <dependencies>
@@ -63,13 +61,6 @@
 
   <build>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <skipTests>${core.skipTests}</skipTests>
-        </configuration>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
@@ -178,7 +169,7 @@
     <profile>
       <id>mutation</id>
       <properties>
-        <core.skipTests>true</core.skipTests>
+        <skipTests>true</skipTests>
         <mutation.classes>io.vertxraft.consensus.*</mutation.classes>
         <mutation.tests>io.vertxraft.consensus.*Test</mutation.tests>
       </properties>

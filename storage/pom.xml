@@ -15,7 +15,7 @@
 
   <properties>
     <java.module.name>io.vertxraft.leveldb</java.module.name>
-    <tests.agent>${jazzer.argLine}</tests.agent>
+    <tests.forks>2</tests.forks>
   </properties>
 
   <dependencies>
@@ -61,15 +61,6 @@
           <scope>test</scope>
         </dependency>
       </dependencies>
-    </profile>
-    <!-- Power cuts, full and failing disks: mvn -Proot -pl storage -am test, as root on Linux. -->
-    <profile>
-      <id>root</id>
-      <properties>
-        <tests.excluded/>
-        <tests.included>root</tests.included>
-        <tests.forks>1</tests.forks>
-      </properties>
     </profile>
   </profiles>
 </project>

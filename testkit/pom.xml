@@ -15,11 +15,9 @@
 
   <properties>
     <java.module.name>io.vertxraft.testkit</java.module.name>
+    <tests.forks>2</tests.forks>
     <runnable.name>raft-sim</runnable.name>
     <runnable.mainClass>io.vertxraft.testkit.cli.SimulatorMain</runnable.mainClass>
-    <skipTests>false</skipTests>
-    <!-- Whether to skip only the tests of this module, most of which are simulation runs. -->
-    <testkit.skipTests>${skipTests}</testkit.skipTests>
   </properties>
 
   <dependencies>
@@ -93,13 +91,6 @@
       </resource>
     </resources>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <skipTests>${testkit.skipTests}</skipTests>
-        </configuration>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>

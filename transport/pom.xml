@@ -15,7 +15,7 @@
 
   <properties>
     <java.module.name>io.vertxraft.grpc</java.module.name>
-    <tests.agent>${jazzer.argLine}</tests.agent>
+    <tests.forks>2</tests.forks>
   </properties>
 
   <dependencies>

@@ -105,17 +105,5 @@
         </dependency>
       </dependencies>
     </profile>
-    <!--
-      The page in Chromium: mvn -Pbrowser -pl web-console -am test. Skipped with a message if
-      Chromium or Node is missing; the variables CHROMIUM and PLAYWRIGHT_NODEJS_PATH override their locations.
-    -->
-    <profile>
-      <id>browser</id>
-      <properties>
-        <tests.excluded/>
-        <tests.included>browser</tests.included>
-        <tests.forks>1</tests.forks>
-      </properties>
-    </profile>
   </profiles>
 </project>

@@ -39,16 +39,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <profiles>
-    <!-- Pods as processes in network namespaces: mvn -Proot -pl examples/kubernetes -am test, as root on Linux. -->
-    <profile>
-      <id>root</id>
-      <properties>
-        <tests.excluded/>
-        <tests.included>root</tests.included>
-        <tests.forks>1</tests.forks>
-      </properties>
-    </profile>
-  </profiles>
 </project>

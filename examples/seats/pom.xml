@@ -65,13 +65,5 @@
       </dependencies>
     </profile>
 
-    <!-- The page in Chromium. -->
-    <profile>
-      <id>browser</id>
-      <properties>
-        <tests.excluded/>
-        <tests.included>browser</tests.included>
-      </properties>
-    </profile>
   </profiles>
 </project>

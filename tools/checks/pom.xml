@@ -19,8 +19,6 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <japicmp.skip>true</japicmp.skip>
     <java.module.name>io.vertxraft.checks</java.module.name>
-    <!-- One JVM, so that the classes are imported once. -->
-    <tests.forks>1</tests.forks>
   </properties>
 
   <dependencies>

@@ -61,18 +61,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <profiles>
-    <!-- The guide's applications with 50,000 commands each, under faults. -->
-    <profile>
-      <id>size</id>
-      <properties>
-        <tests.excluded/>
-        <tests.included>size</tests.included>
-        <tests.forks>1</tests.forks>
-        <!-- These tests run long enough to benefit from the C2 compiler. -->
-        <tests.jvm/>
-      </properties>
-    </profile>
-  </profiles>
 </project>
