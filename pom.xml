@@ -441,6 +441,8 @@
           <version>3.5.4</version>
           <configuration>
             <argLine>${tests.jvm} -XX:ReservedCodeCacheSize=256m -XX:MetaspaceSize=256m ${tests.verification} ${tests.tuning} ${jdk.nativeAccess.argLine} ${jdk.unsafeMemory.argLine}</argLine>
+            <!-- Tests of processes mostly wait. -->
+            <forkCount>2</forkCount>
             <groups>${tests.included}</groups>
             <excludedGroups>${tests.excluded}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>

@@ -16,6 +16,8 @@
   <properties>
     <java.module.name>io.vertxraft.cluster</java.module.name>
     <tests.forks>2</tests.forks>
+    <!-- The tests inherited from Vert.x run with the profile long, except for one smoke test. -->
+    <suites.excluded>io.vertxraft.cluster.suite.LongSuite,</suites.excluded>
     <japicmp.skip>true</japicmp.skip>
   </properties>
 
@@ -26,7 +28,26 @@
     </dependency>
   </dependencies>
 
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <excludedGroups>${suites.excluded}${tests.excluded}</excludedGroups>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+
   <profiles>
+    <profile>
+      <id>long</id>
+      <properties>
+        <tests.included>long,io.vertxraft.cluster.suite.LongSuite</tests.included>
+        <suites.excluded/>
+      </properties>
+    </profile>
     <profile>
       <id>test-dependencies</id>
       <activation>
@@ -133,6 +154,9 @@
     <!-- The tests of Vert.x with voters on disk, with a leader that keeps changing, and with one voter down. -->
     <profile>
       <id>cluster-settings</id>
+      <properties>
+        <suites.excluded/>
+      </properties>
       <build>
         <plugins>
           <plugin>

@@ -191,6 +191,7 @@
               <targetClasses>${mutation.classes}</targetClasses>
               <targetTests>${mutation.tests}</targetTests>
               <!-- Surefire's settings would skip the run along with the tests. -->
+              <skipTests>false</skipTests>
               <parseSurefireConfig>false</parseSurefireConfig>
               <parseSurefireArgLine>false</parseSurefireArgLine>
               <excludedGroups>${tests.excluded}</excludedGroups>

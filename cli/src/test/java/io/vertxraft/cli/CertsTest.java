@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,6 +60,7 @@ class CertsTest {
   }
 
   @Test
+  @Tag("long")
   void members_and_clients_get_certificates_that_name_them_and_later_ones_are_added()
       throws Exception {
     assertThat(run("--members", "n1=db1.example:7101,n2=10.0.0.2:7101", "--cluster-id", "shop"))
@@ -101,6 +103,7 @@ class CertsTest {
   }
 
   @Test
+  @Tag("long")
   void a_name_is_denied_with_its_key_and_a_file_only_by_its_key() throws Exception {
     assertThat(run("--members", "n1")).isZero();
     String clientFile = folder().resolve("client.crt").toString();

@@ -20,6 +20,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -298,6 +299,7 @@ class ReachingTest extends LiveStory {
   }
 
   @Test
+  @Tag("long")
   void https_works_with_a_certificate_that_is_trusted_and_only_then(@TempDir Path directory)
       throws Exception {
     try (ScriptedConsole secure = new ScriptedConsole(tls(directory))) {

@@ -16,10 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs applications in their own JVMs, whose class path has the manager but no other test jar. */
+@Tag("long")
 class ApplicationTest extends ClusterTestBase {
   @TempDir private Path directory;
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A small archive that unpacks to a huge or deeply nested manifest is refused in a small heap. */
-@Tag("any-jdk")
+@Tag("long")
 class ArchiveBombTest {
   @TempDir Path directory;
 

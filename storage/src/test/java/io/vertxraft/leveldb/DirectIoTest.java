@@ -8,10 +8,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The log is also written without direct I/O, by choice or because the runtime lacks it. */
+@Tag("long")
 class DirectIoTest {
   private static final String WRITTEN = "entries read back: 40";
 

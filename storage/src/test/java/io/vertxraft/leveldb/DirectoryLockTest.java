@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,7 @@ class DirectoryLockTest {
   }
 
   @Test
+  @Tag("long")
   void anotherProcessIsRefusedWhileTheStorageIsOpen() throws Exception {
     assertThat(probeInAnotherProcess()).isEqualTo("LOCKED");
     TestLog.await(group.write(TestLog.append(1, 1, 1, 10)));

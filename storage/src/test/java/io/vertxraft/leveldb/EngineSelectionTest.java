@@ -18,6 +18,7 @@ import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 import java.util.logging.StreamHandler;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -94,6 +95,7 @@ class EngineSelectionTest {
 
   @Test
   @EnabledOnOs(OS.LINUX)
+  @Tag("long")
   void aPlatformWithoutALibraryUsesTheJavaEngine() throws Exception {
     // The loader selects the library by these properties.
     List<String> other = List.of("-Dos.arch=riscv128", "-Dsun.arch.data.model=128");
@@ -104,6 +106,7 @@ class EngineSelectionTest {
   }
 
   @Test
+  @Tag("long")
   void theJavaEngineNeedsNoClassOfLeveldbjni() throws Exception {
     String without =
         ChildJvm.classPathEntries().stream()
@@ -118,6 +121,7 @@ class EngineSelectionTest {
 
   @Test
   @EnabledOnOs(OS.LINUX)
+  @Tag("long")
   void aPathWithAnEmojiIsOpenedByTheJavaEngine() throws Exception {
     Map<String, String> utf8 = Map.of("LC_ALL", "C.UTF-8");
     try {

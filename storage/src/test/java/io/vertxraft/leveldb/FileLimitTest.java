@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A process that may open no more files says so, and goes on when it may again. */
+@Tag("long")
 class FileLimitTest {
   private static final int BEFORE = 20;
   private static final int AFTER = 100;

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A process that is killed while it creates and deletes groups keeps every acknowledged change.
  * More rounds with {@code -Dkill.rounds=100}.
  */
+@Tag("long")
 class KilledHostTest {
   private static final int ROUNDS = Math.max(1, Integer.getInteger("kill.rounds", 10) / 5);
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A member that is killed while it writes starts again with all it acknowledged. More rounds with
  * {@code -Dkill.rounds=100}.
  */
+@Tag("long")
 class KilledProcessTest {
   private static final int ROUNDS = Integer.getInteger("kill.rounds", 10);
 

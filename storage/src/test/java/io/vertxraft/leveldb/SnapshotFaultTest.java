@@ -42,7 +42,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * one that was confirmed is there. Two snapshots are published on a disk that works; then one thing
  * is done, once for every call of it and every fault.
  */
-@Tag("any-jdk")
 class SnapshotFaultTest {
   private static final Path HOME = Path.of("/data").toAbsolutePath();
   private static final Map<Long, Map<String, Buffer>> STATES = new LinkedHashMap<>();
@@ -221,6 +220,7 @@ class SnapshotFaultTest {
 
   @ParameterizedTest
   @EnumSource(Deed.class)
+  @Tag("search")
   void nothingThatWasGoodIsHarmedByAFaultAtAnyCall(Deed deed) throws Exception {
     ModelDisk furnished = furnished();
     for (Fault fault : Fault.values()) {

@@ -19,12 +19,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Tag;
 
 /**
  * Whatever bytes a manifest or an archive has, it is read as what was written or refused with a
  * typed error. Replays the inputs under {@code resources}; with {@code JAZZER_FUZZ=1} it looks for
  * more.
  */
+@Tag("fuzz")
 class SnapshotFuzzTest {
   private static final String HEADER = "vertx-raft-snapshot 1 ";
 

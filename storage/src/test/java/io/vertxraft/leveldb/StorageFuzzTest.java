@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * directory is opened whole, opened as damaged with a true prefix, or refused. Replays the inputs
  * under {@code resources}; with {@code JAZZER_FUZZ=1} it looks for more.
  */
-@Tag("any-jdk")
+@Tag("fuzz")
 class StorageFuzzTest {
   private static final int COUNT = 400;
   private static final HardState HARD_STATE = new HardState(3, "n2");

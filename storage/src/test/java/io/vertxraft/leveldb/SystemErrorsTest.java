@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,6 +63,7 @@ class SystemErrorsTest {
   }
 
   @Test
+  @Tag("long")
   void errorsAreUnderstoodInTheLanguageOfTheServer() throws Exception {
     Shell.assumeWorks("test", "-e", "/usr/share/locale/de/LC_MESSAGES/libc.mo");
     Path german = directory.resolve("de_DE.UTF-8");

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * seeds and the findings under {@code resources}; with {@code JAZZER_FUZZ=1} it looks for more. One
  * target serves all parsers, because Jazzer fuzzes only one per JVM.
  */
-@Tag("any-jdk")
+@Tag("fuzz")
 class ParserFuzzTest {
   private static final List<Parser> PARSERS = List.of(Parser.values());
   private static final Map<Parser, Long> EXECUTIONS = new EnumMap<>(Parser.class);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Oversized and deeply nested input is refused quickly in a JVM with a heap of 64 MiB. */
-@Tag("any-jdk")
+@Tag("long")
 class SmallHeapTest {
   private static final int MIB = 1024 * 1024;
   private static final String DONE = "all refused";

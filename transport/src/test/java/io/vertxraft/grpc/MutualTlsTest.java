@@ -8,9 +8,11 @@ import io.vertxraft.peer.MutualTlsContract;
 import io.vertxraft.peer.PeerTransport;
 import io.vertxraft.peer.PeerTransportOptions;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Certificates on both sides, each bound to its node's id. */
+@Tag("long")
 class MutualTlsTest extends MutualTlsContract {
 
   @Override

@@ -20,9 +20,11 @@ import io.vertxraft.spi.GroupIdentity;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The stream that is there only while snapshots are fetched. */
+@Tag("long")
 class SnapshotStreamTest extends SnapshotStreamContract {
 
   @Override

@@ -4,8 +4,10 @@ import io.vertxraft.peer.MutualTlsContract;
 import io.vertxraft.peer.PeerTransport;
 import io.vertxraft.peer.PeerTransportOptions;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 
 /** Certificates on both sides, each bound to its node's id. */
+@Tag("long")
 class SocketMutualTlsTest extends MutualTlsContract {
 
   @Override

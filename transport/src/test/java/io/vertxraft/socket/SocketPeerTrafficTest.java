@@ -4,8 +4,10 @@ import io.vertxraft.peer.PeerTrafficContract;
 import io.vertxraft.peer.PeerTransport;
 import io.vertxraft.peer.PeerTransportOptions;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 
 /** Large, many, damaged and unanswered messages. */
+@Tag("long")
 class SocketPeerTrafficTest extends PeerTrafficContract {
 
   @Override

@@ -4,8 +4,10 @@ import io.vertxraft.peer.PeerTransport;
 import io.vertxraft.peer.PeerTransportOptions;
 import io.vertxraft.peer.SnapshotStreamContract;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 
 /** The stream that is there only while snapshots are fetched. */
+@Tag("long")
 class SocketSnapshotStreamTest extends SnapshotStreamContract {
 
   @Override

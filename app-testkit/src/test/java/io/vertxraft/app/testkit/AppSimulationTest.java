@@ -12,6 +12,7 @@ import io.vertxraft.testkit.sim.SimRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The simulation passes a correct model, and finds faults without further configuration. */
@@ -44,6 +45,7 @@ class AppSimulationTest {
   }
 
   @Test
+  @Tag("search")
   void timersEventsRandomnessAndSessionEndsAgreeUnderFaults() {
     AtomicBoolean sawSession = new AtomicBoolean();
     brief(Shop.MODEL.retainEventBytes(2_000))

@@ -5,9 +5,11 @@ import io.vertxraft.cluster.RaftClusterManager;
 import io.vertxraft.coordination.CoordinationOptions;
 import org.junit.Rule;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 import org.junit.rules.TestRule;
 import org.junit.runners.model.Statement;
 
+@Category(LongSuite.class)
 public class RaftComplexHaTest extends io.vertx.tests.ha.ComplexHATest {
   private static final int ROUNDS = Integer.getInteger("failover.rounds", 2);
 

@@ -1,7 +1,9 @@
 package io.vertxraft.cluster.suite;
 
 import io.vertx.core.spi.cluster.ClusterManager;
+import org.junit.experimental.categories.Category;
 
+@Category(LongSuite.class)
 public class RaftEventBusTracerTest extends io.vertx.tests.tracing.ClusteredEventBusTracerTest {
   private final TracingCluster cluster = new TracingCluster();
 

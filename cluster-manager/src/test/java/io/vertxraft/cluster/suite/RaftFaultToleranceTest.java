@@ -5,7 +5,9 @@ import io.vertxraft.cluster.RaftClusterManager;
 import io.vertxraft.coordination.CoordinationOptions;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.experimental.categories.Category;
 
+@Category(LongSuite.class)
 public class RaftFaultToleranceTest extends io.vertx.tests.eventbus.FaultToleranceTest {
   private final CoordinationOptions cluster = SharedVoters.newCluster();
 

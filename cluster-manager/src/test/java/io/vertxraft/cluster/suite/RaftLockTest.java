@@ -6,7 +6,9 @@ import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.tests.eventbus.WrappedClusterManager;
 import io.vertxraft.cluster.RaftClusterManager;
 import io.vertxraft.coordination.CoordinationOptions;
+import org.junit.experimental.categories.Category;
 
+@Category(LongSuite.class)
 public class RaftLockTest extends io.vertx.tests.shareddata.ClusteredAsynchronousLockTest {
   private final CoordinationOptions cluster = SharedVoters.newCluster();
   private volatile long timeoutMsMin;

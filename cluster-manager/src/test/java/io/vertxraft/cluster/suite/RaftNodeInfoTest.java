@@ -5,7 +5,9 @@ import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertxraft.cluster.RaftClusterManager;
 import io.vertxraft.cluster.Waiting;
 import io.vertxraft.coordination.CoordinationOptions;
+import org.junit.experimental.categories.Category;
 
+@Category(LongSuite.class)
 public class RaftNodeInfoTest extends io.vertx.tests.eventbus.NodeInfoTest {
   private final CoordinationOptions cluster = SharedVoters.newCluster();
 

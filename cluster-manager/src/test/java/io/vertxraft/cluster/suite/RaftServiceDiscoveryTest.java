@@ -8,9 +8,11 @@ import io.vertx.servicediscovery.impl.DiscoveryImplTestBase;
 import io.vertxraft.cluster.RaftClusterManager;
 import io.vertxraft.cluster.Waiting;
 import org.junit.Before;
+import org.junit.experimental.categories.Category;
 import org.junit.runner.RunWith;
 
 @RunWith(OldAssertjRunner.class)
+@Category(LongSuite.class)
 public class RaftServiceDiscoveryTest extends DiscoveryImplTestBase {
   @Before
   public void setUp() {

@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Simulates the unchanged product. {@code -Dsim.firstSeed} and {@code -Dsim.seeds} select runs. */
 @ExtendWith(QuietLog.class)
+@Tag("search")
 class CoordinationSimulationTest {
   private static final int SEEDS = 8;
 

@@ -34,7 +34,7 @@ class InjectedBugsTest {
     }
   }
 
-  @Tag("long")
+  @Tag("search")
   @ParameterizedTest
   @EnumSource(InjectedBug.class)
   @Timeout(value = 20, unit = TimeUnit.MINUTES)

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -21,6 +22,7 @@ class BugBankTest {
 
   @ParameterizedTest
   @MethodSource("plantable")
+  @Tag("search")
   void itsStoryFindsTheBug(PlantedBug bug) {
     Optional<Finding> found = PLANTER.plant(bug).playScenario();
 

@@ -15,8 +15,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Random runs find planted bugs without being told where to look. */
-@Tag("long")
 @SuppressWarnings("deprecation")
+@Tag("search")
 class BugHuntTest {
   private static final long MS = 20_000;
   private static final int SEEDS_MAX = 300;

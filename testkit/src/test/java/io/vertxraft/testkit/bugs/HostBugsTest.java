@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertxraft.testkit.bugs.HostBugs.HostBug;
 import io.vertxraft.testkit.impl.host.HostScenarios;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -28,6 +29,7 @@ class HostBugsTest {
 
   @ParameterizedTest
   @MethodSource("bugs")
+  @Tag("search")
   void theScriptFindsTheBug(HostBug bug) throws ReflectiveOperationException {
     Class<?> scenarios = PLANTER.plant(bug.bug()).loader().loadClass(HostScenarios.class.getName());
 

@@ -7,8 +7,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Random runs find injected snapshot bugs. Separate from {@link BugHuntTest} to run beside it. */
-@Tag("long")
 @SuppressWarnings("deprecation")
+@Tag("search")
 class SnapshotBugHuntTest {
   private static final long MS = 20_000;
   private static final int SEEDS_MAX = 300;

@@ -2,8 +2,10 @@ package io.vertxraft.testkit.example;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.testkit.run.RaftSimulation;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("search")
 class CounterSimulationTest {
   @Test
   void countsTheSameOnEveryMemberWhateverHappens() {

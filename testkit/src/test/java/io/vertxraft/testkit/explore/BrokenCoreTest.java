@@ -3,10 +3,12 @@ package io.vertxraft.testkit.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The explorer finds what is wrong with cores that are wrong. */
+@Tag("search")
 class BrokenCoreTest {
   @TempDir Path directory;
 

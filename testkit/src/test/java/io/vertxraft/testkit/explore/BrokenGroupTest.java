@@ -11,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The exchange search finds injected bugs in bootstrap, recovery and membership changes. It starts
  * from empty nodes or an idle group, and gets only budgets.
  */
+@Tag("search")
 class BrokenGroupTest {
   @TempDir Path directory;
 
@@ -28,7 +29,6 @@ class BrokenGroupTest {
   }
 
   @Test
-  @Tag("long")
   void a_half_refilled_voter_that_campaigns_as_a_learner_and_counts_its_own_vote_is_found() {
     MutantCore mutant =
         MutantCore.of(directory, "MemberState.java", " && self.matches(incarnation);", ";")

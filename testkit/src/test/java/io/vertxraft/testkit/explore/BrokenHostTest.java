@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The exchange search finds injected bugs in quiescence and in the life cycle of replicas. */
+@Tag("search")
 class BrokenHostTest {
   private static final Path HOST = Path.of("../core/src/main/java/io/vertxraft/runtime/host");
   private static final Path EXPLORER = Path.of("src/main/java/io/vertxraft/testkit/explore");
@@ -32,7 +33,6 @@ class BrokenHostTest {
   }
 
   @Test
-  @Tag("long")
   void a_leader_that_sleeps_through_the_return_of_a_follower_leaves_it_behind() {
     MutantCore mutant =
         MutantCore.of(
@@ -56,7 +56,6 @@ class BrokenHostTest {
   }
 
   @Test
-  @Tag("long")
   void a_proof_from_before_the_admission_deletes_the_new_replica() {
     MutantCore mutant =
         MutantCore.of(
@@ -66,7 +65,6 @@ class BrokenHostTest {
   }
 
   @Test
-  @Tag("long")
   void a_late_request_that_passes_the_tombstone_revives_a_destroyed_group() {
     MutantCore mutant =
         MutantCore.of(

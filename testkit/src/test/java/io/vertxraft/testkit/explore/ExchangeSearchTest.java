@@ -35,11 +35,12 @@ class ExchangeSearchTest {
     "PROMOTION, timeouts=0, MEMBERSHIP_CHANGE_CANCELLED",
     "JOINT_DISK_LOSS, timeouts=0, REMOVED_LEADER_HANDED_OVER"
   })
+  @Tag("search")
   void small_scopes_are_safe(GroupPreset preset, String bounds, Mark subject) {
     exhaust(preset, bounds, subject);
   }
 
-  @Tag("long")
+  @Tag("search")
   @ParameterizedTest
   @CsvSource({
     "REFILL_RESTART, restarts=0, OTHER_DIRECTORY_IGNORED",

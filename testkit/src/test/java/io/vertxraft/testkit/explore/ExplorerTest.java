@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,6 +25,7 @@ class ExplorerTest {
   }
 
   @Test
+  @Tag("search")
   void two_elections_and_a_value_break_no_rule_in_whatever_order() {
     Result result =
         explore(Preset.BEGINNING, Preset.BEGINNING.bounds().toBuilder().restarts(0).build());
@@ -40,6 +42,7 @@ class ExplorerTest {
   }
 
   @Test
+  @Tag("search")
   void the_first_states_of_a_broad_search_break_no_rule() {
     int states = Integer.getInteger("explore.states", 200_000);
     Result result = explore(Preset.BROAD, Preset.BROAD.bounds().toBuilder().states(states).build());
@@ -49,6 +52,7 @@ class ExplorerTest {
   }
 
   @Test
+  @Tag("search")
   void the_situation_of_figure_8_is_met_and_does_no_harm() {
     Result result =
         explore(Preset.FIGURE_8, Preset.FIGURE_8.bounds().toBuilder().restarts(0).build());

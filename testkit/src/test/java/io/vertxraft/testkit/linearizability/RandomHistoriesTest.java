@@ -10,6 +10,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RandomHistoriesTest {
@@ -161,6 +162,7 @@ class RandomHistoriesTest {
   }
 
   @Test
+  @Tag("search")
   void tensOfThousandsOfOperationsOnOneKeyNeitherOverflowTheStackNorTheBudget() {
     SimRandom random = new SimRandom(4, "long");
     Shape shape = new Shape(60_000, 5, 2, 0.0002);
@@ -180,6 +182,7 @@ class RandomHistoriesTest {
   }
 
   @Test
+  @Tag("search")
   void anOperationMayOverlapHundredsAndHundredsMayGoUnanswered() {
     List<Operation<RegisterModel.Input<Long>, Object>> history = new ArrayList<>();
     history.add(new Operation<>(0, "k", new RegisterModel.Write<>(-7L), null, 1, 5_000));

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -44,6 +45,7 @@ class ExactlyOnceTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
+  @Tag("search")
   void eachIncrementCountsOnce(long seed) {
     SimCluster cluster = new SimCluster(seed, 3, options());
     SimClients clients = new SimClients(cluster.world(), CLIENTS, cluster::target).readThroughLog();

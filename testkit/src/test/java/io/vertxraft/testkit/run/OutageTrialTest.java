@@ -9,11 +9,13 @@ import io.vertxraft.testkit.run.OutageTrial.Verdict;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @DisplayName("reports of outages say what was done to the group")
+@Tag("search")
 class OutageTrialTest {
   /** More with {@code -Doutage.trials=10000}. */
   private static final int TRIALS = Integer.getInteger("outage.trials", 24);

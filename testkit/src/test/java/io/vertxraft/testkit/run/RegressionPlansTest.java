@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Plans that once broke a rule, as small as they could be made: the product must bear them for
  * ever. Their names tell what went wrong. They are written by {@code --shrink --save-plan}.
  */
+@Tag("search")
 class RegressionPlansTest {
   private static final Path PLANS = Path.of("src", "test", "resources", "plans");
 

@@ -18,6 +18,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -61,6 +62,7 @@ class SimulationTest {
   }
 
   @Test
+  @Tag("search")
   void everyStepOfTheRunsIsLegalByTheSpecification() {
     Map<SpecAction, Long> seen = new EnumMap<>(SpecAction.class);
     Set<SpecAction> all = EnumSet.complementOf(EnumSet.of(SpecAction.NOTHING));
@@ -125,6 +127,7 @@ class SimulationTest {
   }
 
   @Test
+  @Tag("search")
   void theSameSeedGivesTheSameTraceInAnotherJvm() throws IOException, InterruptedException {
     String[] arguments = {"7", "8", "9", "20000"};
 

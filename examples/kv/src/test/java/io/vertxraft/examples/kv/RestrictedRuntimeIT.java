@@ -8,10 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The packaged server with Arabic digits, few JDK modules and no usable temporary directory. */
+@Tag("long")
 class RestrictedRuntimeIT {
   private static final String VALUE = "x".repeat(50_000);
 

@@ -96,7 +96,9 @@ class SegmentFileTest {
         int pages = (expected.position() + 4095) / 4096 * 4096;
         byte[] found = found(SEGMENT_BYTES);
         assertThat(Arrays.copyOf(found, pages)).isEqualTo(Arrays.copyOf(expected.array(), pages));
-        assertThat(Arrays.copyOfRange(found, pages, SEGMENT_BYTES)).containsOnly('x');
+        assertThat(Arrays.mismatch(found, pages, SEGMENT_BYTES, earlier, pages, SEGMENT_BYTES))
+            .as("the first changed byte after the page")
+            .isEqualTo(-1);
       }
     }
   }

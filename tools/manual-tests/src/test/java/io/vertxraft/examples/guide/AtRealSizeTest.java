@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * for ever, the leader dies and comes back by a snapshot, and all members are restarted. Every
  * reply must be the one that a single machine would have given that applies each command once.
  */
-@Tag("size")
+@Tag("long")
 class AtRealSizeTest {
   private static final int COMMANDS = RealGroup.COMMANDS;
   private static final int STOCK = 3 * COMMANDS / 5;

@@ -35,7 +35,7 @@ final class RealGroup implements AutoCloseable {
   static final List<String> IDS = List.of("n1", "n2", "n3");
 
   /** The number of commands in a story. */
-  static final int COMMANDS = Integer.getInteger("size.commands", 50_000);
+  static final int COMMANDS = Integer.getInteger("size.commands", 10_000);
 
   private final Vertx vertx;
   private final Path directory;

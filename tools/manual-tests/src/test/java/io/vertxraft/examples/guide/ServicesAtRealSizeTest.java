@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What the guide shows around state machines at real size: services and loads go on, and lose
  * nothing, while the leader dies and while all members are restarted.
  */
-@Tag("size")
+@Tag("long")
 class ServicesAtRealSizeTest {
   private static final int COMMANDS = RealGroup.COMMANDS;
 

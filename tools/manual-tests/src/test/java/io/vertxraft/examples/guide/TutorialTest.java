@@ -27,10 +27,12 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compiles both versions of the tutorial's service, and runs its tests and its scenario. */
+@Tag("long")
 class TutorialTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final String CLASS_PATH = System.getProperty("java.class.path");
