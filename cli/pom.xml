@@ -15,6 +15,7 @@
 
   <properties>
     <java.module.name>io.vertxraft.cli</java.module.name>
+    <tests.forks>2</tests.forks>
     <runnable.name>raftctl</runnable.name>
     <runnable.mainClass>io.vertxraft.cli.RaftCtl</runnable.mainClass>
   </properties>

@@ -15,7 +15,7 @@
 
   <properties>
     <java.module.name>io.vertxraft.testkit</java.module.name>
-    <tests.forks>2</tests.forks>
+    <tests.forks>3</tests.forks>
     <runnable.name>raft-sim</runnable.name>
     <runnable.mainClass>io.vertxraft.testkit.cli.SimulatorMain</runnable.mainClass>
   </properties>

@@ -17,6 +17,7 @@
   <properties>
     <compatibility.directory>${project.basedir}/../../packaging/compatibility</compatibility.directory>
     <java.module.name>io.vertxraft.examples.kv</java.module.name>
+    <tests.forks>2</tests.forks>
     <runnable.name>raft-kv</runnable.name>
     <runnable.mainClass>io.vertxraft.examples.kv.KvMain</runnable.mainClass>
   </properties>

@@ -143,6 +143,7 @@ class ReachingTest extends LiveStory {
     "watch, api/v1/stream, false",
     "watch, api/v1/stream, true"
   })
+  @Tag("long")
   void an_answer_that_dribbles_or_stops_in_the_middle_is_not_waited_for(
       String command, String target, boolean stops) {
     CountDownLatch ended = new CountDownLatch(1);

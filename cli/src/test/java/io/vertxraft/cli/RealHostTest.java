@@ -29,10 +29,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /** The command line against the consoles of four real hosts. */
+@Tag("long")
 class RealHostTest {
   private static final List<String> IDS = List.of("n1", "n2", "n3", "n4");
   private static final long SILENT_AFTER_MS = 1_000;

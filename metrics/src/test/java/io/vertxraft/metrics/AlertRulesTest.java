@@ -11,12 +11,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The alert rules, as Prometheus' own tool understands them. It comes with Prometheus; the variable
  * PROMTOOL names one in an unusual place.
  */
+@Tag("long")
 class AlertRulesTest {
   private static final Path RULES = Path.of("..", "docs", "grafana", "vertx-raft-alerts.yml");
   private static final Path STORIES = Path.of("src", "test", "resources", "alert-stories.yml");

@@ -44,6 +44,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clients of hosts over real connections. */
@@ -223,6 +224,7 @@ class HostClientGrpcTest {
   }
 
   @Test
+  @Tag("long")
   void writesAreAppliedOnceWhileReplicasMoveAndTheSeedDies() {
     start("n1", "n2", "n3", "n4");
     RaftHostClient client = client(seed("n2").addMember(nodes.get("n3").member()));

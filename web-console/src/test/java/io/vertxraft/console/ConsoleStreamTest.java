@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -267,6 +268,7 @@ class ConsoleStreamTest {
   }
 
   @Test
+  @Tag("long")
   void aBrowserThatStallsSkipsFramesAndThenGetsTheNewestSnapshot() throws Exception {
     server = ConsoleServer.healthy(fast().setSampleIntervalMs(10));
     server.node.says(

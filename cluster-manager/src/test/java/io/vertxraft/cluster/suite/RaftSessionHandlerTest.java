@@ -7,12 +7,12 @@ import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertxraft.cluster.RaftClusterManager;
 import io.vertxraft.coordination.CoordinationOptions;
 import io.vertxraft.testkit.FreePorts;
-import org.junit.experimental.categories.Category;
+import org.junit.jupiter.api.Tag;
 
 /**
  * Two of the inherited tests need the ports 8081 to 8083 on loopback. The others use a free port.
  */
-@Category(LongSuite.class)
+@Tag("long")
 public class RaftSessionHandlerTest extends io.vertx.ext.web.it.sstore.ClusteredSessionHandlerTest {
   private final CoordinationOptions cluster = SharedVoters.newCluster();
   private final int port = FreePorts.next();

@@ -34,6 +34,7 @@ class BugBankTest {
 
   @ParameterizedTest
   @MethodSource("plantable")
+  @Tag("search")
   void withoutTheBugNothingGoesWrongInTheStory(PlantedBug bug) {
     bug.scenario().play();
   }

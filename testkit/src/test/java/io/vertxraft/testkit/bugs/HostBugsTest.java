@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each injected bug of hosts is found by its script, and the product passes all scripts. */
 @SuppressWarnings("deprecation")
+@Tag("search")
 class HostBugsTest {
   private static final BugPlanter PLANTER = new BugPlanter();
 
@@ -29,7 +30,6 @@ class HostBugsTest {
 
   @ParameterizedTest
   @MethodSource("bugs")
-  @Tag("search")
   void theScriptFindsTheBug(HostBug bug) throws ReflectiveOperationException {
     Class<?> scenarios = PLANTER.plant(bug.bug()).loader().loadClass(HostScenarios.class.getName());
 

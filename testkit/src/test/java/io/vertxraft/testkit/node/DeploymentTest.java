@@ -36,6 +36,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -231,6 +232,7 @@ class DeploymentTest {
   @EnumSource(
       value = ThreadingModel.class,
       names = {"EVENT_LOOP", "WORKER", "VIRTUAL_THREAD"})
+  @Tag("long")
   void undeployingCompletesAfterTheLastCall(ThreadingModel threading) throws Exception {
     assumeTrue(
         threading != ThreadingModel.VIRTUAL_THREAD

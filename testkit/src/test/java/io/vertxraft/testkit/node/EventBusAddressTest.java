@@ -18,6 +18,7 @@ import io.vertxraft.testkit.LocalNetwork;
 import io.vertxraft.testkit.MemoryStorage;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Several groups on one event bus: a client reaches the one that it has named, and no other. */
@@ -71,6 +72,7 @@ class EventBusAddressTest {
   }
 
   @Test
+  @Tag("long")
   void aClientDoesNotGoOnWithAnotherGroupOfTheSameName() throws Exception {
     RaftVerticle production = deploy("orders", "n1", "production");
     RaftClient client = client("orders");

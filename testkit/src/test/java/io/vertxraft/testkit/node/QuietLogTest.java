@@ -15,9 +15,11 @@ import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a group writes to the log while all is well: nothing above DEBUG, and there its events. */
+@Tag("long")
 class QuietLogTest {
   private final Logger ours = Logger.getLogger("io.vertxraft");
   private final Logger events = Logger.getLogger("io.vertxraft.events");

@@ -11,12 +11,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ProtocolTraceTest {
   private static final RaftOptions OPTIONS = new RaftOptions().setElectionTimeoutMs(300);
 
   @Test
+  @Tag("search")
   void throughFaultsEveryEventContinuesTheOneBeforeAndWhatArrivesWasSent() {
     int truncations = 0;
     int replacements = 0;

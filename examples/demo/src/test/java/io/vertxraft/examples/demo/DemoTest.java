@@ -19,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,6 +53,7 @@ class DemoTest {
   }
 
   @Test
+  @Tag("long")
   void aMemberIsAddedAndRemovedUnderLoadAndNothingIsLost() throws Exception {
     Demo demo =
         demo(
@@ -72,6 +74,7 @@ class DemoTest {
   }
 
   @Test
+  @Tag("long")
   void withoutAMajorityTheDemoEndsAsNotChecked() throws Exception {
     Demo demo = demo("--script", "1ms k, 2ms f, 3ms q", "--election-timeout-ms", "1000");
     await(vertx.deployVerticle(demo));
@@ -114,6 +117,7 @@ class DemoTest {
   }
 
   @Test
+  @Tag("long")
   void theConsoleBreaksAndMendsTheGroup() throws Exception {
     Demo demo = demo("--election-timeout-ms", "2000");
     await(vertx.deployVerticle(demo));

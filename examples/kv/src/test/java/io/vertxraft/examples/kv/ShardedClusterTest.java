@@ -25,6 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -89,6 +90,7 @@ class ShardedClusterTest {
   }
 
   @Test
+  @Tag("long")
   void an_emptied_first_member_of_a_grown_cluster_creates_no_shards() throws Exception {
     initialMembers("n1", "n2");
     String flags = "--shards 2 --replicas 1";

@@ -17,6 +17,7 @@ import io.vertxraft.examples.seats.Theatre.Ticket;
 import io.vertxraft.examples.seats.Theatre.Unsent;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TheatreTest {
@@ -58,6 +59,7 @@ class TheatreTest {
 
   /** Each ticket ever sold must belong to a different seat that is still sold. */
   @Test
+  @Tag("search")
   void noSeatIsSoldTwiceUnderCrashesAndPartitions() {
     AtomicLong mostSold = new AtomicLong();
     AppSimulation.of(Theatre.MODEL)

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertxraft.testkit.impl.host.HostSimulation.Result;
 import java.util.EnumSet;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A few seeds of the simulation of hosts; {@code .ci/simulate} runs more. */
@@ -21,6 +22,7 @@ class HostSimulationTest {
           HostMark.QUIESCENT_WITH_A_FOLLOWER_DOWN);
 
   @Test
+  @Tag("search")
   void groupsStaySafeAndRecoverWithoutClients() {
     Set<HostMark> reached = EnumSet.noneOf(HostMark.class);
     for (long seed = 1; seed <= (reached.containsAll(MARKS) ? SEEDS_MIN : SEEDS_MAX); seed++) {
