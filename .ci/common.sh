@@ -1,15 +1,23 @@
 # shellcheck shell=bash
 # Functions that the scripts in this directory share.
 
-# Verifying classes takes a quarter of the CPU time in which a server starts. The stages demo, oldest-vertx and release
-# still verify what they run.
-unverified='-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote'
-# For JVMs that load many classes and run for more than a few seconds.
-roomy_jvm='-XX:ReservedCodeCacheSize=256m -XX:MetaspaceSize=256m'
-if grep -qsF '[madvise]' /sys/kernel/mm/transparent_hugepage/enabled; then roomy_jvm+=' -XX:+UseTransparentHugePages'; fi
-# Maven's JVM would spend over a third of its CPU time in the optimizing compiler, which the tests then lack.
-# shellcheck disable=SC2034 # The scripts that source this file use it.
-maven_jvm="-XX:TieredStopAtLevel=1 -XX:+UseParallelGC $roomy_jvm $unverified"
+# shellcheck disable=SC2034 # The scripts that source this file use the variables.
+{
+  # Verifying classes takes a quarter of the CPU time in which a server starts. The stages demo, fuzz, java-engine,
+  # oldest-vertx and release still verify what they run.
+  unverified='-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote'
+  huge_pages=
+  if grep -qsF '[madvise]' /sys/kernel/mm/transparent_hugepage/enabled; then huge_pages=-XX:+UseTransparentHugePages; fi
+  # Not in .mvn/jvm.config, where a collector would conflict with one in the user's MAVEN_OPTS.
+  maven_jvm="-XX:+UseParallelGC $huge_pages"
+  # The exit code of a stage that cannot run here.
+  skip_code=77
+}
+
+extended() { [[ ${CI_EXTENDED:-} == true ]]; }
+
+# Returns whether .ci/run runs the stage.
+selected() { [[ "$CI_STAGES " == *" $1 "* ]]; }
 
 fail() {
   echo "$*" >&2

@@ -16,8 +16,9 @@ jobs:
       fail-fast: false
       matrix:
         stages:
-          - verify simulate release
-          - long size
+          - verify release
+          - search simulate
+          - long
           - root java-engine cluster browser
           - endurance
           - runbook fuzz
