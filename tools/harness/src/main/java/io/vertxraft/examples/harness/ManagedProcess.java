@@ -12,11 +12,9 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A child process and its log file. A wait that fails throws an {@link IOException} that quotes the
- * log. Thread-safe.
+ * log. The timeouts of the {@code await} methods are {@linkplain Await#scaled scaled}. Thread-safe.
  */
 public final class ManagedProcess implements AutoCloseable {
-  private static final long POLL_MS = 50;
-
   private final Process process;
   private final Path log;
 
@@ -25,6 +23,12 @@ public final class ManagedProcess implements AutoCloseable {
   public interface Condition {
     /** Returns whether the state is reached. */
     boolean holds() throws IOException, InterruptedException;
+  }
+
+  private record Observation(boolean holds, boolean alive, IOException failure) {
+    boolean isFinal() {
+      return holds || !alive;
+    }
   }
 
   ManagedProcess(Process process, Path log) {
@@ -70,25 +74,28 @@ public final class ManagedProcess implements AutoCloseable {
    */
   public void await(String goal, Duration timeout, Condition condition)
       throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + timeout.toNanos();
-    IOException lastFailure = null;
-    while (true) {
-      // Read first: a process may reach the state and exit between the two checks.
-      boolean alive = process.isAlive();
-      try {
-        if (condition.holds()) {
-          return;
-        }
-      } catch (IOException notYet) {
-        lastFailure = notYet;
+    Duration limit = Await.scaled(timeout);
+    Observation last;
+    try {
+      last = Await.poll(goal, limit, () -> observe(condition), Observation::isFinal);
+    } catch (Await.TimedOut e) {
+      throw failure("did not reach " + goal + " in " + limit.toMillis() + " ms", e.getCause());
+    }
+    if (!last.holds()) {
+      throw failure("exited with code " + exitCode() + " before " + goal, last.failure());
+    }
+  }
+
+  private Observation observe(Condition condition) throws IOException, InterruptedException {
+    // Read first: a process may reach the state and exit between the two checks.
+    boolean alive = process.isAlive();
+    try {
+      return new Observation(condition.holds(), alive, null);
+    } catch (IOException notYet) {
+      if (alive) {
+        throw notYet;
       }
-      if (!alive) {
-        throw failure("exited with code " + exitCode() + " before " + goal, lastFailure);
-      }
-      if (System.nanoTime() - deadline >= 0) {
-        throw failure("did not reach " + goal + " in " + timeout.toMillis() + " ms", lastFailure);
-      }
-      process.waitFor(POLL_MS, TimeUnit.MILLISECONDS);
+      return new Observation(false, false, notYet);
     }
   }
 
@@ -104,8 +111,9 @@ public final class ManagedProcess implements AutoCloseable {
 
   /** Waits for the process to exit and returns its exit code. */
   public int awaitExit(Duration timeout) throws IOException, InterruptedException {
-    if (!exitsWithin(timeout)) {
-      throw failure("did not exit in " + timeout.toMillis() + " ms", null);
+    Duration limit = Await.scaled(timeout);
+    if (!exitsWithin(limit)) {
+      throw failure("did not exit in " + limit.toMillis() + " ms", null);
     }
     return exitCode();
   }
@@ -134,7 +142,7 @@ public final class ManagedProcess implements AutoCloseable {
     process.onExit().join();
   }
 
-  private IOException failure(String what, IOException cause) throws IOException {
+  private IOException failure(String what, Throwable cause) throws IOException {
     return new IOException(
         "process " + process.pid() + " " + what + "; its output:\n" + output(), cause);
   }
