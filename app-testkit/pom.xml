@@ -48,6 +48,11 @@
           <artifactId>vertx-rx-java3</artifactId>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <groupId>io.vertxraft</groupId>
+          <artifactId>vertx-raft-harness</artifactId>
+          <scope>test</scope>
+        </dependency>
       </dependencies>
     </profile>
   </profiles>

@@ -63,6 +63,11 @@
           <artifactId>vertx-raft-testkit</artifactId>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <groupId>io.vertxraft</groupId>
+          <artifactId>vertx-raft-harness</artifactId>
+          <scope>test</scope>
+        </dependency>
       </dependencies>
     </profile>
   </profiles>

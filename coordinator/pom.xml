@@ -60,6 +60,11 @@
           <artifactId>vertx-raft-cli</artifactId>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <groupId>io.vertxraft</groupId>
+          <artifactId>vertx-raft-harness</artifactId>
+          <scope>test</scope>
+        </dependency>
       </dependencies>
     </profile>
   </profiles>

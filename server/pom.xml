@@ -61,6 +61,11 @@
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.vertxraft</groupId>
+      <artifactId>vertx-raft-harness</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <profiles>

@@ -60,6 +60,11 @@
       <artifactId>vertx-opentelemetry</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.vertxraft</groupId>
+      <artifactId>vertx-raft-harness</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

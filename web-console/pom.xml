@@ -103,6 +103,11 @@
           <artifactId>playwright</artifactId>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <groupId>io.vertxraft</groupId>
+          <artifactId>vertx-raft-harness</artifactId>
+          <scope>test</scope>
+        </dependency>
       </dependencies>
     </profile>
   </profiles>

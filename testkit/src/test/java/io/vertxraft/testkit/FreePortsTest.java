@@ -1,5 +1,6 @@
 package io.vertxraft.testkit;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -17,5 +18,14 @@ class FreePortsTest {
     try (ServerSocket socket = new ServerSocket(ports[0], 1, InetAddress.getLoopbackAddress())) {
       assertThat(socket.getLocalPort()).isEqualTo(ports[0]);
     }
+  }
+
+  /** The two classes share no memory, so they coordinate as two processes do. */
+  @Test
+  void another_allocator_never_gets_the_same_port() {
+    List<Integer> others = io.vertxraft.examples.harness.FreePorts.find(600);
+
+    assertThat(IntStream.generate(FreePorts::next).limit(600).boxed().toList())
+        .doesNotContainAnyElementsOf(others);
   }
 }
