@@ -8,6 +8,7 @@ import io.vertxraft.Member;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.StateMachine;
+import io.vertxraft.impl.context.PausingClock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,11 @@ import java.util.function.Supplier;
 /**
  * The members {@code n1}, {@code n2}, ... of a group in one process, with storage and network in
  * memory and short timeouts. They are closed with Vert.x. Thread-safe.
+ *
+ * <p>A pause causes no election: the members' clock stops for up to 10 s while the event loop of
+ * any of them is blocked or gets no CPU. Members and clients that are created later on the same
+ * Vert.x share this clock. To cause a failover, close or {@linkplain LocalNetwork#isolate isolate}
+ * the leader.
  */
 public final class TestGroup {
   private static final long ELECTION_TIMEOUT_MS = 300;
@@ -40,7 +46,7 @@ public final class TestGroup {
     if (size < 1) {
       throw new IllegalArgumentException(format("size is %d; expected at least 1", size));
     }
-    this.vertx = vertx;
+    this.vertx = PausingClock.install(vertx);
     this.stateMachines = stateMachines;
     for (int i = 1; i <= size; i++) {
       // The network finds members by id, so nothing listens on this address.

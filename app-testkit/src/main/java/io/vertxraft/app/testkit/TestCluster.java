@@ -20,6 +20,7 @@ import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.RemoteApp;
 import io.vertxraft.app.impl.client.ModelClient;
 import io.vertxraft.app.impl.model.Model;
+import io.vertxraft.impl.context.PausingClock;
 import io.vertxraft.testkit.LocalNetwork;
 import io.vertxraft.testkit.MemoryStorage;
 import java.util.ArrayList;
@@ -53,6 +54,10 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  *
  * <p>The methods block until their effect is complete, and throw an {@link AssertionError} after a
  * minute. Call them from the test's thread.
+ *
+ * <p>A pause causes no election: the clock of members and clients stops for up to 10 s while the
+ * event loop of any of them is blocked or gets no CPU. Members and clients that are created later
+ * on the same Vert.x share this clock. To cause a failover, kill or partition the leader.
  */
 public final class TestCluster implements BeforeEachCallback, AfterEachCallback, AutoCloseable {
   private static final long WAIT_SECONDS = 60;
@@ -116,7 +121,7 @@ public final class TestCluster implements BeforeEachCallback, AfterEachCallback,
     if (vertx != null) {
       throw new IllegalStateException("the cluster is already started: close it first");
     }
-    vertx = Objects.requireNonNull(newVertx, "vertx");
+    vertx = PausingClock.install(Objects.requireNonNull(newVertx, "vertx"));
     network = new LocalNetwork();
     for (int i = 0; i < size; i++) {
       deploy(newSlot());

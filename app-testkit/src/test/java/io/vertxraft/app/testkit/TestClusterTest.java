@@ -27,9 +27,11 @@ import io.vertxraft.app.testkit.Shop.Released;
 import io.vertxraft.app.testkit.Shop.SeatEvent;
 import io.vertxraft.app.testkit.Shop.Seats;
 import io.vertxraft.app.testkit.Shop.Total;
+import io.vertxraft.examples.harness.Await;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
@@ -58,6 +60,25 @@ class TestClusterTest {
         .containsExactlyInAnyOrderElementsOf(LongStream.rangeClosed(1, 401).boxed().toList());
     assertThat(cluster.leader().node().nodeId()).isNotEqualTo(killed);
     assertThat(cluster.restart(killed).read(new Total("a")).await()).isEqualTo(401);
+  }
+
+  @Test
+  void aPausedLeaderKeepsItsTerm() {
+    RaftApp<?> leader = cluster.leader();
+    long term = leader.node().status().await().getTerm();
+    // A handler that is added before the result arrives runs on the member's event loop.
+    Context eventLoop =
+        Await.value(
+            "the leader's context",
+            () -> leader.node().status().map(any -> Vertx.currentContext()).await());
+    CompletableFuture<Void> over = new CompletableFuture<>();
+
+    eventLoop.runOnContext(now -> over.completeOnTimeout(null, 1, TimeUnit.SECONDS).join());
+    Await.result(over);
+
+    assertThat(cluster.client().apply(new Add("a", 1)).await()).isEqualTo(1);
+    assertThat(cluster.leader()).isSameAs(leader);
+    assertThat(leader.node().status().await().getTerm()).isEqualTo(term);
   }
 
   @Test
@@ -126,10 +147,7 @@ class TestClusterTest {
     assertThatThrownBy(leader.apply(new Crash(), new ApplyOptions().setTimeoutMs(500))::await)
         .isInstanceOf(RaftException.class);
 
-    String failure;
-    while ((failure = leader.node().status().await().getFailure()) == null) {
-      cluster.vertx().timer(10).await();
-    }
+    String failure = Await.value("a failure", () -> leader.node().status().await().getFailure());
     assertThat(failure)
         .containsPattern("index \\d+")
         .contains("write 'crash'", "ArithmeticException: a bug in the handler");
@@ -216,7 +234,7 @@ class TestClusterTest {
   private static void awaitLine(BlockingQueue<String> log, String line) throws Exception {
     String next;
     do {
-      next = log.poll(60, TimeUnit.SECONDS);
+      next = log.poll(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS);
       assertThat(next).as(line).isNotNull();
     } while (!next.equals(line));
   }

@@ -5,6 +5,7 @@ import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import io.vertxraft.impl.context.ContextExecutor;
 import io.vertxraft.impl.context.Contexts;
+import io.vertxraft.impl.context.PausingClock;
 import io.vertxraft.impl.context.VertxExecutor;
 import io.vertxraft.process.ProcessWatch;
 import io.vertxraft.spi.ProcessUse;
@@ -20,12 +21,16 @@ public final class VertxScheduler implements RaftScheduler, VertxExecutor {
   private final SleepDetector clockGap =
       new SleepDetector(System::nanoTime, System::currentTimeMillis);
 
+  /** Null except in tests. */
+  private final PausingClock pausingClock;
+
   /** Reused for consecutive callers on the same context, so that their replies share a task. */
   private volatile ContextExecutor lastCaller;
 
   public VertxScheduler(Vertx vertx, Context context) {
     this.vertx = vertx;
     this.context = new ContextExecutor(context);
+    this.pausingClock = PausingClock.join(vertx, context);
   }
 
   /** Returns the member's context. */
@@ -35,7 +40,7 @@ public final class VertxScheduler implements RaftScheduler, VertxExecutor {
 
   @Override
   public long nanoTime() {
-    return System.nanoTime();
+    return pausingClock == null ? System.nanoTime() : pausingClock.nanoTime();
   }
 
   @Override
@@ -70,6 +75,10 @@ public final class VertxScheduler implements RaftScheduler, VertxExecutor {
 
   @Override
   public Timer schedule(long delayNanos, Runnable task) {
+    return pausingClock == null ? realTimer(delayNanos, task) : new PausingTimer(delayNanos, task);
+  }
+
+  private Timer realTimer(long delayNanos, Runnable task) {
     long millis = Math.max(1, TimeUnit.NANOSECONDS.toMillis(delayNanos + 999_999));
     long id = Contexts.outsideRequest(() -> vertx.setTimer(millis, ignored -> task.run()));
     return () -> vertx.cancelTimer(id);
@@ -96,5 +105,32 @@ public final class VertxScheduler implements RaftScheduler, VertxExecutor {
       lastCaller = last;
     }
     return last;
+  }
+
+  /** Waits again for as long as the clock has stopped. */
+  private final class PausingTimer implements Timer {
+    private final long dueNanos;
+    private final Runnable task;
+    private volatile Timer current;
+
+    PausingTimer(long delayNanos, Runnable task) {
+      this.dueNanos = nanoTime() + delayNanos;
+      this.task = task;
+      this.current = realTimer(delayNanos, this::fired);
+    }
+
+    private void fired() {
+      long leftNanos = dueNanos - nanoTime();
+      if (leftNanos > 0) {
+        current = realTimer(leftNanos, this::fired);
+      } else {
+        task.run();
+      }
+    }
+
+    @Override
+    public void cancel() {
+      current.cancel();
+    }
   }
 }
