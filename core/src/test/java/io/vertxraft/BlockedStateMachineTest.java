@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.runtime.context.StateMachineCalls;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -26,9 +27,7 @@ class BlockedStateMachineTest {
         new StateMachineCalls(batch -> Future.succeededFuture(answer.join()), () -> 0);
     Thread thread = new Thread(() -> calls.apply(BATCH), "state machine");
     thread.start();
-    while (thread.getState() != Thread.State.WAITING) {
-      Thread.onSpinWait();
-    }
+    Await.value("a blocked thread", thread::getState, Thread.State.WAITING::equals);
 
     assertThat(words(calls))
         .startsWith(

@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.examples.harness.Await;
+import io.vertxraft.impl.context.PausingClock;
 import io.vertxraft.impl.memory.InMemoryNetwork;
 import io.vertxraft.impl.memory.InMemoryStorage;
 import java.util.ArrayList;
@@ -12,18 +14,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** Hosts n1, n2, ... in memory, on real event loops. The default state machine is a counter. */
 public final class HostGroup implements AutoCloseable {
-  private static final long WAIT_SECONDS = 60;
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = PausingClock.install(Vertx.vertx());
   private final InMemoryNetwork network = new InMemoryNetwork();
   private final List<Member> nodes = new ArrayList<>();
   private final Map<String, InMemoryStorage> storages = new HashMap<>();
@@ -133,22 +130,7 @@ public final class HostGroup implements AutoCloseable {
 
   /** Waits for a future, and throws its failure. */
   public static <T> T await(Future<T> future) {
-    try {
-      return future.await(WAIT_SECONDS, TimeUnit.SECONDS);
-    } catch (TimeoutException e) {
-      throw new AssertionError("no result within " + WAIT_SECONDS + " s", e);
-    }
-  }
-
-  /** Waits until a condition holds. */
-  public static void until(String what, BooleanSupplier condition) {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(WAIT_SECONDS);
-    while (!condition.getAsBoolean()) {
-      if (System.nanoTime() - deadline > 0) {
-        throw new AssertionError("not within " + WAIT_SECONDS + " s: " + what);
-      }
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
-    }
+    return Await.result(future.toCompletionStage());
   }
 
   @Override

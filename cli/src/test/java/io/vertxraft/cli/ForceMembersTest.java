@@ -2,7 +2,6 @@ package io.vertxraft.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.leveldb.LevelDbOptions;
 import io.vertxraft.leveldb.LevelDbStorage;
@@ -24,7 +23,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,10 +35,6 @@ class ForceMembersTest {
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
 
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
-  }
-
   private LevelDbStorage storage() {
     return LevelDbStorage.create(new LevelDbOptions().setDirectory(directory.toString()));
   }
@@ -48,8 +42,8 @@ class ForceMembersTest {
   /** Twenty entries, of which the first says who the members are if {@code isKnown}. */
   private void write(boolean isKnown) throws Exception {
     LevelDbStorage storage = storage();
-    GroupStorage group = await(storage.open(N1, Runnable::run));
-    await(group.requireVoters(Set.of("n1", "n2", "n3")));
+    GroupStorage group = storage.open(N1, Runnable::run).await();
+    group.requireVoters(Set.of("n1", "n2", "n3")).await();
     EntryCodec codec = new EntryCodec("orders");
     List<LogEntry> entries = new ArrayList<>();
     List<Member> members = new ArrayList<>();
@@ -66,8 +60,8 @@ class ForceMembersTest {
               says ? EntryType.CONFIGURATION : EntryType.COMMAND,
               says ? founding : new byte[] {(byte) index}));
     }
-    await(group.write(new StorageWrite(new HardState(4, "n2"), 0, entries)));
-    await(storage.close());
+    group.write(new StorageWrite(new HardState(4, "n2"), 0, entries)).await();
+    storage.close().await();
   }
 
   private int run(String... more) {
@@ -100,8 +94,8 @@ class ForceMembersTest {
     assertThat(run("--confirm", "yes")).isEqualTo(2);
     assertThat(err.toString()).contains("--confirm is 'yes'", SENTENCE);
     LevelDbStorage storage = storage();
-    assertThat(await(storage.open(N1, Runnable::run)).recovered().lastIndex()).isEqualTo(20);
-    await(storage.close());
+    assertThat(storage.open(N1, Runnable::run).await().recovered().lastIndex()).isEqualTo(20);
+    storage.close().await();
   }
 
   @Test
@@ -119,7 +113,7 @@ class ForceMembersTest {
     assertThat(out.toString())
         .contains("n1 is now the only member", "epoch 1", "--bootstrap never", "members add");
     LevelDbStorage storage = storage();
-    GroupStorage group = await(storage.open(N1, Runnable::run));
+    GroupStorage group = storage.open(N1, Runnable::run).await();
     MembershipEntry alone = newest(group);
     assertThat(group.recovered().hardState()).isEqualTo(new HardState(5, "n1"));
     assertThat(group.recovered().lastIndex()).isEqualTo(21);
@@ -128,7 +122,7 @@ class ForceMembersTest {
     // Nobody else could lead, whatever it was before.
     assertThat(alone.members())
         .containsExactly(Member.voter("n1", group.incarnation(), "h1", 7100, 1));
-    await(storage.close());
+    storage.close().await();
     assertThat(run()).isEqualTo(2);
     assertThat(err.toString()).contains("n1 is already the only member of group 'orders'");
   }
@@ -154,11 +148,11 @@ class ForceMembersTest {
   void aMemberThatRunsIsLeftAlone() throws Exception {
     write(true);
     LevelDbStorage member = storage();
-    GroupStorage group = await(member.open(N1, Runnable::run));
+    GroupStorage group = member.open(N1, Runnable::run).await();
     assertThat(run("--confirm", SENTENCE)).isEqualTo(2);
     assertThat(err.toString()).contains("is in use by another");
     assertThat(group.recovered().lastIndex()).isEqualTo(20);
-    await(member.close());
+    member.close().await();
   }
 
   @Test

@@ -15,6 +15,8 @@ import io.vertxraft.RaftHost;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.StateMachine;
 import io.vertxraft.cli.impl.ExitCodes;
+import io.vertxraft.examples.harness.Await;
+import io.vertxraft.impl.context.PausingClock;
 import io.vertxraft.leveldb.LevelDbOptions;
 import io.vertxraft.leveldb.LevelDbStorage;
 import io.vertxraft.testkit.LocalNetwork;
@@ -23,9 +25,7 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,7 +38,7 @@ class HostRecoveryTest {
   private static final Member N1 = new Member("n1", "127.0.0.1", 7_001);
   private static final Member N2 = new Member("n2", "127.0.0.1", 7_002);
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = PausingClock.install(Vertx.vertx());
   private final LocalNetwork network = new LocalNetwork();
   private final List<Running> running = new ArrayList<>();
 
@@ -46,25 +46,21 @@ class HostRecoveryTest {
 
   private record Running(RaftHost host, LevelDbStorage storage) {}
 
-  private static <T> T get(Future<T> future) {
-    return future.timeout(90, TimeUnit.SECONDS).await();
-  }
-
   @AfterEach
   void close() {
     stopAll();
-    get(vertx.close());
+    vertx.close().await();
   }
 
   private void stopAll() {
-    running.forEach(each -> get(each.host().close().eventually(each.storage()::close)));
+    running.forEach(each -> each.host().close().eventually(each.storage()::close).await());
     running.clear();
   }
 
   /** Starts a host whose groups reply with the number of commands that they have applied. */
   private RaftHost start(String nodeId) {
     RaftHostOptions options = new RaftHostOptions().setNodeId(nodeId).addNode(N1).addNode(N2);
-    options.getGroupDefaults().setApplyTimeoutMs(60_000);
+    options.getGroupDefaults().setApplyTimeoutMs(60_000).setStorageStallMs(60_000);
     LevelDbStorage storage =
         LevelDbStorage.create(new LevelDbOptions().setDirectory(home.resolve(nodeId).toString()));
     RaftHost host =
@@ -78,20 +74,12 @@ class HostRecoveryTest {
               return StateMachine.of(command -> Buffer.buffer().appendInt(count.incrementAndGet()));
             });
     running.add(new Running(host, storage));
-    get(host.start());
+    host.start().await();
     return host;
   }
 
-  private void until(BooleanSupplier condition) {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(90);
-    while (!condition.getAsBoolean()) {
-      assertThat(System.nanoTime() - deadline).isNegative();
-      get(vertx.timer(20));
-    }
-  }
-
   private static boolean succeeds(Future<?> call) {
-    return get(call.map(true).otherwise(false));
+    return call.map(true).otherwise(false).await();
   }
 
   private static String raftctl(String... arguments) {
@@ -114,7 +102,8 @@ class HostRecoveryTest {
     RaftHost first = start("n1");
     start("n2");
     for (String groupId : List.of("doomed", "kept")) {
-      until(() -> succeeds(first.createGroup(groupId, new GroupOptions().setReplicas("n1", "n2"))));
+      Await.until(
+          () -> succeeds(first.createGroup(groupId, new GroupOptions().setReplicas("n1", "n2"))));
     }
     int written = write(first);
     stopAll();
@@ -122,22 +111,22 @@ class HostRecoveryTest {
     force("doomed");
     force("kept");
     RaftHost n1 = start("n1");
-    get(n1.destroyGroup("doomed"));
-    assertThat(get(n1.listGroups(new GroupFilter().setLocal(true))).groups())
+    n1.destroyGroup("doomed").await();
+    assertThat(n1.listGroups(new GroupFilter().setLocal(true)).await().groups())
         .map(GroupInfo::groupId)
         .containsExactly("kept");
     assertThat(write(n1)).isGreaterThan(written);
 
     RaftHost n2 = start("n2");
-    get(n2.stopReplica("kept"));
-    get(n1.replica("kept").changeMembership(new MembershipChange().add(N2)));
+    n2.stopReplica("kept").await();
+    n1.replica("kept").changeMembership(new MembershipChange().add(N2)).await();
     assertThat(write(n2)).isGreaterThan(written + 1);
   }
 
   /** Repeats a command until it succeeds, because a busy machine can cause elections. */
   private int write(RaftHost host) {
     AtomicInteger count = new AtomicInteger();
-    until(
+    Await.until(
         () ->
             succeeds(
                 host.group("kept")

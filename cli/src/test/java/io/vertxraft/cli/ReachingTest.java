@@ -6,15 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.cli.impl.ExitCodes;
+import io.vertxraft.examples.harness.Await;
+import io.vertxraft.examples.harness.FreePorts;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -74,10 +73,7 @@ class ReachingTest extends LiveStory {
 
   @Test
   void nothing_listens_there() throws IOException {
-    int port;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = free.getLocalPort();
-    }
+    int port = FreePorts.next();
     String url = "http://127.0.0.1:" + port + "/raft/";
 
     assertThat(raftctl("status", "--url", url)).isEqualTo(ExitCodes.UNREACHABLE);
@@ -101,7 +97,7 @@ class ReachingTest extends LiveStory {
         "api/v1/state",
         exchange -> {
           try {
-            assertThat(ended.await(60, TimeUnit.SECONDS)).isTrue();
+            assertThat(ended.await(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS)).isTrue();
           } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
           }
@@ -122,7 +118,7 @@ class ReachingTest extends LiveStory {
       try (OutputStream body = exchange.getResponseBody()) {
         body.write(beginning.getBytes(StandardCharsets.UTF_8));
         body.flush();
-        while (!ended.await(stops ? 60_000 : 50, TimeUnit.MILLISECONDS)) {
+        while (!ended.await(stops ? 2L * Await.TIMEOUT_MS : 50, TimeUnit.MILLISECONDS)) {
           body.write(' ');
           body.flush();
         }
@@ -151,7 +147,7 @@ class ReachingTest extends LiveStory {
     console.on(target, dribbling(ended, command.equals("watch") ? ": hello\n\n:" : "{", stops));
 
     int exitCode =
-        assertTimeoutPreemptively(Duration.ofSeconds(20), () -> raftctl(command, "--timeout", "1"));
+        assertTimeoutPreemptively(Await.TIMEOUT, () -> raftctl(command, "--timeout", "1"));
     ended.countDown();
 
     assertThat(exitCode).as(err()).isEqualTo(ExitCodes.UNREACHABLE);
@@ -166,7 +162,7 @@ class ReachingTest extends LiveStory {
 
     int exitCode =
         assertTimeoutPreemptively(
-            Duration.ofSeconds(20), () -> raftctl("bundle", file.toString(), "--timeout", "1"));
+            Await.TIMEOUT, () -> raftctl("bundle", file.toString(), "--timeout", "1"));
     ended.countDown();
 
     assertThat(exitCode).isEqualTo(ExitCodes.UNREACHABLE);
@@ -352,7 +348,7 @@ class ReachingTest extends LiveStory {
             .redirectErrorStream(true)
             .redirectOutput(directory.resolve("keytool.log").toFile())
             .start();
-    assertThat(keytool.waitFor(60, TimeUnit.SECONDS)).isTrue();
+    assertThat(keytool.waitFor(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS)).isTrue();
     KeyStore keys = KeyStore.getInstance(store.toFile(), password);
     Files.writeString(
         directory.resolve("console.pem"),

@@ -16,6 +16,9 @@ import io.vertxraft.RaftVerticle;
 import io.vertxraft.StateMachine;
 import io.vertxraft.cli.impl.ExitCodes;
 import io.vertxraft.console.RaftConsole;
+import io.vertxraft.console.RaftConsoleOptions;
+import io.vertxraft.examples.harness.Await;
+import io.vertxraft.impl.context.PausingClock;
 import io.vertxraft.leveldb.LevelDbOptions;
 import io.vertxraft.leveldb.LevelDbStorage;
 import io.vertxraft.leveldb.SnapshotArchive;
@@ -35,7 +38,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -47,17 +49,13 @@ import picocli.CommandLine;
 class RealConsoleTest {
   private static final List<String> IDS = List.of("n1", "n2", "n3");
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = PausingClock.install(Vertx.vertx());
   private final Map<String, RaftNode> nodes = new LinkedHashMap<>();
   private final Map<String, Remembered> states = new LinkedHashMap<>();
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
   private final ScriptedStreams streams = new ScriptedStreams();
   private String root;
-
-  private static <T> T get(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
-  }
 
   @BeforeEach
   void startThreeMembers() throws Exception {
@@ -76,10 +74,11 @@ class RealConsoleTest {
               states.computeIfAbsent(id, key -> new Remembered()),
               new MemoryStorage(),
               network.transport());
-      get(vertx.deployVerticle(verticle));
+      vertx.deployVerticle(verticle).await();
       nodes.put(id, verticle.node());
       RaftConsole console =
           RaftConsole.builder(vertx, verticle.node())
+              .options(patient())
               .enableActions((request, action) -> Future.succeededFuture("ana"))
               .enableBackups()
               .build();
@@ -88,17 +87,26 @@ class RealConsoleTest {
     router.route("/read-only/*").subRouter(RaftConsole.create(vertx, nodes.get("n1")).router());
     router
         .route("/all/*")
-        .subRouter(RaftConsole.groups(vertx, () -> List.of(nodes.get("n1"))).build().router());
+        .subRouter(
+            RaftConsole.groups(vertx, () -> List.of(nodes.get("n1")))
+                .options(patient())
+                .build()
+                .router());
     int port =
-        get(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1")).actualPort();
+        vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1").await().actualPort();
     root = "http://127.0.0.1:" + port + "/";
     for (int i = 0; i < 10; i++) {
-      get(nodes.get(leader()).apply(Buffer.buffer("command " + i)));
+      nodes.get(leader()).apply(Buffer.buffer("command " + i)).await();
     }
     // A quorum commits without the third member, which is reported until it has caught up.
     for (RaftNode node : nodes.values()) {
-      get(node.whenReady());
+      node.whenReady().await();
     }
+  }
+
+  /** The console measures real time, and would report a paused member as silent. */
+  private static RaftConsoleOptions patient() {
+    return new RaftConsoleOptions().setSilentAfterMs(60_000);
   }
 
   /** Keeps its commands, and can save them. */
@@ -147,25 +155,26 @@ class RealConsoleTest {
 
   @AfterEach
   void stop() throws Exception {
-    get(vertx.close());
+    vertx.close().await();
   }
 
   /** Waits until somebody leads and serves. */
   private String leader() throws Exception {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-    while (System.nanoTime() < deadline) {
-      for (RaftNode node : nodes.values()) {
-        if (get(node.status()).isLeaderReady() && isKnownToAll(node.nodeId())) {
-          return node.nodeId();
-        }
-      }
-    }
-    throw new AssertionError("nobody leads");
+    return Await.value(
+        "a leader that all members know",
+        () -> {
+          for (RaftNode node : nodes.values()) {
+            if (node.status().await().isLeaderReady() && isKnownToAll(node.nodeId())) {
+              return node.nodeId();
+            }
+          }
+          return null;
+        });
   }
 
   private boolean isKnownToAll(String leader) throws Exception {
     for (RaftNode node : nodes.values()) {
-      if (!leader.equals(get(node.status()).getLeaderId())) {
+      if (!leader.equals(node.status().await().getLeaderId())) {
         return false;
       }
     }
@@ -225,7 +234,7 @@ class RealConsoleTest {
     assertThat(leader()).isEqualTo(target);
 
     assertThat(raftctl(before, "snapshot", "take")).as("%s%s", out, err).isZero();
-    assertThat(get(nodes.get(before).status()).getSnapshots().getLastIndex()).isPositive();
+    assertThat(nodes.get(before).status().await().getSnapshots().getLastIndex()).isPositive();
 
     assertThat(raftctl(before, "transfer", "--to", "n9")).isEqualTo(ExitCodes.USAGE);
     assertThat(err.toString()).contains("n9");
@@ -239,10 +248,10 @@ class RealConsoleTest {
     String via = follower();
 
     assertThat(raftctl(via, "read-only", "on")).as("%s", err).isZero();
-    assertThatThrownBy(() -> get(nodes.get(via).apply(Buffer.buffer("x"))))
+    assertThatThrownBy(() -> nodes.get(via).apply(Buffer.buffer("x")).await())
         .hasMessageContaining("read-only");
     assertThat(raftctl(via, "read-only", "off")).as("%s", err).isZero();
-    get(nodes.get(via).apply(Buffer.buffer("x")));
+    nodes.get(via).apply(Buffer.buffer("x")).await();
 
     assertThat(raftctl(via, "settings", "set", "electionTimeoutMs=3s")).as("%s", err).isZero();
     assertThat(raftctl(via, "settings", "set", "snapshots.entries=7777", "--member", "n2"))
@@ -272,7 +281,7 @@ class RealConsoleTest {
 
     assertThat(raftctl(leader, "members", "remove", victim)).isEqualTo(ExitCodes.REFUSED);
     assertThat(out.toString()).contains("Voters: 3 -> 2", "Continue? [y/N]");
-    assertThat(get(nodes.get(leader).membership()).getVoters()).hasSize(3);
+    assertThat(nodes.get(leader).membership().await().getVoters()).hasSize(3);
 
     streams.input = "y\n".getBytes(StandardCharsets.UTF_8);
     assertThat(raftctl(leader, "members", "remove", victim)).as("%s", err).isZero();
@@ -326,14 +335,14 @@ class RealConsoleTest {
     RaftNode node =
         RaftNode.create(vertx, options, restored, storage, new LocalNetwork().transport());
     try {
-      get(node.start());
-      get(node.whenReady());
+      node.start().await();
+      node.whenReady().await();
       assertThat(restored.commands).hasSize(10).endsWith("command 9");
-      assertThat(get(node.status()).getGroupIdentity())
-          .isNotEqualTo(get(nodes.get("n1").status()).getGroupIdentity());
+      assertThat(node.status().await().getGroupIdentity())
+          .isNotEqualTo(nodes.get("n1").status().await().getGroupIdentity());
     } finally {
-      get(node.close());
-      get(storage.close());
+      node.close().await();
+      storage.close().await();
     }
   }
 
@@ -373,17 +382,23 @@ class RealConsoleTest {
             exchange.close();
           });
       return offline(
-          "backup", directory.resolve("b.zip").toString(), "--url", faulty.url(), "--timeout", "5");
+          "backup",
+          directory.resolve("b.zip").toString(),
+          "--url",
+          faulty.url(),
+          "--timeout",
+          "60");
     }
   }
 
   /** Repeats a command until its output has a text, because the console samples the members. */
   private void awaitOutput(String text, String mount, String... arguments) {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-    do {
-      raftctl(mount, arguments);
-    } while (!out.toString().contains(text) && System.nanoTime() - deadline < 0);
-    assertThat(out.toString()).contains(text);
+    Await.untilAsserted(
+        "the output '" + text + "'",
+        () -> {
+          raftctl(mount, arguments);
+          assertThat(out.toString()).contains(text);
+        });
   }
 
   @Test

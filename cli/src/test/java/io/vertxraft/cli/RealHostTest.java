@@ -14,6 +14,8 @@ import io.vertxraft.StateMachine;
 import io.vertxraft.cli.impl.ExitCodes;
 import io.vertxraft.console.RaftConsole;
 import io.vertxraft.console.RaftConsoleOptions;
+import io.vertxraft.examples.harness.Await;
+import io.vertxraft.impl.context.PausingClock;
 import io.vertxraft.testkit.LocalNetwork;
 import io.vertxraft.testkit.MemoryStorage;
 import java.io.PrintWriter;
@@ -39,7 +41,7 @@ class RealHostTest {
   private static final List<String> IDS = List.of("n1", "n2", "n3", "n4");
   private static final long SILENT_AFTER_MS = 1_000;
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = PausingClock.install(Vertx.vertx());
   private final Map<String, RaftHost> hosts = new LinkedHashMap<>();
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
@@ -47,17 +49,17 @@ class RealHostTest {
   private final CommandLine commandLine = RaftCtl.commandLine(streams);
   private String root;
 
-  private static <T> T get(Future<T> future) {
-    return future.timeout(60, TimeUnit.SECONDS).await();
-  }
-
   @BeforeEach
   void startHosts() {
     LocalNetwork network = new LocalNetwork();
     Router router = Router.router(vertx);
     root =
         "http://127.0.0.1:"
-            + get(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1"))
+            + vertx
+                .createHttpServer()
+                .requestHandler(router)
+                .listen(0, "127.0.0.1")
+                .await()
                 .actualPort()
             + "/";
     List<Member> nodes =
@@ -88,17 +90,17 @@ class RealHostTest {
       router.route("/" + id + "/*").subRouter(console.router());
       hosts.put(id, host);
     }
-    get(Future.all(hosts.values().stream().map(RaftHost::start).toList()));
+    Future.all(hosts.values().stream().map(RaftHost::start).toList()).await();
     until(
         () ->
             hosts.values().stream()
-                .allMatch(host -> get(host.status()).nodes().stream().allMatch(NodeInfo::up)));
+                .allMatch(host -> host.status().await().nodes().stream().allMatch(NodeInfo::up)));
   }
 
   @AfterEach
   void stop() {
-    get(Future.join(hosts.values().stream().map(RaftHost::close).toList()));
-    get(vertx.close());
+    Future.join(hosts.values().stream().map(RaftHost::close).toList()).await();
+    vertx.close().await();
   }
 
   /** Runs a command line against the consoles of the given nodes. */
@@ -113,14 +115,11 @@ class RealHostTest {
   }
 
   private void until(BooleanSupplier condition) {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(90);
-    while (!condition.getAsBoolean()) {
-      assertThat(System.nanoTime() - deadline).as("%s%s", out, err).isNegative();
-      get(vertx.timer(20));
-    }
+    Await.untilAsserted(
+        "a condition", () -> assertThat(condition.getAsBoolean()).as("%s%s", out, err).isTrue());
   }
 
-  /** Repeats a command until it has this result, because a busy machine can cause elections. */
+  /** Repeats a command until it has this result, because the console samples the hosts. */
   private void eventually(String via, String line, int exitCode, String pattern) {
     until(
         () ->
@@ -134,7 +133,7 @@ class RealHostTest {
 
   private Map<String, Integer> replicas() {
     Map<String, Integer> counts = new TreeMap<>();
-    hosts.forEach((id, host) -> counts.put(id, get(host.status()).replicaCount()));
+    hosts.forEach((id, host) -> counts.put(id, host.status().await().replicaCount()));
     return counts;
   }
 
@@ -210,7 +209,7 @@ class RealHostTest {
               > TimeUnit.MILLISECONDS.toNanos(SILENT_AFTER_MS * 3 / 2);
         });
 
-    get(hosts.remove("n3").close());
+    hosts.remove("n3").close().await();
     assertThat(raftctl("n1", "safe-to-stop n2")).as("%s%s", out, err).isNotEqualTo(ExitCodes.OK);
     eventually("n1", "safe-to-stop n2", ExitCodes.NO_LEADER, "Group a: n3 is down");
     eventually("n1", "nodes", ExitCodes.UNHEALTHY, "n3 is down; 1 group is degraded");
@@ -220,12 +219,12 @@ class RealHostTest {
 
   private boolean isQuiescent() {
     return Stream.of("n1", "n2", "n3")
-        .allMatch(id -> get(hosts.get(id).replica("a").status()).isQuiescent());
+        .allMatch(id -> hosts.get(id).replica("a").status().await().isQuiescent());
   }
 
   private long wakeUps() {
     return hosts.values().stream()
-        .flatMap(host -> get(host.status()).wakeUps().values().stream())
+        .flatMap(host -> host.status().await().wakeUps().values().stream())
         .mapToLong(Long::longValue)
         .sum();
   }

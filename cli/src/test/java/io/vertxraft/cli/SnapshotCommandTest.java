@@ -4,7 +4,6 @@ import static io.vertxraft.impl.text.Text.format;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -30,8 +29,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -58,7 +55,7 @@ class SnapshotCommandTest {
     publish(storage, "orders", 100, Buffer.buffer("older"));
     publish(storage, "orders", 4_711, STATE);
     publish(storage, "users", 5, Buffer.buffer("users"));
-    await(storage.close());
+    storage.close().await();
   }
 
   private static LevelDbStorage storage(Path home) {
@@ -68,34 +65,26 @@ class SnapshotCommandTest {
   private static void publish(LevelDbStorage storage, String groupId, long index, Buffer state)
       throws Exception {
     GroupStorage group =
-        await(storage.open(new GroupIdentity("shop", groupId, "n1"), Runnable::run));
+        storage.open(new GroupIdentity("shop", groupId, "n1"), Runnable::run).await();
     SnapshotDraft draft =
-        await(
-            group
-                .snapshots()
-                .save(
-                    new SnapshotManifest(
-                        "shop",
-                        groupId,
-                        index,
-                        7,
-                        7,
-                        Configuration.of(Set.of("n1", "n2", "n3")),
-                        Buffer.buffer("sessions"),
-                        1_700_000_000_000L,
-                        List.of())));
-    await(draft.append("state", SnapshotChunk.of(state)));
-    await(draft.append("dir/empty", SnapshotChunk.of(Buffer.buffer())));
-    await(draft.publish());
-    await(group.close());
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    try {
-      return future.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
-    } catch (ExecutionException e) {
-      throw e.getCause() instanceof Exception cause ? cause : e;
-    }
+        group
+            .snapshots()
+            .save(
+                new SnapshotManifest(
+                    "shop",
+                    groupId,
+                    index,
+                    7,
+                    7,
+                    Configuration.of(Set.of("n1", "n2", "n3")),
+                    Buffer.buffer("sessions"),
+                    1_700_000_000_000L,
+                    List.of()))
+            .await();
+    draft.append("state", SnapshotChunk.of(state)).await();
+    draft.append("dir/empty", SnapshotChunk.of(Buffer.buffer())).await();
+    draft.publish().await();
+    group.close().await();
   }
 
   private int run(Object... args) {
@@ -227,22 +216,22 @@ class SnapshotCommandTest {
   private static void requireGood(Path home, String nodeId) throws Exception {
     LevelDbStorage storage = storage(home);
     GroupStorage group =
-        await(storage.open(new GroupIdentity("shop-restored", "orders-2", nodeId), Runnable::run));
+        storage.open(new GroupIdentity("shop-restored", "orders-2", nodeId), Runnable::run).await();
     assertThat(group.recovered())
         .isEqualTo(new RecoveredLog(new HardState(7, null), 4_712, 4_711, 7, List.of(), Health.OK));
-    await(group.requireVoters(Set.of("a", "b", "c")));
+    group.requireVoters(Set.of("a", "b", "c")).await();
     assertThat(
             catchThrowableOfType(
-                    StorageException.class, () -> await(group.requireVoters(Set.of("n1", "n2"))))
+                    StorageException.class, () -> group.requireVoters(Set.of("n1", "n2")).await())
                 .kind())
         .isEqualTo(StorageException.Kind.WRONG_OWNER);
-    StoredSnapshot snapshot = await(group.snapshots().open(4_711));
+    StoredSnapshot snapshot = group.snapshots().open(4_711).await();
     assertThat(snapshot.manifest().configuration())
         .isEqualTo(Configuration.of(Set.of("a", "b", "c")));
     assertThat(snapshot.manifest().sessions()).isEqualTo(Buffer.buffer("sessions"));
-    assertThat(await(snapshot.read("state", 0, STATE.length(), false)).data()).isEqualTo(STATE);
-    await(snapshot.close());
-    await(storage.close());
+    assertThat(snapshot.read("state", 0, STATE.length(), false).await().data()).isEqualTo(STATE);
+    snapshot.close().await();
+    storage.close().await();
   }
 
   @Test
@@ -347,20 +336,20 @@ class SnapshotCommandTest {
         catchThrowableOfType(
             StorageException.class,
             () ->
-                await(
-                    storage.open(
-                        new GroupIdentity("shop-restored", "orders-2", "a"), Runnable::run)));
+                storage
+                    .open(new GroupIdentity("shop-restored", "orders-2", "a"), Runnable::run)
+                    .await());
     assertThat(refusal).hasMessageContaining("import").hasMessageContaining("empty it");
-    await(storage.close());
+    storage.close().await();
   }
 
   @Test
   void aMemberThatRunsIsLeftAloneAndWrongUsageIsExplained() throws Exception {
     LevelDbStorage running = storage(member);
-    await(running.open(new GroupIdentity("shop", "orders", "n1"), Runnable::run));
+    running.open(new GroupIdentity("shop", "orders", "n1"), Runnable::run).await();
     assertThat(run("snapshot", "verify", member)).isEqualTo(2);
     assertThat(err.toString()).contains("is in use by another process or by another storage");
-    await(running.close());
+    running.close().await();
     assertThat(run("snapshot")).isEqualTo(2);
     assertThat(err.toString())
         .contains("a subcommand is missing: use take, list, verify, export or import");
@@ -368,8 +357,8 @@ class SnapshotCommandTest {
     assertThat(err.toString()).contains("is not a storage directory");
     Path empty = directory.resolve("empty");
     LevelDbStorage fresh = storage(empty);
-    await(fresh.open(new GroupIdentity("shop", "orders", "n1"), Runnable::run));
-    await(fresh.close());
+    fresh.open(new GroupIdentity("shop", "orders", "n1"), Runnable::run).await();
+    fresh.close().await();
     assertThat(run("snapshot", "list", empty)).isZero();
     assertThat(out.toString()).contains("there are no snapshots");
     assertThat(run("snapshot", "export", empty, archive)).isEqualTo(2);

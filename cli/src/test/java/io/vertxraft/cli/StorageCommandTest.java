@@ -2,7 +2,6 @@ package io.vertxraft.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.leveldb.LevelDbOptions;
 import io.vertxraft.leveldb.LevelDbStorage;
@@ -23,7 +22,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,7 +39,7 @@ class StorageCommandTest {
     LevelDbStorage storage = open();
     write(storage, "orders", 100, new HardState(3, "n2"));
     write(storage, "users", 5, new HardState(1, null));
-    await(storage.close());
+    storage.close().await();
   }
 
   private LevelDbStorage open() {
@@ -49,7 +47,7 @@ class StorageCommandTest {
   }
 
   private static GroupStorage open(LevelDbStorage storage, String groupId) throws Exception {
-    return await(storage.open(new GroupIdentity("shop", groupId, "n1"), Runnable::run));
+    return storage.open(new GroupIdentity("shop", groupId, "n1"), Runnable::run).await();
   }
 
   private static void write(LevelDbStorage storage, String groupId, int count, HardState hardState)
@@ -59,11 +57,7 @@ class StorageCommandTest {
     for (int index = 1; index <= count; index++) {
       entries.add(codec.encode(index, 1, EntryType.COMMAND, new byte[] {(byte) index, 0x7f}));
     }
-    await(open(storage, groupId).write(new StorageWrite(hardState, 0, entries)));
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
+    open(storage, groupId).write(new StorageWrite(hardState, 0, entries)).await();
   }
 
   private int run(String... args) {
@@ -96,36 +90,36 @@ class StorageCommandTest {
   void infoSaysWhoseTheDirectoryIsWhileItsMemberRuns() throws Exception {
     LevelDbStorage storage = open();
     GroupStorage orders = open(storage, "orders");
-    await(orders.requireVoters(Set.of("n1", "n2", "n3")));
+    orders.requireVoters(Set.of("n1", "n2", "n3")).await();
     assertThat(storage("info")).isZero();
     assertThat(out.toString())
         .contains(directory + " belongs to member n1 of cluster shop")
         .containsPattern("format 5, incarnation [0-9a-f]{16}")
         .contains("group orders: identity not known yet, initial members n1, n2, n3");
 
-    await(orders.rememberGroup(0xabcL));
+    orders.rememberGroup(0xabcL).await();
     out.getBuffer().setLength(0);
     assertThat(storage("info", "--json")).isZero();
     JsonObject info = new JsonObject(out.toString());
     assertThat(info.getString("nodeId")).isEqualTo("n1");
     assertThat(info.getJsonArray("groups").getJsonObject(0).getString("identity"))
         .isEqualTo("0000000000000abc");
-    await(storage.close());
+    storage.close().await();
   }
 
   @Test
   void infoAndVerifyUnderstandReplicasAndTombstones() throws Exception {
     LevelDbStorage storage = open();
-    GroupCatalog catalog = await(storage.catalog("shop", "n1", Runnable::run));
-    long kept = await(catalog.create("kept", new byte[0])).incarnation();
-    long moved = await(catalog.create("moved", new byte[0])).incarnation();
-    await(catalog.bury("moved", new byte[0]));
+    GroupCatalog catalog = storage.catalog("shop", "n1", Runnable::run).await();
+    long kept = catalog.create("kept", new byte[0]).await().incarnation();
+    long moved = catalog.create("moved", new byte[0]).await().incarnation();
+    catalog.bury("moved", new byte[0]).await();
     assertThat(storage("info")).isZero();
     assertThat(out.toString())
         .contains("format 7", "group kept:", "; incarnation " + Origin.text(kept))
         .contains("tombstone of group moved: incarnation " + Origin.text(moved) + ", data not");
-    await(catalog.delete("moved"));
-    await(storage.close());
+    catalog.delete("moved").await();
+    storage.close().await();
 
     out.getBuffer().setLength(0);
     assertThat(storage("info", "--json")).isZero();
@@ -240,8 +234,8 @@ class StorageCommandTest {
     GroupStorage group = open(running, "orders");
     assertThat(storage("verify")).isEqualTo(2);
     assertThat(err.toString()).contains("is in use by another process or by another storage");
-    await(group.write(new StorageWrite(new HardState(9, "n9"), 0, List.of())));
-    await(running.close());
+    group.write(new StorageWrite(new HardState(9, "n9"), 0, List.of())).await();
+    running.close().await();
     assertThat(storage("verify")).isZero();
     assertThat(out.toString()).contains("term 9, vote for n9");
   }

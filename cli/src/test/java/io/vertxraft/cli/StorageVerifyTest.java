@@ -3,7 +3,6 @@ package io.vertxraft.cli;
 import static io.vertxraft.impl.text.Text.format;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.cli.impl.ExitCodes;
@@ -29,7 +28,6 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -61,14 +59,14 @@ class StorageVerifyTest {
     LevelDbStorage storage =
         LevelDbStorage.create(new LevelDbOptions().setDirectory(member.toString()));
     GroupStorage group =
-        await(storage.open(new GroupIdentity("shop", "orders", "n1"), Runnable::run));
-    await(group.requireVoters(members));
+        storage.open(new GroupIdentity("shop", "orders", "n1"), Runnable::run).await();
+    group.requireVoters(members).await();
     EntryCodec codec = new EntryCodec("orders");
     List<LogEntry> entries = new ArrayList<>();
     for (int index = 1; index <= 120; index++) {
       entries.add(codec.encode(index, 1, EntryType.COMMAND, new byte[] {(byte) index}));
     }
-    await(group.write(new StorageWrite(new HardState(3, "n2"), 0, entries)));
+    group.write(new StorageWrite(new HardState(3, "n2"), 0, entries)).await();
     for (long index : new long[] {90, 100}) {
       SnapshotManifest head =
           new SnapshotManifest(
@@ -81,16 +79,12 @@ class StorageVerifyTest {
               Buffer.buffer(),
               0,
               List.of());
-      SnapshotDraft draft = await(group.snapshots().save(head));
-      await(draft.append("state", SnapshotChunk.of(Buffer.buffer("the state at " + index))));
-      await(draft.publish());
+      SnapshotDraft draft = group.snapshots().save(head).await();
+      draft.append("state", SnapshotChunk.of(Buffer.buffer("the state at " + index))).await();
+      draft.publish().await();
     }
-    await(group.truncatePrefix(91));
-    await(storage.close());
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
+    group.truncatePrefix(91).await();
+    storage.close().await();
   }
 
   /** Asks, which changes nothing, and returns the exit code. */

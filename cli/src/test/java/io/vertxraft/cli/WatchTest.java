@@ -13,6 +13,7 @@ import io.vertxraft.cli.impl.http.EventStream;
 import io.vertxraft.cli.impl.output.ScreenView;
 import io.vertxraft.cli.impl.output.StatusText;
 import io.vertxraft.cli.impl.output.Terminal;
+import io.vertxraft.examples.harness.Await;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -137,7 +138,7 @@ class WatchTest extends LiveStory {
           exchange.getResponseBody().write(bytes(event("snapshot", "e-1", healthy())));
           exchange.getResponseBody().flush();
           try {
-            assertThat(ended.await(60, TimeUnit.SECONDS)).isTrue();
+            assertThat(ended.await(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS)).isTrue();
           } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
           }

@@ -8,6 +8,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
 import io.vertxraft.coordination.CoordinationOptions;
+import io.vertxraft.examples.harness.Await;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -107,7 +108,7 @@ class ApplicationTest extends ClusterTestBase {
   @Test
   void buildClusteredNeedsOnlyEnvironmentVariables() throws Exception {
     TestNode node = node();
-    Waiting.await(node.consume("orders").completion());
+    Outcomes.await(node.consume("orders").completion());
     Member seed = options.getMembers().get(0);
     Map<String, String> environment =
         Map.of(
@@ -122,7 +123,7 @@ class ApplicationTest extends ClusterTestBase {
   @Test
   void theLauncherNeedsOnlyAFileOnTheClassPathAndLeavesAtExit() throws Exception {
     TestNode node = node();
-    Waiting.await(node.consume("orders").completion());
+    Outcomes.await(node.consume("orders").completion());
     JsonObject json =
         new JsonObject()
             .put("members", options.toJson().getValue("members"))
@@ -137,6 +138,6 @@ class ApplicationTest extends ClusterTestBase {
                 Greeter.class.getName(),
                 "-cluster"))
         .contains("reply from " + node.id());
-    Waiting.until("the application has left", () -> node.manager.getNodes().size() == 1);
+    Await.until("the application has left", () -> node.manager.getNodes().size() == 1);
   }
 }

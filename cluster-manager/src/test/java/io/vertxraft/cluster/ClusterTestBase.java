@@ -33,7 +33,7 @@ abstract class ClusterTestBase {
     for (TestNode node : nodes) {
       node.channel.partition(false);
       node.channel.hold();
-      Waiting.await(node.vertx.close());
+      Outcomes.await(node.vertx.close());
     }
   }
 

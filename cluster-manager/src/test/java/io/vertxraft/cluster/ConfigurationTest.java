@@ -1,6 +1,6 @@
 package io.vertxraft.cluster;
 
-import static io.vertxraft.cluster.Waiting.await;
+import static io.vertxraft.cluster.Outcomes.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -1,7 +1,7 @@
 package io.vertxraft.cluster;
 
-import static io.vertxraft.cluster.Waiting.await;
-import static io.vertxraft.cluster.Waiting.until;
+import static io.vertxraft.cluster.Outcomes.await;
+import static io.vertxraft.examples.harness.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -225,7 +225,7 @@ class RegistrationTest extends ClusterTestBase {
                   i -> sender.vertx.eventBus().request("many-" + i, "").map(reply -> reply.body()))
               .toList();
 
-      assertThat(replies.stream().map(Waiting::await)).containsOnly(consumer.id());
+      assertThat(replies.stream().map(Outcomes::await)).containsOnly(consumer.id());
     } finally {
       stopped.forEach(voters::start);
     }

@@ -24,7 +24,7 @@ final class TestNode {
   TestNode(CoordinationOptions options, VertxOptions vertxOptions) {
     manager = new RaftClusterManager(() -> createHost(options));
     vertx =
-        Waiting.await(
+        Outcomes.await(
             Vertx.builder().with(vertxOptions).withClusterManager(manager).buildClustered());
   }
 
@@ -48,7 +48,7 @@ final class TestNode {
 
   /** Returns the id of the node that replies. */
   Object request(String address) {
-    return Waiting.await(vertx.eventBus().request(address, "")).body();
+    return Outcomes.await(vertx.eventBus().request(address, "")).body();
   }
 
   boolean reaches(String address, TestNode other) {
@@ -65,7 +65,7 @@ final class TestNode {
 
   /** Returns the ids of the nodes with consumers of an address. */
   List<String> consumersOf(String address) {
-    return Waiting.await(lookUp(address)).stream().map(RegistrationInfo::nodeId).toList();
+    return Outcomes.await(lookUp(address)).stream().map(RegistrationInfo::nodeId).toList();
   }
 
   Future<Void> leave() {
@@ -86,6 +86,6 @@ final class TestNode {
             events.accept("-" + nodeId);
           }
         });
-    Waiting.await(host.run(client -> Future.succeededFuture()));
+    Outcomes.await(host.run(client -> Future.succeededFuture()));
   }
 }

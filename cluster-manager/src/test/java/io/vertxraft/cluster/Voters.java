@@ -2,7 +2,6 @@ package io.vertxraft.cluster;
 
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Consistency;
 import io.vertxraft.Member;
@@ -14,11 +13,14 @@ import io.vertxraft.SessionOptions;
 import io.vertxraft.coordination.CoordinationOptions;
 import io.vertxraft.coordination.impl.codec.Page;
 import io.vertxraft.coordination.impl.codec.Query;
+import io.vertxraft.coordination.impl.host.ClientVertx;
 import io.vertxraft.coordination.impl.host.Voter;
 import io.vertxraft.coordination.impl.state.CoordinationStateMachine;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.grpc.GrpcTransport;
 import io.vertxraft.grpc.GrpcTransportOptions;
 import io.vertxraft.impl.context.Contexts;
+import io.vertxraft.impl.context.PausingClock;
 import io.vertxraft.impl.memory.InMemoryStorage;
 import io.vertxraft.leveldb.LevelDbOptions;
 import io.vertxraft.leveldb.LevelDbStorage;
@@ -37,8 +39,9 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class Voters implements AutoCloseable {
   private static final int COUNT = 3;
 
-  private final Vertx vertx =
-      Vertx.vertx(new VertxOptions().setUseDaemonThread(true).setEventLoopPoolSize(COUNT));
+  /** Voters and clients share a clock, so a pause causes no election and ends no session. */
+  private final Vertx vertx = PausingClock.install(ClientVertx.acquire());
+
   private final List<Member> members = new ArrayList<>();
   private final Map<String, RaftStorage> storages = new HashMap<>();
   private final Map<String, Running> running = new ConcurrentHashMap<>();
@@ -62,7 +65,7 @@ public final class Voters implements AutoCloseable {
       members.add(new Member("n" + i, "127.0.0.1", FreePorts.next()));
     }
     members.forEach(member -> start(member.getNodeId()));
-    Waiting.until("a leader is elected", () -> leader() != null);
+    Await.until("a leader is elected", () -> leader() != null);
   }
 
   /** Starts a voter, with the data that it had when it was stopped. */
@@ -72,7 +75,8 @@ public final class Voters implements AutoCloseable {
             new RaftOptions()
                 .setNodeId(id)
                 .setMembers(members)
-                .setElectionTimeoutMs(electionTimeoutMs));
+                .setElectionTimeoutMs(electionTimeoutMs)
+                .setStorageStallMs(60_000));
     RaftStorage storage =
         storages.compute(
             id,
@@ -99,21 +103,21 @@ public final class Voters implements AutoCloseable {
                       transport);
               node.start().map(new Running(node, transport)).onComplete(started);
             });
-    running.put(id, Waiting.await(started.future()));
+    running.put(id, Outcomes.await(started.future()));
   }
 
   public void stop(String id) {
     Running voter = running.remove(id);
-    Waiting.await(voter.node.close());
-    Waiting.await(voter.transport.close());
-    Waiting.await(storages.get(id).close());
+    Outcomes.await(voter.node.close());
+    Outcomes.await(voter.transport.close());
+    Outcomes.await(storages.get(id).close());
   }
 
   /** Returns the leader, or null. */
   public RaftNode leader() {
     return running.values().stream()
         .map(Running::node)
-        .filter(node -> Waiting.await(node.status()).getRole() == RaftRole.LEADER)
+        .filter(node -> Outcomes.await(node.status()).getRole() == RaftRole.LEADER)
         .findAny()
         .orElse(null);
   }
@@ -124,7 +128,7 @@ public final class Voters implements AutoCloseable {
     RaftNode any = running.values().iterator().next().node;
     RaftClient client = any.client(new SessionOptions());
     Buffer answer =
-        Waiting.await(
+        Outcomes.await(
             client.read(Consistency.LINEARIZABLE, query.encode(null)).eventually(client::close));
     return Page.decode(query, answer).first().records();
   }
@@ -141,6 +145,6 @@ public final class Voters implements AutoCloseable {
   @Override
   public void close() {
     List.copyOf(running.keySet()).forEach(this::stop);
-    Waiting.await(vertx.close());
+    ClientVertx.release();
   }
 }

@@ -9,6 +9,7 @@ import io.vertxraft.Codec;
 import io.vertxraft.coordination.CoordinationException.Reason;
 import io.vertxraft.coordination.impl.api.CoordinationImpl;
 import io.vertxraft.coordination.impl.host.CoordinationHost;
+import io.vertxraft.examples.harness.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -60,7 +61,7 @@ class BoundedMemoryTest {
         new CoordinationOptions().setSessionTimeoutMs(120_000).setCallTimeoutMs(120_000);
     Coordination node =
         CoordinationImpl.owning(vertx, CoordinationHost.development(options, false));
-    CoordinationLock lock = Await.result(node.lock("l", 60_000));
+    CoordinationLock lock = Outcomes.result(node.lock("l", 60_000));
     CoordinationMap<String, Buffer> map = node.map("m", Codec.string(), Codec.buffer());
     Map<String, Buffer> view = new ConcurrentHashMap<>();
     List<MapWatch<String, Buffer>> watches = new ArrayList<>();
@@ -73,9 +74,9 @@ class BoundedMemoryTest {
     // Without refusals, so that more than the heap passes through the log, the feed and the
     // watches.
     for (int i = 0; i < 400; i++) {
-      Await.result(map.put("k" + i % 10, Buffer.buffer(new byte[1_000_000])));
+      Outcomes.result(map.put("k" + i % 10, Buffer.buffer(new byte[1_000_000])));
     }
-    Await.result(map.put("k0", Buffer.buffer("last")));
+    Outcomes.result(map.put("k0", Buffer.buffer("last")));
     watches.get(0).resume();
 
     Await.until(() -> Buffer.buffer("last").equals(view.get("k0")));
@@ -100,7 +101,7 @@ class BoundedMemoryTest {
               });
       if (i % 10_000 == 0) {
         // Results that wait for the test's own event loop are not the client's memory.
-        Await.result(vertx.timer(1));
+        Outcomes.result(vertx.timer(1));
       }
     }
     Await.until(() -> pending.get() == 0);

@@ -1,8 +1,8 @@
 package io.vertxraft.coordination;
 
-import static io.vertxraft.coordination.Await.failure;
-import static io.vertxraft.coordination.Await.result;
-import static io.vertxraft.coordination.Await.until;
+import static io.vertxraft.coordination.Outcomes.failure;
+import static io.vertxraft.coordination.Outcomes.result;
+import static io.vertxraft.examples.harness.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -10,10 +10,8 @@ import io.vertxraft.rxjava3.coordination.MapEntry;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The generated RxJava 3 API. */
-@Timeout(60)
 class RxApiTest {
   private final io.vertx.rxjava3.core.Vertx vertx = io.vertx.rxjava3.core.Vertx.vertx();
   private final Coordination coordination = Coordination.create(vertx);
@@ -21,7 +19,7 @@ class RxApiTest {
 
   @AfterEach
   void close() {
-    Await.result(vertx.getDelegate().close());
+    Outcomes.result(vertx.getDelegate().close());
   }
 
   @Test

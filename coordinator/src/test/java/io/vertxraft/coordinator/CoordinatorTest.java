@@ -13,6 +13,7 @@ import io.vertxraft.cli.InProcessRaftCtl;
 import io.vertxraft.coordination.Coordination;
 import io.vertxraft.coordination.CoordinationLock;
 import io.vertxraft.coordination.CoordinationOptions;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.server.impl.RaftServer;
 import io.vertxraft.server.impl.ServerMain;
 import io.vertxraft.testkit.FreePorts;
@@ -27,7 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -72,24 +73,24 @@ class CoordinatorTest {
           return null;
         });
     assertThat(server).as(errors.toString(UTF_8)).isNotNull();
-    get(server.start());
+    server.start().await();
     vertx = Vertx.vertx();
     web = connect("web-1");
   }
 
   @AfterAll
   static void stop() throws Exception {
-    get(vertx.close());
-    get(server.stop());
+    vertx.close().await();
+    server.stop().await();
   }
 
   private static Coordination connect(String name) {
     return Coordination.create(
-        vertx, new CoordinationOptions().setMembers(List.of(voter)).setNodeName(name));
-  }
-
-  private static <T> T get(Future<T> future) throws Exception {
-    return future.await(60, TimeUnit.SECONDS);
+        vertx,
+        new CoordinationOptions()
+            .setMembers(List.of(voter))
+            .setNodeName(name)
+            .setSessionTimeoutMs(120_000));
   }
 
   private static String base() {
@@ -110,14 +111,8 @@ class CoordinatorTest {
   }
 
   private static String eventually(Callable<String> text, String pattern) throws Exception {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-    String latest = text.call();
-    while (!latest.matches("(?s).*" + pattern + ".*") && System.nanoTime() - deadline < 0) {
-      get(vertx.timer(20));
-      latest = text.call();
-    }
-    assertThat(latest).containsPattern(pattern);
-    return latest;
+    return Await.value(
+        "the pattern " + pattern, text, Pattern.compile(pattern, Pattern.DOTALL).asPredicate());
   }
 
   @Test
@@ -128,7 +123,7 @@ class CoordinatorTest {
 
   @Test
   void anOperatorSeesAHolderAndPassesItsLockToTheWaiter() throws Exception {
-    CoordinationLock first = get(web.lock("invoice-42", 60_000));
+    CoordinationLock first = web.lock("invoice-42", 60_000).await();
     Future<CoordinationLock> second = connect("web-2").lock("invoice-42", 120_000);
     eventually(
         () -> succeeds("holders"),
@@ -140,14 +135,14 @@ class CoordinatorTest {
     assertThat(first.isValid()).isTrue();
 
     succeeds("release", "invoice-42");
-    assertThat(get(second).fencingToken()).isGreaterThan(first.fencingToken());
+    assertThat(second.await().fencingToken()).isGreaterThan(first.fencingToken());
     assertThat(first.isValid()).isFalse();
     eventually(() -> Files.readString(directory.resolve("n1/audit.jsonl")), "release.*invoice-42");
   }
 
   @Test
   void eachKindHasItsOwnNames() throws Exception {
-    get(web.singleton("mailer", () -> new VerticleBase() {}));
+    web.singleton("mailer", () -> new VerticleBase() {}).await();
     eventually(() -> succeeds("holders", "--filter", "mailer"), "singleton +mailer +web-1");
 
     InProcessRaftCtl wrongKind = raftctl("release", "mailer");
@@ -159,11 +154,11 @@ class CoordinatorTest {
   @Test
   void rowsAreCountedAndPagedAcrossThePagesOfTheState() throws Exception {
     String padding = "x".repeat(1_000);
-    get(
-        Future.all(
+    Future.all(
             IntStream.range(1_000, 1_600)
                 .mapToObj(i -> web.lock("row" + i + padding, 60_000))
-                .toList()));
+                .toList())
+        .await();
 
     assertThat(
             succeeds("holders", "--filter", "row", "--offset", "250", "--limit", "300", "--json"))
@@ -174,7 +169,7 @@ class CoordinatorTest {
 
   @Test
   void mapsAndJobsAreListed() throws Exception {
-    get(web.map("prices", Codec.string(), Codec.string()).put("tea", "3"));
+    web.map("prices", Codec.string(), Codec.string()).put("tea", "3").await();
     assertThat(succeeds("maps")).containsPattern("prices +1 +4 B");
 
     web.job("report").cron("* * * * * *", "UTC").run(run -> Future.succeededFuture());
@@ -191,7 +186,8 @@ class CoordinatorTest {
     assertThat(raftctl("limits").exitCode()).isEqualTo(2);
 
     succeeds("bump-revision", "1000000000");
-    assertThat(get(web.lock("after-restore", 60_000)).fencingToken()).isGreaterThan(1_000_000_000);
+    assertThat(web.lock("after-restore", 60_000).await().fencingToken())
+        .isGreaterThan(1_000_000_000);
     assertThat(succeeds("totals")).contains("512");
     eventually(CoordinatorTest::metrics, "raft_coordination_state_limit_bytes\\S* 5.36870912E8");
   }

@@ -10,7 +10,6 @@ import io.vertxraft.CommandStream;
 import io.vertxraft.CommandStreamOptions;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +19,7 @@ class CommandStreamOnVertxTest {
 
   @AfterEach
   void close() throws Exception {
-    vertx.close().await(20, TimeUnit.SECONDS);
+    vertx.close().await();
   }
 
   @Test
@@ -44,7 +43,7 @@ class CommandStreamOnVertxTest {
           stream.write(Buffer.buffer("a"));
         });
 
-    assertThat(replied.future().await(20, TimeUnit.SECONDS)).isSameAs(maker);
+    assertThat(replied.future().await()).isSameAs(maker);
     assertThat(group.commands).containsExactly("a");
   }
 }

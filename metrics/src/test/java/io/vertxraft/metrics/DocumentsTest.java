@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -34,11 +33,8 @@ class DocumentsTest {
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     RaftMetrics.bind(
             vertx, new Scripted(Scripted.leader()).node(), registry, new RaftMetricsOptions())
-        .toCompletionStage()
-        .toCompletableFuture()
-        .get(20, TimeUnit.SECONDS);
-    RaftMetrics.bind(vertx, new ScriptedHost(1).host(), registry, new RaftMetricsOptions())
-        .await(20, TimeUnit.SECONDS);
+        .await();
+    RaftMetrics.bind(vertx, new ScriptedHost(1).host(), registry, new RaftMetricsOptions()).await();
     for (String line : registry.scrape().lines().filter(l -> !l.startsWith("#")).toList()) {
       names.add(line.substring(0, line.indexOf('{')));
       Matcher label = LABELS.matcher(line);
@@ -50,7 +46,7 @@ class DocumentsTest {
 
   @AfterEach
   void close() throws Exception {
-    vertx.close().toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
+    vertx.close().await();
   }
 
   private static Set<String> namesIn(String text) {

@@ -10,9 +10,9 @@ import io.vertx.core.Vertx;
 import io.vertx.ext.healthchecks.Status;
 import io.vertxraft.GroupState;
 import io.vertxraft.NodeState;
+import io.vertxraft.impl.context.PausingClock;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,23 +20,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The metrics and health checks of a host. */
 class HostMetricsTest {
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = PausingClock.install(Vertx.vertx());
   private final MeterRegistry registry = new SimpleMeterRegistry();
 
   @AfterEach
   void close() {
-    get(vertx.close());
-  }
-
-  private static <T> T get(Future<T> future) {
-    return future.timeout(60, TimeUnit.SECONDS).await();
+    vertx.close().await();
   }
 
   private RaftHostMetrics bind(ScriptedHost host, MeterRegistry into, String... groups) {
     RaftMetricsOptions options =
         new RaftMetricsOptions().setSampleIntervalMs(0).setGroups(List.of(groups));
-    return get(
-        RaftMetrics.bind(vertx, host.host(), into, new RaftMetricsOptions(options.toJson())));
+    return RaftMetrics.bind(vertx, host.host(), into, new RaftMetricsOptions(options.toJson()))
+        .await();
   }
 
   private double value(String name, String... tags) {
@@ -70,12 +66,12 @@ class HostMetricsTest {
         .hasMessageContaining("already has metrics of this host");
 
     host.nodes = List.of(ScriptedHost.node("n1", true), ScriptedHost.node("n4", true));
-    get(metrics.refresh());
+    metrics.refresh().await();
     assertThat(registry.get("raft.host.peer.up").gauges())
         .map(gauge -> gauge.getId().getTag("peer"))
         .containsExactly("n4");
     host.state = NodeState.STOPPED;
-    get(metrics.refresh());
+    metrics.refresh().await();
     assertThat(registry.getMeters()).isEmpty();
   }
 
@@ -89,10 +85,10 @@ class HostMetricsTest {
 
     host.start("g3", 8);
     host.start("later", 1);
-    get(metrics.refresh());
+    metrics.refresh().await();
     assertThat(value("raft.term", "group", "g3")).isEqualTo(8);
     host.replicas.remove("g3");
-    get(metrics.refresh());
+    metrics.refresh().await();
     assertThat(registry.get("raft.term").gauges())
         .map(gauge -> gauge.getId().getTag("group"))
         .containsExactly("later");
@@ -127,8 +123,8 @@ class HostMetricsTest {
     host.state = state;
     host.states.putAll(Map.of(GroupState.FAILED, failed, GroupState.NO_LEADER, leaderless));
 
-    Status readiness = get(Future.future(RaftHealth.readiness(host.host())));
-    assertThat(get(Future.future(RaftHealth.liveness(host.host()))).isOk()).isEqualTo(lives);
+    Status readiness = Future.future(RaftHealth.readiness(host.host())).await();
+    assertThat(Future.future(RaftHealth.liveness(host.host())).await().isOk()).isEqualTo(lives);
     assertThat(readiness.isOk()).isEqualTo(ready);
     assertThat(readiness.getData().getString("explanation")).contains(explanation);
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Vertx;
+import io.vertxraft.impl.context.PausingClock;
 import io.vertxraft.testkit.bugs.BugPlanter;
 import io.vertxraft.testkit.bugs.PlantedBug;
 import io.vertxraft.testkit.bugs.ProductSources;
@@ -37,7 +38,7 @@ class MetricCardinalityTest {
   public static final class SeriesGrow implements BooleanSupplier {
     @Override
     public boolean getAsBoolean() {
-      Vertx vertx = Vertx.vertx();
+      Vertx vertx = PausingClock.install(Vertx.vertx());
       try {
         return series(vertx, 3) > series(vertx, 1);
       } finally {

@@ -7,14 +7,13 @@ import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
 import io.vertxraft.RaftEventType;
 import io.vertxraft.RaftStatus;
+import io.vertxraft.examples.harness.Await;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -28,18 +27,14 @@ class RaftMetricsTest {
 
   @AfterEach
   void close() throws Exception {
-    get(vertx.close());
-  }
-
-  private static <T> T get(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
+    vertx.close().await();
   }
 
   /** Without a timer, so that a test says when a sample is taken. */
   private RaftMetrics bind() throws Exception {
-    return get(
-        RaftMetrics.bind(
-            vertx, member.node(), registry, new RaftMetricsOptions().setSampleIntervalMs(0)));
+    return RaftMetrics.bind(
+            vertx, member.node(), registry, new RaftMetricsOptions().setSampleIntervalMs(0))
+        .await();
   }
 
   private String labels(String more) {
@@ -103,7 +98,7 @@ class RaftMetricsTest {
                     new Member("n2", "127.0.0.1", 2),
                     new Member("n4", "127.0.0.1", 4)));
 
-    get(metrics.refresh());
+    metrics.refresh().await();
 
     assertThat(registry.scrape()).contains("peer=\"n2\"", "peer=\"n4\"").doesNotContain("\"n3\"");
   }
@@ -116,19 +111,19 @@ class RaftMetricsTest {
         .contains("raft_fault_tolerance" + TAGS + " 0.0", "raft_voter" + TAGS + " 1.0");
 
     member.status = Scripted.leader().setLearners(List.of("n3"));
-    get(metrics.refresh());
+    metrics.refresh().await();
     assertThat(registry.scrape())
         .contains("raft_voters" + TAGS + " 2.0", "raft_learners" + TAGS + " 1.0");
 
     member.status = Scripted.follower().setNodeId("n1").setLeaderId("n2");
-    get(metrics.refresh());
+    metrics.refresh().await();
     assertThat(registry.scrape()).contains("raft_fault_tolerance" + TAGS + " NaN");
   }
 
   @Test
   void a_follower_with_a_full_disk_does_not_count() throws Exception {
     member.peers.put("n2", Scripted.follower().setStorageShortage("1 MiB is left"));
-    get(bind().refresh());
+    bind().refresh().await();
 
     assertThat(registry.scrape())
         .contains("raft_voters_up" + TAGS + " 1.0", "raft_fault_tolerance" + TAGS + " -1.0");
@@ -140,7 +135,7 @@ class RaftMetricsTest {
     int before = member.questions.get();
     member.status = Scripted.leader().setTerm(8);
 
-    get(metrics.refresh());
+    metrics.refresh().await();
     registry.scrape();
     registry.scrape();
 
@@ -166,15 +161,12 @@ class RaftMetricsTest {
 
   @Test
   void samples_are_taken_at_the_interval_without_anybody_asking() throws Exception {
-    get(
-        RaftMetrics.bind(
-            vertx, member.node(), registry, new RaftMetricsOptions().setSampleIntervalMs(50)));
+    RaftMetrics.bind(
+            vertx, member.node(), registry, new RaftMetricsOptions().setSampleIntervalMs(50))
+        .await();
     member.status = Scripted.leader().setTerm(11);
 
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-    while (!registry.scrape().contains("raft_term" + TAGS + " 11.0")) {
-      assertThat(System.nanoTime()).as("no sample was taken").isLessThan(deadline);
-    }
+    Await.value("a sample", registry::scrape, text -> text.contains("raft_term" + TAGS + " 11.0"));
   }
 
   @Test
@@ -184,7 +176,7 @@ class RaftMetricsTest {
 
     metrics.close();
     metrics.close();
-    get(metrics.refresh());
+    metrics.refresh().await();
 
     assertThat(registry.getMeters()).isEmpty();
     assertThat(member.isObserved()).isFalse();
@@ -195,7 +187,7 @@ class RaftMetricsTest {
     RaftMetrics metrics = bind();
 
     assertThatThrownBy(this::bind)
-        .hasRootCauseInstanceOf(IllegalStateException.class)
+        .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("node=n1")
         .hasMessageContaining("close the previous RaftMetrics");
 
@@ -219,7 +211,7 @@ class RaftMetricsTest {
     bind();
     Scripted other = new Scripted(Scripted.leader().setGroupId("stock").setTerm(3));
 
-    get(RaftMetrics.bind(vertx, other.node(), registry, new RaftMetricsOptions()));
+    RaftMetrics.bind(vertx, other.node(), registry, new RaftMetricsOptions()).await();
 
     assertThat(registry.scrape())
         .contains("raft_term" + TAGS + " 7.0")
@@ -230,10 +222,10 @@ class RaftMetricsTest {
   void without_vertx_metrics_the_error_says_what_to_build() {
     assertThatThrownBy(
             () ->
-                get(
-                    RaftMetrics.bind(
-                        vertx, member.node(), new RaftMetricsOptions().setRegistryName("nope"))))
-        .hasRootCauseInstanceOf(IllegalStateException.class)
+                RaftMetrics.bind(
+                        vertx, member.node(), new RaftMetricsOptions().setRegistryName("nope"))
+                    .await())
+        .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("no metrics registry 'nope'")
         .hasMessageContaining("MicrometerMetricsFactory");
   }
@@ -241,7 +233,7 @@ class RaftMetricsTest {
   @Test
   void counters_grow_and_gauges_do_not_pretend_to() throws Exception {
     SimpleMeterRegistry simple = new SimpleMeterRegistry();
-    get(RaftMetrics.bind(vertx, member.node(), simple, new RaftMetricsOptions()));
+    RaftMetrics.bind(vertx, member.node(), simple, new RaftMetricsOptions()).await();
 
     assertThat(simple.getMeters())
         .filteredOn(meter -> meter.getId().getType() == Meter.Type.COUNTER)
@@ -267,7 +259,7 @@ class RaftMetricsTest {
       Thread.onSpinWait();
     }
     double after = age();
-    get(metrics.refresh());
+    metrics.refresh().await();
 
     assertThat(after).isGreaterThan(before).isPositive();
   }

@@ -16,19 +16,15 @@ import io.vertxraft.Member;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftVerticle;
 import io.vertxraft.StateMachine;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.testkit.LocalNetwork;
 import io.vertxraft.testkit.MemoryStorage;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** A member as users have it: on a Vertx with metrics, found by the name of its registry. */
 class RealMemberTest {
-  private static <T> T get(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
-  }
-
   @Test
   void a_verticle_that_fails_to_start_unbinds_its_metrics_so_that_a_retry_can_bind_them()
       throws Exception {
@@ -43,17 +39,17 @@ class RealMemberTest {
     Supplier<Future<RaftMetrics>> bind =
         () -> RaftMetrics.bind(vertx, member.node(), registry, new RaftMetricsOptions());
     try {
-      get(vertx.deployVerticle(member));
+      vertx.deployVerticle(member).await();
       Future<String> failed =
           vertx.deployVerticle(context -> bind.get().compose(bound -> Future.failedFuture("late")));
-      assertThat(get(failed.otherwise(Throwable::getMessage))).isEqualTo("late");
+      assertThat(failed.otherwise(Throwable::getMessage).await()).isEqualTo("late");
       assertThat(registry.getMeters()).isEmpty();
 
-      get(vertx.deployVerticle(context -> bind.get()));
+      vertx.deployVerticle(context -> bind.get()).await();
 
       assertThat(registry.getMeters()).isNotEmpty();
     } finally {
-      get(vertx.close());
+      vertx.close().await();
     }
   }
 
@@ -76,36 +72,32 @@ class RealMemberTest {
             new MemoryStorage(),
             new LocalNetwork().transport());
     try {
-      get(vertx.deployVerticle(verticle));
-      long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-      while (!get(verticle.node().status()).isLeaderReady()) {
-        assertThat(System.nanoTime()).as("no leader in time").isLessThan(deadline);
-      }
+      vertx.deployVerticle(verticle).await();
+      Await.until("a leader", () -> verticle.node().status().await().isLeaderReady());
       for (int i = 0; i < 5; i++) {
-        get(verticle.node().apply(Buffer.buffer("x")));
+        verticle.node().apply(Buffer.buffer("x")).await();
       }
       RaftMetrics metrics =
-          get(
-              RaftMetrics.bind(
-                  vertx, verticle.node(), new RaftMetricsOptions().setRegistryName(name)));
+          RaftMetrics.bind(vertx, verticle.node(), new RaftMetricsOptions().setRegistryName(name))
+              .await();
       HealthChecks ready =
           HealthChecks.create(vertx)
               .register("raft", 20_000, RaftHealth.readiness(verticle.node()));
 
       assertThat(registry.get("raft.commands.applied").functionCounter().count()).isEqualTo(5);
       assertThat(registry.get("raft.leader.ready").tag("node", "n1").gauge().value()).isEqualTo(1);
-      CheckResult health = get(ready.checkStatus());
+      CheckResult health = ready.checkStatus().await();
       assertThat(health.getUp()).isTrue();
       assertThat(health.toJson().encode()).contains("n1 is ready: leader in term");
 
-      get(verticle.node().apply(Buffer.buffer("x")));
-      get(metrics.refresh());
+      verticle.node().apply(Buffer.buffer("x")).await();
+      metrics.refresh().await();
       assertThat(registry.get("raft.commands.applied").functionCounter().count()).isEqualTo(6);
 
       metrics.close();
       assertThat(registry.getMeters()).noneMatch(m -> m.getId().getName().startsWith("raft."));
     } finally {
-      get(vertx.close());
+      vertx.close().await();
     }
   }
 }

@@ -10,7 +10,6 @@ import io.vertxraft.RaftStatus;
 import io.vertxraft.ReplicaVerdict;
 import java.lang.reflect.Field;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -38,7 +37,7 @@ class ReplicaMetricsTest {
     Vertx vertx = Vertx.vertx();
     try {
       RaftMetrics.bind(vertx, new Scripted(status).node(), registry, new RaftMetricsOptions())
-          .await(20, TimeUnit.SECONDS);
+          .await();
 
       assertThat(registry.get("raft.alarm").tag("code", "STATE_DIVERGED").gauge().value()).isOne();
       assertThat(registry.get("raft.replica.verdict").tag("verdict", "DIVERGED").gauge().value())
@@ -47,7 +46,7 @@ class ReplicaMetricsTest {
       assertThat(registry.get("raft.application.version.supported").gauge().value()).isEqualTo(3);
       assertThat(registry.get("raft.application.version.effective").gauge().value()).isEqualTo(2);
     } finally {
-      vertx.close().await(20, TimeUnit.SECONDS);
+      vertx.close().await();
     }
   }
 }

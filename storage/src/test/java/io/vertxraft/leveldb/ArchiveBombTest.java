@@ -2,6 +2,7 @@ package io.vertxraft.leveldb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.leveldb.impl.snapshot.FileHash;
 import io.vertxraft.spi.StorageException;
 import java.io.IOException;
@@ -32,7 +33,7 @@ class ArchiveBombTest {
             archive("wide", "{\"files\":[" + "{},".repeat(1_500_000) + "{}]}"),
             archive("deep", "{\"files\":" + "[".repeat(10_000)));
     String output = new String(child.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(child.waitFor(60, TimeUnit.SECONDS)).isTrue();
+    assertThat(child.waitFor(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS)).isTrue();
     assertThat(output)
         .containsSubsequence("too long for this heap", "too many JSON values", "cannot be read");
   }

@@ -3,6 +3,7 @@ package io.vertxraft.leveldb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.spi.GroupStorage;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ class DirectIoTest {
             directory.toString(),
             Boolean.toString(directIo));
     String output = new String(writer.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(writer.waitFor(60, TimeUnit.SECONDS)).isTrue();
+    assertThat(writer.waitFor(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS)).isTrue();
     return String.join(
         "\n",
         output.lines().filter(line -> line.contains("DirectIo") || line.equals(WRITTEN)).toList());

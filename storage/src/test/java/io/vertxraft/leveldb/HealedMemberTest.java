@@ -14,6 +14,8 @@ import io.vertxraft.RaftException;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.StateMachine;
+import io.vertxraft.examples.harness.Await;
+import io.vertxraft.impl.context.PausingClock;
 import io.vertxraft.testkit.LocalNetwork;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,7 +23,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,7 +35,7 @@ class HealedMemberTest {
 
   @TempDir Path directory;
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = PausingClock.install(Vertx.vertx());
   private final LocalNetwork network = new LocalNetwork();
   private final Map<String, RaftNode> nodes = new TreeMap<>();
   private final Map<String, LevelDbStorage> storages = new LinkedHashMap<>();
@@ -72,7 +73,8 @@ class HealedMemberTest {
   }
 
   private Future<Void> start(String id) throws Exception {
-    RaftOptions options = new RaftOptions().setNodeId(id).setElectionTimeoutMs(500);
+    RaftOptions options =
+        new RaftOptions().setNodeId(id).setElectionTimeoutMs(500).setStorageStallMs(60_000);
     for (int i = 1; i <= 3; i++) {
       options.addMember(new Member("n" + i, "local", i));
     }
@@ -115,13 +117,16 @@ class HealedMemberTest {
 
   /** Sends it again while there is no leader, or the member is still catching up. */
   private <T> T retried(Supplier<Future<T>> call) throws Exception {
-    while (true) {
-      try {
-        return TestLog.await(call.get());
-      } catch (RaftException.Rejected rejected) {
-        TestLog.await(vertx.timer(20, TimeUnit.MILLISECONDS));
-      }
-    }
+    Future<T> last =
+        Await.value(
+            "a call that is not rejected",
+            () -> {
+              Future<T> attempt = call.get();
+              attempt.otherwiseEmpty().await();
+              return attempt;
+            },
+            attempt -> !(attempt.cause() instanceof RaftException.Rejected));
+    return TestLog.await(last);
   }
 
   @Test

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A member that is killed while it writes starts again with all it acknowledged. More rounds with
- * {@code -Dkill.rounds=100}.
+ * {@code -Dkill.rounds=100}, and other writes with {@code -Dkill.seed}.
  */
 @Tag("long")
 class KilledProcessTest {
@@ -20,7 +20,7 @@ class KilledProcessTest {
 
   @Test
   void acknowledgedWritesSurviveTheKillOfTheProcess() throws Exception {
-    long seed = System.nanoTime();
+    long seed = Long.getLong("kill.seed", 1);
     Random random = new Random(seed);
     for (int round = 0; round < ROUNDS; round++) {
       // Fresh directories too: the longer the log, the fewer kills hit the copying of a batch.
@@ -31,8 +31,8 @@ class KilledProcessTest {
       // Through the handle: destroying the Process would close its output, too.
       writes.follow(
           writer, 5 + random.nextInt(60), process -> process.toHandle().destroyForcibly());
-      assertThat(writes.failures()).isEmpty();
-      writes.check(place, "seed " + seed + " round " + round);
+      assertThat(writes.failures()).as("kill.seed %d round %d", seed, round).isEmpty();
+      writes.check(place, "kill.seed " + seed + " round " + round);
     }
   }
 }

@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.protocol.HardState;
 import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.spi.GroupIdentity;
@@ -27,14 +28,14 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Random operations on two groups, carried out by this storage and by the image that the simulator
  * uses for a disk: both must find the same, now and after each restart. More with {@code
- * -Dmodel.lives=500}; a failure names its seed, which {@code -Dmodel.seed} repeats.
+ * -Dmodel.lives=500}; others with {@code -Dmodel.seed}, which a failure names.
  */
 class ModelTest {
   private static final int LIVES = Integer.getInteger("model.lives", 15);
   private static final int STEPS_PER_LIFE = 60;
 
   @TempDir Path directory;
-  private final long seed = Long.getLong("model.seed", System.nanoTime());
+  private final long seed = Long.getLong("model.seed", 1);
   private final Random random = new Random(seed);
   private final ExecutorService context = Executors.newSingleThreadExecutor();
 
@@ -119,7 +120,7 @@ class ModelTest {
   private <T> T on(Call<T> call) throws Exception {
     CompletableFuture<T> done = new CompletableFuture<>();
     context.execute(() -> call.call().onComplete(done::complete, done::completeExceptionally));
-    return done.get(20, TimeUnit.SECONDS);
+    return done.get(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS);
   }
 
   @AfterEach

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.vertx.core.Future;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.leveldb.impl.directory.DiskSpaceGuard;
 import io.vertxraft.leveldb.impl.directory.FreeSpace;
 import io.vertxraft.protocol.HardState;
@@ -64,7 +65,7 @@ class RoomTest {
     group.roomHandler(told::add);
     assertThat(group.room().low()).isFalse();
     free.set(200 * MIB - 1);
-    Room low = told.poll(20, TimeUnit.SECONDS);
+    Room low = told.poll(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS);
     assertThat(low.low()).isTrue();
     assertThat(low.reason())
         .contains(
@@ -73,7 +74,7 @@ class RoomTest {
     // A little more is not enough: it would flicker.
     free.set(220 * MIB);
     free.set(226 * MIB);
-    Room enough = told.poll(20, TimeUnit.SECONDS);
+    Room enough = told.poll(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS);
     assertThat(enough).isEqualTo(new Room(false, 226 * MIB, ""));
     assertThat(told).isEmpty();
   }
@@ -102,7 +103,7 @@ class RoomTest {
     group.roomHandler(told::add);
     free.set(floorBytes);
     Future<Void> written = group.write(write);
-    assertThat(told.poll(20, TimeUnit.SECONDS).low()).isTrue();
+    assertThat(told.poll(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS).low()).isTrue();
     awaitWriter();
     return written;
   }
@@ -166,7 +167,7 @@ class RoomTest {
         group.write(TestLog.append(1, 3, 1, 10)).onSuccess(v -> free.set(floorBytes - 1));
     release.countDown();
     TestLog.await(written);
-    assertThat(told.poll(20, TimeUnit.SECONDS).low()).isTrue();
+    assertThat(told.poll(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS).low()).isTrue();
     Future<List<LogEntry>> read = group.read(1, 3, 1_000);
     awaitWriter();
     assertThat(read.isComplete()).isFalse();

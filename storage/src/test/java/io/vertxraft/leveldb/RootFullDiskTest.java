@@ -3,6 +3,7 @@ package io.vertxraft.leveldb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.leveldb.impl.directory.ShortageException;
 import io.vertxraft.leveldb.impl.engine.Engine;
 import io.vertxraft.leveldb.impl.engine.JavaEngine;
@@ -193,7 +194,7 @@ class RootFullDiskTest {
         spinWhileAlive(writer, () -> acknowledged.get() > before);
       }
       writer.getOutputStream().close();
-      assertThat(writer.waitFor(20, TimeUnit.SECONDS)).isTrue();
+      assertThat(writer.waitFor(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS)).isTrue();
       output.get();
     } finally {
       writer.destroyForcibly().waitFor();
@@ -224,8 +225,9 @@ class RootFullDiskTest {
     }
   }
 
+  /** Spins without a pause, so that the disk fills while the new table is still being written. */
   private static void spinWhileAlive(Process process, Callable<Boolean> done) throws Exception {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+    long deadline = System.nanoTime() + Await.TIMEOUT.toNanos();
     while (process.isAlive() && !done.call()) {
       assertThat(System.nanoTime() - deadline).as("time beyond the deadline").isNegative();
       Thread.onSpinWait();

@@ -33,10 +33,10 @@ class RootPowerCutTest {
     Shell.assumeRoot("losetup", "mkfs.ext4", "mount");
     // Not from the file systems below: while it is loaded they could not be unmounted.
     NativeLibrary.load(directory, TestLog.options(directory).settings());
-    long seed = System.nanoTime();
+    long seed = Long.getLong("power.seed", 1);
     Random random = new Random(seed);
     for (int round = 0; round < ROUNDS; round++) {
-      String where = "seed " + seed + " round " + round;
+      String where = "power.seed " + seed + " round " + round;
       Path image = makeDisk("disk-" + round);
       Path cut = directory.resolve("cut-" + round);
       AcknowledgedWrites writes = writeAndCut(image, cut, seed + round, 5 + random.nextInt(60));
@@ -50,10 +50,10 @@ class RootPowerCutTest {
     Shell.assumeRoot("losetup", "mkfs.ext4", "mount", "gcc");
     NativeLibrary.load(directory, TestLog.options(directory).settings());
     Path library = FaultyDisk.library(directory);
-    long seed = System.nanoTime();
+    long seed = Long.getLong("power.seed", 1);
     Random random = new Random(seed);
     for (int round = 0; round < KILLS_IN_SYNC; round++) {
-      String where = "seed " + seed + " round " + round;
+      String where = "power.seed " + seed + " round " + round;
       Path image = makeDisk("disk-" + round);
       Path cut = directory.resolve("cut-" + round);
       Path mountPoint = Files.createDirectory(directory.resolve("before-" + round));

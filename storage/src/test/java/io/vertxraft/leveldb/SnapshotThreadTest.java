@@ -32,11 +32,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The work on snapshots is shared out fairly, and never keeps a storage from closing. */
-@Timeout(60)
 class SnapshotThreadTest {
   private static final long LONG_NANOS = TimeUnit.SECONDS.toNanos(50);
 

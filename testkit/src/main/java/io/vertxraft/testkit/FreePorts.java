@@ -9,7 +9,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Allocates loopback ports for servers that start later or restart. The ports lie below the
@@ -63,7 +62,11 @@ public final class FreePorts {
       }
     }
     throw new IllegalStateException(
-        "no loopback port from " + FIRST + " to " + (END - 1) + " is free; check that the loopback interface is up");
+        "no loopback port from "
+            + FIRST
+            + " to "
+            + (END - 1)
+            + " is free; check that the loopback interface is up");
   }
 
   private static void reserveBlock() {

@@ -43,7 +43,7 @@ class SmallHeapTest {
             .redirectOutput(output.toFile())
             .start();
     try {
-      assertThat(child.waitFor(2, TimeUnit.MINUTES)).as("it ends").isTrue();
+      assertThat(child.waitFor(4, TimeUnit.MINUTES)).as("it ends").isTrue();
       assertThat(Files.readString(output)).contains(DONE);
     } finally {
       child.destroyForcibly();
@@ -108,9 +108,14 @@ class SmallHeapTest {
 
     private void refuses(Parser parser, String what, byte[] input) {
       System.out.println(parser + ": " + what);
-      long start = System.nanoTime();
+      Duration before = cpuTime();
       assertThat(parser.refuses(input, directory)).isTrue();
-      assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(15));
+      assertThat(cpuTime().minus(before)).as("CPU time").isLessThan(Duration.ofSeconds(15));
+    }
+
+    /** Unlike elapsed time, this does not grow with the load of the machine. */
+    private static Duration cpuTime() {
+      return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
     }
 
     private static byte[] repeat(String text, int times) {

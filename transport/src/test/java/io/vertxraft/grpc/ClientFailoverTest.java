@@ -7,7 +7,6 @@ import static io.vertxraft.grpc.ServingMember.command;
 import static io.vertxraft.grpc.ServingMember.serving;
 import static io.vertxraft.peer.TestNode.HOST;
 import static io.vertxraft.peer.TestNode.address;
-import static io.vertxraft.peer.TestNode.freePort;
 import static io.vertxraft.peer.TestNode.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,6 +16,8 @@ import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.net.NetServer;
 import io.vertxraft.Member;
+import io.vertxraft.examples.harness.Await;
+import io.vertxraft.examples.harness.FreePorts;
 import io.vertxraft.grpc.ServingMember.Served;
 import io.vertxraft.peer.Certificates;
 import io.vertxraft.peer.Handshake;
@@ -53,7 +54,7 @@ class ClientFailoverTest {
   private PeerAddress silent(String id) {
     NetServer server =
         vertx.createNetServer().connectHandler(socket -> silentConnections.incrementAndGet());
-    return new PeerAddress(id, HOST, get(server.listen(freePort(), HOST)).actualPort());
+    return new PeerAddress(id, HOST, get(server.listen(FreePorts.next(), HOST)).actualPort());
   }
 
   /** Creates a channel in which no timeout rescues a wrong choice. */
@@ -79,7 +80,7 @@ class ClientFailoverTest {
       GrpcClientChannel channel, String to, ServingMember bad, ServingMember good) {
     for (int attempt = 0; attempt < 500 && good.asked.isEmpty(); attempt++) {
       Future<ClientReply> sent = channel.send(to, command("put"), LONG_MS);
-      TestNode.until(vertx, () -> !bad.asked.isEmpty() || !good.asked.isEmpty());
+      Await.until(() -> !bad.asked.isEmpty() || !good.asked.isEmpty());
       if (good.asked.isEmpty()) {
         bad.next().answer().complete(ClientReply.refused("not here"));
         get(sent);
@@ -132,7 +133,7 @@ class ClientFailoverTest {
   @Test
   void aSeedBehindAProxyIsPreferredAndReconnectedAlthoughNoListedAddressIsReachable() {
     ServingMember n1 = member("n1");
-    int port = freePort();
+    int port = FreePorts.next();
     Proxy proxy = new Proxy(vertx, port, n1.address.port());
     GrpcClientChannel channel = channel(new Member("n1", HOST, port));
     roundTrip(channel, null, n1);
@@ -151,7 +152,7 @@ class ClientFailoverTest {
   @Test
   void aMemberThatHasMovedIsFoundAndMustBelongToTheGroupThatListedIt() {
     ServingMember moved = member("n1");
-    GrpcClientChannel channel = channel(new Member("n1", HOST, freePort()));
+    GrpcClientChannel channel = channel(new Member("n1", HOST, FreePorts.next()));
     channel.updateMembers(GROUP, List.of(moved.address));
 
     assertThat(roundTrip(channel, "n1", moved).group()).isEqualTo(GROUP);
@@ -194,7 +195,7 @@ class ClientFailoverTest {
   void aMemberThatIsNoLongerListedIsDisconnected() {
     ServingMember n2 = member("n2");
     ServingMember n3 = member("n3");
-    GrpcClientChannel channel = channel(new Member("n1", HOST, freePort()));
+    GrpcClientChannel channel = channel(new Member("n1", HOST, FreePorts.next()));
     channel.updateMembers(GROUP, List.of(n2.address));
     Future<ClientReply> sent = channel.send(null, command("put"), LONG_MS);
     n2.next();
@@ -235,7 +236,7 @@ class ClientFailoverTest {
                       .writeHead();
                 });
     GrpcClientChannel channel =
-        channel(new Member("n1", HOST, get(earlier.listen(freePort(), HOST)).actualPort()));
+        channel(new Member("n1", HOST, get(earlier.listen(FreePorts.next(), HOST)).actualPort()));
     ClientRequest poll = ClientRequest.members(0, LONG_MS);
     rejected(channel.send("n1", poll, LONG_MS));
     // The link is open: a command is sent, and stays unanswered.

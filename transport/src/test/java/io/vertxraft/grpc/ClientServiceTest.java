@@ -20,6 +20,7 @@ import io.vertx.grpc.client.GrpcClientRequest;
 import io.vertx.grpc.client.GrpcClientResponse;
 import io.vertx.grpc.common.GrpcStatus;
 import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.grpc.ServingMember.Served;
 import io.vertxraft.grpc.proto.ClientAnswer;
 import io.vertxraft.grpc.proto.ClientCall;
@@ -164,7 +165,7 @@ class ClientServiceTest {
     n1.next().ok("done");
 
     assertThat(raw.next().getCallId()).isEqualTo(1);
-    TestNode.until(vertx, () -> raw.response.status() != null);
+    Await.until(() -> raw.response.status() != null);
     assertThat(raw.response.status()).isEqualTo(GrpcStatus.INTERNAL);
     assertThat(n1.transport.stats().droppedMalformed()).isEqualTo(1);
     assertThat(n1.asked).isEmpty();
@@ -178,11 +179,11 @@ class ClientServiceTest {
     raw.write(call(1, "earlier"));
     get(raw.request.write(Buffer.buffer(new byte[200_000])));
     raw.write(call(2, "later"));
-    TestNode.until(vertx, () -> n1.transport.stats().droppedTooLarge() == 1);
+    Await.until(() -> n1.transport.stats().droppedTooLarge() == 1);
     n1.next().ok("done");
 
     assertThat(raw.next().getCallId()).isEqualTo(1);
-    TestNode.until(vertx, () -> raw.response.status() != null);
+    Await.until(() -> raw.response.status() != null);
     assertThat(raw.response.status()).isEqualTo(GrpcStatus.RESOURCE_EXHAUSTED);
     assertThat(n1.asked).isEmpty();
   }
@@ -327,7 +328,7 @@ class ClientServiceTest {
         RawCaller.open(
             vertx, n1.address.port(), StreamKind.CONTROL, RawCaller.metadata("c", "n2", "n1"));
     peer.write(MessageCodec.encode("g", new Heartbeat(5, 5, 1, 5, 0)));
-    TestNode.until(vertx, () -> !n1.messages.isEmpty());
+    Await.until(() -> !n1.messages.isEmpty());
     assertThat(n1.messages).containsExactly(new Heartbeat(5, 5, 1, 5, 0));
     assertThat(n1.asked).isEmpty();
     peer.close();
@@ -352,7 +353,7 @@ class ClientServiceTest {
 
     // With a call in flight, whose answer then goes nowhere.
     first.close();
-    n1.awaitRoundTrip(vertx, GrpcClientChannel.create(vertx, client(n1.seed())));
+    n1.awaitRoundTrip(GrpcClientChannel.create(vertx, client(n1.seed())));
     served.ok("too late");
   }
 

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.peer.Certificates;
 import io.vertxraft.peer.TestNode;
 import io.vertxraft.spi.ClientReply;
@@ -83,9 +84,9 @@ class ClientTlsTest {
   @Test
   void aMemberWithOptionalTlsServesClientsWithAndWithoutIt() {
     ServingMember member = new ServingMember(vertx, tls().setTlsOptional(true), n1);
-    member.awaitRoundTrip(vertx, GrpcClientChannel.create(vertx, options(member, "app")));
+    member.awaitRoundTrip(GrpcClientChannel.create(vertx, options(member, "app")));
     assertThat(member.endpoint.plainTextWarning()).contains("no caller uses plain text");
-    member.awaitRoundTrip(vertx, GrpcClientChannel.create(vertx, client(member.seed())));
+    member.awaitRoundTrip(GrpcClientChannel.create(vertx, client(member.seed())));
     assertThat(member.endpoint.plainTextWarning()).contains("plain text is in use from");
   }
 
@@ -98,7 +99,7 @@ class ClientTlsTest {
     member.next();
 
     Files.writeString(list, "key " + Certificates.keyHash("app"));
-    TestNode.until(vertx, pending::failed);
+    Await.until(pending::failed);
     GrpcClientChannel again = GrpcClientChannel.create(vertx, options(member, "app"));
     assertThat(rejected(again.send(null, command("put"), LONG_MS)))
         .hasMessageContaining("UNAUTHENTICATED")
@@ -127,8 +128,7 @@ class ClientTlsTest {
             .setTrustOptions(Certificates.trust("n1", "app"));
     TestNode pretender =
         TestNode.join(vertx, GrpcTransport.create(vertx, asPeer), "c", "g", "n2", n1, n2);
-    TestNode.until(
-        vertx,
+    Await.until(
         () ->
             pretender.lastingStreams().stream()
                 .allMatch(stream -> stream.lastError().contains("UNAUTHENTICATED")));

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.peer.TestNode;
 import io.vertxraft.spi.PeerAddress;
 import java.io.PrintWriter;
@@ -92,7 +93,7 @@ class DyingPeerTest {
                 .setReconnectDelayMinMs(1)
                 .setReconnectDelayMaxMs(1));
     TestNode.join(vertx, transport, "c", "g", "n1", n1, n2);
-    TestNode.until(vertx, () -> attempts.get() >= ATTEMPTS);
+    Await.until(() -> attempts.get() >= ATTEMPTS);
     get(transport.close());
     assertThat(errors).extracting(DyingPeerTest::said).isEmpty();
   }

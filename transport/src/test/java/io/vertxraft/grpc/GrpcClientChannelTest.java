@@ -6,7 +6,6 @@ import static io.vertxraft.grpc.ServingMember.reply;
 import static io.vertxraft.grpc.ServingMember.serving;
 import static io.vertxraft.peer.TestNode.HOST;
 import static io.vertxraft.peer.TestNode.address;
-import static io.vertxraft.peer.TestNode.freePort;
 import static io.vertxraft.peer.TestNode.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,6 +17,8 @@ import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Member;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftException.Unknown;
+import io.vertxraft.examples.harness.Await;
+import io.vertxraft.examples.harness.FreePorts;
 import io.vertxraft.grpc.ServingMember.Served;
 import io.vertxraft.peer.Proxy;
 import io.vertxraft.peer.TestNode;
@@ -110,7 +111,7 @@ class GrpcClientChannelTest {
         });
     Served first = n1.next();
     n1.next().ok("to the second");
-    TestNode.until(vertx, () -> heard.size() == 1);
+    Await.until(() -> heard.size() == 1);
     first.ok("to the first");
     get(both.future());
     assertThat(heard).containsExactly("to the second true", "to the first true");
@@ -127,7 +128,7 @@ class GrpcClientChannelTest {
       boolean reached = false;
       while (!reached) {
         Future<ClientReply> sent = channel.send(id, command("to " + id), LONG_MS);
-        TestNode.until(vertx, () -> !n1.asked.isEmpty() || !n2.asked.isEmpty());
+        Await.until(() -> !n1.asked.isEmpty() || !n2.asked.isEmpty());
         reached = !meant.asked.isEmpty();
         (reached ? meant : meant == n1 ? n2 : n1).next().ok("");
         get(sent);
@@ -139,7 +140,10 @@ class GrpcClientChannelTest {
   void aSeedThatIsNotThereDoesNotHinderACall() {
     ServingMember n1 = member("n1");
     GrpcClientChannel channel =
-        channel(new Member("n0", HOST, freePort()), n1.seed(), new Member("n2", HOST, freePort()));
+        channel(
+            new Member("n0", HOST, FreePorts.next()),
+            n1.seed(),
+            new Member("n2", HOST, FreePorts.next()));
     for (String meant : new String[] {null, "n0", "n2", "n1", "somebody"}) {
       Future<ClientReply> sent = channel.send(meant, command("put"), LONG_MS);
       n1.next().ok("done");
@@ -156,13 +160,13 @@ class GrpcClientChannelTest {
     get(before);
     get(n1.transport.close());
     ServingMember again = new ServingMember(vertx, serving(), n1.address);
-    again.awaitRoundTrip(vertx, channel);
+    again.awaitRoundTrip(channel);
   }
 
   @Test
   void nobodyThereIsARejectionThatNamesEachMemberAndItsTrouble() {
     GrpcClientChannel channel =
-        channel(new Member("n1", HOST, freePort()), new Member("n2", HOST, freePort()));
+        channel(new Member("n1", HOST, FreePorts.next()), new Member("n2", HOST, FreePorts.next()));
     Rejected rejected = rejected(channel.send("n1", command("put"), LONG_MS));
     assertThat(rejected.reason()).isEqualTo(Rejected.Reason.NOT_LEADER);
     assertThat(rejected)
@@ -209,7 +213,7 @@ class GrpcClientChannelTest {
   @Test
   void aCallWhoseConnectionIsCutMayHaveBeenDeliveredAndTheNextOneGoesThrough() {
     ServingMember n1 = member("n1");
-    int port = freePort();
+    int port = FreePorts.next();
     Proxy proxy = new Proxy(vertx, port, n1.address.port());
     GrpcClientChannel channel = channel(new Member("n1", HOST, port));
     Future<ClientReply> sent = channel.send(null, command("put"), LONG_MS);
@@ -220,7 +224,7 @@ class GrpcClientChannelTest {
         .extracting(Unknown::reason)
         .isEqualTo(Unknown.Reason.FORWARD_LOST);
 
-    n1.awaitRoundTrip(vertx, channel);
+    n1.awaitRoundTrip(channel);
   }
 
   @Test

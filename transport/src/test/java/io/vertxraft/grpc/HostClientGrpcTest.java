@@ -26,7 +26,10 @@ import io.vertxraft.RaftNode;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.SessionOptions;
 import io.vertxraft.StateMachine;
+import io.vertxraft.examples.harness.Await;
+import io.vertxraft.examples.harness.FreePorts;
 import io.vertxraft.impl.context.Contexts;
+import io.vertxraft.impl.context.PausingClock;
 import io.vertxraft.impl.memory.InMemoryStorage;
 import io.vertxraft.peer.Certificates;
 import io.vertxraft.peer.TestNode;
@@ -38,9 +41,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
@@ -79,7 +82,7 @@ class HostClientGrpcTest {
 
   private record Node(Member member, RaftHost host, GrpcTransport transport) {}
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = PausingClock.install(Vertx.vertx());
   private final Map<String, Node> nodes = new TreeMap<>();
 
   /** The port of each connection that the clients have opened. */
@@ -121,7 +124,7 @@ class HostClientGrpcTest {
   }
 
   private static Member member(String nodeId) {
-    return new Member(nodeId, TestNode.HOST, TestNode.freePort());
+    return new Member(nodeId, TestNode.HOST, FreePorts.next());
   }
 
   private void start(String nodeId, List<Member> members, GrpcTransportOptions options) {
@@ -155,12 +158,7 @@ class HostClientGrpcTest {
 
   /** Repeats an idempotent operation, which is refused while a node is not yet known to be up. */
   private void eventually(Supplier<Future<?>> operation) {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-    Throwable cause;
-    while ((cause = failureOf(operation.get())) != null) {
-      assertThat(System.nanoTime() - deadline).as(cause.toString()).isNegative();
-      get(vertx.timer(20));
-    }
+    Await.value("a successful operation", () -> failureOf(operation.get()), Objects::isNull);
   }
 
   private static Throwable failureOf(Future<?> call) {
@@ -255,8 +253,7 @@ class HostClientGrpcTest {
     get(nodes.get("n2").transport().close());
     for (List<Long> counts : replies.values()) {
       int before = counts.size();
-      TestNode.until(
-          vertx, () -> counts.size() > before + 10 || writers.stream().anyMatch(Future::failed));
+      Await.until(() -> counts.size() > before + 10 || writers.stream().anyMatch(Future::failed));
     }
     running.set(false);
     get(Future.all(writers));

@@ -12,6 +12,7 @@ import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetSocket;
 import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.server.GrpcServer;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.peer.Handshake;
 import io.vertxraft.peer.LogCapture;
 import io.vertxraft.peer.MessageCodec;
@@ -64,11 +65,11 @@ class PeerIdentityTest {
       TestNode b = join("blue", "n2");
       log.await(
           "'blue/g/n2' refuses a stream", "the caller's cluster is 'red', this is cluster 'blue'");
-      a.awaitTrouble(vertx, "n2", "PERMISSION_DENIED", "'red'", "'blue'");
+      a.awaitTrouble("n2", "PERMISSION_DENIED", "'red'", "'blue'");
       a.endpoint.send("n2", new StatusRequest(1));
       b.endpoint.send("n1", new StatusRequest(2));
       a.endpoint.send("n2", new SnapshotRequest(3, 1, "", 0, 100, false));
-      TestNode.until(vertx, () -> !a.snapshotStream().lastError().isEmpty());
+      Await.until(() -> !a.snapshotStream().lastError().isEmpty());
       assertThat(a.snapshotStream().lastError()).contains("PERMISSION_DENIED", "'red'", "'blue'");
       assertThat(a.transport.peers())
           .noneMatch(PeerStatus::connected)
@@ -114,11 +115,14 @@ class PeerIdentityTest {
           GrpcTransport.create(vertx, new GrpcTransportOptions().setReconnectDelayMaxMs(100));
       TestNode a = TestNode.join(vertx, transport, "c", "g", "n1", me, impostor);
       a.endpoint.send("n2", new Heartbeat(1, 1, 1, 1, 0));
-      a.awaitTrouble(vertx, "n2", reason);
-      while (!await(retried, 10)) {
-        a.endpoint.send("n2", new Heartbeat(1, 1, 1, 1, 0));
-        a.endpoint.send("n2", new SnapshotRequest(1, 1, "", 0, 100, false));
-      }
+      a.awaitTrouble("n2", reason);
+      Await.until(
+          "further attempts",
+          () -> {
+            a.endpoint.send("n2", new Heartbeat(1, 1, 1, 1, 0));
+            a.endpoint.send("n2", new SnapshotRequest(1, 1, "", 0, 100, false));
+            return retried.getCount() == 0;
+          });
       assertThat(bytes).hasValue(0);
       assertThat(transport.peers()).noneMatch(PeerStatus::connected);
       assertThat(log.with("")).as("whoever looks at the status decides").isEmpty();
@@ -162,8 +166,7 @@ class PeerIdentityTest {
       get(a.endpoint.close());
       refused(RawCaller.metadata("c", "n2", "n1"), GrpcStatus.UNAVAILABLE, "joined no group");
       TestNode b = join("c", "n2");
-      TestNode.until(
-          vertx,
+      Await.until(
           () -> b.lastingStreams().stream().allMatch(p -> p.lastError().contains("UNAVAILABLE")));
       assertThat(log.with("n2")).as("warnings").isEmpty();
 

@@ -10,6 +10,7 @@ import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.grpc.server.GrpcServer;
 import io.vertx.grpc.server.GrpcServerRequest;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.grpc.proto.Frame;
 import io.vertxraft.peer.Handshake;
 import io.vertxraft.peer.LogCapture;
@@ -80,14 +81,12 @@ class PeerTrafficTest extends PeerTrafficContract {
       a.endpoint.send("n2", megabyte);
     }
     // What is sent before the control stream is up is dropped: send until one has arrived.
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TestNode.WAIT_SECONDS);
-    boolean arrived = false;
-    while (!arrived) {
-      assertThat(System.nanoTime()).as("heartbeats while bulk is clogged").isLessThan(deadline);
-      a.endpoint.send("n2", new Heartbeat(7, 7, 1, 7, 0));
-      Frame frame = control.poll(20, TimeUnit.MILLISECONDS);
-      arrived = frame != null && frame.getEnvelopesCount() > 0;
-    }
+    Await.until(
+        "a heartbeat while bulk is clogged",
+        () -> {
+          a.endpoint.send("n2", new Heartbeat(7, 7, 1, 7, 0));
+          return control.stream().anyMatch(frame -> frame.getEnvelopesCount() > 0);
+        });
   }
 
   @Test
@@ -129,7 +128,7 @@ class PeerTrafficTest extends PeerTrafficContract {
     fakePeer(call -> {}, call -> {});
     TestNode a = join("n1", o -> o.setMessageBytesMax(16_000_000));
     assertThat(a.endpoint.entryLimit().bytesMax()).isGreaterThan(15_000_000);
-    TestNode.until(vertx, () -> a.endpoint.entryLimit().bytesMax() < 8 * 1024 * 1024);
+    Await.until(() -> a.endpoint.entryLimit().bytesMax() < 8 * 1024 * 1024);
     assertThat(a.endpoint.entryLimit().cause()).contains("n2=", "earlier version", "upgrade it");
   }
 

@@ -1,6 +1,5 @@
 package io.vertxraft.grpc;
 
-import static io.vertxraft.impl.text.Text.format;
 import static io.vertxraft.peer.TestNode.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +10,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Member;
 import io.vertxraft.RaftException;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.peer.TestNode;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.spi.ClientReply;
@@ -96,20 +96,20 @@ final class ServingMember {
   }
 
   /** Sends calls until one comes here, and answers it; those before fail in the meantime. */
-  void awaitRoundTrip(Vertx vertx, GrpcClientChannel channel) {
-    long waitMs = TimeUnit.SECONDS.toMillis(TestNode.WAIT_SECONDS);
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TestNode.WAIT_SECONDS);
-    while (System.nanoTime() < deadline) {
-      Future<ClientReply> sent = channel.send(null, command("again"), waitMs);
-      TestNode.until(vertx, () -> sent.isComplete() || !asked.isEmpty());
-      if (!sent.isComplete()) {
-        next().ok("done");
-        assertThat(get(sent).body()).hasToString("done");
-        return;
-      }
-      assertThat(sent.cause()).isInstanceOf(RaftException.class);
-    }
-    throw new AssertionError(format("no call has come within %d s", TestNode.WAIT_SECONDS));
+  void awaitRoundTrip(GrpcClientChannel channel) {
+    Await.until(
+        "a call that arrives",
+        () -> {
+          Future<ClientReply> sent = channel.send(null, command("again"), Await.TIMEOUT_MS);
+          Await.until(() -> sent.isComplete() || !asked.isEmpty());
+          if (sent.isComplete()) {
+            assertThat(sent.cause()).isInstanceOf(RaftException.class);
+            return false;
+          }
+          next().ok("done");
+          assertThat(get(sent).body()).hasToString("done");
+          return true;
+        });
   }
 
   /** Options of a client that knows these members. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.peer.PeerStatus;
 import io.vertxraft.peer.Proxy;
 import io.vertxraft.peer.TestNode;
@@ -44,7 +45,7 @@ class SnapshotDownloadTest {
     SnapshotSource.join(vertx, b, "n2", FILE_BYTES, PIECE_BYTES, n1, n2);
     a = TestNode.join(vertx, GrpcTransport.create(vertx), "c", "g", "n1", n1, front);
     // So that the newest connection is the one for snapshots.
-    TestNode.until(vertx, () -> a.lastingStreams().stream().allMatch(PeerStatus::connected));
+    Await.until(() -> a.lastingStreams().stream().allMatch(PeerStatus::connected));
     download = new SnapshotDownload(a.endpoint, "n2", FILE_BYTES, PIECE_BYTES, WINDOW, true);
   }
 
@@ -80,8 +81,7 @@ class SnapshotDownloadTest {
       int times = cut;
       receiveUntil(cut * PIECES / 6);
       cable.cutNewest();
-      TestNode.until(
-          vertx, () -> !a.snapshotStream().connected() && a.snapshotStream().connects() == times);
+      Await.until(() -> !a.snapshotStream().connected() && a.snapshotStream().connects() == times);
       long dropped = a.transport.stats().droppedDisconnected();
       whole = download.start();
       // More than what had arrived before the cut and was not looked at.

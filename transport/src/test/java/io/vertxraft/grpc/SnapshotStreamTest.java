@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.grpc.server.GrpcServer;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.peer.Handshake;
 import io.vertxraft.peer.LogCapture;
 import io.vertxraft.peer.PeerStatus;
@@ -43,7 +44,7 @@ class SnapshotStreamTest extends SnapshotStreamContract {
     olderVersion(attempts);
     try (LogCapture log = new LogCapture(GrpcTransport.class)) {
       TestNode a = join("n1", o -> {});
-      TestNode.until(vertx, () -> a.lastingStreams().stream().allMatch(PeerStatus::connected));
+      Await.until(() -> a.lastingStreams().stream().allMatch(PeerStatus::connected));
       a.endpoint.send("n2", request(1));
       log.await(
           "n2=", "does not know the SNAPSHOT stream", "older version", "until it is upgraded");

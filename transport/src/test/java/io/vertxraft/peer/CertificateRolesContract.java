@@ -3,6 +3,7 @@ package io.vertxraft.peer;
 import static io.vertxraft.peer.TestNode.address;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.protocol.Heartbeat;
 import io.vertxraft.protocol.IntroductionRequest;
 import io.vertxraft.protocol.Origin;
@@ -43,8 +44,7 @@ public abstract class CertificateRolesContract extends ContractTest {
     TestHost roleless = new TestHost(vertx, tls("roleless-n2"), "n2", n1, n2);
 
     host.reach(stated);
-    TestNode.until(
-        vertx, () -> String.valueOf(roleless.endpoint.trouble("n1")).contains("the member role"));
+    Await.until(() -> String.valueOf(roleless.endpoint.trouble("n1")).contains("the member role"));
 
     host.endpoint.nodes(List.of(n1, n2));
     roleless.reach(host);
@@ -61,7 +61,7 @@ public abstract class CertificateRolesContract extends ContractTest {
     TestNode member = join("n1", "roleless-n1", n1, n3);
     TestNode client = join(id, certificate, n1, address(id));
 
-    client.awaitTrouble(vertx, "n1", cause, "give it a member certificate");
+    client.awaitTrouble("n1", cause, "give it a member certificate");
     assertThat(client.transport.peers()).noneMatch(PeerStatus::connected);
     assertThat(member.received).isEmpty();
   }
@@ -72,8 +72,8 @@ public abstract class CertificateRolesContract extends ContractTest {
     TestNode member = join("n1", "roleless-n1", n1, listed);
     TestNode client = join("client", "roleless-client", n1, listed);
 
-    member.awaitTrouble(vertx, "client", "presents the client certificate");
-    client.awaitTrouble(vertx, "n1", "presents the client certificate");
+    member.awaitTrouble("client", "presents the client certificate");
+    client.awaitTrouble("n1", "presents the client certificate");
     assertThat(member.transport.peers()).noneMatch(PeerStatus::connected);
   }
 
@@ -89,7 +89,7 @@ public abstract class CertificateRolesContract extends ContractTest {
   void a_certificate_without_a_role_is_accepted_once_its_node_is_added(String certificate) {
     TestNode member = join("n1", "roleless-n1", n1);
     TestNode added = join("n2", certificate, n1, n2);
-    added.awaitTrouble(vertx, "n1", "add it to the group");
+    added.awaitTrouble("n1", "add it to the group");
 
     member.endpoint.members(List.of(n1, n2));
     added.reach(member, "n1", HEARTBEAT);
@@ -103,7 +103,7 @@ public abstract class CertificateRolesContract extends ContractTest {
     TestNode emptied = join("n1", "roleless-n1", n1);
 
     assertThat(emptied.next(IntroductionRequest.class).founded()).isTrue();
-    leader.awaitTrouble(vertx, "n1", "does not state the member role");
+    leader.awaitTrouble("n1", "does not state the member role");
   }
 
   @Test
@@ -127,6 +127,6 @@ public abstract class CertificateRolesContract extends ContractTest {
 
     leader.reach(outdated, "n1", HEARTBEAT);
     join("app", "roleless-app", n1, address("app"))
-        .awaitTrouble(vertx, "n1", "does not state the member role");
+        .awaitTrouble("n1", "does not state the member role");
   }
 }

@@ -4,6 +4,7 @@ import static io.vertxraft.peer.TestNode.address;
 import static io.vertxraft.peer.TestNode.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.protocol.ForwardRequest;
 import io.vertxraft.protocol.Heartbeat;
 import io.vertxraft.protocol.HeartbeatReply;
@@ -52,8 +53,7 @@ public abstract class ForeignNodesContract extends ContractTest {
   }
 
   private void awaitConnected(TestNode node, PeerAddress peer) {
-    TestNode.until(
-        vertx,
+    Await.until(
         () ->
             node.lastingStreams().stream()
                     .filter(stream -> stream.connected() && stream.peer().equals(peer))
@@ -124,7 +124,7 @@ public abstract class ForeignNodesContract extends ContractTest {
     awaitConnected(empty, n1);
 
     empty.endpoint.send("n1", new ForwardRequest(1, 1, new byte[] {1}));
-    TestNode.until(vertx, () -> a.transport.stats().droppedForeign() == 1);
+    Await.until(() -> a.transport.stats().droppedForeign() == 1);
     assertThat(a.received).isEmpty();
   }
 
@@ -166,7 +166,7 @@ public abstract class ForeignNodesContract extends ContractTest {
                   socket.close();
                 })
             .listen(n2.port(), n2.host()));
-    TestNode.until(vertx, () -> attempts.get() >= 12);
+    Await.until(() -> attempts.get() >= 12);
     assertThat(a.lastingStreams()).allMatch(s -> s.peer().equals(n2) && s.connects() == 0);
   }
 
@@ -213,8 +213,7 @@ public abstract class ForeignNodesContract extends ContractTest {
     awaitConnected(a, n2);
 
     get(foreign.transport.close());
-    TestNode.until(
-        vertx, () -> a.lastingStreams().stream().allMatch(s -> s.lastError().contains("refused")));
+    Await.until(() -> a.lastingStreams().stream().allMatch(s -> s.lastError().contains("refused")));
     exchange(start(OURS, address("n3"), n1), "n3", a, "n1");
     assertThat(a.gone).isEmpty();
   }
@@ -224,6 +223,6 @@ public abstract class ForeignNodesContract extends ContractTest {
     TestNode a = start(OURS, n1, n2);
     start(OURS, n2, n1);
     start(OURS, elsewhere, n1);
-    TestNode.until(vertx, () -> a.endpoint.runsTwice("n2"));
+    Await.until(() -> a.endpoint.runsTwice("n2"));
   }
 }

@@ -1,8 +1,8 @@
 package io.vertxraft.peer;
 
+import static io.vertxraft.examples.harness.Await.until;
 import static io.vertxraft.peer.TestNode.address;
 import static io.vertxraft.peer.TestNode.get;
-import static io.vertxraft.peer.TestNode.until;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -46,7 +46,7 @@ public abstract class HostContract extends ContractTest {
     a.endpoint.sendBulk("n2", new byte[bulk.length() + 1]);
     a.endpoint.send("n2", new byte[0]);
 
-    until(vertx, () -> b.received.size() == 3);
+    until(() -> b.received.size() == 3);
     assertThat(b.received.containsAll(List.of("n1: " + control, "n1: " + bulk, "n1: "))).isTrue();
     assertThat(bulk.length()).isGreaterThan(PeerTransportOptions.DEFAULT_MESSAGE_BYTES_MAX);
     assertThat(a.transport.stats().droppedTooLarge()).isOne();
@@ -65,9 +65,9 @@ public abstract class HostContract extends ContractTest {
 
     assertThat(old.transport.peers()).isEmpty();
     old.endpoint.nodes(List.of(n1, n2));
-    until(vertx, () -> old.transport.peers().stream().anyMatch(PeerStatus::connected));
+    until(() -> old.transport.peers().stream().anyMatch(PeerStatus::connected));
     old.endpoint.nodes(List.of(n1));
-    until(vertx, () -> old.transport.peers().isEmpty());
+    until(() -> old.transport.peers().isEmpty());
   }
 
   @Test
@@ -91,7 +91,7 @@ public abstract class HostContract extends ContractTest {
 
     group(a, "n1", 7, n1, n2).endpoint.send("n2", new TimeoutNow(3));
 
-    until(vertx, () -> !b.unknown.isEmpty());
+    until(() -> !b.unknown.isEmpty());
     assertThat(b.unknown)
         .containsExactly(new TestHost.Unknown("n1", "g", new Origin(7, 1), new TimeoutNow(3)));
   }
@@ -121,7 +121,7 @@ public abstract class HostContract extends ContractTest {
 
     mistaken.endpoint.send("n1", new byte[1]);
 
-    until(vertx, () -> a.transport.stats().droppedForeign() > 0);
+    until(() -> a.transport.stats().droppedForeign() > 0);
     assertThat(a.received).isEmpty();
   }
 
@@ -130,7 +130,7 @@ public abstract class HostContract extends ContractTest {
     TestHost a = host("n1", n1, n2);
     assertThat(a.endpoint.isOlder("n2")).as("not connected").isFalse();
     TestNode plain = TestNode.join(vertx, quick(), "c", "g", "n2", n1, n2);
-    until(vertx, () -> a.endpoint.isOlder("n2"));
+    until(() -> a.endpoint.isOlder("n2"));
 
     TestHost b = new TestHost(vertx, plain.transport, "n2", n1, n2);
     b.reach(a);
@@ -149,8 +149,8 @@ public abstract class HostContract extends ContractTest {
 
     get(b.transport.close());
 
-    until(vertx, () -> a.gone.contains("n2") && group.gone.contains("n2"));
-    until(vertx, () -> a.endpoint.trouble("n2") != null);
+    until(() -> a.gone.contains("n2") && group.gone.contains("n2"));
+    until(() -> a.endpoint.trouble("n2") != null);
   }
 
   @Test

@@ -1,10 +1,9 @@
 package io.vertxraft.peer;
 
-import static io.vertxraft.impl.text.Text.format;
-
+import io.vertxraft.examples.harness.Await;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
@@ -21,7 +20,6 @@ public final class LogCapture implements AutoCloseable {
         public void publish(LogRecord entry) {
           synchronized (lines) {
             lines.add(entry.getMessage());
-            lines.notifyAll();
           }
         }
 
@@ -39,25 +37,13 @@ public final class LogCapture implements AutoCloseable {
 
   /** Waits until there is a warning with all these words in it. */
   public String await(String... words) {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TestNode.WAIT_SECONDS);
-    synchronized (lines) {
-      while (true) {
-        for (String line : lines) {
-          if (Stream.of(words).allMatch(line::contains)) {
-            return line;
-          }
-        }
-        long leftMs = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
-        if (leftMs <= 0) {
-          throw new AssertionError(format("no warning with %s among %s", List.of(words), lines));
-        }
-        try {
-          lines.wait(leftMs);
-        } catch (InterruptedException e) {
-          throw new AssertionError(e);
-        }
-      }
-    }
+    Predicate<String> matches = line -> Stream.of(words).allMatch(line::contains);
+    List<String> seen =
+        Await.value(
+            "a warning with " + List.of(words),
+            () -> with(""),
+            all -> all.stream().anyMatch(matches));
+    return seen.stream().filter(matches).findFirst().orElseThrow();
   }
 
   /** The warnings with this word so far. */

@@ -1,7 +1,6 @@
 package io.vertxraft.peer;
 
 import static io.vertxraft.peer.TestNode.address;
-import static io.vertxraft.peer.TestNode.freePort;
 import static io.vertxraft.peer.TestNode.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +9,8 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.dns.AddressResolverOptions;
+import io.vertxraft.examples.harness.Await;
+import io.vertxraft.examples.harness.FreePorts;
 import io.vertxraft.spi.PeerAddress;
 import io.vertxraft.spi.PeerResolver;
 import java.io.IOException;
@@ -30,7 +31,7 @@ public abstract class MovingPeersContract extends ContractTest {
 
   private final PeerAddress n1 = address("n1");
   private final PeerAddress n2 = address("n2");
-  private final PeerAddress elsewhere = new PeerAddress("n2", "127.0.0.2", freePort());
+  private final PeerAddress elsewhere = new PeerAddress("n2", "127.0.0.2", FreePorts.next());
 
   /** macOS has only 127.0.0.1 until aliases are added with {@code ifconfig lo0 alias}. */
   @BeforeAll
@@ -68,10 +69,10 @@ public abstract class MovingPeersContract extends ContractTest {
     TestNode a = join("n1", null, n1, n2);
     join("n2", null, n1, n2);
     TestNode second = join("n2", null, n1, elsewhere);
-    TestNode.until(vertx, () -> a.endpoint.runsTwice("n2"));
+    Await.until(() -> a.endpoint.runsTwice("n2"));
 
     get(second.transport.close());
-    TestNode.until(vertx, () -> !a.endpoint.runsTwice("n2"));
+    Await.until(() -> !a.endpoint.runsTwice("n2"));
   }
 
   @Test
@@ -83,7 +84,7 @@ public abstract class MovingPeersContract extends ContractTest {
     PeerTransport hidden = transport(o -> o.setBindHost(n1.host()).setBindPort(n1.port()));
     TestNode a = TestNode.join(vertx, hidden, registry, "c", "g", "n1", unknown, NOWHERE);
     TestNode b = join("n2", null, unknown, n2);
-    a.awaitTrouble(vertx, "n2", "refused");
+    a.awaitTrouble("n2", "refused");
 
     registered.set(n2);
     a.awaitStreams(b, "n2");
@@ -107,7 +108,7 @@ public abstract class MovingPeersContract extends ContractTest {
     TestNode c = join("n3", null, n3, n1);
     PeerResolver wrong = id -> Future.succeededFuture(new PeerAddress(id, n3.host(), n3.port()));
     TestNode a = join("n1", wrong, n1, n2, n3);
-    a.awaitTrouble(vertx, "n2", "at 127.0.0.1:" + n3.port(), "this is node 'n3'");
+    a.awaitTrouble("n2", "at 127.0.0.1:" + n3.port(), "this is node 'n3'");
     a.awaitStreams(c, "n3");
 
     TestNode b = join("n2", null, n1, n2);
@@ -134,7 +135,7 @@ public abstract class MovingPeersContract extends ContractTest {
               named, hidden, byName, "c", "g", "n1", unknown, new PeerAddress("n2", "n2.raft", 1));
       vertx = usual;
       TestNode b = join("n2", null, unknown, elsewhere);
-      a.awaitTrouble(named, "n2", "refused");
+      a.awaitTrouble("n2", "refused");
 
       Files.writeString(hosts, "127.0.0.2 n2.raft\n");
       a.awaitStreams(b, "n2");

@@ -4,6 +4,7 @@ import static io.vertxraft.peer.TestNode.address;
 import static io.vertxraft.peer.TestNode.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.protocol.SnapshotReply;
 import io.vertxraft.protocol.SnapshotRequest;
 import io.vertxraft.protocol.StatusRequest;
@@ -48,7 +49,7 @@ public abstract class MutualTlsContract extends ContractTest {
       TestNode b = join("n2", tls("other"));
       // As a caller, n2 is refused by the listener n1; as a listener, by the caller n1.
       log.await("'c/g/n1' refuses a stream", "names [n3, raft://other/n2], not node 'n2'");
-      a.awaitTrouble(vertx, "n2", "names [n3, raft://other/n2], not node 'n2'");
+      a.awaitTrouble("n2", "names [n3, raft://other/n2], not node 'n2'");
       a.endpoint.send("n2", new StatusRequest(1));
       b.endpoint.send("n1", new StatusRequest(1));
       awaitError(a);
@@ -66,7 +67,7 @@ public abstract class MutualTlsContract extends ContractTest {
       TestNode a = join("n1", tls("dns"));
       TestNode b = join("n2", tls("moved"));
       log.await("'c/g/n1' refuses a stream", "raft://other/n2], not node 'n2' of cluster 'c'");
-      a.awaitTrouble(vertx, "n2", "raft://other/n2], not node 'n2' of cluster 'c'");
+      a.awaitTrouble("n2", "raft://other/n2], not node 'n2' of cluster 'c'");
       assertThat(a.transport.peers()).noneMatch(PeerStatus::connected);
       assertThat(b.transport.peers()).noneMatch(PeerStatus::connected);
     }
@@ -106,7 +107,7 @@ public abstract class MutualTlsContract extends ContractTest {
         tls("dns")
             .andThen(
                 o -> o.setKeyCertOptions(key).setReconnectDelayMinMs(1).setReconnectDelayMaxMs(1)));
-    TestNode.until(vertx, () -> attempts.get() >= 50);
+    Await.until(() -> attempts.get() >= 50);
     assertThat(key.loads).as("a server and a client for each lasting stream").hasValue(3);
   }
 
@@ -117,8 +118,8 @@ public abstract class MutualTlsContract extends ContractTest {
     Files.copy(Certificates.file("stranger"), live);
     TestNode a = join("n1", tls("dns"));
     TestNode b = join("n2", tls("cn").andThen(o -> o.setKeyCertOptions(Certificates.key(live))));
-    a.awaitTrouble(vertx, "n2", "is not signed by an authority in trustOptions");
-    b.awaitTrouble(vertx, "n1", "accept this node's certificate");
+    a.awaitTrouble("n2", "is not signed by an authority in trustOptions");
+    b.awaitTrouble("n1", "accept this node's certificate");
 
     Files.write(live, new byte[] {1, 2, 3});
     get(b.transport.lookAtCertificates());
@@ -158,25 +159,25 @@ public abstract class MutualTlsContract extends ContractTest {
     TestNode a = join("n1", tls("dns").andThen(trustsAuthority));
 
     TestNode expired = join("n2", tls("expired"));
-    a.awaitTrouble(vertx, "n2", "its certificate has expired");
-    expired.awaitTrouble(vertx, "n1", "accept this node's certificate");
+    a.awaitTrouble("n2", "its certificate has expired");
+    expired.awaitTrouble("n1", "accept this node's certificate");
     get(expired.transport.close());
 
     TestNode unknown = join("n2", tls("unknown"));
-    a.awaitTrouble(vertx, "n2", "its certificate is not signed by an authority in trustOptions");
-    unknown.awaitTrouble(vertx, "n1", "accept this node's certificate");
+    a.awaitTrouble("n2", "its certificate is not signed by an authority in trustOptions");
+    unknown.awaitTrouble("n1", "accept this node's certificate");
     get(unknown.transport.close());
 
     TestNode plain = join("n2", o -> o.setConnectTimeoutMs(2_000));
-    a.awaitTrouble(vertx, "n2", "TLS");
-    plain.awaitTrouble(vertx, "n1", "TLS");
+    a.awaitTrouble("n2", "TLS");
+    plain.awaitTrouble("n1", "TLS");
   }
 
   /** Waits until an attempt of each stream has failed. */
   private void awaitError(TestNode node) {
     node.endpoint.send(node.snapshotStream().peer().nodeId(), request());
-    TestNode.until(
-        vertx, () -> node.transport.peers().stream().noneMatch(peer -> peer.lastError().isEmpty()));
+    Await.until(
+        () -> node.transport.peers().stream().noneMatch(peer -> peer.lastError().isEmpty()));
     assertThat(node.transport.peers()).noneMatch(PeerStatus::connected);
   }
 

@@ -5,6 +5,7 @@ import static io.vertxraft.peer.TestNode.address;
 import static io.vertxraft.peer.TestNode.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertxraft.examples.harness.FreePorts;
 import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.EntryType;
@@ -134,7 +135,7 @@ public abstract class PeerTrafficContract extends ContractTest {
 
   @Test
   void aBrokenConnectionIsNoSignOfAnEnd() throws Exception {
-    int frontPort = TestNode.freePort();
+    int frontPort = FreePorts.next();
     Proxy proxy = new Proxy(vertx, frontPort, n2.port());
     PeerAddress front = new PeerAddress("n2", HOST, frontPort);
     TestNode a =
@@ -152,7 +153,7 @@ public abstract class PeerTrafficContract extends ContractTest {
 
   @Test
   void aPeerThatFallsSilentIsGivenUpAndReachedAgain() throws Exception {
-    int frontPort = TestNode.freePort();
+    int frontPort = FreePorts.next();
     Proxy proxy = new Proxy(vertx, frontPort, n2.port());
     // All that anybody knows of it, itself included.
     PeerAddress front = new PeerAddress("n2", HOST, frontPort);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.EntryType;
@@ -91,7 +92,7 @@ class SendQueueTest {
           queue.offer("g", Origin.NONE, large);
           queue.offer("g", Origin.NONE, last);
         });
-    TestNode.until(vertx, () -> written.contains(last));
+    Await.until(() -> written.contains(last));
     assertThat(written).containsExactly(large, last);
     assertThat(counters.snapshot().droppedTooLarge()).isEqualTo(1);
   }

@@ -5,6 +5,7 @@ import static io.vertxraft.peer.TestNode.address;
 import static io.vertxraft.peer.TestNode.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.protocol.HeartbeatReply;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.SnapshotReply;
@@ -77,7 +78,7 @@ public abstract class SnapshotStreamContract extends ContractTest {
   void aPeerThatIsNotThereCostsTheRequestAndIsFoundOnceItIs() {
     TestNode a = join("n1", o -> {});
     a.endpoint.send("n2", request(1));
-    TestNode.until(vertx, () -> a.transport.stats().droppedDisconnected() == 1);
+    Await.until(() -> a.transport.stats().droppedDisconnected() == 1);
     TestNode b = join("n2", o -> {});
     // In the pause after the failed attempt: it waits for the next one.
     a.endpoint.send("n2", request(2));
@@ -94,7 +95,7 @@ public abstract class SnapshotStreamContract extends ContractTest {
       int times = round;
       a.endpoint.send("n2", request(round));
       assertThat(b.next().message()).isEqualTo(request(round));
-      TestNode.until(vertx, () -> !a.snapshotStream().connected());
+      Await.until(() -> !a.snapshotStream().connected());
       assertThat(a.snapshotStream().connects()).isEqualTo(times);
       assertThat(a.snapshotStream().lastError()).as("no error").isEmpty();
     }

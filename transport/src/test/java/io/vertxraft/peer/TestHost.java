@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.spi.HostEndpoint;
@@ -59,8 +60,7 @@ public final class TestHost implements HostReceiver {
   public void reach(TestHost other) {
     String control = "control " + System.nanoTime();
     String bulk = "bulk " + System.nanoTime();
-    TestNode.until(
-        vertx,
+    Await.until(
         () -> {
           endpoint.send(other.id, control.getBytes(UTF_8));
           endpoint.sendBulk(other.id, bulk.getBytes(UTF_8));
@@ -70,8 +70,7 @@ public final class TestHost implements HostReceiver {
 
   /** Waits until this node's own lasting streams are open. */
   public void awaitStreams() {
-    TestNode.until(
-        vertx,
+    Await.until(
         () -> transport.peers().stream().allMatch(p -> p.connected() || p.kind().onDemand()));
   }
 }

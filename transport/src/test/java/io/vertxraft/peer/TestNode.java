@@ -1,12 +1,13 @@
 package io.vertxraft.peer;
 
-import static io.vertxraft.impl.text.Text.format;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertxraft.examples.harness.Await;
+import io.vertxraft.examples.harness.FreePorts;
 import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.StatusRequest;
@@ -14,26 +15,17 @@ import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.PeerAddress;
 import io.vertxraft.spi.PeerResolver;
 import io.vertxraft.spi.Transport;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** A member of a group as seen by the transport: its endpoint and what it has received. */
 public final class TestNode {
   public static final String HOST = "127.0.0.1";
-  public static final long WAIT_SECONDS = 30;
-
-  private static final Set<Integer> GIVEN_PORTS = ConcurrentHashMap.newKeySet();
+  public static final long WAIT_SECONDS = Await.TIMEOUT.toSeconds();
 
   public final PeerTransport transport;
   public final Transport.Endpoint endpoint;
@@ -115,39 +107,8 @@ public final class TestNode {
     }
   }
 
-  /** Waits until something is so. */
-  public static void until(Vertx vertx, BooleanSupplier condition) {
-    Promise<Void> met = Promise.promise();
-    vertx.setPeriodic(
-        10,
-        id -> {
-          if (condition.getAsBoolean()) {
-            vertx.cancelTimer(id);
-            met.complete();
-          }
-        });
-    get(met.future());
-  }
-
-  /**
-   * A port that nobody listens on. Each is given once, and none is of the range from which the
-   * system chooses ports for outgoing connections.
-   */
-  public static int freePort() {
-    while (true) {
-      int port = ThreadLocalRandom.current().nextInt(15_000, 32_768);
-      if (GIVEN_PORTS.add(port)) {
-        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getByName(HOST))) {
-          return socket.getLocalPort();
-        } catch (IOException e) {
-          // Somebody uses it.
-        }
-      }
-    }
-  }
-
   public static PeerAddress address(String node) {
-    return new PeerAddress(node, HOST, freePort());
+    return new PeerAddress(node, HOST, FreePorts.next());
   }
 
   /** The next message; fails if none comes. */
@@ -189,17 +150,11 @@ public final class TestNode {
   }
 
   /** Waits until it is said with these words why a peer cannot be reached. */
-  public void awaitTrouble(Vertx vertx, String peerId, String... words) {
-    try {
-      until(
-          vertx,
-          () -> {
-            String trouble = endpoint.trouble(peerId);
-            return trouble != null && Stream.of(words).allMatch(trouble::contains);
-          });
-    } catch (AssertionError e) {
-      throw new AssertionError("it says: " + endpoint.trouble(peerId), e);
-    }
+  public void awaitTrouble(String peerId, String... words) {
+    Await.value(
+        "a problem with " + peerId + " that mentions " + List.of(words),
+        () -> endpoint.trouble(peerId),
+        trouble -> trouble != null && Stream.of(words).allMatch(trouble::contains));
   }
 
   /**
@@ -207,15 +162,17 @@ public final class TestNode {
    * connection is up is dropped by design.
    */
   public void reach(TestNode other, String otherId, Message message) {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(WAIT_SECONDS);
-    while (System.nanoTime() < deadline) {
-      endpoint.send(otherId, message);
-      Received got = other.poll(20);
-      if (got != null && got.message().equals(message)) {
-        return;
-      }
-    }
-    throw new AssertionError(format("%s not reached: %s", otherId, transport.peers()));
+    Await.untilAsserted(
+        "a message at " + otherId,
+        () -> {
+          endpoint.send(otherId, message);
+          Received got = other.poll(20);
+          // Skips earlier messages, which would otherwise cost a pause each.
+          while (got != null && !got.message().equals(message)) {
+            got = other.received.poll();
+          }
+          assertThat(got).as("%s", transport.peers()).isNotNull();
+        });
   }
 
   /** Waits until both lasting streams to a peer work, and takes the probes out of its way. */

@@ -5,6 +5,7 @@ import static io.vertxraft.peer.TestNode.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.protocol.SnapshotReply;
 import io.vertxraft.protocol.SnapshotRequest;
 import io.vertxraft.spi.PeerAddress;
@@ -12,7 +13,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -43,7 +43,7 @@ public abstract class TlsOperationsContract extends ContractTest {
     awaitBothWays(a, b);
     assertThat(b.endpoint.plainTextWarning()).isNull();
     TestNode migrating = a;
-    TestNode.until(vertx, () -> migrating.endpoint.plainTextWarning().contains(ALL_TLS));
+    Await.until(() -> migrating.endpoint.plainTextWarning().contains(ALL_TLS));
     a = restart(a, "n1", required("dns"));
     awaitBothWays(a, b);
 
@@ -71,8 +71,8 @@ public abstract class TlsOperationsContract extends ContractTest {
   void aMemberThatRequiresTlsIsNotDowngradedByAPeerThatFallsBack() {
     TestNode a = join("n1", required("dns"));
     TestNode b = join("n2", optional("unknown"));
-    b.awaitTrouble(vertx, "n1", "with TLS: ", "in plain text: ");
-    a.awaitTrouble(vertx, "n2", "not signed by an authority");
+    b.awaitTrouble("n1", "with TLS: ", "in plain text: ");
+    a.awaitTrouble("n2", "not signed by an authority");
     assertThat(a.transport.peers()).allMatch(stream -> stream.connects() == 0);
     assertThat(b.transport.peers()).allMatch(stream -> stream.connects() == 0);
   }
@@ -81,7 +81,7 @@ public abstract class TlsOperationsContract extends ContractTest {
   void optionalTlsStillChecksTheNameInAPresentedCertificate() {
     join("n1", optional("dns"));
     TestNode b = join("n2", required("other"));
-    b.awaitTrouble(vertx, "n1", "UNAUTHENTICATED", "not node 'n2'");
+    b.awaitTrouble("n1", "UNAUTHENTICATED", "not node 'n2'");
   }
 
   @Test
@@ -93,13 +93,13 @@ public abstract class TlsOperationsContract extends ContractTest {
 
     write("key " + Certificates.keyHash("cn") + " # n2\n");
     get(a.transport.lookAtCertificates());
-    b.awaitTrouble(vertx, "n1", "UNAUTHENTICATED", "is on the deny list");
-    a.awaitTrouble(vertx, "n2", "is on the deny list");
+    b.awaitTrouble("n1", "UNAUTHENTICATED", "is on the deny list");
+    a.awaitTrouble("n2", "is on the deny list");
 
     write("n2\n");
     get(a.transport.lookAtCertificates());
     assertThat(a.endpoint.trustTrouble()).contains("previous one stays in use", "line 1");
-    TestNode.until(vertx, () -> b.lastingStreams().stream().noneMatch(PeerStatus::connected));
+    Await.until(() -> b.lastingStreams().stream().noneMatch(PeerStatus::connected));
 
     write("");
     awaitBothWays(a, b);
@@ -111,7 +111,7 @@ public abstract class TlsOperationsContract extends ContractTest {
     TestNode a = join("n1", denying(write("name n2\n")));
     for (String certificate : List.of("cn", "uri")) {
       TestNode b = join("n2", required(certificate));
-      b.awaitTrouble(vertx, "n1", "is on the deny list");
+      b.awaitTrouble("n1", "is on the deny list");
       get(b.transport.close());
     }
     assertThat(a.endpoint.trustTrouble()).isNull();
@@ -157,10 +157,9 @@ public abstract class TlsOperationsContract extends ContractTest {
             .connectHandler(silent -> silent.handler(hello -> attempts.incrementAndGet()))
             .listen(n2.port(), n2.host()));
     TestNode a = join("n1", required("dns").andThen(o -> o.setConnectTimeoutMs(600_000)));
-    TestNode.until(vertx, () -> attempts.get() >= 2);
-    long start = System.nanoTime();
+    Await.until(() -> attempts.get() >= 2);
+    // Waiting for the handshake would take its timeout of ten minutes, and fail this wait.
     get(a.transport.close());
-    assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(20));
   }
 
   private Path write(String text) throws IOException {

@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.dns.AddressResolverOptions;
+import io.vertxraft.examples.harness.Await;
+import io.vertxraft.examples.harness.FreePorts;
 import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.AppendEntriesReply;
 import io.vertxraft.protocol.ForwardRequest;
@@ -127,10 +129,10 @@ public abstract class TransportContract extends ContractTest {
   @Test
   void whyAPeerCannotBeReachedIsKnownUntilItIsReached() {
     TestNode a = join("n1");
-    a.awaitTrouble(vertx, "n2", "refused");
+    a.awaitTrouble("n2", "refused");
     TestNode b = join("n2");
     a.awaitStreams(b, "n2");
-    TestNode.until(vertx, () -> a.endpoint.trouble("n2") == null);
+    Await.until(() -> a.endpoint.trouble("n2") == null);
     assertThat(a.endpoint.trouble("n1")).isNull();
   }
 
@@ -148,7 +150,7 @@ public abstract class TransportContract extends ContractTest {
         vertx = lost;
         PeerAddress unknown = new PeerAddress("n2", "no-such-member.invalid", 1);
         TestNode a = TestNode.join(lost, transport(), "c", "g", "n1", n1, unknown);
-        a.awaitTrouble(lost, "n2", "its name cannot be resolved", "no-such-member.invalid");
+        a.awaitTrouble("n2", "its name cannot be resolved", "no-such-member.invalid");
       } finally {
         vertx = usual;
         get(lost.close());
@@ -225,7 +227,7 @@ public abstract class TransportContract extends ContractTest {
   @Test
   void theBindAddressMayDifferFromTheMembersList() {
     PeerAddress published = new PeerAddress("n2", HOST, n2.port());
-    int inside = TestNode.freePort();
+    int inside = FreePorts.next();
     PeerTransport transport = transport(o -> o.setBindHost(HOST).setBindPort(inside));
     TestNode b = TestNode.join(vertx, transport, "c", "g", "n2", n1, published);
     TestNode a =

@@ -1,6 +1,5 @@
 package io.vertxraft.socket;
 
-import static io.vertxraft.impl.text.Text.format;
 import static io.vertxraft.peer.TestNode.get;
 
 import io.netty.buffer.ByteBuf;
@@ -11,6 +10,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.buffer.BufferInternal;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetSocket;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.peer.Handshake;
 import io.vertxraft.peer.Outgoing;
 import io.vertxraft.peer.StreamKind;
@@ -66,7 +66,6 @@ final class RawSocket {
 
   private synchronized void add(Buffer bytes) {
     received.appendBuffer(bytes);
-    notifyAll();
   }
 
   void greet(MultiMap greeting) {
@@ -125,8 +124,16 @@ final class RawSocket {
 
   /** Waits until these bytes have come behind the greeting, and any others. */
   void awaitBytes(byte[] wanted) {
-    String text = HexFormat.of().formatHex(wanted);
-    await(bytes -> HexFormat.of().formatHex(bytes.getBytes()).contains(text));
+    await(bytes -> contains(bytes, wanted));
+  }
+
+  /** Returns whether these bytes have arrived. */
+  boolean hasReceived(byte[] wanted) {
+    return contains(copy(), wanted);
+  }
+
+  private static boolean contains(Buffer bytes, byte[] wanted) {
+    return HexFormat.of().formatHex(bytes.getBytes()).contains(HexFormat.of().formatHex(wanted));
   }
 
   /** What has come after the greeting, once it is more than so many bytes. */
@@ -145,19 +152,12 @@ final class RawSocket {
     return received.length();
   }
 
-  private synchronized Buffer await(Predicate<Buffer> enough) {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TestNode.WAIT_SECONDS);
-    while (!enough.test(received)) {
-      long leftMs = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
-      if (leftMs <= 0) {
-        throw new AssertionError(format("not enough has come: %d bytes", received.length()));
-      }
-      try {
-        wait(leftMs);
-      } catch (InterruptedException e) {
-        throw new AssertionError(e);
-      }
-    }
+  private Buffer await(Predicate<Buffer> enough) {
+    Await.value("more bytes", this::receivedBytes, count -> enough.test(copy()));
+    return copy();
+  }
+
+  private synchronized Buffer copy() {
     return received.copy();
   }
 

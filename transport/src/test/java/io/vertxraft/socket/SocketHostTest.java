@@ -1,7 +1,7 @@
 package io.vertxraft.socket;
 
+import static io.vertxraft.examples.harness.Await.until;
 import static io.vertxraft.peer.TestNode.address;
-import static io.vertxraft.peer.TestNode.until;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -56,7 +56,7 @@ class SocketHostTest extends HostContract {
     TestHost host = new TestHost(vertx, transport(), "n1", self);
     TestNode group = TestNode.join(vertx, host.transport, "c", "g", "n1", self);
     RawSocket older = earlierRelease();
-    until(vertx, () -> host.endpoint.isOlder("n2"));
+    until(() -> host.endpoint.isOlder("n2"));
 
     host.endpoint.send("n2", new byte[100]);
     group.endpoint.send("n2", new VoteReply(1, true));
@@ -76,7 +76,7 @@ class SocketHostTest extends HostContract {
     peer.writeBytes(frame(new byte[HostEndpoint.PAYLOAD_BYTES_MAX + 1]));
     peer.writeBytes(frame("last".getBytes(UTF_8)));
 
-    until(vertx, () -> !host.received.isEmpty());
+    until(() -> !host.received.isEmpty());
     assertThat(host.received).containsExactly("n2: last");
     assertThat(host.unknown).isEmpty();
     assertThat(host.transport.stats().droppedMalformed()).isEqualTo(2);

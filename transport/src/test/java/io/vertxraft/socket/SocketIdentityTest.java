@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.buffer.BufferInternal;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.peer.Handshake;
 import io.vertxraft.peer.LogCapture;
 import io.vertxraft.peer.PeerStatus;
@@ -89,9 +90,9 @@ class SocketIdentityTest {
       TestNode a = join("blue", "n1");
       TestNode b = join("red", "n2");
       log.await("'blue/g/n1' refuses a stream", "cluster is 'red', this is cluster 'blue'");
-      b.awaitTrouble(vertx, "n1", "PERMISSION_DENIED", "'red'", "'blue'");
+      b.awaitTrouble("n1", "PERMISSION_DENIED", "'red'", "'blue'");
       a.endpoint.send("n2", new SnapshotRequest(3, 1, "", 0, 100, false));
-      TestNode.until(vertx, () -> !a.snapshotStream().lastError().isEmpty());
+      Await.until(() -> !a.snapshotStream().lastError().isEmpty());
       assertThat(a.snapshotStream().lastError()).contains("PERMISSION_DENIED", "'red'", "'blue'");
       a.endpoint.send("n2", new StatusRequest(1));
       assertThat(a.transport.peers()).noneMatch(PeerStatus::connected);
@@ -130,11 +131,10 @@ class SocketIdentityTest {
       SocketTransport transport =
           SocketTransport.create(vertx, new SocketTransportOptions().setReconnectDelayMaxMs(100));
       TestNode a = TestNode.join(vertx, transport, "c", "g", "n1", me, impostor);
-      a.awaitTrouble(vertx, "n2", reason);
+      a.awaitTrouble("n2", reason);
       // Each caller says the greeting and no more; so it goes on with every retry.
       int callersMin = 2 * StreamKind.values().length;
-      TestNode.until(
-          vertx,
+      Await.until(
           () -> {
             a.endpoint.send("n2", new Heartbeat(1, 1, 1, 1, 0));
             a.endpoint.send("n2", new SnapshotRequest(1, 1, "", 0, 100, false));

@@ -10,6 +10,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.buffer.BufferInternal;
 import io.vertx.core.net.NetSocket;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.peer.Handshake;
 import io.vertxraft.peer.LogCapture;
 import io.vertxraft.peer.PeerStatus;
@@ -144,7 +145,7 @@ class SocketStreamTest {
     Map<String, RawSocket> streams = new ConcurrentHashMap<>();
     fakePeer(streams);
     TestNode a = join("n1", new SocketTransportOptions().setBulkQueueBytesMax(16L * 1024 * 1024));
-    TestNode.until(vertx, () -> a.lastingStreams().stream().allMatch(PeerStatus::connected));
+    Await.until(() -> a.lastingStreams().stream().allMatch(PeerStatus::connected));
     streams.get("BULK").socket.pause();
 
     ForwardRequest megabyte = new ForwardRequest(1, 1, new byte[1024 * 1024]);
@@ -159,7 +160,7 @@ class SocketStreamTest {
   void aMemberThatDoesNotSayWhatItTakesNarrowsWhatIsNew() {
     fakePeer(new ConcurrentHashMap<>());
     TestNode a = join("n1", new SocketTransportOptions().setMessageBytesMax(16_000_000));
-    TestNode.until(vertx, () -> a.endpoint.entryLimit().bytesMax() < 8 * 1024 * 1024);
+    Await.until(() -> a.endpoint.entryLimit().bytesMax() < 8 * 1024 * 1024);
     assertThat(a.endpoint.entryLimit().cause()).contains("n2=", "earlier version", "upgrade it");
   }
 
@@ -168,11 +169,12 @@ class SocketStreamTest {
     Map<String, RawSocket> streams = new ConcurrentHashMap<>();
     fakePeer(streams);
     TestNode a = join("n1", new SocketTransportOptions().setPeerIdleTimeoutMs(100));
-    TestNode.until(vertx, () -> streams.size() >= 2);
-    streams.get("BULK").awaitBytes(new byte[] {0, 0, 0, 1, FrameType.PING});
+    Await.until(() -> streams.size() >= 2);
+    // After a pause the stream may time out before its first ping; then the next one counts.
+    Await.until(
+        "a ping", () -> streams.get("BULK").hasReceived(new byte[] {0, 0, 0, 1, FrameType.PING}));
     // Nobody answers them.
-    TestNode.until(
-        vertx,
+    Await.until(
         () ->
             a.lastingStreams().stream()
                 .allMatch(peer -> peer.lastError().contains("peerIdleTimeoutMs 100")));
@@ -211,8 +213,7 @@ class SocketStreamTest {
     control.awaitClosed();
     AtomicBoolean gone = new AtomicBoolean();
     Buffer ping = Buffer.buffer(new byte[] {0, 0, 0, 1, FrameType.PING});
-    TestNode.until(
-        vertx,
+    Await.until(
         () -> {
           asker.socket.write(ping).onFailure(e -> gone.set(true));
           return gone.get();
@@ -225,7 +226,7 @@ class SocketStreamTest {
     fakePeer(streams);
     try (LogCapture log = new LogCapture(SocketTransport.class)) {
       TestNode a = join("n1", new SocketTransportOptions());
-      TestNode.until(vertx, () -> a.lastingStreams().stream().allMatch(PeerStatus::connected));
+      Await.until(() -> a.lastingStreams().stream().allMatch(PeerStatus::connected));
       SnapshotRequest request = new SnapshotRequest(1, 1, "", 0, 100, false);
       a.endpoint.send("n2", request);
       log.await("n2=", "does not know the SNAPSHOT stream", "until it is upgraded");

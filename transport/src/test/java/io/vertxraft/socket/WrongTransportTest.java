@@ -58,8 +58,8 @@ class WrongTransportTest {
       TestNode first = TestNode.join(vertx, a, "c", "g", "n1", n1, n2);
       TestNode second = TestNode.join(vertx, b, "c", "g", "n2", n1, n2);
       sockets.await("'c/g/n1' refuses a stream", "gRPC transport", "the same transport");
-      first.awaitTrouble(vertx, "n2", "gRPC transport", "the same transport");
-      second.awaitTrouble(vertx, "n1", "does not speak HTTP/2", "the same transport");
+      first.awaitTrouble("n2", "gRPC transport", "the same transport");
+      second.awaitTrouble("n1", "does not speak HTTP/2", "the same transport");
       assertThat(a.peers()).noneMatch(PeerStatus::connected);
       assertThat(b.peers()).noneMatch(PeerStatus::connected);
     }

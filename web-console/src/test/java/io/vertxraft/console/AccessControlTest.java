@@ -1,6 +1,5 @@
 package io.vertxraft.console;
 
-import static io.vertxraft.console.Waits.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -18,6 +17,7 @@ import io.vertx.ext.auth.authorization.RoleBasedAuthorization;
 import io.vertx.ext.web.Router;
 import io.vertxraft.LogRecord;
 import io.vertxraft.console.ConsoleServer.Answer;
+import io.vertxraft.examples.harness.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,20 +58,20 @@ class AccessControlTest {
   @AfterEach
   void close() {
     stop();
-    await(vertx.close());
+    vertx.close().await();
   }
 
   private void stop() {
     if (server != null) {
-      await(access.close());
-      await(server.console.close());
+      access.close().await();
+      server.console.close().await();
       server.close();
     }
   }
 
   private void serve() {
     stop();
-    access = await(AccessControl.create(vertx, options));
+    access = AccessControl.create(vertx, options).await();
     server =
         ConsoleServer.healthy(
             builder ->
@@ -173,7 +173,7 @@ class AccessControlTest {
     Answer denied = server.send(as(AccessRole.WRITE, server.action("snapshot")), "{}");
     assertThat(denied.json().getString("error"))
         .isEqualTo("this needs the role admin, but user 'will' has the role write");
-    ConsoleServer.until(() -> audit().size() == 1);
+    Await.until(() -> audit().size() == 1);
 
     serve();
     server.send(as(AccessRole.ADMIN, server.action("snapshot")), "{}");
@@ -191,7 +191,7 @@ class AccessControlTest {
     assertThat(get(AccessRole.WRITE, "diagnostics.zip").status()).isEqualTo(403);
     assertThat(get(AccessRole.ADMIN, "diagnostics.zip").status()).isEqualTo(200);
 
-    ConsoleServer.until(() -> audit().size() == 2);
+    Await.until(() -> audit().size() == 2);
     assertThat(audit().stream().map(JsonObject.class::cast))
         .map(e -> e.getString("action") + " " + e.getString("outcome") + " " + e.getString("who"))
         .containsExactly("bundle DENIED will (127.0.0.1)", "bundle DONE ada (127.0.0.1)");
@@ -204,8 +204,7 @@ class AccessControlTest {
 
     server.send(as(AccessRole.ADMIN, server.action("snapshot")), "{}");
 
-    ConsoleServer.until(
-        () -> get(AccessRole.MONITOR, "state").body().contains("cannot be written"));
+    Await.until(() -> get(AccessRole.MONITOR, "state").body().contains("cannot be written"));
     assertThat(audit()).hasSize(1);
   }
 
@@ -216,19 +215,19 @@ class AccessControlTest {
     stream.next();
 
     Files.writeString(file, "mona token:misplaced-secret-0123456789 monitor");
-    assertThatThrownBy(() -> await(access.reload())).hasMessageContaining("line 1: the role");
+    assertThatThrownBy(() -> access.reload().await()).hasMessageContaining("line 1: the role");
     assertThat(get(AccessRole.MONITOR, "text").body())
         .contains("WARNING: the credentials in '" + file, "the previous ones stay in use")
         .doesNotContain(SECRET);
     Files.delete(file);
-    ConsoleServer.until(() -> access.warnings().toString().contains("there is no file"));
+    Await.until(() -> access.warnings().toString().contains("there is no file"));
     assertThat(get(AccessRole.MONITOR, "state").status()).isEqualTo(200);
 
     Files.writeString(file, CREDENTIALS.replace("token:monitor", "token:rotated"));
 
     stream.awaitEnd();
     assertThat(get(AccessRole.MONITOR, "state").status()).isEqualTo(401);
-    ConsoleServer.until(() -> access.warnings().isEmpty());
+    Await.until(() -> access.warnings().isEmpty());
   }
 
   @Test
@@ -272,7 +271,7 @@ class AccessControlTest {
                 request.request().body().onSuccess(b -> request.end(request.user().subject() + b)));
     router.route("/groups/*").subRouter(groupsConsole().router());
     int port =
-        await(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1")).actualPort();
+        vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1").await().actualPort();
     RequestOptions order = server.to("/orders").setPort(port).setMethod(HttpMethod.POST);
 
     assertThat(server.send(as(AccessRole.READ, order), "!").status()).isEqualTo(403);
@@ -285,7 +284,7 @@ class AccessControlTest {
     assertThat(server.send(groups).status()).isEqualTo(401);
     String group = server.send(as(AccessRole.WRITE, groups)).body();
     assertThat(group).contains("\"total\":1");
-    String id = await(server.node.status()).getGroupId();
+    String id = server.node.status().await().getGroupId();
     groups.setURI("/groups/groups/" + id + "/api/v1/diagnostics.zip");
     assertThat(server.send(groups).status()).isEqualTo(403);
   }
@@ -296,9 +295,9 @@ class AccessControlTest {
 
   @Test
   void itIsAnAuthenticationProviderWithRoleBasedAuthorizations() {
-    AccessControl provider = await(AccessControl.create(vertx, options));
+    AccessControl provider = AccessControl.create(vertx, options).await();
 
-    User user = await(provider.authenticate(new TokenCredentials("write" + SECRET)));
+    User user = provider.authenticate(new TokenCredentials("write" + SECRET)).await();
 
     assertThat(RoleBasedAuthorization.create("read").match(user)).isTrue();
     assertThat(RoleBasedAuthorization.create("admin").match(user)).isFalse();
@@ -320,6 +319,6 @@ class AccessControlTest {
   }
 
   private String failure(AccessControlOptions invalid) {
-    return await(AccessControl.create(vertx, invalid).map("").otherwise(Throwable::getMessage));
+    return AccessControl.create(vertx, invalid).map("").otherwise(Throwable::getMessage).await();
   }
 }

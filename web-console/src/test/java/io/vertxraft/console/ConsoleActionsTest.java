@@ -20,6 +20,7 @@ import io.vertxraft.RaftStatus;
 import io.vertxraft.SnapshotOutcome;
 import io.vertxraft.SnapshotResult;
 import io.vertxraft.console.impl.actions.AuditLog;
+import io.vertxraft.examples.harness.Await;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -27,13 +28,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("doing something from the console")
-@Timeout(60)
 class ConsoleActionsTest {
   private final Unplug unplug = new Unplug();
 
@@ -61,8 +60,7 @@ class ConsoleActionsTest {
   private void n1Leads() {
     server.says(
         Reports.leader("n1", 7), Reports.follower("n2", "n1", 7), Reports.follower("n3", "n1", 7));
-    ConsoleServer.until(
-        () -> "n1".equals(server.get("/raft/api/v1/state").json().getString("leaderId")));
+    Await.until(() -> "n1".equals(server.get("/raft/api/v1/state").json().getString("leaderId")));
   }
 
   private ConsoleServer.Answer act(String nameAndQuery, JsonObject parameters) {
@@ -138,7 +136,7 @@ class ConsoleActionsTest {
         stuck(Reports.follower("n1", "n2", 7)),
         stuck(Reports.leader("n2", 7)),
         stuck(Reports.follower("n3", "n2", 7)));
-    ConsoleServer.until(
+    Await.until(
         () ->
             server
                 .get("/raft/api/v1/health")
@@ -171,7 +169,7 @@ class ConsoleActionsTest {
   @Test
   void aCommandThatAMemberHasAppliedIsNotSkipped() {
     server.says(stuck(Reports.follower("n1", "n2", 7)));
-    ConsoleServer.until(
+    Await.until(
         () -> server.get("/raft/api/v1/health").json().getString("headline").contains("index 17"));
 
     JsonObject refused =
@@ -244,7 +242,7 @@ class ConsoleActionsTest {
     RaftStatus leader = leaderHearingNot("n3");
     leader.getFollowers().get(0).setDamaged(true);
     server.node.says(leader);
-    ConsoleServer.until(
+    Await.until(
         () -> "NO_LEADER".equals(server.get("/raft/api/v1/state").json().getString("health")));
     ConsoleServer.Answer answer = act("transfer", new JsonObject().put("target", "n3"));
     assertThat(answer.status()).isEqualTo(409);
@@ -437,7 +435,7 @@ class ConsoleActionsTest {
     assertThat(answer.status()).isEqualTo(403);
     assertThat(answer.json().getString("error"))
         .isEqualTo("snapshot is not allowed: you are not an operator");
-    ConsoleServer.until(() -> audit().size() == 1);
+    Await.until(() -> audit().size() == 1);
     JsonObject entry = audit().getJsonObject(0);
     assertThat(entry.getString("outcome")).isEqualTo("DENIED");
     assertThat(entry.getString("who")).isEqualTo("127.0.0.1");
@@ -472,7 +470,7 @@ class ConsoleActionsTest {
   void whatWouldLoseTheMajorityIsRefused() {
     n1Leads();
     server.node.says(leaderHearingNot("n2"));
-    ConsoleServer.until(
+    Await.until(
         () -> "DEGRADED".equals(server.get("/raft/api/v1/state").json().getString("health")));
     ConsoleServer.Answer answer = act("unplug", new JsonObject().put("member", "n3"));
     assertThat(answer.status()).isEqualTo(409);
@@ -497,9 +495,9 @@ class ConsoleActionsTest {
     Promise<SnapshotResult> slow = Promise.promise();
     server.node.snapshot = slow::future;
     Future<ConsoleServer.Answer> first = server.sendLater(server.action("snapshot"), "{}");
-    ConsoleServer.until(() -> act("snapshot", new JsonObject()).status() == 429);
+    Await.until(() -> act("snapshot", new JsonObject()).status() == 429);
     slow.complete(new SnapshotResult().setLastIndex(5));
-    assertThat(Waits.await(first).status()).isEqualTo(200);
+    assertThat(first.await().status()).isEqualTo(200);
   }
 
   @Test

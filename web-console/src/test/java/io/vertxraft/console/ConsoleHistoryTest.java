@@ -12,10 +12,10 @@ import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftEventType;
 import io.vertxraft.RaftRole;
 import io.vertxraft.RaftStatus;
+import io.vertxraft.examples.harness.Await;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,14 +23,12 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("looking back in time")
-@Timeout(60)
 class ConsoleHistoryTest {
   private ConsoleServer server;
 
@@ -58,14 +56,14 @@ class ConsoleHistoryTest {
   @Test
   void recordAlwaysRecordsWhileNobodyLooks() {
     server = ConsoleServer.healthy(fast().setRecordAlways(true));
-    ConsoleServer.until(() -> overview().getJsonArray("moments").size() > 3);
+    Await.until(() -> overview().getJsonArray("moments").size() > 3);
     assertThat(overview().getBoolean("recording")).isTrue();
   }
 
   @Test
   void aTimeBeforeTheHistoryIsNoLongerRecorded() {
     server = ConsoleServer.healthy(fast().setRecordAlways(true));
-    ConsoleServer.until(() -> overview().getLong("firstMs") != null);
+    Await.until(() -> overview().getLong("firstMs") != null);
     String at = "/raft/api/v1/history?at=";
 
     assertThat(server.get(at + 5).json().getBoolean("recorded")).isFalse();
@@ -77,7 +75,7 @@ class ConsoleHistoryTest {
   void seriesAreSelectedByRangeAndName() {
     server = ConsoleServer.healthy(fast().setRecordAlways(true));
     String path = "/raft/api/v1/series?range=24h&names=votersUp";
-    ConsoleServer.until(() -> server.get(path).json().getJsonArray("series").size() == 1);
+    Await.until(() -> server.get(path).json().getJsonArray("series").size() == 1);
 
     assertThat(server.get(path).json().getJsonArray("series").getJsonObject(0).getJsonArray("max"))
         .contains(3.0);
@@ -95,11 +93,11 @@ class ConsoleHistoryTest {
                 node.says(Reports.follower("n1", "n2", 7))
                     .answers("n2", () -> connected.future().map(Reports.leader("n2", 7)))
                     .answers("n3", () -> connected.future().map(Reports.follower("n3", "n2", 7))));
-    ConsoleServer.until(() -> overview().getLong("firstMs") != null);
-    Waits.await(server.onConsole(connected::tryComplete));
+    Await.until(() -> overview().getLong("firstMs") != null);
+    server.onConsole(connected::tryComplete).await();
     String path = "/raft/api/v1/series?range=24h&names=votersUp";
     Supplier<JsonArray> series = () -> server.get(path).json().getJsonArray("series");
-    ConsoleServer.until(() -> !series.get().isEmpty());
+    Await.until(() -> !series.get().isEmpty());
 
     assertThat(series.get().getJsonObject(0).getJsonArray("min"))
         .filteredOn(Objects::nonNull)
@@ -110,7 +108,7 @@ class ConsoleHistoryTest {
   void safeToStopAnswersWithItsStatusCode() {
     server = ConsoleServer.healthy(fast());
     String path = "/raft/api/v1/safe-to-stop";
-    ConsoleServer.until(() -> server.get(path).status() == 200);
+    Await.until(() -> server.get(path).status() == 200);
 
     assertThat(server.get(path + "?nodes=n1,n3").status()).isEqualTo(409);
     assertThat(server.get(path + "?nodes=n9").status()).isEqualTo(400);
@@ -121,7 +119,7 @@ class ConsoleHistoryTest {
   void aMemberThatHasJustStoppedIsNotCountedAsSafe(String query) {
     server = ConsoleServer.healthy(fast().setLeaseMs(60_000));
     String path = "/raft/api/v1/" + query;
-    ConsoleServer.until(() -> server.get(path).json().getBoolean("safe"));
+    Await.until(() -> server.get(path).json().getBoolean("safe"));
 
     long stoppedNanos = System.nanoTime();
     server.node.answers("n3", () -> Promise.<RaftStatus>promise().future());
@@ -187,7 +185,7 @@ class ConsoleHistoryTest {
     EventReader reader = server.stream("", null);
     reader.next();
     // Of frames within one millisecond only one is kept.
-    ConsoleServer.until(() -> overview().getJsonArray("moments").size() > 4);
+    Await.until(() -> overview().getJsonArray("moments").size() > 4);
     JsonObject overview = overview();
     JsonArray frames =
         server.get("/raft/api/v1/history/frames?max=4").json().getJsonArray("frames");
@@ -246,7 +244,7 @@ class ConsoleHistoryTest {
                                 .put("electionTimeoutMs", 1_000)
                                 .put("keyStorePassword", "hunter2")));
     server.stream("", null).next();
-    ConsoleServer.until(() -> overview().getJsonArray("moments").size() > 3);
+    Await.until(() -> overview().getJsonArray("moments").size() > 3);
     emit(7, "why");
     ConsoleServer.Answer head = server.get("/raft/api/v1/diagnostics.zip");
     assertThat(head.header("Content-Type")).isEqualTo("application/zip");
@@ -282,13 +280,13 @@ class ConsoleHistoryTest {
   void aTestOrProgramWritesABundleToAFile(@TempDir Path directory) throws Exception {
     server = ConsoleServer.healthy(fast());
     Path file = directory.resolve("failed.zip");
-    Waits.await(server.console.writeBundle(file, "the test lost a write"));
+    server.console.writeBundle(file, "the test lost a write").await();
     Map<String, String> files = Zips.read(Buffer.buffer(Files.readAllBytes(file)));
     assertThat(new JsonObject(files.get("manifest.json")).getString("reason"))
         .isEqualTo("the test lost a write");
-    Waits.await(server.console.close());
+    server.console.close().await();
     assertThat(server.console.bundle("too late").toCompletionStage().toCompletableFuture())
-        .failsWithin(Duration.ofSeconds(20))
+        .failsWithin(Await.TIMEOUT)
         .withThrowableThat()
         .withMessageContaining("the console of node n1 is closed");
   }

@@ -14,6 +14,7 @@ import io.vertxraft.RaftRole;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.console.impl.http.Assets;
 import io.vertxraft.console.impl.http.RequestGuard;
+import io.vertxraft.examples.harness.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -227,9 +228,9 @@ class ConsoleRoutesTest {
     assertThat(server.get("/raft/api/v1/health").status()).isEqualTo(200);
     server.node.says(
         Reports.follower("n3", "n2", 7).setState(NodeState.FAILED).setFailure("disk full"));
-    ConsoleServer.until(() -> server.get("/raft/api/v1/health").status() == 429);
+    Await.until(() -> server.get("/raft/api/v1/health").status() == 429);
     server.says(Reports.lost("n1", RaftRole.FOLLOWER, 8), Reports.lost("n2", RaftRole.FOLLOWER, 8));
-    ConsoleServer.until(() -> server.get("/raft/api/v1/health").status() == 503);
+    Await.until(() -> server.get("/raft/api/v1/health").status() == 503);
     assertThat(server.get("/raft/api/v1/health").json().getString("headline"))
         .startsWith("No leader");
   }
@@ -330,7 +331,7 @@ class ConsoleRoutesTest {
 
   @Test
   void aClosedConsoleSaysSoAndLeavesTheNodeAlone() {
-    Waits.await(server.console.close());
+    server.console.close().await();
     ConsoleServer.Answer answer = server.get("/raft/api/v1/state");
     assertThat(answer.status()).isEqualTo(503);
     assertThat(answer.json().getString("error")).isEqualTo("the console of node n1 is closed");

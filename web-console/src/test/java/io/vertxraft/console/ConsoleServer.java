@@ -17,13 +17,12 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.console.impl.http.ConsoleImpl;
+import io.vertxraft.examples.harness.Await;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -74,9 +73,8 @@ final class ConsoleServer implements AutoCloseable {
     router.route().handler(request -> doorkeeper.handle(request));
     router.route("/raft/*").subRouter(console.router());
     port =
-        Waits.await(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1"))
-            .actualPort();
-    until(node.sink::hasHandler);
+        vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1").await().actualPort();
+    Await.until(node.sink::hasHandler);
   }
 
   static ConsoleServer healthy() {
@@ -117,7 +115,7 @@ final class ConsoleServer implements AutoCloseable {
    * change is made between two rounds of its sampler.
    */
   void says(RaftStatus... statuses) {
-    Waits.await(onConsole(() -> Stream.of(statuses).map(node::says).toList()));
+    onConsole(() -> Stream.of(statuses).map(node::says).toList()).await();
   }
 
   RequestOptions to(String path) {
@@ -154,7 +152,7 @@ final class ConsoleServer implements AutoCloseable {
   }
 
   Answer send(RequestOptions options, String body) {
-    return Waits.await(sendLater(options, body));
+    return sendLater(options, body).await();
   }
 
   Future<Answer> sendLater(RequestOptions options, String body) {
@@ -179,7 +177,7 @@ final class ConsoleServer implements AutoCloseable {
   private <T> T onClientContext(Supplier<Future<T>> call) {
     Promise<T> promise = Promise.promise();
     clientContext.runOnContext(v -> call.get().onComplete(promise));
-    return Waits.await(promise.future());
+    return promise.future().await();
   }
 
   EventReader stream(String query, String lastEventId) {
@@ -196,7 +194,7 @@ final class ConsoleServer implements AutoCloseable {
 
   /** Asks the console on its own context. */
   boolean isSampling() {
-    return Waits.await(onConsole(console::isSampling));
+    return onConsole(console::isSampling).await();
   }
 
   /** What comes of it on the console's context, a moment later. */
@@ -206,20 +204,9 @@ final class ConsoleServer implements AutoCloseable {
     return promise.future();
   }
 
-  /** Waits for something that happens on other threads. */
-  static void until(BooleanSupplier condition) {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-    while (!condition.getAsBoolean()) {
-      if (System.nanoTime() > deadline) {
-        throw new AssertionError("the condition did not come true within 20 s");
-      }
-      Thread.onSpinWait();
-    }
-  }
-
   @Override
   public void close() {
-    Waits.await(vertx.close());
+    vertx.close().await();
     assertThat(uncaught).isEmpty();
   }
 }

@@ -9,6 +9,7 @@ import io.vertx.ext.web.RoutingContext;
 import io.vertxraft.NodeState;
 import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftEventType;
+import io.vertxraft.examples.harness.Await;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
@@ -17,12 +18,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @DisplayName("the console's event stream")
-@Timeout(60)
 class ConsoleStreamTest {
   private ConsoleServer server;
 
@@ -166,7 +165,7 @@ class ConsoleStreamTest {
     assertThat(refused.header("Retry-After")).isEqualTo("5");
     assertThat(refused.json().getString("error")).contains("open streams (2)", "clientsMax");
     first.close();
-    ConsoleServer.until(() -> isAccepted());
+    Await.until(() -> isAccepted());
   }
 
   /** What may become of a viewer while the application looks who it is. */
@@ -194,13 +193,13 @@ class ConsoleStreamTest {
           .write(
               "GET /raft/api/v1/stream HTTP/1.1\r\nHost: localhost\r\n\r\n"
                   .getBytes(StandardCharsets.US_ASCII));
-      RoutingContext request = asked.get(20, TimeUnit.SECONDS);
+      RoutingContext request = asked.get(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS);
       if (meanwhile == Meanwhile.IS_ANSWERED) {
         await(own.join(), () -> request.response().setStatusCode(503).end());
         assertThat(viewer.getInputStream().read()).isEqualTo('H');
       }
     }
-    gone.get(20, TimeUnit.SECONDS);
+    gone.get(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS);
     server.doorkeeper = RoutingContext::next;
     await(own.join(), asked.join()::next);
 
@@ -214,7 +213,7 @@ class ConsoleStreamTest {
           task.run();
           done.complete(null);
         });
-    done.get(20, TimeUnit.SECONDS);
+    done.get(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS);
   }
 
   @Test
@@ -230,8 +229,8 @@ class ConsoleStreamTest {
     reader.next();
     reader.close();
 
-    ended.get(20, TimeUnit.SECONDS);
-    ConsoleServer.until(() -> !server.isSampling());
+    ended.get(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS);
+    Await.until(() -> !server.isSampling());
   }
 
   private boolean isAccepted() {
@@ -250,17 +249,17 @@ class ConsoleStreamTest {
     reader.next();
     assertThat(server.isSampling()).isTrue();
     reader.close();
-    ConsoleServer.until(() -> !server.isSampling());
+    Await.until(() -> !server.isSampling());
     server.get("/raft/api/v1/state");
     assertThat(server.node.questions.get()).isPositive();
-    ConsoleServer.until(() -> !server.isSampling());
+    Await.until(() -> !server.isSampling());
   }
 
   @Test
   void whoLooksAgainAfterARestGetsAPictureThoughAnotherMemberAnswersFirst() {
     server = ConsoleServer.healthy(fast());
     server.get("/raft/api/v1/state");
-    ConsoleServer.until(() -> !server.isSampling());
+    Await.until(() -> !server.isSampling());
     server.node.answers(
         "n3",
         () -> server.vertx.timer(1, TimeUnit.MILLISECONDS).map(Reports.follower("n3", "n2", 8)));
@@ -303,7 +302,7 @@ class ConsoleStreamTest {
     server = ConsoleServer.healthy(fast());
     EventReader reader = server.stream("", null);
     reader.next();
-    Waits.await(server.console.close());
+    server.console.close().await();
     reader.awaitEnd();
     assertThat(server.isSampling()).isFalse();
   }

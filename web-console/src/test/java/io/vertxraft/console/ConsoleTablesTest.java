@@ -7,6 +7,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.examples.harness.Await;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -107,13 +108,13 @@ class ConsoleTablesTest {
               .map(c -> c.request(server.to(LOCKS)).compose(r -> r.send()))
               .map(response -> response.map(r -> r.statusCode()))
               .toList();
-      ConsoleServer.until(() -> asked.get() == 16);
+      Await.until(() -> asked.get() == 16);
       assertThat(server.get(LOCKS).body()).contains("16 table requests are pending");
 
       answer.fail("no leader");
-      waiting.forEach(status -> assertThat(Waits.await(status)).isEqualTo(503));
+      waiting.forEach(status -> assertThat(status.await()).isEqualTo(503));
       assertThat(server.get(LOCKS).body()).contains("the table locks cannot be read: no leader");
-      clients.forEach(client -> Waits.await(client.close()));
+      clients.forEach(client -> client.close().await());
     }
   }
 

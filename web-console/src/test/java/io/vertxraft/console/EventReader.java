@@ -10,6 +10,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.parsetools.RecordParser;
+import io.vertxraft.examples.harness.Await;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -87,16 +88,16 @@ final class EventReader {
   }
 
   Event nextOfAnyKind() throws InterruptedException {
-    Event event = events.poll(20, TimeUnit.SECONDS);
+    Event event = events.poll(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS);
     if (event == null) {
-      throw new AssertionError("no event within 20 s");
+      throw new AssertionError("no event within " + Await.TIMEOUT);
     }
     return event;
   }
 
   void awaitEnd() throws InterruptedException {
-    if (ended.poll(20, TimeUnit.SECONDS) == null) {
-      throw new AssertionError("the stream did not end within 20 s");
+    if (ended.poll(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS) == null) {
+      throw new AssertionError("the stream did not end within " + Await.TIMEOUT);
     }
   }
 
@@ -109,6 +110,6 @@ final class EventReader {
   }
 
   void close() {
-    Waits.await(response.request().connection().close());
+    response.request().connection().close().await();
   }
 }

@@ -10,10 +10,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 @DisplayName("a group that nobody has looked at for long is not slandered by the first look")
-@Timeout(60)
 class FirstLookTest {
   private final ConsoleServer server = new ConsoleServer(ConsoleServer.quick());
   private final AtomicInteger answers = new AtomicInteger();

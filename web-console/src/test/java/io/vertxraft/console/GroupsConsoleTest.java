@@ -10,6 +10,7 @@ import io.vertxraft.RaftNode;
 import io.vertxraft.RaftRole;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.console.impl.http.Assets;
+import io.vertxraft.examples.harness.Await;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -19,12 +20,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("a console of many groups")
-@Timeout(60)
 class GroupsConsoleTest {
   private final Map<String, ScriptedNode> nodes = new ConcurrentHashMap<>();
   private GroupsServer server;
@@ -88,8 +87,7 @@ class GroupsConsoleTest {
     serve(3, fast());
     Set<Long> surveys = new HashSet<>();
     // Until a response repeats an earlier survey.
-    ConsoleServer.until(
-        () -> !surveys.add(server.get("/raft/api/v1/groups").json().getLong("timeMs")));
+    Await.until(() -> !surveys.add(server.get("/raft/api/v1/groups").json().getLong("timeMs")));
     assertThat(nodes.values())
         .allSatisfy(node -> assertThat(node.questions).hasValue(4 * surveys.size()));
     assertThat(server.openCount()).isZero();
@@ -137,10 +135,10 @@ class GroupsConsoleTest {
     ScriptedNode next = add("g0000");
     says(next, "g0000", Reports.lost("n1", RaftRole.FOLLOWER, 9));
     next.isSilent("n2", "gone").isSilent("n3", "gone");
-    ConsoleServer.until(() -> server.get("/raft/groups/g0000/api/v1/health").status() == 503);
+    Await.until(() -> server.get("/raft/groups/g0000/api/v1/health").status() == 503);
     nodes.clear();
-    ConsoleServer.until(() -> server.get("/raft/groups/g0000/api/v1/health").status() == 404);
-    ConsoleServer.until(() -> !next.sink.hasHandler());
+    Await.until(() -> server.get("/raft/groups/g0000/api/v1/health").status() == 404);
+    Await.until(() -> !next.sink.hasHandler());
   }
 
   @Test
@@ -150,7 +148,7 @@ class GroupsConsoleTest {
       server.get(format("/raft/groups/g000%d/api/v1/state", i));
     }
     assertThat(server.openCount()).isEqualTo(2);
-    ConsoleServer.until(() -> !nodes.get("g0000").sink.hasHandler());
+    Await.until(() -> !nodes.get("g0000").sink.hasHandler());
     assertThat(nodes.get("g0004").sink.hasHandler()).isTrue();
   }
 
@@ -201,7 +199,7 @@ class GroupsConsoleTest {
   void closingItClosesEachGroup() {
     serve(2, fast());
     server.get("/raft/groups/g0000/api/v1/state");
-    Waits.await(server.console.close());
+    server.console.close().await();
     assertThat(server.get("/raft/api/v1/groups").status()).isEqualTo(503);
     assertThat(nodes.get("g0000").sink.hasHandler()).isFalse();
   }

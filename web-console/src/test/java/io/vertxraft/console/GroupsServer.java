@@ -30,12 +30,11 @@ final class GroupsServer implements AutoCloseable {
     Router router = Router.router(vertx);
     router.route("/raft/*").subRouter(console.router());
     port =
-        Waits.await(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1"))
-            .actualPort();
+        vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1").await().actualPort();
   }
 
   int openCount() {
-    return Waits.await(console.openCount());
+    return console.openCount().await();
   }
 
   ConsoleServer.Answer get(String path) {
@@ -43,7 +42,7 @@ final class GroupsServer implements AutoCloseable {
     // All on the client's context: from another thread a body may have passed before it is asked
     // for.
     clientContext.runOnContext(v -> ask(path).onComplete(answer));
-    return Waits.await(answer.future());
+    return answer.future().await();
   }
 
   private Future<ConsoleServer.Answer> ask(String path) {
@@ -61,6 +60,6 @@ final class GroupsServer implements AutoCloseable {
 
   @Override
   public void close() {
-    Waits.await(vertx.close());
+    vertx.close().await();
   }
 }

@@ -1,6 +1,5 @@
 package io.vertxraft.console;
 
-import static io.vertxraft.console.Waits.await;
 import static io.vertxraft.impl.text.Text.format;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,6 +16,8 @@ import io.vertxraft.GroupState;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.console.ConsoleServer.Answer;
 import io.vertxraft.console.impl.http.HostConsole;
+import io.vertxraft.examples.harness.Await;
+import io.vertxraft.impl.context.PausingClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,15 +30,13 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("the console of a host")
-@Timeout(60)
 class HostConsoleTest {
   private static final String SECRET = "-secret-0123456789";
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = PausingClock.install(Vertx.vertx());
   private final Context clientContext = vertx.getOrCreateContext();
   private final HttpClient client = vertx.createHttpClient();
   private ScriptedHost host;
@@ -46,8 +45,8 @@ class HostConsoleTest {
 
   @AfterEach
   void close() {
-    await(console.close());
-    await(vertx.close());
+    console.close().await();
+    vertx.close().await();
   }
 
   private void serve(int groups, UnaryOperator<RaftConsoleBuilder> setup) {
@@ -56,7 +55,7 @@ class HostConsoleTest {
     Router router = Router.router(vertx);
     router.route("/raft/*").subRouter(console.router());
     port =
-        await(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1")).actualPort();
+        vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1").await().actualPort();
   }
 
   private void serveWithActions() {
@@ -84,7 +83,7 @@ class HostConsoleTest {
                 .compose(
                     response -> response.body().map(text -> ConsoleServer.answer(response, text)))
                 .onComplete(answer));
-    return await(answer.future());
+    return answer.future().await();
   }
 
   private Answer get(String path) {
@@ -123,7 +122,7 @@ class HostConsoleTest {
     assertThat(host.replicas.values())
         .isNotEmpty()
         .allSatisfy(node -> assertThat(node.questions).hasValue(0));
-    assertThat(await(console.openCount())).isZero();
+    assertThat(console.openCount().await()).isZero();
   }
 
   @Test
@@ -209,7 +208,7 @@ class HostConsoleTest {
   void quiescentGroupsAreHealthyAndViewersShareAListing() {
     serve(10, builder -> builder);
     Set<Long> taken = new HashSet<>();
-    ConsoleServer.until(() -> !taken.add(get("api/v1/groups").json().getLong("timeMs")));
+    Await.until(() -> !taken.add(get("api/v1/groups").json().getLong("timeMs")));
 
     assertThat(host.listings).hasValue(taken.size());
     Answer health = get("api/v1/health");
@@ -255,19 +254,18 @@ class HostConsoleTest {
       assertThat(get("groups/" + id + "/api/v1/health").status()).isEqualTo(200);
     }
 
-    assertThat(await(console.openCount())).isEqualTo(2);
-    ConsoleServer.until(() -> !get("groups/g00010/api/v1/history").json().getBoolean("recording"));
+    assertThat(console.openCount().await()).isEqualTo(2);
+    Await.until(() -> !get("groups/g00010/api/v1/history").json().getBoolean("recording"));
     for (String id : List.of("g00005", "g00010")) {
       Promise<EventReader> watching = Promise.promise();
       clientContext.runOnContext(
           v ->
               EventReader.open(client, to("groups/" + id + "/api/v1/stream")).onComplete(watching));
-      await(watching.future());
+      watching.future().await();
     }
-    ConsoleServer.until(
-        () -> get("groups/g00015/api/v1/health").body().contains("groupsOpenMax = 2"));
+    Await.until(() -> get("groups/g00015/api/v1/health").body().contains("groupsOpenMax = 2"));
     host.set("g00005", GroupState.STOPPED, null);
-    ConsoleServer.until(() -> await(console.openCount()) == 1);
+    Await.until(() -> console.openCount().await() == 1);
   }
 
   @Test
@@ -380,7 +378,7 @@ class HostConsoleTest {
     assertThat(send(create, "{'group':'b'}").status()).isEqualTo(202);
     assertThat(send(create, "{'group':'a'}").status()).isEqualTo(429);
     created.complete();
-    ConsoleServer.until(() -> get(run).status() == 200);
+    Await.until(() -> get(run).status() == 200);
   }
 
   @Test
@@ -390,9 +388,8 @@ class HostConsoleTest {
             directory.resolve("credentials"),
             format("will write token:write%s%nada admin token:admin%s%n", SECRET, SECRET));
     AccessControl access =
-        await(
-            AccessControl.create(
-                vertx, new AccessControlOptions().setCredentialsFile(file.toString())));
+        AccessControl.create(vertx, new AccessControlOptions().setCredentialsFile(file.toString()))
+            .await();
     serve(
         5,
         builder ->
@@ -414,6 +411,6 @@ class HostConsoleTest {
     assertThat(send(ada.apply(action("rebalance")), "{}").status()).isEqualTo(200);
     assertThat(column(send(ada.apply(to("api/v1/audit")), "").json(), "entries", "outcome"))
         .containsExactly("DENIED", "DONE");
-    await(access.close());
+    access.close().await();
   }
 }

@@ -7,16 +7,15 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftEventType;
 import io.vertxraft.RaftRole;
+import io.vertxraft.examples.harness.Await;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 @DisplayName("who comes after an outage reads what it was")
-@Timeout(60)
 class OutagesTest {
   private final ConsoleServer server = ConsoleServer.healthy();
   private final List<RaftEvent> events = new ArrayList<>();
@@ -103,9 +102,9 @@ class OutagesTest {
     events.forEach(e -> moved.add(new RaftEvent(e.toJson()).setTimeMs(e.getTimeMs() + shiftMs)));
     server.node.past = moved;
     server.get("/raft/api/v1/state");
-    ConsoleServer.until(() -> System.currentTimeMillis() > lostMs + 700);
+    Await.until(() -> System.currentTimeMillis() > lostMs + 700);
     server.get("/raft/api/v1/outages");
-    ConsoleServer.until(() -> !gaps().isEmpty());
+    Await.until(() -> !gaps().isEmpty());
     JsonObject gap = gaps().get(0);
     assertThat(gap.getLong("toMs") - gap.getLong("fromMs")).isEqualTo(634);
     assertThat(gap.getString("headline")).startsWith("No writes for 634 ms");

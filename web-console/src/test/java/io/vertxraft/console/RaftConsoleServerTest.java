@@ -11,12 +11,10 @@ import io.vertx.core.http.HttpServerOptions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("a console with a server of its own")
-@Timeout(60)
 class RaftConsoleServerTest {
   private final Vertx vertx = Vertx.vertx();
   private final HttpClient client = vertx.createHttpClient();
@@ -29,21 +27,21 @@ class RaftConsoleServerTest {
 
   @AfterEach
   void close() {
-    Waits.await(vertx.close());
+    vertx.close().await();
   }
 
   private int status(RaftConsoleServer server, String path) {
-    return Waits.await(
-        client
-            .request(HttpMethod.GET, server.port(), "127.0.0.1", path)
-            .compose(request -> request.send())
-            .map(response -> response.statusCode()));
+    return client
+        .request(HttpMethod.GET, server.port(), "127.0.0.1", path)
+        .compose(request -> request.send())
+        .map(response -> response.statusCode())
+        .await();
   }
 
   @Test
   void consolesComeAndGoWhileItListens() {
     RaftConsoleServer server = RaftConsoleServer.create(vertx).show("/", console);
-    Waits.await(server.listen());
+    server.listen().await();
     assertThat(server.address()).isEqualTo("http://127.0.0.1:" + server.port() + "/");
     assertThat(status(server, "/api/v1/health")).isEqualTo(200);
     assertThat(status(server, "/n2/api/v1/health")).isEqualTo(404);
@@ -52,8 +50,8 @@ class RaftConsoleServerTest {
     server.excuse("/n2/", "n2 is down");
     assertThat(status(server, "/n2/api/v1/health")).isEqualTo(503);
     assertThat(status(server, "/api/v1/health")).isEqualTo(200);
-    Waits.await(server.close());
-    Waits.await(server.close());
+    server.close().await();
+    server.close().await();
   }
 
   @ParameterizedTest
@@ -76,7 +74,7 @@ class RaftConsoleServerTest {
     assertThat(RaftConsoleServer.create(vertx, new HttpServerOptions()).listen().failed()).isTrue();
     RaftConsoleServer named =
         RaftConsoleServer.create(vertx, new HttpServerOptions().setHost("localhost").setPort(0));
-    Waits.await(named.listen());
+    named.listen().await();
     assertThat(named.listen().cause()).hasMessage("the server is already listening");
     assertThatThrownBy(() -> named.authenticate(request -> request.next()))
         .hasMessageContaining("authenticate before listen");
@@ -95,7 +93,7 @@ class RaftConsoleServerTest {
                   }
                 })
             .show("/", console);
-    Waits.await(server.listen());
+    server.listen().await();
     assertThat(status(server, "/api/v1/health")).isEqualTo(401);
     assertThat(status(server, "/api/v1/health?pass=letmein")).isEqualTo(200);
   }
@@ -103,11 +101,11 @@ class RaftConsoleServerTest {
   @Test
   void anAddressThatIsTakenIsNamed() {
     RaftConsoleServer first = RaftConsoleServer.create(vertx);
-    Waits.await(first.listen());
+    first.listen().await();
     RaftConsoleServer second =
         RaftConsoleServer.create(
             Vertx.vertx(), new HttpServerOptions().setHost("127.0.0.1").setPort(first.port()));
-    assertThatThrownBy(() -> Waits.await(second.listen()))
+    assertThatThrownBy(() -> second.listen().await())
         .hasMessageContaining("the console cannot listen on 127.0.0.1:" + first.port());
     assertThatThrownBy(() -> first.show("n1", console)).hasMessageContaining("path 'n1'");
   }

@@ -11,14 +11,13 @@ import io.vertxraft.RaftException;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.ReplicaVerdict;
 import io.vertxraft.console.impl.explain.GroupSummary;
+import io.vertxraft.examples.harness.Await;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** How the console shows and repairs a member that has diverged. */
-@Timeout(60)
 class ReplicasTest {
   private static RaftStatus diverged(String id, String leaderId) {
     RaftStatus status = Reports.follower(id, leaderId, 7);
@@ -88,7 +87,7 @@ class ReplicasTest {
           Reports.leader("n1", 7).setReplicaVerdict(ReplicaVerdict.AGREES),
           Reports.follower("n2", "n1", 7),
           diverged("n3", "n1"));
-      ConsoleServer.until(
+      Await.until(
           () -> server.get("/raft/api/v1/health").json().getString("headline").contains("differs"));
     }
 
@@ -116,8 +115,7 @@ class ReplicasTest {
     @Test
     void aLeaderOfAnEarlierReleaseIsNamedAsTheObstacle() {
       server.says(diverged("n1", "n2"), Reports.leader("n2", 7), Reports.follower("n3", "n2", 7));
-      ConsoleServer.until(
-          () -> "n2".equals(server.get("/raft/api/v1/state").json().getString("leaderId")));
+      Await.until(() -> "n2".equals(server.get("/raft/api/v1/state").json().getString("leaderId")));
 
       for (String action : List.of("check-replicas", "repair-replica")) {
         assertThat(act(action, new JsonObject()).getString("error"))
@@ -152,7 +150,7 @@ class ReplicasTest {
       repair.fail(
           new RaftException.Rejected(
               RaftException.Rejected.Reason.REPAIR_FAILED, "no source", null));
-      ConsoleServer.until(() -> server.get(run).status() == 409);
+      Await.until(() -> server.get(run).status() == 409);
       assertThat(server.get(run).json().getString("error")).isEqualTo("no source");
       assertThat(server.get(run + "0").status()).isEqualTo(404);
     }

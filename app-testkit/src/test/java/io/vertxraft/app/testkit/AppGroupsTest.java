@@ -28,6 +28,7 @@ import io.vertxraft.app.testkit.Shop.Hold;
 import io.vertxraft.app.testkit.Shop.Total;
 import io.vertxraft.grpc.GrpcTransport;
 import io.vertxraft.grpc.GrpcTransportOptions;
+import io.vertxraft.impl.context.PausingClock;
 import io.vertxraft.spi.Transport;
 import io.vertxraft.testkit.FreePorts;
 import io.vertxraft.testkit.LocalNetwork;
@@ -37,21 +38,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** A model as the state machine of many groups. */
 class AppGroupsTest {
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = PausingClock.install(Vertx.vertx());
 
   @AfterEach
   void close() throws Exception {
-    get(vertx.close());
-  }
-
-  private static <T> T get(Future<T> future) throws Exception {
-    return future.await(60, TimeUnit.SECONDS);
+    vertx.close().await();
   }
 
   private RaftHost start(int port, Transport transport) throws Exception {
@@ -64,12 +60,12 @@ class AppGroupsTest {
             new MemoryStorage(),
             transport,
             AppGroups.stateMachines(vertx, Shop.MODEL));
-    get(host.start());
+    host.start().await();
     return host;
   }
 
   private static void create(RaftHost host, String groupId) throws Exception {
-    get(host.createGroup(groupId, new GroupOptions().setReplicas("n1")));
+    host.createGroup(groupId, new GroupOptions().setReplicas("n1")).await();
   }
 
   @Test
@@ -80,15 +76,15 @@ class AppGroupsTest {
     List<Future<?>> snapshots = new ArrayList<>();
     for (int i = 0; i < 12; i++) {
       create(host, "g" + i);
-      get(shops.group("g" + i).apply(new Add("k", i)));
+      shops.group("g" + i).apply(new Add("k", i)).await();
       snapshots.add(host.replica("g" + i).snapshot());
     }
-    get(Future.all(snapshots));
+    Future.all(snapshots).await();
     assertThat(snapshotThreads() - threadsBefore).isLessThanOrEqualTo(4);
 
-    get(host.stopReplica("g7"));
-    get(host.startReplica("g7"));
-    assertThat(get(shops.group("g7").read(new Total("k")))).isEqualTo(7);
+    host.stopReplica("g7").await();
+    host.startReplica("g7").await();
+    assertThat(shops.group("g7").read(new Total("k")).await()).isEqualTo(7);
     assertThat(RxAppClient.of(shops.group("g3")).rxApply(new Add("k", 1)).blockingGet())
         .isEqualTo(4);
   }
@@ -113,17 +109,17 @@ class AppGroupsTest {
         .exceptionHandler(released::tryFail)
         .handler(released::tryComplete);
 
-    RemoteApp session = get(shops.session("g", new SessionOptions()));
-    get(session.apply(new Hold("A1", 3_600_000)));
+    RemoteApp session = shops.session("g", new SessionOptions()).await();
+    session.apply(new Hold("A1", 3_600_000)).await();
     AppClient shop = shops.group("g");
-    assertThat(get(shop.read(new Shop.Seats()))).containsOnlyKeys("A1");
-    get(session.close());
+    assertThat(shop.read(new Shop.Seats()).await()).containsOnlyKeys("A1");
+    session.close().await();
 
-    assertThat(get(released.future()).value()).isEqualTo(new Shop.Released("A1"));
-    assertThat(get(shop.apply(new Add("k", 2)))).isEqualTo(2);
-    assertThatThrownBy(() -> get(shops.group("other").apply(new Add("k", 1))))
+    assertThat(released.future().await().value()).isEqualTo(new Shop.Released("A1"));
+    assertThat(shop.apply(new Add("k", 2)).await()).isEqualTo(2);
+    assertThatThrownBy(() -> shops.group("other").apply(new Add("k", 1)).await())
         .hasFieldOrPropertyWithValue("reason", Rejected.Reason.GROUP_NOT_FOUND);
-    get(shops.close());
+    shops.close().await();
   }
 
   @Test

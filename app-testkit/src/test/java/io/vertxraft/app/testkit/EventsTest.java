@@ -20,6 +20,7 @@ import io.vertxraft.app.testkit.Shop.Held;
 import io.vertxraft.app.testkit.Shop.Hold;
 import io.vertxraft.app.testkit.Shop.Release;
 import io.vertxraft.app.testkit.Shop.Total;
+import io.vertxraft.examples.harness.Await;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -153,7 +154,7 @@ class EventsTest {
     assertThatThrownBy(rx.rxApply(new Add("a", -1))::blockingGet)
         .isInstanceOf(CommandRefusedException.class);
     events
-        .awaitDone(60, TimeUnit.SECONDS)
+        .awaitDone(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS)
         .assertResult(new Added("a", 1), new Added("a", 2), new Added("a", 3));
     assertThat(rx.rxEvents(0).blockingFirst().value()).isEqualTo(new Added("a", 1));
   }

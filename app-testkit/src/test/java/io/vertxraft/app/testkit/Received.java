@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.streams.ReadStream;
 import io.vertxraft.app.Event;
+import io.vertxraft.examples.harness.Await;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -21,7 +22,7 @@ final class Received {
   }
 
   Object next() throws InterruptedException {
-    Object item = items.poll(60, TimeUnit.SECONDS);
+    Object item = items.poll(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS);
     assertThat(item).as("the next item of the stream").isNotNull();
     return item;
   }

@@ -3,8 +3,8 @@ package io.vertxraft.cluster.suite;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertxraft.cluster.RaftClusterManager;
-import io.vertxraft.cluster.Waiting;
 import io.vertxraft.coordination.CoordinationOptions;
+import io.vertxraft.examples.harness.Await;
 import org.junit.experimental.categories.Category;
 
 @Category(LongSuite.class)
@@ -21,6 +21,6 @@ public class RaftNodeInfoTest extends io.vertx.tests.eventbus.NodeInfoTest {
   protected void startNodes(int count) {
     super.startNodes(count);
     ClusterManager first = ((VertxInternal) vertices[0]).clusterManager();
-    Waiting.until("the first node sees all", () -> first.getNodes().size() == count);
+    Await.until("the first node sees all", () -> first.getNodes().size() == count);
   }
 }

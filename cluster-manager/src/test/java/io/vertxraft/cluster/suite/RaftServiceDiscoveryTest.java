@@ -5,8 +5,8 @@ import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.servicediscovery.ServiceDiscoveryOptions;
 import io.vertx.servicediscovery.impl.DiscoveryImpl;
 import io.vertx.servicediscovery.impl.DiscoveryImplTestBase;
+import io.vertxraft.cluster.Outcomes;
 import io.vertxraft.cluster.RaftClusterManager;
-import io.vertxraft.cluster.Waiting;
 import org.junit.Before;
 import org.junit.experimental.categories.Category;
 import org.junit.runner.RunWith;
@@ -17,7 +17,7 @@ public class RaftServiceDiscoveryTest extends DiscoveryImplTestBase {
   @Before
   public void setUp() {
     ClusterManager manager = new RaftClusterManager(SharedVoters.newCluster());
-    vertx = Waiting.await(Vertx.builder().withClusterManager(manager).buildClustered());
+    vertx = Outcomes.await(Vertx.builder().withClusterManager(manager).buildClustered());
     discovery = new DiscoveryImpl(vertx, new ServiceDiscoveryOptions());
   }
 }

@@ -1,7 +1,7 @@
 package io.vertxraft.coordination.guide;
 
-import static io.vertxraft.coordination.Await.result;
-import static io.vertxraft.coordination.Await.until;
+import static io.vertxraft.coordination.Outcomes.result;
+import static io.vertxraft.examples.harness.Await.until;
 import static io.vertxraft.impl.text.Text.format;
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -2,6 +2,7 @@ package io.vertxraft.runtime.context;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.runtime.ManualScheduler;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -81,7 +82,7 @@ class MemoryPoolTest {
 
     synchronized (pool) {
       caller.start();
-      assertThat(offered.await(60, TimeUnit.SECONDS)).isTrue();
+      assertThat(offered.await(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS)).isTrue();
     }
   }
 

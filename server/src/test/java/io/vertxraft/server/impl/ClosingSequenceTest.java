@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertxraft.examples.harness.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -24,7 +25,11 @@ class ClosingSequenceTest {
   }
 
   private void await() throws Exception {
-    sequence.closed().toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
+    sequence
+        .closed()
+        .toCompletionStage()
+        .toCompletableFuture()
+        .get(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS);
   }
 
   @Test

@@ -32,6 +32,7 @@ import io.vertxraft.RaftSession;
 import io.vertxraft.SessionOptions;
 import io.vertxraft.StateMachine;
 import io.vertxraft.TypedCommands;
+import io.vertxraft.impl.context.PausingClock;
 import io.vertxraft.rx.RxTypedCommands;
 import io.vertxraft.spi.ClientRequest;
 import io.vertxraft.testkit.LocalNetwork;
@@ -89,7 +90,7 @@ class CallerContextTest {
     }
   }
 
-  private final VertxInternal vertx = (VertxInternal) Vertx.vertx();
+  private final VertxInternal vertx = (VertxInternal) PausingClock.install(Vertx.vertx());
   private final ContextInternal nodeContext = vertx.createEventLoopContext();
   private final Map<Object, Class<?>> api = new LinkedHashMap<>();
   private final List<String> misplaced = new CopyOnWriteArrayList<>();

@@ -12,6 +12,7 @@ import io.vertxraft.RaftClient;
 import io.vertxraft.RaftService;
 import io.vertxraft.RaftSession;
 import io.vertxraft.SessionOptions;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.grpc.GrpcClientChannel;
 import io.vertxraft.grpc.GrpcClientChannelOptions;
 import io.vertxraft.testkit.node.GroupOfThree.TestMember;
@@ -80,7 +81,7 @@ class ClientMembershipTest {
         .committed(1)
         .exceptionHandler(cause -> seen.add(cause.toString()))
         .handler(command -> seen.add(command.payload().toString()));
-    group.until(() -> !seen.isEmpty());
+    Await.until(() -> !seen.isEmpty());
 
     List<Member> successors = new ArrayList<>();
     for (String id : List.of("n4", "n5", "n6")) {
@@ -93,7 +94,7 @@ class ClientMembershipTest {
 
     assertThat(get(idle.apply(Buffer.buffer("after")))).hasToString("2");
     assertThat(get(unused.apply(Buffer.buffer("first use")))).hasToString("3");
-    group.until(() -> seen.size() >= 3);
+    Await.until(() -> seen.size() >= 3);
     assertThat(seen).containsExactly("before", "after", "first use");
   }
 }

@@ -7,6 +7,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
 import io.vertxraft.Command;
 import io.vertxraft.Member;
 import io.vertxraft.RaftClient;
@@ -16,18 +17,19 @@ import io.vertxraft.RaftVerticle;
 import io.vertxraft.StateMachine;
 import io.vertxraft.grpc.GrpcTransport;
 import io.vertxraft.grpc.GrpcTransportOptions;
+import io.vertxraft.impl.context.PausingClock;
 import io.vertxraft.testkit.FreePorts;
 import io.vertxraft.testkit.MemoryStorage;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** A whole group in one process, as in tests and demos, over real connections. */
 class ClosedVertxTest {
-  private static final long ELECTION_TIMEOUT_MS = 3_000;
+  /** Longer than the test waits for anything. */
+  private static final long LONG_TIMEOUT_MS = 600_000;
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = PausingClock.install(Vertx.vertx());
   private final List<RaftVerticle> group = new ArrayList<>();
 
   private void deploy() throws Exception {
@@ -39,10 +41,7 @@ class ClosedVertxTest {
     for (Member member : members) {
       RaftVerticle verticle =
           new RaftVerticle(
-              new RaftOptions()
-                  .setNodeId(member.getNodeId())
-                  .setMembers(members)
-                  .setElectionTimeoutMs(ELECTION_TIMEOUT_MS),
+              new RaftOptions().setNodeId(member.getNodeId()).setMembers(members),
               StateMachine.of(Command::payload),
               new MemoryStorage(),
               GrpcTransport.create(vertx, new GrpcTransportOptions()));
@@ -67,11 +66,11 @@ class ClosedVertxTest {
     assertThat(get(followed.future())).hasToString("hello");
     get(client.close());
 
-    long before = System.nanoTime();
-    get(vertx.close());
+    // A member that waited for a peer would wait for an election timeout.
+    for (RaftVerticle member : group) {
+      get(member.node().reconfigure(JsonObject.of("electionTimeoutMs", LONG_TIMEOUT_MS)));
+    }
 
-    assertThat(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - before))
-        .as("milliseconds")
-        .isLessThan(ELECTION_TIMEOUT_MS);
+    get(vertx.close());
   }
 }

@@ -24,6 +24,8 @@ import io.vertxraft.SnapshotOptions;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.SnapshotWriter;
 import io.vertxraft.StateMachine;
+import io.vertxraft.examples.harness.Await;
+import io.vertxraft.impl.context.PausingClock;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.PeerAddress;
 import io.vertxraft.spi.Transport;
@@ -45,7 +47,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class DeploymentTest {
   private static final int JDK_WITH_VIRTUAL_THREADS = 21;
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = PausingClock.install(Vertx.vertx());
   private final LocalNetwork network = new LocalNetwork();
   private final MemoryStorage storage = new MemoryStorage();
   private final RaftOptions options =
@@ -53,7 +55,7 @@ class DeploymentTest {
 
   @AfterEach
   void close() throws Exception {
-    vertx.close().await(20, TimeUnit.SECONDS);
+    vertx.close().await();
   }
 
   /** A total, and what is awaited in each of its calls. */
@@ -111,19 +113,19 @@ class DeploymentTest {
   private static long add(RaftNode node, int value) throws Exception {
     while (true) {
       try {
-        return node.apply(number(value)).await(20, TimeUnit.SECONDS).getLong(0);
+        return node.apply(number(value)).await().getLong(0);
       } catch (RaftException.Rejected noLeaderYet) {
-        node.status().await(20, TimeUnit.SECONDS);
+        node.status().await();
       }
     }
   }
 
   private String deploy(RaftVerticle verticle) throws Exception {
-    return vertx.deployVerticle(verticle).await(20, TimeUnit.SECONDS);
+    return vertx.deployVerticle(verticle).await();
   }
 
   private void undeploy(String deployment) throws Exception {
-    vertx.undeploy(deployment).await(20, TimeUnit.SECONDS);
+    vertx.undeploy(deployment).await();
   }
 
   @Test
@@ -147,7 +149,7 @@ class DeploymentTest {
                 vertx
                     .deployVerticle(
                         verticle, new DeploymentOptions().setThreadingModel(ThreadingModel.WORKER))
-                    .await(20, TimeUnit.SECONDS))
+                    .await())
         .hasMessageContaining("'n1' needs an event loop")
         .hasMessageContaining("RaftOptions.setStateMachineThreading(ThreadingModel.WORKER)");
   }
@@ -161,7 +163,7 @@ class DeploymentTest {
                         () ->
                             new RaftVerticle(options, new Counter(), storage, network.transport()),
                         new DeploymentOptions().setInstances(2))
-                    .await(20, TimeUnit.SECONDS))
+                    .await())
         .hasMessageContaining("deployed with 2 instances")
         .hasMessageContaining("deploy one instance");
   }
@@ -208,13 +210,13 @@ class DeploymentTest {
         vertx
             .deployVerticle(
                 worker, new DeploymentOptions().setThreadingModel(ThreadingModel.WORKER))
-            .await(20, TimeUnit.SECONDS);
-    RaftNode node = made.future().await(20, TimeUnit.SECONDS);
+            .await();
+    RaftNode node = made.future().await();
 
     assertThat(add(node, 7)).isEqualTo(7);
 
     undeploy(deployment);
-    assertThat(node.status().await(20, TimeUnit.SECONDS).getState()).isEqualTo(NodeState.STOPPED);
+    assertThat(node.status().await().getState()).isEqualTo(NodeState.STOPPED);
   }
 
   @Test
@@ -254,17 +256,15 @@ class DeploymentTest {
         new RaftVerticle(
             options.setStateMachineThreading(threading), slow, storage, network.transport());
     String deployment = deploy(verticle);
-    while (!verticle.node().status().await(20, TimeUnit.SECONDS).isLeaderReady()) {
-      Thread.onSpinWait();
-    }
+    Await.until("a leader", () -> verticle.node().status().await().isLeaderReady());
     Future<Buffer> command = verticle.node().apply(number(1));
-    called.future().await(20, TimeUnit.SECONDS);
+    called.future().await();
 
     Future<Void> undeployed =
         vertx.undeploy(deployment).onComplete(done -> story.add("undeployed"));
     // Longer than the member waits for outcomes.
     vertx.setTimer(2 * options.getElectionTimeoutMs() + 3_000, late -> held.complete());
-    undeployed.await(20, TimeUnit.SECONDS);
+    undeployed.await();
 
     assertThat(story).containsExactly("applied", "undeployed");
     assertThat(command.isComplete()).isTrue();
@@ -291,11 +291,11 @@ class DeploymentTest {
       Future<Buffer> read = verticle.node().read(Consistency.LOCAL, Buffer.buffer());
       assertThat(add(verticle.node(), 1)).isEqualTo(i);
       if (i > 1) {
-        assertThat(read.await(20, TimeUnit.SECONDS).getLong(0)).isBetween(i - 1L, (long) i);
+        assertThat(read.await(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS).getLong(0))
+            .isBetween(i - 1L, (long) i);
       }
     }
-    assertThat(verticle.node().status().await(20, TimeUnit.SECONDS).getSnapshots().getSaved())
-        .isPositive();
+    assertThat(verticle.node().status().await().getSnapshots().getSaved()).isPositive();
     undeploy(first);
 
     deploy(verticle);

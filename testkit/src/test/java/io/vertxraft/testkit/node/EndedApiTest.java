@@ -24,6 +24,7 @@ import io.vertxraft.SessionOptions;
 import io.vertxraft.StateMachine;
 import io.vertxraft.TypedCommandStream;
 import io.vertxraft.TypedCommands;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.testkit.LocalNetwork;
 import io.vertxraft.testkit.MemoryStorage;
 import java.lang.reflect.InvocationTargetException;
@@ -46,7 +47,6 @@ import org.junit.jupiter.api.Test;
 
 /** Whoever calls something that has ended gets an answer that says so, whatever is called. */
 class EndedApiTest {
-  private static final long WAIT_SECONDS = 20;
 
   /** What is right to ask after the end: it succeeds, and tells how things are. */
   private static final Set<String> SUCCEEDING =
@@ -80,7 +80,7 @@ class EndedApiTest {
   private RaftClient client;
 
   private static <T> T get(Future<T> future) throws Exception {
-    return future.await(WAIT_SECONDS, TimeUnit.SECONDS);
+    return future.await(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS);
   }
 
   private void start() throws Exception {
@@ -165,7 +165,7 @@ class EndedApiTest {
     get(vertx.close());
 
     for (Future<?> answer : answers) {
-      answer.otherwiseEmpty().await(WAIT_SECONDS, TimeUnit.SECONDS);
+      answer.otherwiseEmpty().await(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS);
     }
     assertThat(answers.get(answers.size() - 1).cause()).hasMessageContaining("closed");
     // Vert.x says so of what is on its way to an address when that closes; all have their answer.

@@ -14,6 +14,7 @@ import io.vertxraft.RaftService;
 import io.vertxraft.RaftVerticle;
 import io.vertxraft.SessionOptions;
 import io.vertxraft.StateMachine;
+import io.vertxraft.impl.context.PausingClock;
 import io.vertxraft.testkit.LocalNetwork;
 import io.vertxraft.testkit.MemoryStorage;
 import java.util.List;
@@ -27,7 +28,7 @@ class EventBusAddressTest {
   private static final int COMMANDS = 20;
   private static final long PATIENCE_MS = 5_000;
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = PausingClock.install(Vertx.vertx());
 
   @AfterEach
   void closeVertx() throws Exception {

@@ -13,9 +13,11 @@ import io.vertxraft.RaftNode;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftRole;
 import io.vertxraft.StateMachine;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.grpc.GrpcClientChannelOptions;
 import io.vertxraft.grpc.GrpcTransport;
 import io.vertxraft.grpc.GrpcTransportOptions;
+import io.vertxraft.impl.context.PausingClock;
 import io.vertxraft.peer.PeerTransport;
 import io.vertxraft.testkit.FreePorts;
 import io.vertxraft.testkit.MemoryStorage;
@@ -23,13 +25,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /** Three members that write down what they apply. */
 final class GroupOfThree {
   static final String HOST = "127.0.0.1";
-  private static final long WAIT_SECONDS = 60;
 
   final List<TestMember> members = new ArrayList<>();
   private final Vertx vertx;
@@ -45,7 +45,7 @@ final class GroupOfThree {
 
   /** Starts members with a transport each, and waits until they run. */
   GroupOfThree(Vertx vertx, Function<Vertx, PeerTransport> transports) throws Exception {
-    this.vertx = vertx;
+    this.vertx = PausingClock.install(vertx);
     this.transports = transports;
     List<Member> addresses = new ArrayList<>();
     for (String id : List.of("n1", "n2", "n3")) {
@@ -134,39 +134,20 @@ final class GroupOfThree {
 
   /** Waits until some member leads. */
   TestMember leader() throws Exception {
-    List<TestMember> leading = new ArrayList<>();
-    until(
-        () -> {
-          for (TestMember member : members) {
-            member
-                .node
-                .status()
-                .onSuccess(
-                    status -> {
-                      if (status.getRole() == RaftRole.LEADER && status.isLeaderReady()) {
-                        leading.add(member);
-                      }
-                    });
-          }
-          return !leading.isEmpty();
-        });
-    return leading.get(0);
+    return Await.value(
+        "a leader", () -> members.stream().filter(GroupOfThree::leads).findAny().orElse(null));
   }
 
-  void until(BooleanSupplier condition) throws Exception {
-    Promise<Void> met = Promise.promise();
-    vertx.setPeriodic(
-        10,
-        id -> {
-          if (condition.getAsBoolean()) {
-            vertx.cancelTimer(id);
-            met.tryComplete();
-          }
-        });
-    get(met.future());
+  private static boolean leads(TestMember member) {
+    return member
+        .node
+        .status()
+        .map(status -> status.getRole() == RaftRole.LEADER && status.isLeaderReady())
+        .otherwise(false)
+        .await();
   }
 
   static <T> T get(Future<T> future) throws Exception {
-    return future.await(WAIT_SECONDS, TimeUnit.SECONDS);
+    return future.await(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS);
   }
 }

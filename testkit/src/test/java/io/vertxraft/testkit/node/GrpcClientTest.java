@@ -18,6 +18,7 @@ import io.vertxraft.RaftException.Unknown;
 import io.vertxraft.RaftSession;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.SessionOptions;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.grpc.GrpcClientChannel;
 import io.vertxraft.grpc.GrpcClientChannelOptions;
 import io.vertxraft.spi.ClientRequest;
@@ -28,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -49,7 +49,7 @@ class GrpcClientTest {
 
   @AfterEach
   void close() throws Exception {
-    vertx.close().await(60, TimeUnit.SECONDS);
+    vertx.close().await();
   }
 
   @Test
@@ -94,7 +94,7 @@ class GrpcClientTest {
     assertThat(failures).isEmpty();
     TestMember other = group.members.get(group.members.get(0) == leader ? 1 : 0);
     get(client.read(Consistency.LINEARIZABLE, Buffer.buffer()));
-    group.until(() -> other.applied().size() == CALLERS * CALLS_PER_CALLER + 1);
+    Await.until(() -> other.applied().size() == CALLERS * CALLS_PER_CALLER + 1);
     assertThat(other.applied()).doesNotHaveDuplicates();
     get(client.close());
   }
@@ -113,18 +113,18 @@ class GrpcClientTest {
             update ->
                 seen.add((update.isState() ? update.state() : update.command().payload()) + ""));
     // A state that is taken later would contain the first commands.
-    group.until(() -> !seen.isEmpty());
+    Await.until(() -> !seen.isEmpty());
     List<String> expected = new ArrayList<>(List.of("1"));
     for (int i = 0; i < 60; i++) {
       if (i == 30) {
-        group.until(() -> seen.size() == 31);
+        Await.until(() -> seen.size() == 31);
         get(group.leader().transport().close());
       }
       get(client.apply(Buffer.buffer("c" + i)));
       expected.add("c" + i);
     }
 
-    group.until(() -> seen.size() >= expected.size());
+    Await.until(() -> seen.size() >= expected.size());
     assertThat(seen).isEqualTo(expected);
     assertThat(failures).isEmpty();
     get(client.close());
@@ -165,7 +165,7 @@ class GrpcClientTest {
 
     cable.keepAnswers();
     Future<Buffer> answer = client.apply(Buffer.buffer("lost"));
-    group.until(() -> member.applied().contains("lost"));
+    Await.until(() -> member.applied().contains("lost"));
     assertThat(answer.isComplete()).isFalse();
     get(cable.cut());
     assertThat(get(answer)).hasToString("2");
@@ -189,7 +189,7 @@ class GrpcClientTest {
     cable.keepAnswers();
     var lost =
         channel.send(null, ClientRequest.commands(false, 0, 0, 0, 0, Buffer.buffer("b")), 60_000);
-    group.until(() -> member.applied().contains("b"));
+    Await.until(() -> member.applied().contains("b"));
     get(cable.cut());
     assertThatThrownBy(() -> get(lost)).isInstanceOf(Unknown.class);
     get(channel.close());

@@ -11,6 +11,8 @@ import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertxraft.LeaderTask;
 import io.vertxraft.RaftNode;
+import io.vertxraft.examples.harness.Await;
+import io.vertxraft.impl.context.PausingClock;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -19,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class LeaderTaskTest {
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = PausingClock.install(Vertx.vertx());
   private final List<String> log = new CopyOnWriteArrayList<>();
   private volatile Future<Void> started = Future.succeededFuture();
   private volatile Future<Void> stopped = Future.succeededFuture();
@@ -79,15 +81,15 @@ class LeaderTaskTest {
     stopped = stop.future();
     long first = term();
     leader.whileLeader(Job::new);
-    group.until(() -> log.size() == 1);
+    Await.until(() -> log.size() == 1);
     leadAgain();
     assertThat(log).containsExactly("start " + first);
     start.complete();
-    group.until(() -> log.size() == 2);
+    Await.until(() -> log.size() == 2);
     long third = leadAgain();
     assertThat(log).containsExactly("start " + first, "stop " + first);
     stop.fail("cannot stop");
-    group.until(() -> log.size() == 3);
+    Await.until(() -> log.size() == 3);
     get(leader.close());
     assertThat(log).endsWith("start " + third, "stop " + third);
   }
@@ -105,14 +107,14 @@ class LeaderTaskTest {
                   case 2 -> context -> Future.failedFuture("no start");
                   default -> new Job(own);
                 });
-    group.until(() -> log.size() == 1);
+    Await.until(() -> log.size() == 1);
     get(task.close());
     assertThat(log).containsExactly("start " + term, "stop " + term);
 
     int deployments = vertx.deploymentIDs().size();
     String parent =
         get(vertx.deployVerticle(context -> Future.succeededFuture(leader.whileLeader(Job::new))));
-    group.until(() -> log.size() == 3);
+    Await.until(() -> log.size() == 3);
     get(vertx.undeploy(parent));
     assertThat(log).hasSize(4);
     assertThat(vertx.deploymentIDs()).hasSize(deployments);

@@ -13,7 +13,9 @@ import io.vertxraft.Member;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.StateMachine;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.grpc.GrpcTransport;
+import io.vertxraft.impl.context.PausingClock;
 import io.vertxraft.spi.PeerAddress;
 import io.vertxraft.spi.PeerResolver;
 import io.vertxraft.spi.Transport;
@@ -35,7 +37,7 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("a group whose members get other addresses")
 class MovingMembersTest {
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = PausingClock.install(Vertx.vertx());
   private final Map<String, MemoryStorage> disks = new TreeMap<>();
   private final Map<String, Life> lives = new TreeMap<>();
 
@@ -171,22 +173,10 @@ class MovingMembersTest {
 
   /** Waits until a member knows from the log where all are. */
   private void awaitAddresses(String member, List<Member> expected) throws Exception {
-    Promise<Void> known = Promise.promise();
-    vertx.setPeriodic(
-        50,
-        id ->
-            lives
-                .get(member)
-                .node
-                .membership()
-                .onSuccess(
-                    now -> {
-                      if (now.getVoters().equals(expected)) {
-                        vertx.cancelTimer(id);
-                        known.tryComplete();
-                      }
-                    }));
-    get(known.future());
+    Await.value(
+        "the addresses " + expected,
+        () -> get(lives.get(member).node.membership().map(now -> now.getVoters()).otherwiseEmpty()),
+        expected::equals);
   }
 
   /** Answers each command with the number of those applied. */

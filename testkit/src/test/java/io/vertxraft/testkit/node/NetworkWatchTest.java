@@ -8,6 +8,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertxraft.RaftClient;
 import io.vertxraft.SessionOptions;
 import io.vertxraft.WatchUpdate;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.grpc.GrpcClientChannel;
 import io.vertxraft.socket.SocketTransport;
 import io.vertxraft.testkit.node.GroupOfThree.TestMember;
@@ -41,14 +42,14 @@ class NetworkWatchTest {
             new SessionOptions(),
             GrpcClientChannel.create(vertx, group.client().setMessageBytesMax(100_000)));
     client.watch(Buffer.buffer()).handler(this::record);
-    group.until(() -> seen.size() == 1);
+    Await.until(() -> seen.size() == 1);
     get(client.apply(Buffer.buffer("a")));
     get(leader.node().close());
     get(leader.transport().close());
     get(client.apply(Buffer.buffer("b")));
-    group.until(() -> seen.size() == 3);
+    Await.until(() -> seen.size() == 3);
     get(group.leader().node().apply(Buffer.buffer(new byte[200_000])));
-    group.until(() -> seen.size() == 4);
+    Await.until(() -> seen.size() == 4);
     assertThat(seen).containsExactly("STATE 0", "EVENT a", "EVENT b", "STATE 3");
   }
 
@@ -62,9 +63,9 @@ class NetworkWatchTest {
         .toFlowable()
         .doOnNext(this::record)
         .subscribe();
-    group.until(() -> seen.size() == 1);
+    Await.until(() -> seen.size() == 1);
     get(follower.node().client(new SessionOptions()).apply(Buffer.buffer("a")));
-    group.until(() -> seen.size() == 2);
+    Await.until(() -> seen.size() == 2);
     assertThat(seen).containsExactly("STATE 0", "EVENT a");
   }
 }

@@ -11,6 +11,7 @@ import io.vertxraft.Member;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftVerticle;
 import io.vertxraft.StateMachine;
+import io.vertxraft.impl.context.PausingClock;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.PeerAddress;
@@ -31,7 +32,7 @@ class PlainTransportTest {
           new Member("n2", GroupOfThree.HOST, 2),
           new Member("n3", GroupOfThree.HOST, 3));
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = PausingClock.install(Vertx.vertx());
   private final LocalNetwork network = new LocalNetwork();
 
   private record PlainTransport(Transport delegate) implements Transport {

@@ -22,6 +22,8 @@ import io.vertxraft.RaftRole;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.RaftVerticle;
 import io.vertxraft.StateMachine;
+import io.vertxraft.examples.harness.Await;
+import io.vertxraft.impl.context.PausingClock;
 import io.vertxraft.testkit.LocalNetwork;
 import io.vertxraft.testkit.MemoryStorage;
 import java.util.ArrayList;
@@ -36,13 +38,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The node on real Vert.x contexts: deployment, threads, and the RxJava 3 form of the API. */
 class RealVertxTest {
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = PausingClock.install(Vertx.vertx());
   private final LocalNetwork network = new LocalNetwork();
   private final Queue<String> stateMachineThreads = new ConcurrentLinkedQueue<>();
 
   @AfterEach
   void close() throws Exception {
-    vertx.close().await(20, TimeUnit.SECONDS);
+    vertx.close().await();
   }
 
   private static RaftOptions options(int size) {
@@ -66,7 +68,7 @@ class RealVertxTest {
 
   private RaftNode deploy(RaftOptions options, String nodeId) throws Exception {
     RaftVerticle verticle = verticle(options, nodeId);
-    vertx.deployVerticle(verticle).await(20, TimeUnit.SECONDS);
+    vertx.deployVerticle(verticle).await();
     return verticle.node();
   }
 
@@ -111,9 +113,9 @@ class RealVertxTest {
     while (true) {
       Future<Void> news = newsOfALeader(all);
       try {
-        return node.apply(Buffer.buffer(node.nodeId())).await(20, TimeUnit.SECONDS);
+        return node.apply(Buffer.buffer(node.nodeId())).await();
       } catch (RaftException.Rejected rejected) {
-        news.await(20, TimeUnit.SECONDS);
+        news.await();
       }
     }
   }
@@ -124,10 +126,10 @@ class RealVertxTest {
       names = {"EVENT_LOOP", "WORKER"})
   void theStateMachineRunsWhereTheOptionsSay(ThreadingModel threading) throws Exception {
     RaftVerticle verticle = verticle(options(1).setStateMachineThreading(threading), "n1");
-    vertx.deployVerticle(verticle).await(20, TimeUnit.SECONDS);
-    leads(verticle.node()).await(20, TimeUnit.SECONDS);
+    vertx.deployVerticle(verticle).await();
+    leads(verticle.node()).await();
 
-    Buffer reply = verticle.node().apply(Buffer.buffer("a")).await(20, TimeUnit.SECONDS);
+    Buffer reply = verticle.node().apply(Buffer.buffer("a")).await();
 
     assertThat(reply).hasToString("a@2");
     String expected = threading == ThreadingModel.WORKER ? "worker" : "eventloop";
@@ -143,15 +145,15 @@ class RealVertxTest {
       nodes.add(deploy(options, id));
       ready.add(leads(nodes.get(nodes.size() - 1)));
     }
-    Future.any(ready).await(20, TimeUnit.SECONDS);
+    Future.any(ready).await();
 
     for (RaftNode node : nodes) {
       assertThat(apply(node, nodes).toString()).startsWith(node.nodeId() + "@");
-      RaftStatus other = nodes.get(0).memberStatus(node.nodeId()).await(20, TimeUnit.SECONDS);
+      RaftStatus other = nodes.get(0).memberStatus(node.nodeId()).await();
       assertThat(other.getNodeId()).isEqualTo(node.nodeId());
       assertThat(new RaftStatus(other.toJson()).toJson()).isEqualTo(other.toJson());
     }
-    assertThatThrownBy(() -> nodes.get(0).memberStatus("n9").await(20, TimeUnit.SECONDS))
+    assertThatThrownBy(() -> nodes.get(0).memberStatus("n9").await())
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("n9");
   }
@@ -159,8 +161,8 @@ class RealVertxTest {
   @Test
   void aReplyComesOnTheCallersContextInTheOrderOfTheCalls() throws Exception {
     RaftVerticle verticle = verticle(options(1), "n1");
-    vertx.deployVerticle(verticle).await(20, TimeUnit.SECONDS);
-    leads(verticle.node()).await(20, TimeUnit.SECONDS);
+    vertx.deployVerticle(verticle).await();
+    leads(verticle.node()).await();
     Promise<List<Integer>> done = Promise.promise();
     Context caller = vertx.getOrCreateContext();
 
@@ -182,14 +184,14 @@ class RealVertxTest {
           }
         });
 
-    List<Integer> order = done.future().await(20, TimeUnit.SECONDS);
+    List<Integer> order = done.future().await();
     assertThat(order).isSorted().doesNotContain(-1).hasSize(100);
   }
 
   @Test
   void theRxJava3FormOfTheApiAppliesAndStreamsEvents() throws Exception {
     RaftVerticle verticle = verticle(options(1), "n1");
-    vertx.deployVerticle(verticle).await(20, TimeUnit.SECONDS);
+    vertx.deployVerticle(verticle).await();
     io.vertxraft.rxjava3.RaftNode node = io.vertxraft.rxjava3.RaftNode.newInstance(verticle.node());
 
     Single<RaftEvent> stopped =
@@ -197,12 +199,15 @@ class RealVertxTest {
             .toFlowable()
             .filter(event -> event.getType() == RaftEventType.STOPPED)
             .firstOrError()
-            .timeout(20, TimeUnit.SECONDS)
+            .timeout(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS)
             .cache();
     stopped.subscribe();
-    leads(verticle.node()).await(20, TimeUnit.SECONDS);
+    leads(verticle.node()).await();
 
-    Buffer reply = node.rxApply(Buffer.buffer("rx")).timeout(20, TimeUnit.SECONDS).blockingGet();
+    Buffer reply =
+        node.rxApply(Buffer.buffer("rx"))
+            .timeout(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS)
+            .blockingGet();
     RaftStatus status = node.rxStatus().blockingGet();
     node.rxClose().blockingAwait();
 
@@ -215,19 +220,29 @@ class RealVertxTest {
   @Test
   void theRxJava3FormStreamsCommandsAndFollowsWhatIsApplied() throws Exception {
     RaftVerticle verticle = verticle(options(1), "n1");
-    vertx.deployVerticle(verticle).await(20, TimeUnit.SECONDS);
-    leads(verticle.node()).await(20, TimeUnit.SECONDS);
+    vertx.deployVerticle(verticle).await();
+    leads(verticle.node()).await();
     io.vertxraft.rxjava3.RaftNode node = io.vertxraft.rxjava3.RaftNode.newInstance(verticle.node());
     io.vertxraft.rxjava3.CommandStream stream = node.commandStream();
     Single<List<String>> replies =
-        stream.toFlowable().map(Buffer::toString).toList().timeout(20, TimeUnit.SECONDS).cache();
+        stream
+            .toFlowable()
+            .map(Buffer::toString)
+            .toList()
+            .timeout(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS)
+            .cache();
     replies.subscribe();
 
     Flowable.range(1, 3).map(i -> Buffer.buffer("c" + i)).subscribe(stream.toSubscriber());
 
     assertThat(replies.blockingGet()).containsExactly("c1@2", "c2@3", "c3@4");
     List<Command> applied =
-        node.committed(3).toFlowable().take(2).timeout(20, TimeUnit.SECONDS).toList().blockingGet();
+        node.committed(3)
+            .toFlowable()
+            .take(2)
+            .timeout(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS)
+            .toList()
+            .blockingGet();
     assertThat(applied).extracting(Command::index).containsExactly(3L, 4L);
     assertThat(applied.get(0).payload()).hasToString("c2");
   }
@@ -235,15 +250,14 @@ class RealVertxTest {
   @Test
   void undeployingClosesTheMemberAndItsStreams() throws Exception {
     RaftVerticle verticle = verticle(options(1), "n1");
-    String deployment = vertx.deployVerticle(verticle).await(20, TimeUnit.SECONDS);
+    String deployment = vertx.deployVerticle(verticle).await();
     Promise<Void> ended = Promise.promise();
     verticle.node().events().endHandler(ended::complete).handler(event -> {});
 
-    vertx.undeploy(deployment).await(20, TimeUnit.SECONDS);
+    vertx.undeploy(deployment).await();
 
-    ended.future().await(20, TimeUnit.SECONDS);
-    assertThatThrownBy(
-            () -> verticle.node().apply(Buffer.buffer("late")).await(20, TimeUnit.SECONDS))
+    ended.future().await();
+    assertThatThrownBy(() -> verticle.node().apply(Buffer.buffer("late")).await())
         .hasMessageContaining("n1 is closed");
   }
 }

@@ -1,7 +1,6 @@
 package io.vertxraft.testkit.node;
 
 import static java.util.concurrent.TimeUnit.MINUTES;
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -45,7 +44,7 @@ class SnapshotCallbacksTest {
 
   @AfterEach
   void close() throws Exception {
-    vertx.close().await(20, SECONDS);
+    vertx.close().await();
   }
 
   private static void explode() {
@@ -116,7 +115,7 @@ class SnapshotCallbacksTest {
           return Future.all(reader.read(), reader.read()).mapEmpty();
         };
 
-    assertThat(restartFromSnapshot().apply(STATE).await(20, SECONDS)).isEqualTo(STATE);
+    assertThat(restartFromSnapshot().apply(STATE).await()).isEqualTo(STATE);
   }
 
   @ParameterizedTest
@@ -125,25 +124,25 @@ class SnapshotCallbacksTest {
       throws Exception {
     this.save = save;
     RaftNode node = start();
-    node.apply(STATE).await(20, SECONDS);
+    node.apply(STATE).await();
 
-    assertThatThrownBy(() -> node.snapshot().await(20, SECONDS)).hasStackTraceContaining(MESSAGE);
-    assertThat(node.apply(STATE).await(20, SECONDS)).isEqualTo(STATE);
+    assertThatThrownBy(() -> node.snapshot().await()).hasStackTraceContaining(MESSAGE);
+    assertThat(node.apply(STATE).await()).isEqualTo(STATE);
   }
 
   private RaftNode restartFromSnapshot() throws Exception {
     RaftNode node = start();
-    node.apply(STATE).await(20, SECONDS);
-    node.snapshot().await(20, SECONDS);
-    node.close().await(20, SECONDS);
+    node.apply(STATE).await();
+    node.snapshot().await();
+    node.close().await();
     return start();
   }
 
   private RaftNode start() throws Exception {
     RaftVerticle verticle =
         new RaftVerticle(options, new Echo(), storage, new LocalNetwork().transport());
-    vertx.deployVerticle(verticle).await(20, SECONDS);
-    verticle.node().whenReady().await(20, SECONDS);
+    vertx.deployVerticle(verticle).await();
+    verticle.node().whenReady().await();
     return verticle.node();
   }
 

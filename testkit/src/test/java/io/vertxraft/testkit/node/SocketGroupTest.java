@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.socket.SocketTransport;
 import io.vertxraft.testkit.node.GroupOfThree.TestMember;
 import java.util.ArrayList;
@@ -46,7 +47,7 @@ class SocketGroupTest {
   private static TestMember knownLeader(GroupOfThree group) throws Exception {
     TestMember leader = group.leader();
     Set<String> knowing = ConcurrentHashMap.newKeySet();
-    group.until(
+    Await.until(
         () -> {
           for (TestMember member : group.members) {
             member
@@ -76,7 +77,7 @@ class SocketGroupTest {
   private static void assertSame(GroupOfThree group, List<TestMember> members) throws Exception {
     int most = members.stream().mapToInt(member -> member.applied().size()).max().orElseThrow();
     assertThat(most).isGreaterThanOrEqualTo(COMMANDS * members.size());
-    group.until(() -> members.stream().allMatch(member -> member.applied().size() == most));
+    Await.until(() -> members.stream().allMatch(member -> member.applied().size() == most));
     assertThat(members.stream().map(TestMember::applied).distinct()).hasSize(1);
   }
 }

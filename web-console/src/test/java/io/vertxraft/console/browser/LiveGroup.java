@@ -22,6 +22,7 @@ import io.vertxraft.console.EntryDecoder;
 import io.vertxraft.console.RaftConsole;
 import io.vertxraft.console.RaftConsoleBuilder;
 import io.vertxraft.console.RaftConsoleOptions;
+import io.vertxraft.impl.context.PausingClock;
 import io.vertxraft.spi.Transport;
 import io.vertxraft.testkit.LocalNetwork;
 import io.vertxraft.testkit.MemoryStorage;
@@ -70,7 +71,7 @@ final class LiveGroup implements AutoCloseable {
    *     leader is to be looked at
    */
   LiveGroup(PageServer server, String name, ActionAuthorizer authorizer, long electionTimeoutMs) {
-    vertx = server.vertx();
+    vertx = PausingClock.install(server.vertx());
     this.electionTimeoutMs = electionTimeoutMs;
     for (Member member : MEMBERS) {
       String id = member.getNodeId();

@@ -9,13 +9,13 @@ import io.vertx.ext.web.Router;
 import io.vertxraft.console.PreviewGroup;
 import io.vertxraft.console.RaftConsole;
 import io.vertxraft.console.RaftConsoleOptions;
+import io.vertxraft.examples.harness.Await;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** One server on loopback for the pages of all tests, each under a path of its own. */
 final class PageServer implements AutoCloseable {
-  private static final long TIMEOUT_S = 20;
 
   private final Vertx vertx = Vertx.vertx();
   private final Router root = Router.router(vertx);
@@ -35,7 +35,7 @@ final class PageServer implements AutoCloseable {
   }
 
   static <T> T await(Future<T> future) {
-    return future.timeout(TIMEOUT_S, TimeUnit.SECONDS).await();
+    return future.timeout(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS).await();
   }
 
   Vertx vertx() {

@@ -7,6 +7,7 @@ import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
+import io.vertxraft.examples.harness.Await;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -19,7 +20,7 @@ import java.util.Locale;
 /** A browser window that records every error and every request to another server. */
 final class Visitor {
   /** Long for a slow machine; what is waited for is mostly there at once. */
-  static final double PATIENCE_MS = 20_000;
+  static final double PATIENCE_MS = Await.TIMEOUT_MS;
 
   /** Checks both themes at both widths, instead of one theme per width. */
   private static final boolean ALL_THEMES = Boolean.getBoolean("browser.allThemes");

@@ -1,6 +1,6 @@
 package io.vertxraft.cluster.impl.bus;
 
-import static io.vertxraft.cluster.Waiting.await;
+import static io.vertxraft.cluster.Outcomes.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
@@ -8,9 +8,9 @@ import io.vertx.core.Promise;
 import io.vertx.core.spi.cluster.RegistrationInfo;
 import io.vertx.core.spi.cluster.RegistrationListener;
 import io.vertx.core.spi.cluster.RegistrationUpdateEvent;
-import io.vertxraft.cluster.Waiting;
 import io.vertxraft.coordination.CoordinationOptions;
 import io.vertxraft.coordination.impl.host.CoordinationHost;
+import io.vertxraft.examples.harness.Await;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -81,7 +81,7 @@ class AddressCacheTest {
     own.put("used", Set.of(new RegistrationInfo(host.nodeId(), 1, true)));
     own.put("unwanted", own.get("used"));
     Stream.of("empty", "used", "unwanted").forEach(address -> run(lookUp(address)));
-    Waiting.until("one address is left", () -> run(() -> {}) == 1);
+    Await.until("one address is left", () -> run(() -> {}) == 1);
 
     own.remove("used");
 

@@ -10,9 +10,9 @@ import io.vertxraft.Member;
 import io.vertxraft.RaftException;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.consensus.Probe;
-import io.vertxraft.coordination.Await;
 import io.vertxraft.coordination.CoordinationException;
 import io.vertxraft.coordination.CoordinationOptions;
+import io.vertxraft.coordination.Outcomes;
 import io.vertxraft.coordination.impl.codec.LockKind;
 import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Query;
@@ -263,7 +263,7 @@ final class SimGroup {
   /** Returns the message of a failure that must have this reason. */
   String failure(Future<?> future, CoordinationException.Reason reason) {
     until(future::isComplete);
-    return Await.failure(future, reason);
+    return Outcomes.failure(future, reason);
   }
 
   void run(long ms) {

@@ -1,14 +1,15 @@
 package io.vertxraft.coordination.impl.host;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
+import io.vertxraft.examples.harness.Await;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -69,7 +70,7 @@ class TaskOrderTest {
           action.run();
           context.runOnContext(done::complete);
         });
-    done.get(60, SECONDS);
+    done.get(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS);
   }
 
   private List<String> turns() {

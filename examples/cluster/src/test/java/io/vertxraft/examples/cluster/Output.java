@@ -1,10 +1,8 @@
 package io.vertxraft.examples.cluster;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import io.vertxraft.examples.harness.Await;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** The lines that the nodes of an example have printed, each starting with the node's id. */
@@ -14,7 +12,6 @@ final class Output implements Consumer<String> {
   @Override
   public synchronized void accept(String line) {
     lines.add(line);
-    notifyAll();
   }
 
   synchronized List<String> containing(String text) {
@@ -22,13 +19,12 @@ final class Output implements Consumer<String> {
   }
 
   /** Waits until {@code count} lines contain the text, and returns the last such line. */
-  synchronized String await(String text, int count) throws InterruptedException {
-    long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(2);
-    while (containing(text).size() < count && deadline - System.nanoTime() > 0) {
-      wait(1_000);
-    }
+  String await(String text, int count) {
+    Await.value(
+        count + " lines with '" + text + "'",
+        () -> containing(""),
+        all -> all.stream().filter(line -> line.contains(text)).count() >= count);
     List<String> found = containing(text);
-    assertThat(found).as("lines with '%s' in %s", text, lines).hasSizeGreaterThanOrEqualTo(count);
     return found.get(found.size() - 1);
   }
 }

@@ -8,6 +8,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import io.vertx.core.Vertx;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.examples.harness.BrowserPrograms;
 import io.vertxraft.examples.harness.FreePorts;
 import io.vertxraft.examples.harness.LocalCluster;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("browser")
 class ShopBrowserTest {
-  private static final double PATIENCE_MS = 60_000;
+  private static final double PATIENCE_MS = Await.TIMEOUT_MS;
 
   private final Vertx vertx = Vertx.vertx();
   private final Output output = new Output();

@@ -8,29 +8,28 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.SnapshotOptions;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.grpc.GrpcTransport;
+import io.vertxraft.impl.context.PausingClock;
 import io.vertxraft.leveldb.LevelDbOptions;
 import io.vertxraft.leveldb.LevelDbStorage;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three members with real storage and transport under a small load. */
-@Timeout(60)
 class DemoClusterTest {
   private static final int ELECTION_TIMEOUT_MS = 500;
   private static final int SNAPSHOT_ENTRIES = 40;
   private static final long RUN = 4_711;
 
   @TempDir Path directory;
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = PausingClock.install(Vertx.vertx());
   private final Context context = vertx.getOrCreateContext();
   private final AckLedger ledger = new AckLedger();
   private final Outage outage = new Outage();
@@ -64,7 +63,7 @@ class DemoClusterTest {
             acknowledged.tryComplete();
           }
         });
-    check = new LossCheck(cluster, ledger, false, 20_000);
+    check = new LossCheck(cluster, ledger, false, Await.TIMEOUT_MS);
     await(() -> cluster.start().compose(v -> cluster.whenLed()).onSuccess(v -> load.start()));
     await(() -> moreWrites(50));
   }
@@ -188,11 +187,6 @@ class DemoClusterTest {
     // Composed, so that a call that throws ends the wait, too.
     context.runOnContext(
         v -> Future.succeededFuture().compose(begun -> call.get()).onComplete(promise));
-    return promise
-        .future()
-        .timeout(45, TimeUnit.SECONDS)
-        .toCompletionStage()
-        .toCompletableFuture()
-        .join();
+    return Await.result(promise.future().toCompletionStage());
   }
 }

@@ -11,6 +11,8 @@ import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.examples.harness.Await;
+import io.vertxraft.impl.context.PausingClock;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.net.InetAddress;
@@ -21,14 +23,12 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The whole demo, played by script. */
-@Timeout(60)
 class DemoTest {
   @TempDir Path directory;
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = PausingClock.install(Vertx.vertx());
   private final HttpClient client = vertx.createHttpClient();
   private final Context clientContext = vertx.getOrCreateContext();
   private boolean earlierData;
@@ -36,14 +36,14 @@ class DemoTest {
 
   @AfterEach
   void close() {
-    await(vertx.close());
+    vertx.close().await();
   }
 
   @Test
   void aKilledLeaderIsReplacedNothingIsLostAndTheExitCodeSaysSo() throws Exception {
     Demo demo = demo("--script", "300ms k, 301ms k, 302ms q", "--election-timeout-ms", "2000");
-    await(vertx.deployVerticle(demo));
-    assertThat(await(demo.ended())).isZero();
+    vertx.deployVerticle(demo).await();
+    assertThat(demo.ended().await()).isZero();
     assertThat(output())
         .containsPattern("n\\d, leader of term \\d+, was killed")
         .contains("there is no leader to kill")
@@ -61,8 +61,8 @@ class DemoTest {
             "200ms a, 300ms x, 400ms x, 500ms a, 600ms q",
             "--election-timeout-ms",
             "2000");
-    await(vertx.deployVerticle(demo));
-    assertThat(await(demo.ended())).isZero();
+    vertx.deployVerticle(demo).await();
+    assertThat(demo.ended().await()).isZero();
     assertThat(output())
         .containsPattern("n4 is a voter, [\\d,]+ ms after its start; the quorum is now 3 of 4")
         .contains("n4 was removed; the quorum is now 2 of 3")
@@ -77,16 +77,16 @@ class DemoTest {
   @Tag("long")
   void withoutAMajorityTheDemoEndsAsNotChecked() throws Exception {
     Demo demo = demo("--script", "1ms k, 2ms f, 3ms q", "--election-timeout-ms", "1000");
-    await(vertx.deployVerticle(demo));
-    assertThat(await(demo.ended())).isEqualTo(1);
+    vertx.deployVerticle(demo).await();
+    assertThat(demo.ended().await()).isEqualTo(1);
     assertThat(output()).contains("quorum lost", "cannot be checked", "lost not known");
   }
 
   @Test
   void aGroupThatNeverHadALeaderIsAFailure() throws Exception {
     Demo demo = demo("--seconds", "1", "--election-timeout-ms", "60000");
-    await(vertx.deployVerticle(demo));
-    assertThat(await(demo.ended())).isEqualTo(1);
+    vertx.deployVerticle(demo).await();
+    assertThat(demo.ended().await()).isEqualTo(1);
     assertThat(output()).contains("the group never had a leader");
   }
 
@@ -94,8 +94,8 @@ class DemoTest {
   void onTheDataOfAnEarlierRunTheLossCheckSaysWhatItCovers() throws Exception {
     earlierData = true;
     Demo demo = demo("--script", "1ms v, 2ms q", "--election-timeout-ms", "500");
-    await(vertx.deployVerticle(demo));
-    assertThat(await(demo.ended())).isZero();
+    vertx.deployVerticle(demo).await();
+    assertThat(demo.ended().await()).isZero();
     assertThat(output())
         .contains("this covers only the current run, not earlier data in the directory");
   }
@@ -103,7 +103,7 @@ class DemoTest {
   @Test
   void theConsoleShowsTheWholeAndEachMember() throws Exception {
     Demo demo = demo("--load", "0");
-    await(vertx.deployVerticle(demo));
+    vertx.deployVerticle(demo).await();
     String address = demo.consoleAddress();
     for (String path : new String[] {"", "n1/", "n2/", "n3/"}) {
       RequestOptions request =
@@ -111,7 +111,7 @@ class DemoTest {
       assertThat(ask(request, Buffer.buffer()).status()).as(path).isEqualTo(200);
     }
     demo.interrupt();
-    assertThat(await(demo.ended())).isZero();
+    assertThat(demo.ended().await()).isZero();
     // A thread of its own prints: only the end of the demo says that all is printed.
     assertThat(output()).contains("console " + address);
   }
@@ -120,7 +120,7 @@ class DemoTest {
   @Tag("long")
   void theConsoleBreaksAndMendsTheGroup() throws Exception {
     Demo demo = demo("--election-timeout-ms", "2000");
-    await(vertx.deployVerticle(demo));
+    vertx.deployVerticle(demo).await();
     String address = demo.consoleAddress();
     String leader;
     JsonObject dry;
@@ -153,11 +153,12 @@ class DemoTest {
     assertThat(act(address, "heal", new JsonObject()).getString("error"))
         .isEqualTo("no link is cut and no disk is slow");
     JsonObject dead = new JsonObject().put("member", leader);
-    JsonObject restarted = act(address, "restart", dead);
-    while (!"DONE".equals(restarted.getString("outcome"))) {
-      // It may be on its way down still.
-      restarted = act(address, "restart", dead);
-    }
+    // It may still be shutting down.
+    JsonObject restarted =
+        Await.value(
+            "a restart",
+            () -> act(address, "restart", dead),
+            answer -> "DONE".equals(answer.getString("outcome")));
     assertThat(restarted.getString("text")).isEqualTo(leader + " restarted from its data");
     assertThat(act(address, "add", new JsonObject()).getString("text"))
         .startsWith("n4 is a voter, ");
@@ -165,7 +166,7 @@ class DemoTest {
     assertThat(act(address, "remove", added).getString("text"))
         .isEqualTo("n4 was removed; the quorum is now 2 of 3");
     demo.interrupt();
-    assertThat(await(demo.ended())).isZero();
+    assertThat(demo.ended().await()).isZero();
   }
 
   private JsonObject act(String address, String action, JsonObject parameters) {
@@ -195,26 +196,25 @@ class DemoTest {
                     response ->
                         response.body().map(read -> new Answer(response.statusCode(), read)))
                 .onComplete(answer));
-    return await(answer.future());
+    return answer.future().await();
   }
 
   private String leaderOtherThan(String other, String address) {
-    String leader = leader(address);
-    while (leader == null || leader.equals(other)) {
-      leader = leader(address);
-    }
-    return leader;
+    return Await.value(
+        "a leader other than " + other,
+        () -> leader(address),
+        leader -> leader != null && !leader.equals(other));
   }
 
   /** Who leads and serves, by its own account. */
   private String servingLeader(String address) {
-    while (true) {
-      String leader = leaderOtherThan("nobody", address);
-      JsonObject status = state(address + leader + "/").getJsonObject("status");
-      if (status != null && status.getBoolean("leaderReady", false)) {
-        return leader;
-      }
-    }
+    return Await.value(
+        "a leader that serves",
+        () -> {
+          String leader = leaderOtherThan("nobody", address);
+          JsonObject status = state(address + leader + "/").getJsonObject("status");
+          return status != null && status.getBoolean("leaderReady", false) ? leader : null;
+        });
   }
 
   /** Who leads, as the console says; null while nobody does. */
@@ -235,11 +235,11 @@ class DemoTest {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       Demo demo = demo("--port", String.valueOf(taken.getLocalPort()));
       Throwable cause =
-          await(
-              vertx
-                  .deployVerticle(demo)
-                  .<Throwable>map(id -> null)
-                  .recover(Future::succeededFuture));
+          vertx
+              .deployVerticle(demo)
+              .<Throwable>map(id -> null)
+              .recover(Future::succeededFuture)
+              .await();
       assertThat(cause)
           .hasMessageContaining("127.0.0.1:" + taken.getLocalPort())
           .hasMessageContaining("choose another --port");
@@ -265,9 +265,5 @@ class DemoTest {
 
   private String output() {
     return out.toString(StandardCharsets.UTF_8);
-  }
-
-  private static <T> T await(Future<T> future) {
-    return future.toCompletionStage().toCompletableFuture().join();
   }
 }

@@ -8,7 +8,6 @@ import io.vertx.core.Vertx;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -19,7 +18,7 @@ class ScreenTest {
 
   @AfterEach
   void close() throws Exception {
-    vertx.close().await(20, TimeUnit.SECONDS);
+    vertx.close().await();
   }
 
   @Test
@@ -68,7 +67,7 @@ class ScreenTest {
     PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
     vertx.runOnContext(
         ignored -> story.apply(new Screen(vertx, out, terminal, false)).onComplete(done));
-    done.future().await(20, TimeUnit.SECONDS);
+    done.future().await();
     return bytes.toString(StandardCharsets.UTF_8);
   }
 }

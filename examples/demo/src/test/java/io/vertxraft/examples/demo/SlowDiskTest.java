@@ -6,6 +6,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.leveldb.LevelDbOptions;
 import io.vertxraft.leveldb.LevelDbStorage;
 import io.vertxraft.protocol.HardState;
@@ -19,10 +20,8 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(60)
 class SlowDiskTest {
   @TempDir Path directory;
   private final Vertx vertx = Vertx.vertx();
@@ -87,6 +86,6 @@ class SlowDiskTest {
   private <T> T await(Supplier<Future<T>> call) {
     Promise<T> promise = Promise.promise();
     context.runOnContext(v -> call.get().onComplete(promise));
-    return promise.future().toCompletionStage().toCompletableFuture().join();
+    return Await.result(promise.future().toCompletionStage());
   }
 }

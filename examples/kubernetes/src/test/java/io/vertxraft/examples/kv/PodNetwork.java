@@ -2,6 +2,7 @@ package io.vertxraft.examples.kv;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.examples.harness.Launcher;
 import io.vertxraft.examples.harness.ManagedProcess;
 import java.io.IOException;
@@ -13,8 +14,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
@@ -28,7 +27,6 @@ final class PodNetwork {
   private static final String SUBNET = "10.77.0.";
   private static final int HTTP_PORT = 8101;
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
-  private static final long PAUSE_MS = 200;
 
   private Manifest manifest;
   private final Path directory;
@@ -256,16 +254,11 @@ final class PodNetwork {
 
   /** Waits for a status or an exit code. */
   Answer await(int wanted, Question question) throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + TIMEOUT.toNanos();
-    Answer answer = question.ask();
-    while (answer.status != wanted) {
-      if (System.nanoTime() - deadline > 0) {
-        throw new AssertionError(String.format(Locale.ROOT, "it stays %s; %s", answer, outputs()));
-      }
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MS));
-      answer = question.ask();
+    try {
+      return Await.value("the status " + wanted, question::ask, answer -> answer.status == wanted);
+    } catch (AssertionError e) {
+      throw new AssertionError(e.getMessage() + "; " + outputs(), e);
     }
-    return answer;
   }
 
   private String outputs() throws IOException {

@@ -9,16 +9,15 @@ import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftRole;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.SessionOptions;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.examples.kv.CountingClient.Tally;
 import io.vertxraft.grpc.GrpcClientChannel;
 import io.vertxraft.grpc.GrpcClientChannelOptions;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,7 +32,6 @@ import org.junit.jupiter.api.condition.OS;
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGSTOP")
 class ExactlyOnceIT extends ProcessStory {
   private static final int CLIENTS = 50;
-  private static final int POLLS_MAX = 600;
 
   /** All clients can be expected to have got on when so many steps were acknowledged. */
   private static final int PROGRESS = 4 * CLIENTS;
@@ -46,15 +44,15 @@ class ExactlyOnceIT extends ProcessStory {
   @AfterEach
   void close() throws Exception {
     for (RaftClient client : clients) {
-      client.close().await(30, TimeUnit.SECONDS);
+      client.close().await();
     }
-    vertx.close().await(30, TimeUnit.SECONDS);
+    vertx.close().await();
   }
 
   @Test
   void each_step_counts_once_through_paused_and_killed_members() throws Exception {
     describe("n1", "n2", "n3");
-    addArguments("--serve-clients", "1", "--election-timeout-ms", "500");
+    addArguments("--serve-clients", "1");
     // Sessions come back from snapshots, too.
     addArguments("--snapshot-entries", "2000", "--snapshot-retain-entries", "100");
     startAll();
@@ -64,7 +62,7 @@ class ExactlyOnceIT extends ProcessStory {
     killFollower();
     long total = 0;
     for (int i = 0; i < CLIENTS; i++) {
-      long count = counters.get(i).stop().await(60, TimeUnit.SECONDS);
+      long count = counters.get(i).stop().await();
       assertThat(tally.troubles()).isEmpty();
       String path = "/kv/" + key(i);
       for (var member : running.entrySet()) {
@@ -157,30 +155,29 @@ class ExactlyOnceIT extends ProcessStory {
 
   /** Waits for a leader of a later term, by its own account; of several the latest one counts. */
   private RaftStatus awaitLeader(Set<String> asked, long afterTerm) throws IOException {
-    for (int poll = 0; poll < POLLS_MAX; poll++) {
-      RaftStatus latest = null;
-      for (String id : asked) {
-        RaftStatus status = status(id);
-        if (status.getRole() == RaftRole.LEADER
-            && status.getTerm() > (latest == null ? afterTerm : latest.getTerm())) {
-          latest = status;
-        }
-      }
-      if (latest != null) {
-        return latest;
-      }
-      ChildProcess.pause();
-    }
-    throw new AssertionError(
-        String.format(Locale.ROOT, "none of %s leads in a term after %d", asked, afterTerm));
+    return Await.value(
+        "a leader among " + asked + " after term " + afterTerm,
+        () -> {
+          RaftStatus latest = null;
+          for (String id : asked) {
+            RaftStatus status = status(id);
+            if (status.getRole() == RaftRole.LEADER
+                && status.getTerm() > (latest == null ? afterTerm : latest.getTerm())) {
+              latest = status;
+            }
+          }
+          return latest;
+        });
   }
 
   private void awaitProgress() {
     long wanted = tally.acknowledged().get() + PROGRESS;
-    for (int poll = 0; poll < POLLS_MAX && tally.acknowledged().get() < wanted; poll++) {
-      assertThat(tally.troubles()).isEmpty();
-      ChildProcess.pause();
-    }
-    assertThat(tally.acknowledged()).hasValueGreaterThanOrEqualTo(wanted);
+    Await.value(
+        wanted + " acknowledged steps",
+        () -> {
+          assertThat(tally.troubles()).isEmpty();
+          return tally.acknowledged().get();
+        },
+        steps -> steps >= wanted);
   }
 }

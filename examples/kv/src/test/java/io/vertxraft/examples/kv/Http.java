@@ -2,6 +2,7 @@ package io.vertxraft.examples.kv;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.examples.harness.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,9 +21,8 @@ final class Http {
   private static final HttpClient CLIENT =
       HttpClient.newBuilder()
           .version(HttpClient.Version.HTTP_1_1)
-          .connectTimeout(Duration.ofSeconds(10))
+          .connectTimeout(Await.TIMEOUT)
           .build();
-  private static final int TIMEOUT_MS = 30_000;
 
   private final int port;
 
@@ -65,7 +65,7 @@ final class Http {
   Answer call(String method, String path, byte[] body, String... headers) throws IOException {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-            .timeout(Duration.ofMillis(TIMEOUT_MS))
+            .timeout(Duration.ofMillis(Await.TIMEOUT_MS))
             .method(
                 method, body == null ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body));
     if (headers.length > 0) {
@@ -98,7 +98,7 @@ final class Http {
   /** An open connection. */
   Socket open() throws IOException {
     Socket socket = new Socket("127.0.0.1", port);
-    socket.setSoTimeout(TIMEOUT_MS);
+    socket.setSoTimeout(Await.TIMEOUT_MS);
     return socket;
   }
 

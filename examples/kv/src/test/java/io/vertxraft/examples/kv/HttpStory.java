@@ -8,6 +8,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertxraft.Member;
 import io.vertxraft.RaftOptions;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.examples.kv.Http.Answer;
 import io.vertxraft.server.impl.config.HttpOptions;
 import io.vertxraft.server.impl.config.ServerOptions;
@@ -84,7 +85,11 @@ abstract class HttpStory {
   }
 
   static <T> T await(Future<T> future) {
-    return future.toCompletionStage().toCompletableFuture().orTimeout(30, TimeUnit.SECONDS).join();
+    return future
+        .toCompletionStage()
+        .toCompletableFuture()
+        .orTimeout(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS)
+        .join();
   }
 
   interface Call {
@@ -93,11 +98,7 @@ abstract class HttpStory {
 
   /** The server learns of what happens elsewhere when its event loop comes to it. */
   static Answer untilStatus(int status, Call call) throws IOException {
-    Answer answer = call.make();
-    for (int attempt = 0; attempt < 1_000 && answer.status() != status; attempt++) {
-      answer = call.make();
-    }
-    return answer;
+    return Await.response("the status " + status, call::make, answer -> answer.status() == status);
   }
 
   static void assertProblem(Answer answer, int status, String outcome, String error) {

@@ -13,7 +13,6 @@ import io.vertxraft.examples.kv.Http.Answer;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Snapshots as an operator asks for them and watches them. */
 class KvAdminTest extends HttpStory {
@@ -37,7 +36,6 @@ class KvAdminTest extends HttpStory {
   }
 
   @Test
-  @Timeout(60)
   void a_snapshot_is_audited() throws IOException {
     node.snapshot = Future.succeededFuture(new SnapshotResult().setLastIndex(1_234));
 

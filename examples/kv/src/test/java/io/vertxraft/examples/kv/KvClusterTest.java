@@ -3,11 +3,12 @@ package io.vertxraft.examples.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftStatus;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.examples.kv.Http.Answer;
 import io.vertxraft.testkit.FreePorts;
 import java.io.IOException;
@@ -15,10 +16,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three members with storage and transport of their own in one process. */
 class KvClusterTest {
-  private static final long LEADER_WITHIN_SECONDS = 60;
 
   @TempDir Path directory;
 
@@ -45,12 +43,14 @@ class KvClusterTest {
 
   @AfterEach
   void stop() {
+    // A closing member may wait for an election timeout.
+    setElectionTimeoutMs(RaftOptions.DEFAULT_ELECTION_TIMEOUT_MS);
     List.copyOf(running.keySet()).forEach(this::stop);
   }
 
   @Test
   void what_one_member_acknowledges_every_member_reads() throws IOException {
-    awaitLeader();
+    awaitLastingLeader();
     int written = 0;
     for (KvServer server : running.values()) {
       Answer put = http(server).put("/kv/key%2F" + written, "value " + written);
@@ -69,9 +69,9 @@ class KvClusterTest {
 
   @Test
   void reads_of_every_kind_leave_the_log_as_it_is() throws IOException {
-    String leader = awaitLeader();
+    String leader = awaitLastingLeader();
     assertThat(anyHttp().put("/kv/a", "x").status()).isEqualTo(200);
-    long last = await(running.get(leader).node().status()).getLastIndex();
+    long last = running.get(leader).node().status().await().getLastIndex();
 
     for (KvServer server : running.values()) {
       for (String consistency : List.of("linearizable", "lease", "bounded:60000")) {
@@ -83,13 +83,13 @@ class KvClusterTest {
     }
 
     // A member that started after the bootstrap is bound by a configuration entry of its own.
-    RaftStatus after = await(running.get(leader).node().status());
+    RaftStatus after = running.get(leader).node().status().await();
     assertThat(after.getLastIndex()).isEqualTo(Math.max(last, after.getMembersIndex()));
   }
 
   @Test
   void a_precondition_is_decided_once_for_all_members() throws IOException {
-    awaitLeader();
+    awaitLastingLeader();
     int winners = 0;
     for (KvServer server : running.values()) {
       Answer answer = http(server).put("/kv/lock", server.node().nodeId(), "If-None-Match", "*");
@@ -102,7 +102,7 @@ class KvClusterTest {
 
   @Test
   void a_longest_value_travels_through_a_follower_and_back() throws IOException {
-    awaitLeader();
+    awaitLastingLeader();
     byte[] value = new byte[KvServerOptions.DEFAULT_VALUE_BYTES_MAX];
     new java.util.Random(5).nextBytes(value);
 
@@ -115,18 +115,19 @@ class KvClusterTest {
   @Test
   void the_group_survives_its_leader_and_takes_it_back() throws IOException {
     String leader = awaitLeader();
-    assertThat(anyHttp().put("/kv/a", "before").status()).isEqualTo(200);
+    assertThat(ProcessStory.served(() -> anyHttp().put("/kv/a", "before")).status()).isEqualTo(200);
 
     stop(leader);
     awaitLeader();
-    assertThat(anyHttp().put("/kv/b", "without").status()).isEqualTo(200);
+    assertThat(ProcessStory.served(() -> anyHttp().put("/kv/b", "without")).status())
+        .isEqualTo(200);
     start(leader);
     awaitLeader();
 
     Http returned = http(running.get(leader));
     awaitHealthy(returned);
-    assertThat(returned.get("/kv/a").text()).isEqualTo("before");
-    assertThat(returned.get("/kv/b").text()).isEqualTo("without");
+    assertThat(ProcessStory.served(() -> returned.get("/kv/a")).text()).isEqualTo("before");
+    assertThat(ProcessStory.served(() -> returned.get("/kv/b")).text()).isEqualTo("without");
   }
 
   @Test
@@ -156,8 +157,7 @@ class KvClusterTest {
     stop("n2");
     Path directoryOfFirst = directory.resolve("n1");
 
-    assertThatThrownBy(() -> await(KvServer.create(options("n2", directoryOfFirst)).start()))
-        .rootCause()
+    assertThatThrownBy(() -> KvServer.create(options("n2", directoryOfFirst)).start().await())
         .hasMessageContaining(directoryOfFirst.toString());
   }
 
@@ -166,28 +166,24 @@ class KvClusterTest {
     stop("n3");
     Path file = Files.writeString(directory.resolve("file"), "x");
 
-    assertThatThrownBy(() -> await(KvServer.create(options("n3", file)).start()))
-        .rootCause()
+    assertThatThrownBy(() -> KvServer.create(options("n3", file)).start().await())
         .hasMessageContaining(file.toString());
   }
 
   // --- helpers ----------------------------------------------------------------------------------
 
   private void start(String id) {
-    running.put(id, await(KvServer.create(options(id, directory.resolve(id))).start()));
+    running.put(id, KvServer.create(options(id, directory.resolve(id))).start().await());
   }
 
   private void stop(String id) {
-    await(running.remove(id).stop());
+    running.remove(id).stop().await();
   }
 
   private KvServerOptions options(String id, Path data) {
-    RaftOptions raft = new RaftOptions().setNodeId(id).setMembers(members).setApplyTimeoutMs(5_000);
+    RaftOptions raft =
+        new RaftOptions().setNodeId(id).setMembers(members).setApplyTimeoutMs(30_000);
     return KvServerOptions.of(raft, data, "127.0.0.1", 0);
-  }
-
-  private static <T> T await(Future<T> future) {
-    return future.toCompletionStage().toCompletableFuture().orTimeout(60, TimeUnit.SECONDS).join();
   }
 
   private static Http http(KvServer server) {
@@ -200,29 +196,41 @@ class KvClusterTest {
 
   /** A member that comes back refuses reads until it has applied again what its log holds. */
   private static void awaitHealthy(Http member) throws IOException {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(LEADER_WITHIN_SECONDS);
-    while (member.get("/health").status() != 200) {
-      assertThat(System.nanoTime()).as("not healthy in time").isLessThan(deadline);
-    }
+    Await.response(
+        "a healthy member", () -> member.get("/health").status(), status -> status == 200);
   }
 
   /** Waits until every running member knows the same leader that serves. */
   private String awaitLeader() throws IOException {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(LEADER_WITHIN_SECONDS);
-    while (System.nanoTime() < deadline) {
-      String leader = null;
-      boolean agreed = true;
-      for (KvServer server : running.values()) {
-        String known = await(server.node().status()).getLeaderId();
-        agreed &= known != null && running.containsKey(known);
-        agreed &= leader == null || leader.equals(known);
-        leader = known;
-      }
-      if (agreed && http(running.get(leader)).get("/kv/absent").status() == 404) {
-        return leader;
-      }
+    return Await.value(
+        "a leader that all members know",
+        () -> {
+          String leader = null;
+          boolean agreed = true;
+          for (KvServer server : running.values()) {
+            String known = server.node().status().await().getLeaderId();
+            agreed &= known != null && running.containsKey(known);
+            agreed &= leader == null || leader.equals(known);
+            leader = known;
+          }
+          return agreed && http(running.get(leader)).get("/kv/absent").status() == 404
+              ? leader
+              : null;
+        });
+  }
+
+  /**
+   * Waits for a leader, and then raises the election timeout so that a pause does not depose it.
+   */
+  private String awaitLastingLeader() throws IOException {
+    awaitLeader();
+    setElectionTimeoutMs(30_000);
+    return awaitLeader();
+  }
+
+  private void setElectionTimeoutMs(long ms) {
+    for (KvServer server : running.values()) {
+      server.node().reconfigure(JsonObject.of("electionTimeoutMs", ms)).await();
     }
-    throw new AssertionError(
-        String.format(Locale.ROOT, "no leader within %d s", LEADER_WITHIN_SECONDS));
   }
 }

@@ -2,10 +2,12 @@ package io.vertxraft.examples.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.examples.kv.Http.Answer;
 import io.vertxraft.testkit.FreePorts;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +16,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,7 +32,6 @@ import org.junit.jupiter.api.Test;
 class KvProcessesIT extends ProcessStory {
   private static final int KEYS = 1_000;
   private static final int CLIENTS = 12;
-  private static final int ATTEMPTS_MAX = 400;
 
   @Test
   void every_acknowledged_write_outlives_a_killed_leader_and_then_a_killed_group()
@@ -93,7 +93,7 @@ class KvProcessesIT extends ProcessStory {
     assertRefused(
         List.of("--id", "n2", "--members", "n2=127.0.0.1:" + peerPort, "--data", data("n2")),
         Integer.toString(peerPort));
-    try (ServerSocket taken = new ServerSocket(0)) {
+    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       String address = "127.0.0.1:" + taken.getLocalPort();
       assertRefused(
           List.of(
@@ -157,26 +157,18 @@ class KvProcessesIT extends ProcessStory {
   /** Writes a key through one member after the other until one of them acknowledges it. */
   private void write(int key, AtomicInteger acknowledged) {
     List<String> ids = List.copyOf(arguments.keySet());
-    for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-      ChildProcess process = running.get(ids.get((key + attempt) % ids.size()));
-      try {
-        if (process.http().put("/kv/key" + key, value(key)).status() == 200) {
-          acknowledged.incrementAndGet();
-          return;
-        }
-      } catch (IOException memberIsDown) {
-        assertThat(acknowledged).hasValueLessThan(KEYS);
-      }
-      ChildProcess.pause();
-    }
-    throw new AssertionError(String.format(Locale.ROOT, "key%d was not acknowledged", key));
+    AtomicInteger turn = new AtomicInteger(key);
+    Await.until(
+        "the acknowledgement of key" + key,
+        () -> {
+          ChildProcess process = running.get(ids.get(turn.getAndIncrement() % ids.size()));
+          return process.http().put("/kv/key" + key, value(key)).status() == 200;
+        });
+    acknowledged.incrementAndGet();
   }
 
   private static void awaitCount(AtomicInteger count, int wanted) {
-    for (int attempt = 0; attempt < ATTEMPTS_MAX && count.get() < wanted; attempt++) {
-      ChildProcess.pause();
-    }
-    assertThat(count).hasValueGreaterThanOrEqualTo(wanted);
+    Await.value("a count of " + wanted, count::get, now -> now >= wanted);
   }
 
   /** Kills everybody while clients write; gives the keys that were acknowledged before. */
@@ -260,7 +252,7 @@ class KvProcessesIT extends ProcessStory {
     byte[] http1 = "GET /kv/a HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(StandardCharsets.ISO_8859_1);
     for (byte[] bytes : new byte[][] {noise, http1, {}}) {
       try (Socket socket = new Socket("127.0.0.1", port)) {
-        socket.setSoTimeout(30_000);
+        socket.setSoTimeout(Await.TIMEOUT_MS);
         socket.getOutputStream().write(bytes);
         socket.shutdownOutput();
         socket.getInputStream().readAllBytes();
@@ -281,7 +273,7 @@ class KvProcessesIT extends ProcessStory {
       }
       try (Socket socket = new Socket("127.0.0.1", port)) {
         socket.setSoLinger(true, 0);
-        socket.setSoTimeout(30_000);
+        socket.setSoTimeout(Await.TIMEOUT_MS);
         socket.getOutputStream().write((request + bytes).getBytes(StandardCharsets.ISO_8859_1));
         assertThat(socket.getInputStream().read()).isEqualTo('H');
       }

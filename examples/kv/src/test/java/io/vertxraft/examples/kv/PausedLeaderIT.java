@@ -2,6 +2,7 @@ package io.vertxraft.examples.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.examples.kv.Http.Answer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,7 +22,6 @@ import org.junit.jupiter.api.condition.OS;
 @Tag("long")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGSTOP")
 class PausedLeaderIT extends ProcessStory {
-  private static final int ATTEMPTS_MAX = 600;
   private static final int READERS = 24;
 
   @Test
@@ -45,7 +45,7 @@ class PausedLeaderIT extends ProcessStory {
 
         for (var byName : reads.entrySet()) {
           for (Future<Answer> read : byName.getValue()) {
-            Answer answer = read.get(60, TimeUnit.SECONDS);
+            Answer answer = read.get(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS);
             assertThat(answer.status() + " " + answer.text())
                 .as("%s from %s, which slept", byName.getKey(), old)
                 .matches(String.format(Locale.ROOT, "(?s)200 after %d|50\\d .*", round));
@@ -78,13 +78,16 @@ class PausedLeaderIT extends ProcessStory {
 
   /** Through whoever is elected in the place of the paused one. */
   private static void writeByOthers(List<ChildProcess> others, String value) throws Exception {
-    for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-      ChildProcess member = others.get(attempt % others.size());
-      if (member.http().put("/kv/key", value).status() == 200) {
-        return;
-      }
-      ChildProcess.pause();
-    }
-    throw new AssertionError(String.format(Locale.ROOT, "nobody acknowledged '%s'", value));
+    Await.response(
+        "the acknowledgement of '" + value + "'",
+        () -> {
+          for (ChildProcess member : others) {
+            if (member.http().put("/kv/key", value).status() == 200) {
+              return true;
+            }
+          }
+          return false;
+        },
+        acknowledged -> acknowledged);
   }
 }

@@ -7,16 +7,15 @@ import io.vertxraft.Member;
 import io.vertxraft.NodeState;
 import io.vertxraft.RaftRole;
 import io.vertxraft.RaftStatus;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.examples.kv.Http.Answer;
 import io.vertxraft.testkit.FreePorts;
 import java.io.IOException;
-import java.net.ConnectException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,8 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Members of one group as processes of their own, all killed in the end. */
 abstract class ProcessStory {
-  private static final int ASKED_MAX = 600;
-  private static final int STARTING_MAX = 1_000;
 
   @TempDir Path directory;
 
@@ -41,6 +38,11 @@ abstract class ProcessStory {
 
   /** Where nodes listen that the founders' list does not have. */
   final Map<String, String> newcomers = new LinkedHashMap<>();
+
+  /**
+   * Takes effect in {@link #describe}. Short by default, because some tests wait for it to pass.
+   */
+  long applyTimeoutMs = 3_000;
 
   @AfterEach
   void killAll() {
@@ -67,7 +69,7 @@ abstract class ProcessStory {
             "--data",
             data(id),
             "--apply-timeout-ms",
-            "3000"
+            Long.toString(applyTimeoutMs)
           });
     }
   }
@@ -88,24 +90,16 @@ abstract class ProcessStory {
    * way when the last one went has an unknown outcome.
    */
   static Answer served(Request request) throws IOException {
-    Answer answer = request.make();
-    for (int asked = 1; asked < ASKED_MAX && Set.of(503, 504).contains(answer.status()); asked++) {
-      ChildProcess.pause();
-      answer = request.make();
-    }
-    return answer;
+    return Await.response(
+        "an answer of a group that serves",
+        request::make,
+        answer -> !Set.of(503, 504).contains(answer.status()));
   }
 
   /** What a member says of itself, as soon as its console has heard it. */
   final RaftStatus status(String id) throws IOException {
-    for (int asked = 0; asked < ASKED_MAX; asked++) {
-      JsonObject status = state(running.get(id)).getJsonObject("status");
-      if (status != null) {
-        return new RaftStatus(status);
-      }
-      ChildProcess.pause();
-    }
-    throw new AssertionError(String.format(Locale.ROOT, "%s says nothing of itself", id));
+    return new RaftStatus(
+        Await.value("the status of " + id, () -> state(running.get(id)).getJsonObject("status")));
   }
 
   private static JsonObject state(ChildProcess process) throws IOException {
@@ -135,26 +129,22 @@ abstract class ProcessStory {
   /** A node that belongs to no group serves nobody, but says so. */
   final void startWaiting(String id) throws IOException {
     start(id);
-    for (int asked = 0; asked < STARTING_MAX; asked++) {
-      try {
-        if (status(id).getState() == NodeState.WAITING) {
-          return;
-        }
-      } catch (ConnectException notYetServing) {
-        ChildProcess.pause();
-      }
-    }
-    throw new AssertionError(id + " does not wait: " + running.get(id).output());
+    running
+        .get(id)
+        .await(
+            "the state WAITING",
+            () -> {
+              JsonObject status = state(running.get(id)).getJsonObject("status");
+              return status != null && new RaftStatus(status).getState() == NodeState.WAITING;
+            });
   }
 
   /** The console's picture may be a moment old. */
   final void awaitMembers(String at, List<String> ids) throws IOException {
-    List<String> seen = List.of();
-    for (int asked = 0; asked < STARTING_MAX && !seen.equals(ids); asked++) {
-      seen = status(at).getMembers().stream().map(Member::getNodeId).toList();
-      ChildProcess.pause();
-    }
-    assertThat(seen).isEqualTo(ids);
+    Await.response(
+        "the members " + ids,
+        () -> status(at).getMembers().stream().map(Member::getNodeId).toList(),
+        ids::equals);
   }
 
   /** Asks for a change of members; the answer comes when it is done, or refused. */
@@ -218,16 +208,17 @@ abstract class ProcessStory {
 
   /** Who leads, once all members that run say the same. */
   final String leader() throws IOException {
-    for (int asked = 0; asked < ASKED_MAX; asked++) {
-      for (ChildProcess process : running.values()) {
-        String leader = state(process).getString("leaderId");
-        if (leader != null && allSayThatItLeads(leader)) {
-          return leader;
-        }
-      }
-      ChildProcess.pause();
-    }
-    throw new AssertionError("nobody knows a leader");
+    return Await.value(
+        "a leader that all members know",
+        () -> {
+          for (ChildProcess process : running.values()) {
+            String leader = state(process).getString("leaderId");
+            if (leader != null && allSayThatItLeads(leader)) {
+              return leader;
+            }
+          }
+          return null;
+        });
   }
 
   /** What a member tells may be a moment old, and of a time when another one led, or nobody. */

@@ -3,6 +3,7 @@ package io.vertxraft.examples.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.examples.kv.Http.Answer;
 import java.io.IOException;
 import org.junit.jupiter.api.BeforeEach;
@@ -12,7 +13,6 @@ import org.junit.jupiter.api.Test;
 /** Nodes that cannot become members as they are, and what whoever asks for them is told. */
 @Tag("long")
 class RefusedMembersIT extends ProcessStory {
-  private static final int ASKED_MAX = 300;
 
   @BeforeEach
   void begin() throws IOException {
@@ -82,11 +82,11 @@ class RefusedMembersIT extends ProcessStory {
     String[] second = with(arguments.get("n4"), "--id", doubled);
     running.put("second " + doubled, ChildProcess.start(directory, httpPorts.get("n4"), second));
     JsonObject plan = new JsonObject().put("remove", doubled.equals("n3") ? "n2" : "n3");
-    String text = "";
-    for (int asked = 0; asked < ASKED_MAX && !text.contains("two processes"); asked++) {
-      text = askForMembers("n1", "?dryRun=true", plan).text();
-      ChildProcess.pause();
-    }
+    String text =
+        Await.response(
+            "a refusal",
+            () -> askForMembers("n1", "?dryRun=true", plan).text(),
+            answer -> answer.contains("two processes"));
     assertThat(text)
         .contains(
             "two processes with different storage directories run as "

@@ -2,9 +2,11 @@ package io.vertxraft.examples.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.examples.kv.Http.Answer;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -35,10 +37,13 @@ class RollingRestartIT extends ProcessStory {
 
   @Test
   void every_request_gets_a_certain_answer_while_all_members_are_restarted() throws Exception {
+    // An outcome must not become unknown merely because the machine is slow. A follower waits two
+    // heartbeat intervals for a former leader to answer forwarded writes.
+    applyTimeoutMs = 30_000;
     describe(IDS.toArray(String[]::new));
-    // A follower waits two heartbeat intervals for a former leader to answer forwarded writes, and
-    // then reports an unknown outcome. A busy machine can exceed the default of 200 ms.
-    addArguments("--heartbeat-interval-ms", "400", "--election-timeout-ms", "2000");
+    long heartbeatMs = Await.scaled(Duration.ofSeconds(1)).toMillis();
+    addArguments(
+        "--heartbeat-interval-ms", "" + heartbeatMs, "--election-timeout-ms", "" + 3 * heartbeatMs);
     startAll();
     healthy.addAll(IDS);
     ExecutorService clients = Executors.newCachedThreadPool();
@@ -54,9 +59,10 @@ class RollingRestartIT extends ProcessStory {
         start(id);
         running.get(id).awaitHealthy();
       }
+      Await.value("enough writes", acknowledged::get, writes -> writes > WRITERS * IDS.size());
       restarting = false;
       for (Future<?> client : all) {
-        client.get(60, TimeUnit.SECONDS);
+        client.get(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS);
       }
     } finally {
       restarting = false;
@@ -64,7 +70,6 @@ class RollingRestartIT extends ProcessStory {
     }
 
     assertThat(unknown).as("beside %d acknowledged writes", acknowledged.get()).isEmpty();
-    assertThat(acknowledged.get()).isGreaterThan(WRITERS * IDS.size());
   }
 
   private void checkHealth() {

@@ -1,5 +1,6 @@
 package io.vertxraft.examples.kv;
 
+import static io.vertxraft.examples.kv.ProcessStory.served;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +9,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.GroupFilter;
 import io.vertxraft.GroupInfo;
 import io.vertxraft.RaftHost;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.examples.harness.FreePorts;
 import io.vertxraft.examples.kv.Http.Answer;
 import io.vertxraft.examples.kv.ShardLayout.Phase;
@@ -20,9 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -31,7 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Sharded nodes with their own storage and transport in one process. */
 class ShardedClusterTest {
-  private static final long PATIENCE_SECONDS = 90;
   private static final int KEYS = 24;
 
   @TempDir Path directory;
@@ -44,7 +42,7 @@ class ShardedClusterTest {
   void stopAll() {
     List<Future<Void>> stops = running.values().stream().map(RaftServer::stop).toList();
     running.clear();
-    stops.forEach(ShardedClusterTest::result);
+    stops.forEach(stop -> stop.await());
   }
 
   @Test
@@ -53,7 +51,7 @@ class ShardedClusterTest {
     String flags = "--shards 6 --replicas 2 --store-bytes-max 60000";
     start("n3", flags);
     start("n1", flags);
-    await(
+    Await.until(
         "n1 names the missing node",
         () -> http("n1").get("/health").text().contains("n2 does not answer"));
     assertThat(http("n1").put("/kv/a", "x").json().getString("outcome")).isEqualTo("rejected");
@@ -62,11 +60,11 @@ class ShardedClusterTest {
     start("n2", flags);
     fill("n3");
 
-    await(
+    Await.until(
         "six shards of two voters",
         () -> groups("n2").stream().filter(group -> group.voters().size() == 2).count() == 6);
     for (String id : running.keySet()) {
-      assertThat(result(running.get(id).host().status()).replicaCount()).isEqualTo(4);
+      assertThat(running.get(id).host().status().await().replicaCount()).isEqualTo(4);
       assertHasAllKeys(id);
       Answer read = served(() -> http(id).get("/kv/k0"));
       assertThat(read.header("X-Raft-Group")).isEqualTo("shard-3-of-6");
@@ -77,11 +75,11 @@ class ShardedClusterTest {
           .isEqualTo(304);
       assertThat(served(() -> http(id).put("/kv/k0", "x".repeat(10_000))).text())
           .contains("the key's shard would hold more than 10000 bytes");
-      await("readiness", () -> http(id).get("/health").status() == 200);
+      Await.until("readiness", () -> http(id).get("/health").status() == 200);
     }
     assertThat(http("n1").call("POST", "/admin/snapshot", null).text())
         .contains("\"taken\":4,\"skipped\":0");
-    await(
+    Await.until(
         "the audit entry",
         () -> http("n1").get("/raft/api/v1/audit").text().contains("took a snapshot of 4"));
     assertThat(http("n1").get("/metrics").text())
@@ -99,7 +97,7 @@ class ShardedClusterTest {
     fill("n2");
 
     start("n3", "--shards 3");
-    assertThatThrownBy(() -> result(running.get("n3").refused()))
+    assertThatThrownBy(() -> running.get("n3").refused().await())
         .hasMessageContaining("--shards is 3, but the cluster has 2 shards");
     stop("n3");
     start("n3", flags);
@@ -109,10 +107,10 @@ class ShardedClusterTest {
       String groupId = new Sharding(2).groupId(shard);
       String from = "n" + (shard + 1);
       // A move is refused until the leader sees that n3 is up.
-      await(
+      Await.until(
           "the move of " + groupId,
           () ->
-              result(added.moveReplica(groupId, from, "n3").map(true).otherwise(false))
+              added.moveReplica(groupId, from, "n3").map(true).otherwise(false).await()
                   || groups("n3").stream()
                       .anyMatch(
                           group ->
@@ -125,7 +123,7 @@ class ShardedClusterTest {
     start("n1", flags);
 
     assertHasAllKeys("n1");
-    assertThat(result(running.get("n1").host().status()).replicaCount()).isZero();
+    assertThat(running.get("n1").host().status().await().replicaCount()).isZero();
   }
 
   @Test
@@ -182,13 +180,13 @@ class ShardedClusterTest {
         System.err,
         server -> {
           running.put(
-              id, result(RaftServer.create(server.options(), server.application()).start()));
+              id, RaftServer.create(server.options(), server.application()).start().await());
           return null;
         });
   }
 
   private void stop(String id) {
-    result(running.remove(id).stop());
+    running.remove(id).stop().await();
   }
 
   private Http http(String id) {
@@ -196,7 +194,7 @@ class ShardedClusterTest {
   }
 
   private List<GroupInfo> groups(String id) {
-    return result(running.get(id).host().listGroups(new GroupFilter())).groups();
+    return running.get(id).host().listGroups(new GroupFilter()).await().groups();
   }
 
   private void fill(String id) throws Exception {
@@ -218,33 +216,5 @@ class ShardedClusterTest {
     for (String key : listed) {
       assertThat(served(() -> http(id).get("/kv/" + key)).text()).isEqualTo("of " + key);
     }
-  }
-
-  /** Repeats an idempotent request while leaders change. */
-  private static Answer served(Callable<Answer> request) throws Exception {
-    AtomicReference<Answer> answer = new AtomicReference<>();
-    await(
-        "an answer",
-        () -> {
-          answer.set(request.call());
-          return answer.get().status() != 503 && answer.get().status() != 504;
-        });
-    return answer.get();
-  }
-
-  private static void await(String goal, Callable<Boolean> condition) throws Exception {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
-    while (!condition.call()) {
-      assertThat(System.nanoTime() - end).as("waiting for %s", goal).isNegative();
-      ChildProcess.pause();
-    }
-  }
-
-  private static <T> T result(Future<T> future) {
-    return future
-        .toCompletionStage()
-        .toCompletableFuture()
-        .orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
-        .join();
   }
 }

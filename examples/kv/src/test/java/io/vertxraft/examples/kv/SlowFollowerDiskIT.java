@@ -8,6 +8,7 @@ import io.vertxraft.FollowerStatus;
 import io.vertxraft.NodeState;
 import io.vertxraft.RaftRole;
 import io.vertxraft.RaftStatus;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.examples.harness.Launcher;
 import io.vertxraft.examples.kv.Http.Answer;
 import java.io.IOException;
@@ -54,6 +55,7 @@ class SlowFollowerDiskIT extends ProcessStory {
   void a_follower_with_a_slow_disk_holds_nobody_up_is_not_given_up_and_catches_up()
       throws Exception {
     String library = faultyDisk();
+    applyTimeoutMs = 30_000;
     describe("n1", "n2", "n3");
     // So that nobody campaigns because the machine has paused them.
     addArguments("--election-timeout-ms", "5000", "--heartbeat-interval-ms", "100");
@@ -150,13 +152,15 @@ class SlowFollowerDiskIT extends ProcessStory {
   }
 
   private void awaitCaughtUp() throws IOException {
-    long held = 0;
-    for (int poll = 0; poll < POLLS_MAX && held < lastIndex.get(); poll++) {
-      ChildProcess.pause();
-      RaftStatus status = status(slow);
-      // What the others have committed is applied before the own disk has it.
-      held = Math.min(status.getDurableIndex(), status.getAppliedIndex());
-    }
+    long held =
+        Await.value(
+            "the slow follower to catch up",
+            () -> {
+              RaftStatus status = status(slow);
+              // What the others have committed is applied before the own disk has it.
+              return Math.min(status.getDurableIndex(), status.getAppliedIndex());
+            },
+            index -> index >= lastIndex.get());
     assertThat(held).as("held and applied by the slow one").isEqualTo(lastIndex.get());
   }
 

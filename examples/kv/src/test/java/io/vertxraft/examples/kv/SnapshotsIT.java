@@ -3,6 +3,7 @@ package io.vertxraft.examples.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertxraft.RaftStatus;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.examples.kv.Http.Answer;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -20,7 +21,6 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class SnapshotsIT extends ProcessStory {
   private static final int SNAPSHOT_ENTRIES = 60;
-  private static final int ATTEMPTS_MAX = 400;
 
   /** What every key must hold; null if it must be gone. */
   private final Map<String, String> expected = new TreeMap<>();
@@ -166,18 +166,20 @@ class SnapshotsIT extends ProcessStory {
   }
 
   private void acknowledge(String method, String key, String value) throws IOException {
-    for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-      for (ChildProcess member : running.values()) {
-        Http http = member.http();
-        Answer answer = value == null ? http.delete("/kv/" + key) : http.put("/kv/" + key, value);
-        if (answer.status() == 200 || (value == null && answer.status() == 404)) {
-          return;
-        }
-      }
-      ChildProcess.pause();
-    }
-    throw new AssertionError(
-        String.format(Locale.ROOT, "%s of %s was not acknowledged", method, key));
+    Await.response(
+        "the acknowledgement of " + method + " " + key,
+        () -> {
+          for (ChildProcess member : running.values()) {
+            Http http = member.http();
+            Answer answer =
+                value == null ? http.delete("/kv/" + key) : http.put("/kv/" + key, value);
+            if (answer.status() == 200 || (value == null && answer.status() == 404)) {
+              return true;
+            }
+          }
+          return false;
+        },
+        acknowledged -> acknowledged);
   }
 
   private void assertReadableEverywhere() throws IOException {

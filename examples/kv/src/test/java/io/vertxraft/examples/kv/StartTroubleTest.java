@@ -13,7 +13,6 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,8 +26,8 @@ class StartTroubleTest {
   void the_directory_of_another_member_is_told_with_all_three_options_that_may_be_wrong()
       throws IOException {
     KvServer first = KvServer.create(options("n1", "127.0.0.1", FreePorts.next(), "127.0.0.1"));
-    await(first.start());
-    await(first.stop());
+    first.start().await();
+    first.stop().await();
 
     assertThat(trouble(options("n2", "127.0.0.1", FreePorts.next(), "127.0.0.1")))
         .startsWith(
@@ -102,11 +101,11 @@ class StartTroubleTest {
 
   private String trouble(KvServerOptions options) {
     Throwable cause =
-        await(
-            KvServer.create(options)
-                .start()
-                .<Throwable>map(started -> null)
-                .recover(Future::succeededFuture));
+        KvServer.create(options)
+            .start()
+            .<Throwable>map(started -> null)
+            .recover(Future::succeededFuture)
+            .await();
     assertThat(cause).as("trouble").isNotNull();
     return StartTrouble.describe(cause, options.shared());
   }
@@ -124,9 +123,5 @@ class StartTroubleTest {
     RaftOptions raft =
         new RaftOptions().setNodeId(id).addMember(new Member(id, peerHost, peerPort));
     return KvServerOptions.of(raft, data, httpHost, 0);
-  }
-
-  private static <T> T await(Future<T> future) {
-    return future.toCompletionStage().toCompletableFuture().orTimeout(60, TimeUnit.SECONDS).join();
   }
 }

@@ -1,5 +1,6 @@
 package io.vertxraft.examples.kv;
 
+import io.vertxraft.examples.harness.Await;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,16 +49,14 @@ final class SteadyWriters implements AutoCloseable {
   /** Waits until the group has taken some more writes. */
   void awaitMore() {
     int before = acknowledged.size();
-    while (acknowledged.size() < before + MORE) {
-      ChildProcess.pause();
-    }
+    Await.value(MORE + " more writes", () -> acknowledged.size() - before, more -> more >= MORE);
   }
 
   /** Ends the writing; the keys that were acknowledged, each of which is its own value. */
   Queue<String> stop() throws Exception {
     writing = false;
     for (Future<?> writer : writers) {
-      writer.get(60, TimeUnit.SECONDS);
+      writer.get(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS);
     }
     return acknowledged;
   }

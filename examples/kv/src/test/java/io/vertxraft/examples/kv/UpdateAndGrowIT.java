@@ -4,37 +4,36 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.vertx.core.json.JsonObject;
-import io.vertxraft.examples.kv.Http.Answer;
+import io.vertxraft.examples.harness.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Queue;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three members of 1dc2ad6 are updated one after the other, and then there are five. */
 @Tag("long")
 class UpdateAndGrowIT extends ProcessStory {
-  private static final int ASKED_MAX = 100;
   private static final List<String> FOUNDERS = List.of("n1", "n2", "n3");
 
   /** What the members say about a change until it is taken, each text once. */
   private List<String> refusals(JsonObject change) throws IOException {
-    List<String> refusals = new ArrayList<>();
-    for (int asked = 0; asked < ASKED_MAX; asked++) {
-      Answer answer = askForMembers("n1", change);
-      if (answer.status() == 200) {
-        return refusals;
-      }
-      if (!refusals.contains(answer.text())) {
-        refusals.add(answer.text());
-      }
-      ChildProcess.pause();
-    }
-    throw new AssertionError("it is not taken: " + refusals);
+    Set<String> refusals = new LinkedHashSet<>();
+    Await.response(
+        "an accepted change",
+        () -> askForMembers("n1", change),
+        answer -> {
+          if (answer.status() != 200) {
+            refusals.add(answer.text());
+          }
+          return answer.status() == 200;
+        });
+    return List.copyOf(refusals);
   }
 
   @Test

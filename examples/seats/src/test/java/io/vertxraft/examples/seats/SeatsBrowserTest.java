@@ -9,6 +9,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.examples.harness.BrowserPrograms;
 import io.vertxraft.examples.harness.FreePorts;
 import io.vertxraft.examples.harness.LocalCluster;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("browser")
 class SeatsBrowserTest {
   private static final int CONTESTED = 24;
-  private static final double PATIENCE_MS = 60_000;
+  private static final double PATIENCE_MS = Await.TIMEOUT_MS;
 
   /** Clicks each of the first seats until it is sold, to whomever. */
   private static final String BUY_ALL =

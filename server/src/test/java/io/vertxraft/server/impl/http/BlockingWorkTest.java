@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertxraft.examples.harness.Await;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -28,11 +29,11 @@ class BlockingWorkTest {
 
       release.complete("done");
 
-      closed.await(30, TimeUnit.SECONDS);
+      closed.await(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS);
       assertThat(running.result()).isEqualTo("done");
     } finally {
       release.complete("done");
-      vertx.close().await(30, TimeUnit.SECONDS);
+      vertx.close().await();
     }
   }
 }

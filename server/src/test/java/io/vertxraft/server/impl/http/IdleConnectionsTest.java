@@ -4,17 +4,16 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Context;
-import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertxraft.examples.harness.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,19 +50,15 @@ class IdleConnectionsTest {
                     })
                 .listen(0, "127.0.0.1")
                 .onSuccess(server -> port.complete(server.actualPort())));
-    client = new Socket(InetAddress.getByName("127.0.0.1"), await(port.future()));
-    client.setSoTimeout(30_000);
-    await(opened.future());
+    client = new Socket(InetAddress.getByName("127.0.0.1"), port.future().await());
+    client.setSoTimeout(Await.TIMEOUT_MS);
+    opened.future().await();
   }
 
   @AfterEach
   void close() throws IOException {
     client.close();
-    await(vertx.close());
-  }
-
-  private static <T> T await(Future<T> future) {
-    return future.toCompletionStage().toCompletableFuture().orTimeout(30, TimeUnit.SECONDS).join();
+    vertx.close().await();
   }
 
   private void onContext(Runnable task) {
@@ -83,7 +78,7 @@ class IdleConnectionsTest {
   @Test
   void a_pending_request_keeps_its_connection_until_it_is_answered() throws IOException {
     send(GET);
-    HttpServerRequest request = await(received.future());
+    HttpServerRequest request = received.future().await();
 
     passTimeouts(10);
     onContext(() -> request.response().end("late"));
@@ -102,7 +97,7 @@ class IdleConnectionsTest {
   @Test
   void a_stalled_upload_is_closed() throws IOException {
     send("PUT / HTTP/1.1\r\nHost: localhost\r\nContent-Length: 10\r\n\r\n");
-    await(begun.future());
+    begun.future().await();
 
     passTimeouts(1);
 
@@ -113,7 +108,7 @@ class IdleConnectionsTest {
   void a_client_that_does_not_read_is_closed_although_its_response_is_not_flushed()
       throws IOException {
     send(GET);
-    HttpServerRequest request = await(received.future());
+    HttpServerRequest request = received.future().await();
     onContext(
         () -> {
           request.response().setChunked(true).write(Buffer.buffer(new byte[32 << 20]));
@@ -124,7 +119,7 @@ class IdleConnectionsTest {
 
     passTimeouts(1);
 
-    await(closed.future());
+    closed.future().await();
     assertThat(client.getInputStream().readAllBytes().length).isLessThan(32 << 20);
   }
 }

@@ -11,11 +11,9 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("what happened to a member is remembered, and never harms it")
-@Timeout(60)
 class EventFilesTest {
   @TempDir Path home;
   private final AtomicBoolean isShort = new AtomicBoolean();

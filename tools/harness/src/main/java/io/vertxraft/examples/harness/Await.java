@@ -1,6 +1,7 @@
 package io.vertxraft.examples.harness;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -72,6 +73,27 @@ public final class Await {
   /** Waits until a probe returns an accepted value, and returns it. */
   public static <T> T value(String goal, Callable<T> probe, Predicate<? super T> accepted) {
     return unchecked(() -> poll(goal, TIMEOUT, probe, accepted));
+  }
+
+  /**
+   * Like {@link #value(String, Callable, Predicate)}, for a server that is already running: an
+   * {@link IOException} ends the wait.
+   */
+  public static <T> T response(String goal, Callable<T> request, Predicate<? super T> accepted)
+      throws IOException {
+    Callable<T> strict =
+        () -> {
+          try {
+            return request.call();
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        };
+    try {
+      return value(goal, strict, accepted);
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
   }
 
   /** Repeats assertions until they pass. */

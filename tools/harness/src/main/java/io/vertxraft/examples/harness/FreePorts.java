@@ -63,7 +63,11 @@ public final class FreePorts {
       }
     }
     throw new IllegalStateException(
-        "no loopback port from " + FIRST + " to " + (END - 1) + " is free; check that the loopback interface is up");
+        "no loopback port from "
+            + FIRST
+            + " to "
+            + (END - 1)
+            + " is free; check that the loopback interface is up");
   }
 
   /** Returns {@code count} different ports. */

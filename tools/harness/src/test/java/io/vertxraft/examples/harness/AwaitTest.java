@@ -63,6 +63,13 @@ class AwaitTest {
   }
 
   @Test
+  void a_running_server_must_respond() {
+    IOException reset = new IOException("reset");
+
+    assertThatThrownBy(() -> Await.response("an answer", failing(reset), ok -> ok)).isSameAs(reset);
+  }
+
+  @Test
   void an_interrupt_ends_the_wait_and_is_kept() {
     Thread.currentThread().interrupt();
 

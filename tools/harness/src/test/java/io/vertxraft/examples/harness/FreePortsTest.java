@@ -1,12 +1,12 @@
 package io.vertxraft.examples.harness;
 
-import java.util.HashSet;
-import java.util.Set;
-import java.net.ServerSocket;
-import java.net.InetAddress;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.HashSet;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class FreePortsTest {

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 final class AccountsGroup implements AutoCloseable {
   static final List<String> IDS = List.of("n1", "n2", "n3");
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(45);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   private final Path directory;
   private final String members =

@@ -20,8 +20,6 @@ import io.vertxraft.examples.guide.Accounts.Payment;
 import io.vertxraft.grpc.GrpcTransport;
 import io.vertxraft.leveldb.LevelDbOptions;
 import io.vertxraft.leveldb.LevelDbStorage;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /** One member of {@link Accounts} as a process, with an HTTP interface for the test. */
@@ -43,7 +41,7 @@ final class AccountsServer<C> {
   }
 
   /** Arguments: release, node id, members, HTTP port, data directory. */
-  public static void main(String[] args) throws TimeoutException {
+  public static void main(String[] args) {
     RaftOptions options =
         new RaftOptions()
             .setNodeId(args[1])
@@ -58,8 +56,7 @@ final class AccountsServer<C> {
   }
 
   private static <C> void start(
-      AccountsRelease<C> release, RaftOptions options, int port, String directory)
-      throws TimeoutException {
+      AccountsRelease<C> release, RaftOptions options, int port, String directory) {
     Vertx vertx = Vertx.vertx();
     RaftVerticle raft =
         new RaftVerticle(
@@ -67,7 +64,7 @@ final class AccountsServer<C> {
             StateMachine.typed(release.commands(), BALANCE, release.stateMachine()),
             LevelDbStorage.create(new LevelDbOptions().setDirectory(directory)),
             GrpcTransport.create(vertx));
-    vertx.deployVerticle(raft).await(60, TimeUnit.SECONDS);
+    vertx.deployVerticle(raft).await();
     Runtime.getRuntime().addShutdownHook(new Thread(() -> raft.node().close().await()));
     AccountsServer<C> server = new AccountsServer<>(release, raft.node());
     vertx
@@ -80,7 +77,7 @@ final class AccountsServer<C> {
                     .otherwise(AccountsServer::failure)
                     .onSuccess(json -> request.response().end(json.encode())))
         .listen(port, "127.0.0.1")
-        .await(60, TimeUnit.SECONDS);
+        .await();
   }
 
   private Future<?> answer(String path) {

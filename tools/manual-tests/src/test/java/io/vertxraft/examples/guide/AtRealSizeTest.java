@@ -24,7 +24,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterEach;
@@ -49,7 +48,7 @@ class AtRealSizeTest {
 
   @AfterEach
   void close() throws Exception {
-    vertx.close().await(60, TimeUnit.SECONDS);
+    vertx.close().await();
   }
 
   /**

@@ -26,8 +26,6 @@ import io.vertxraft.spi.RaftStorage;
 import io.vertxraft.spi.Transport;
 import io.vertxraft.testkit.FreePorts;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -51,13 +49,9 @@ class FailedDeploymentTest {
   private volatile RaftConsole console;
   @TempDir Path directory;
 
-  private static <T> T get(Future<T> future) throws TimeoutException {
-    return future.await(30, TimeUnit.SECONDS);
-  }
-
   @AfterEach
-  void close() throws TimeoutException {
-    get(vertx.close());
+  void close() {
+    vertx.close().await();
   }
 
   private void createResources() {
@@ -94,7 +88,7 @@ class FailedDeploymentTest {
 
   private void fails(Deployable verticle, ThreadingModel threading) {
     DeploymentOptions deployment = new DeploymentOptions().setThreadingModel(threading);
-    assertThatThrownBy(() -> get(vertx.deployVerticle(verticle, deployment)))
+    assertThatThrownBy(() -> vertx.deployVerticle(verticle, deployment).await())
         .hasMessage(LATE_FAILURE);
   }
 
@@ -103,30 +97,29 @@ class FailedDeploymentTest {
   }
 
   /** Deploys the application again, and undeploys it without closing anything. */
-  private void retrySucceeds() throws TimeoutException {
-    get(vertx.undeploy(get(vertx.deployVerticle(context -> serve(this::deployMember)))));
+  private void retrySucceeds() {
+    vertx.undeploy(vertx.deployVerticle(context -> serve(this::deployMember)).await()).await();
   }
 
   @Test
-  void aFailedStartWithAChildVerticleCanBeRetriedAtOnce() throws TimeoutException {
+  void aFailedStartWithAChildVerticleCanBeRetriedAtOnce() {
     fails(context -> failLate(serve(this::deployMember)), ThreadingModel.EVENT_LOOP);
 
-    assertThatThrownBy(() -> get(console.bundle("test"))).hasMessageContaining("closed");
+    assertThatThrownBy(() -> console.bundle("test").await()).hasMessageContaining("closed");
     retrySucceeds();
     retrySucceeds();
   }
 
   @ParameterizedTest
   @EnumSource(names = {"EVENT_LOOP", "WORKER"})
-  void aFailedStartWithItsOwnNodeCanBeRetriedAtOnce(ThreadingModel threading)
-      throws TimeoutException {
+  void aFailedStartWithItsOwnNodeCanBeRetriedAtOnce(ThreadingModel threading) {
     fails(context -> failLate(serve(this::createMember)), threading);
 
     retrySucceeds();
   }
 
   @Test
-  void aStartThatFailsWhileItsMemberIsStillDeployingCanBeRetriedAtOnce() throws TimeoutException {
+  void aStartThatFailsWhileItsMemberIsStillDeployingCanBeRetriedAtOnce() {
     Promise<RaftNode> started = Promise.promise();
     Promise<Void> parentFailed = Promise.promise();
     Deployable child =
@@ -145,33 +138,33 @@ class FailedDeploymentTest {
   }
 
   @Test
-  void resourcesOutliveTheirVerticleWhileAnotherVerticleUsesThem() throws TimeoutException {
+  void resourcesOutliveTheirVerticleWhileAnotherVerticleUsesThem() {
     String creator =
-        get(
-            vertx.deployVerticle(
-                context -> Future.succeededFuture().onSuccess(v -> createResources())));
-    RaftNode node = get(deployMember());
+        vertx
+            .deployVerticle(context -> Future.succeededFuture().onSuccess(v -> createResources()))
+            .await();
+    RaftNode node = deployMember().await();
 
     Future<Void> undeployed = vertx.undeploy(creator);
-    get(node.whenReady());
+    node.whenReady().await();
     for (int i = 0; i < 5; i++) {
-      assertThat(get(node.apply(JOB))).isEqualTo(JOB);
+      assertThat(node.apply(JOB).await()).isEqualTo(JOB);
     }
-    get(node.close());
-    get(undeployed);
+    node.close().await();
+    undeployed.await();
 
     retrySucceeds();
   }
 
   @Test
-  void resourcesCreatedOutsideTheVerticleStayOpenForTheRetry() throws TimeoutException {
+  void resourcesCreatedOutsideTheVerticleStayOpenForTheRetry() {
     createResources();
     fails(context -> failLate(deployMember()), ThreadingModel.EVENT_LOOP);
 
-    RaftNode node = get(deployMember());
+    RaftNode node = deployMember().await();
 
-    get(node.whenReady());
-    get(node.close());
-    get(storage.close());
+    node.whenReady().await();
+    node.close().await();
+    storage.close().await();
   }
 }

@@ -11,7 +11,9 @@ import io.vertxraft.RaftVerticle;
 import io.vertxraft.SnapshotOptions;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.StateMachine;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.grpc.GrpcTransport;
+import io.vertxraft.impl.context.PausingClock;
 import io.vertxraft.leveldb.LevelDbOptions;
 import io.vertxraft.leveldb.LevelDbStorage;
 import io.vertxraft.spi.RaftStorage;
@@ -24,7 +26,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
@@ -85,7 +86,7 @@ final class RealGroup implements AutoCloseable {
       Path directory,
       Function<String, StateMachine> applications,
       Verticles verticles) {
-    this.vertx = vertx;
+    this.vertx = PausingClock.install(vertx);
     this.directory = directory;
     this.applications = applications;
     this.verticles = verticles;
@@ -96,9 +97,9 @@ final class RealGroup implements AutoCloseable {
 
   static <T> T await(Future<T> future) {
     try {
-      return future.await(120, TimeUnit.SECONDS);
+      return future.await(2L * Await.TIMEOUT_MS, TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
-      throw new AssertionError("no answer within 120 s", e);
+      throw new AssertionError("no answer within " + 2L * Await.TIMEOUT_MS + " ms", e);
     }
   }
 
@@ -141,30 +142,23 @@ final class RealGroup implements AutoCloseable {
 
   /** Waits until the member has applied so much. */
   void awaitApplied(String id, long index) {
-    until(() -> applied(id) >= index);
+    Await.until(() -> applied(id) >= index);
   }
 
   /** Waits until the member's log begins after an index: who lacks that entry needs a snapshot. */
   void awaitCut(String id, long index) {
-    until(() -> await(node(id).status()).getFirstIndex() > index);
-  }
-
-  private void until(BooleanSupplier condition) {
-    while (!condition.getAsBoolean()) {
-      await(vertx.timer(10, TimeUnit.MILLISECONDS));
-    }
+    Await.until(() -> await(node(id).status()).getFirstIndex() > index);
   }
 
   /** The member that leads and serves, as soon as there is one. */
   String leader() {
-    while (true) {
-      for (Life life : lives.values()) {
-        if (await(life.verticle().node().status()).isLeaderReady()) {
-          return life.verticle().node().nodeId();
-        }
-      }
-      await(vertx.timer(10, TimeUnit.MILLISECONDS));
-    }
+    return Await.value(
+        "a leader",
+        () ->
+            IDS.stream()
+                .filter(id -> lives.containsKey(id) && await(node(id).status()).isLeaderReady())
+                .findFirst()
+                .orElse(null));
   }
 
   /** Ends a life without a farewell: the others hear nothing more, and nothing more is written. */

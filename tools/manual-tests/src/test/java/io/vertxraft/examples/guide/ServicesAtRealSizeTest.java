@@ -24,6 +24,7 @@ import io.vertxraft.SnapshotReader;
 import io.vertxraft.SnapshotWriter;
 import io.vertxraft.StateMachine;
 import io.vertxraft.TypedStateMachine;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.testkit.FreePorts;
 import java.io.BufferedWriter;
 import java.nio.file.Files;
@@ -50,7 +51,7 @@ class ServicesAtRealSizeTest {
 
   @AfterEach
   void close() throws Exception {
-    vertx.close().await(60, TimeUnit.SECONDS);
+    vertx.close().await();
   }
 
   /** Kills the leader after a quarter of the commands. */
@@ -180,7 +181,7 @@ class ServicesAtRealSizeTest {
               .load(client(), Flowable.just(0).repeat())
               .take(1_000)
               .toList()
-              .timeout(60, TimeUnit.SECONDS)
+              .timeout(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS)
               .blockingGet();
       assertThat(leaving).hasSize(1_000).containsOnly(0L);
 
@@ -230,9 +231,10 @@ class ServicesAtRealSizeTest {
       JsonObject last = change(COMMANDS).toJsonObject();
       JsonObject settings = await(client.read(Consistency.LINEARIZABLE, query)).toJsonObject();
       String lastKey = last.getString("key");
-      while (!last.getString("value").equals(on(reader, () -> cache.get(lastKey)))) {
-        await(vertx.timer(10, TimeUnit.MILLISECONDS));
-      }
+      Await.value(
+          "the last change",
+          () -> on(reader, () -> cache.get(lastKey)),
+          last.getString("value")::equals);
       for (String key : settings.getJsonObject("settings").fieldNames()) {
         assertThat(on(reader, () -> cache.get(key)))
             .isEqualTo(settings.getJsonObject("settings").getString(key));

@@ -19,7 +19,6 @@ import io.vertxraft.leveldb.LevelDbOptions;
 import io.vertxraft.leveldb.LevelDbStorage;
 import io.vertxraft.testkit.FreePorts;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,24 +44,24 @@ class SessionGuideTest {
         LevelDbStorage.create(new LevelDbOptions().setDirectory(directory.toString()));
     RaftVerticle verticle =
         new RaftVerticle(options, new Locks(), storage, GrpcTransport.create(vertx));
-    vertx.deployVerticle(verticle).await(30, TimeUnit.SECONDS);
+    vertx.deployVerticle(verticle).await();
     node = verticle.node();
     stop = () -> vertx.close().compose(done -> storage.close());
   }
 
   @AfterEach
   void close() throws Exception {
-    stop.get().await(30, TimeUnit.SECONDS);
+    stop.get().await();
   }
 
   private static long call(RaftCommands commands, String command) throws Exception {
-    return commands.apply(Buffer.buffer(command)).await(30, TimeUnit.SECONDS).getLong(0);
+    return commands.apply(Buffer.buffer(command)).await().getLong(0);
   }
 
   @Test
   void aLockHasOneHolderAndEachHolderALargerToken() throws Exception {
-    RaftSession first = node.session().await(30, TimeUnit.SECONDS);
-    RaftSession second = node.session().await(30, TimeUnit.SECONDS);
+    RaftSession first = node.session().await();
+    RaftSession second = node.session().await();
 
     long token = call(first, "lock door");
     assertThat(token).isPositive();
@@ -74,23 +73,22 @@ class SessionGuideTest {
 
   @Test
   void whoIsGoneHoldsNothing() throws Exception {
-    RaftSession first = node.session().await(30, TimeUnit.SECONDS);
-    RaftSession second = node.session().await(30, TimeUnit.SECONDS);
+    RaftSession first = node.session().await();
+    RaftSession second = node.session().await();
     call(first, "lock door");
-    first.close().await(30, TimeUnit.SECONDS);
+    first.close().await();
 
     assertThat(call(second, "lock door")).isPositive();
   }
 
   @Test
   void aVerticleThatIsNoMemberLocksOverTheEventBus() throws Exception {
-    RaftService service =
-        RaftService.register(vertx, node, "shop", "locks").await(30, TimeUnit.SECONDS);
+    RaftService service = RaftService.register(vertx, node, "shop", "locks").await();
     RaftClient client = RaftClient.overEventBus(vertx, new SessionOptions(), "shop", "locks");
 
     assertThat(call(client, "lock door")).isPositive();
-    client.close().await(30, TimeUnit.SECONDS);
-    assertThat(call(node.session().await(30, TimeUnit.SECONDS), "lock door")).isPositive();
-    service.unregister().await(30, TimeUnit.SECONDS);
+    client.close().await();
+    assertThat(call(node.session().await(), "lock door")).isPositive();
+    service.unregister().await();
   }
 }

@@ -16,6 +16,7 @@ import io.vertxraft.SnapshotOutcome;
 import io.vertxraft.SnapshotResult;
 import io.vertxraft.StateMachine;
 import io.vertxraft.TypedStateMachine;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.grpc.GrpcTransport;
 import io.vertxraft.leveldb.LevelDbOptions;
 import io.vertxraft.leveldb.LevelDbStorage;
@@ -23,7 +24,6 @@ import io.vertxraft.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -43,20 +43,20 @@ class SnapshotGuideTest {
 
   @AfterEach
   void close() throws Exception {
-    vertx.close().await(30, TimeUnit.SECONDS);
+    vertx.close().await();
   }
 
   @Test
   void aCounterGoesOnFromItsSnapshot() throws Exception {
     RaftNode node = start(new Counter());
     assertThat(add(node, 40)).isEqualTo(40);
-    node.snapshot().await(30, TimeUnit.SECONDS);
+    node.snapshot().await();
     stop();
     assertThat(add(start(new Counter()), 2)).isEqualTo(42);
   }
 
   private static long add(RaftNode node, int amount) throws Exception {
-    return node.apply(Buffer.buffer().appendInt(amount)).await(30, TimeUnit.SECONDS).getLong(0);
+    return node.apply(Buffer.buffer().appendInt(amount)).await().getLong(0);
   }
 
   private static StateMachine typed(TypedStateMachine<Deposit, Long> balances) {
@@ -93,7 +93,7 @@ class SnapshotGuideTest {
     try (Database database = new Database(directory.resolve("database"))) {
       RaftNode node = start(new StoredBalances(vertx, database));
       deposit(node, 1, 1);
-      node.snapshot().await(30, TimeUnit.SECONDS);
+      node.snapshot().await();
       stop();
     }
 
@@ -117,14 +117,14 @@ class SnapshotGuideTest {
     for (int account = 0; account < ACCOUNTS; account++) {
       deposit(node, account, account);
     }
-    SnapshotResult result = node.snapshot().await(30, TimeUnit.SECONDS);
+    SnapshotResult result = node.snapshot().await();
     assertThat(result.getOutcome()).isEqualTo(SnapshotOutcome.TAKEN);
     deposit(node, 7, 5);
     stop();
 
     RaftNode again = start(stateMachine.get());
 
-    assertThat(again.status().await(30, TimeUnit.SECONDS).getSnapshots().getLastIndex())
+    assertThat(again.status().await().getSnapshots().getLastIndex())
         .isEqualTo(result.getLastIndex());
     assertThat(deposit(again, 7, 0)).isEqualTo(7 + 5);
     assertThat(deposit(again, ACCOUNTS - 1, 0)).isEqualTo(ACCOUNTS - 1);
@@ -132,13 +132,13 @@ class SnapshotGuideTest {
   }
 
   private void stop() throws Exception {
-    vertx.undeploy(deployment).compose(done -> storage.close()).await(30, TimeUnit.SECONDS);
+    vertx.undeploy(deployment).compose(done -> storage.close()).await();
   }
 
   private static long deposit(RaftNode node, int account, int amount) throws Exception {
     Buffer command =
         new JsonObject().put("account", "account " + account).put("amount", amount).toBuffer();
-    return node.apply(command).await(30, TimeUnit.SECONDS).getLong(0);
+    return node.apply(command).await().getLong(0);
   }
 
   /** A group of one member, which leads as soon as it has started. */
@@ -153,10 +153,8 @@ class SnapshotGuideTest {
             new LevelDbOptions().setDirectory(directory.resolve("raft").toString()));
     RaftVerticle verticle =
         new RaftVerticle(options, stateMachine, storage, GrpcTransport.create(vertx));
-    deployment = vertx.deployVerticle(verticle).await(30, TimeUnit.SECONDS);
-    while (verticle.node().status().await(30, TimeUnit.SECONDS).getRole() != RaftRole.LEADER) {
-      vertx.timer(10, TimeUnit.MILLISECONDS).await(30, TimeUnit.SECONDS);
-    }
+    deployment = vertx.deployVerticle(verticle).await();
+    Await.until("a leader", () -> verticle.node().status().await().getRole() == RaftRole.LEADER);
     return verticle.node();
   }
 }

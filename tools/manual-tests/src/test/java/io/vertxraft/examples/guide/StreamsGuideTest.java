@@ -30,7 +30,9 @@ import io.vertxraft.RaftVerticle;
 import io.vertxraft.SnapshotOptions;
 import io.vertxraft.StateMachine;
 import io.vertxraft.TypedCommands;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.grpc.GrpcTransport;
+import io.vertxraft.impl.context.PausingClock;
 import io.vertxraft.leveldb.LevelDbOptions;
 import io.vertxraft.leveldb.LevelDbStorage;
 import io.vertxraft.testkit.FreePorts;
@@ -46,13 +48,13 @@ import org.junit.jupiter.api.io.TempDir;
 class StreamsGuideTest {
   private static final Buffer ALL = new JsonObject().toBuffer();
 
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = PausingClock.install(Vertx.vertx());
   @TempDir private Path directory;
   private LevelDbStorage storage;
 
   @AfterEach
   void close() throws Exception {
-    vertx.close().await(30, TimeUnit.SECONDS);
+    vertx.close().await();
   }
 
   @Test
@@ -60,9 +62,9 @@ class StreamsGuideTest {
     RaftNode node = start(StateMachine.typed(AMOUNT, TOTAL, new TypedCounter()));
     TypedCommands<Integer, Long> counter = node.typed(AMOUNT, TOTAL);
 
-    assertThat(await(counter.apply(40))).isEqualTo(40);
-    assertThat(await(counter.apply(2))).isEqualTo(42);
-    assertThat(await(counter.read(Consistency.LINEARIZABLE, 0))).isEqualTo(42);
+    assertThat(counter.apply(40).await()).isEqualTo(40);
+    assertThat(counter.apply(2).await()).isEqualTo(42);
+    assertThat(counter.read(Consistency.LINEARIZABLE, 0).await()).isEqualTo(42);
   }
 
   @Test
@@ -75,16 +77,16 @@ class StreamsGuideTest {
                 return Future.succeededFuture(Buffer.buffer("1 and 2"));
               }
             });
-    await(node.apply(Buffer.buffer("order 2")));
-    long term = await(node.status()).getTerm();
+    node.apply(Buffer.buffer("order 2")).await();
+    long term = node.status().await().getTerm();
 
     Promise<Buffer> billed = Promise.promise();
-    node.committed(await(node.status()).getAppliedIndex() + 1)
+    node.committed(node.status().await().getAppliedIndex() + 1)
         .handler(command -> billed.tryComplete(command.payload()));
     LeaderTask task = Billing.schedule(node);
-    assertThat(await(billed.future())).hasToString("bill 1 and 2");
-    await(task.close());
-    assertThatThrownBy(() -> await(new Billing(node, term + 1).bill()))
+    assertThat(billed.future().await()).hasToString("bill 1 and 2");
+    task.close().await();
+    assertThatThrownBy(() -> new Billing(node, term + 1).bill().await())
         .hasMessageContaining("knows of no leader of term " + (term + 1));
   }
 
@@ -113,7 +115,7 @@ class StreamsGuideTest {
 
     Flowable<Long> totals = new BulkLoad().load(node, Flowable.range(1, 5_000));
 
-    assertThat(totals.timeout(30, TimeUnit.SECONDS).toList().blockingGet())
+    assertThat(totals.timeout(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS).toList().blockingGet())
         .hasSize(5_000)
         .isSorted()
         .last()
@@ -127,10 +129,10 @@ class StreamsGuideTest {
     // The parser may take what follows a last delimiter, which is nothing, for a line too.
     Files.writeString(lines, "command\n".repeat(4_999) + "command");
     Path replies = directory.resolve("replies");
-    AsyncFile in = await(vertx.fileSystem().open(lines.toString(), new OpenOptions()));
-    AsyncFile out = await(vertx.fileSystem().open(replies.toString(), new OpenOptions()));
+    AsyncFile in = vertx.fileSystem().open(lines.toString(), new OpenOptions()).await();
+    AsyncFile out = vertx.fileSystem().open(replies.toString(), new OpenOptions()).await();
 
-    await(new BulkLoad().load(node, RecordParser.newDelimited("\n", in), out));
+    new BulkLoad().load(node, RecordParser.newDelimited("\n", in), out).await();
 
     assertThat(Files.readString(replies)).isEqualTo("command!\n".repeat(5_000));
   }
@@ -179,12 +181,12 @@ class StreamsGuideTest {
     RaftNode node = start(StateMachine.of(Command::payload));
     Path lines = directory.resolve("commands");
     Files.writeString(lines, "command\n".repeat(49_999) + "command");
-    AsyncFile in = await(vertx.fileSystem().open(lines.toString(), new OpenOptions()));
+    AsyncFile in = vertx.fileSystem().open(lines.toString(), new OpenOptions()).await();
 
     Future<Void> loaded =
         new BulkLoad().load(node, RecordParser.newDelimited("\n", in), new FullDisk(1_000));
 
-    assertThatThrownBy(() -> await(loaded)).hasMessage("the disk is full");
+    assertThatThrownBy(() -> loaded.await()).hasMessage("the disk is full");
   }
 
   @Test
@@ -195,27 +197,23 @@ class StreamsGuideTest {
     Context context = vertx.getOrCreateContext();
     context.runOnContext(ignored -> early.follow(node.follow(ALL)));
     for (int snapshot = 1; snapshot <= 3; snapshot++) {
-      await(settings.apply(change("colour", "red " + snapshot)));
-      await(node.snapshot());
+      settings.apply(change("colour", "red " + snapshot)).await();
+      node.snapshot().await();
     }
-    assertThat(await(node.status()).getFirstIndex()).isGreaterThan(1);
+    assertThat(node.status().await().getFirstIndex()).isGreaterThan(1);
     SettingsCache late = new SettingsCache();
     context.runOnContext(ignored -> late.follow(node.follow(ALL)));
 
-    await(settings.apply(change("size", "large")));
+    settings.apply(change("size", "large")).await();
 
     for (SettingsCache cache : new SettingsCache[] {early, late}) {
-      awaitUntil(() -> "large".equals(on(context, () -> cache.get("size"))));
+      Await.until(() -> "large".equals(on(context, () -> cache.get("size"))));
       assertThat(on(context, () -> cache.get("colour"))).isEqualTo("red 3");
     }
   }
 
   private static JsonObject change(String key, String value) {
     return new JsonObject().put("key", key).put("value", value);
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.await(30, TimeUnit.SECONDS);
   }
 
   private static <T> T on(Context context, Callable<T> call) throws Exception {
@@ -228,14 +226,7 @@ class StreamsGuideTest {
             promise.fail(e);
           }
         });
-    return await(promise.future());
-  }
-
-  private void awaitUntil(Callable<Boolean> condition) throws Exception {
-    for (int i = 0; !condition.call(); i++) {
-      assertThat(i).as("hundredths of a second").isLessThan(3_000);
-      await(vertx.timer(10, TimeUnit.MILLISECONDS));
-    }
+    return promise.future().await();
   }
 
   /** A group of one member, which leads as soon as it has started, and keeps nothing of its log. */
@@ -255,8 +246,8 @@ class StreamsGuideTest {
             new LevelDbOptions().setDirectory(directory.resolve("raft").toString()));
     RaftVerticle verticle =
         new RaftVerticle(options, stateMachine, storage, GrpcTransport.create(vertx));
-    await(vertx.deployVerticle(verticle));
-    awaitUntil(() -> await(verticle.node().status()).getRole() == RaftRole.LEADER);
+    vertx.deployVerticle(verticle).await();
+    Await.until(() -> verticle.node().status().await().getRole() == RaftRole.LEADER);
     return verticle.node();
   }
 }

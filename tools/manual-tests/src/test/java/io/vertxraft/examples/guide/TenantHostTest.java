@@ -3,31 +3,26 @@ package io.vertxraft.examples.guide;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.DeploymentOptions;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.impl.context.PausingClock;
 import io.vertxraft.testkit.FreePorts;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class TenantHostTest {
-  private final Vertx vertx = Vertx.vertx();
+  private final Vertx vertx = PausingClock.install(Vertx.vertx());
 
   @AfterEach
   void close() throws Exception {
-    await(vertx.close());
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.await(60, TimeUnit.SECONDS);
+    vertx.close().await();
   }
 
   private static int add(TenantHost host, String tenant, int amount) throws Exception {
-    return (int) await(host.write(tenant, Buffer.buffer().appendInt(amount))).getLong(0);
+    return (int) host.write(tenant, Buffer.buffer().appendInt(amount)).await().getLong(0);
   }
 
   @Test
@@ -40,16 +35,16 @@ class TenantHostTest {
                     .put("nodes", "n1=127.0.0.1:" + FreePorts.next())
                     .put("data", data.toString()));
     TenantHost first = new TenantHost();
-    String deployment = await(vertx.deployVerticle(first, options));
-    await(first.addTenant("a"));
-    await(first.addTenant("b"));
+    String deployment = vertx.deployVerticle(first, options).await();
+    first.addTenant("a").await();
+    first.addTenant("b").await();
     assertThat(add(first, "a", 1)).isEqualTo(1);
     assertThat(add(first, "b", 10)).isEqualTo(10);
-    await(vertx.undeploy(deployment));
+    vertx.undeploy(deployment).await();
 
     TenantHost second = new TenantHost();
-    await(vertx.deployVerticle(second, options));
-    await(second.addTenant("a"));
+    vertx.deployVerticle(second, options).await();
+    second.addTenant("a").await();
 
     assertThat(add(second, "a", 1)).isEqualTo(2);
   }

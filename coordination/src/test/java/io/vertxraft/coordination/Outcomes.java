@@ -3,18 +3,15 @@ package io.vertxraft.coordination;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
+import io.vertxraft.examples.harness.Await;
 
-/** Waits in real time, with limits that a loaded machine meets. */
-public final class Await {
-  private static final long PATIENCE_SECONDS = Long.getLong("await.seconds", 60);
+/** Asserts the outcomes of calls. Polls, because a future of a closed Vert.x runs no handlers. */
+public final class Outcomes {
 
-  private Await() {}
+  private Outcomes() {}
 
   public static <T> T result(Future<T> future) {
-    until(future::isComplete);
+    Await.until("the end of a call", future::isComplete);
     if (future.failed()) {
       throw new AssertionError("the call has failed", future.cause());
     }
@@ -22,7 +19,7 @@ public final class Await {
   }
 
   public static Throwable failure(Future<?> future) {
-    until(future::isComplete);
+    Await.until("the end of a call", future::isComplete);
     assertThat(future.failed()).as("failed, instead of %s", future.result()).isTrue();
     return future.cause();
   }
@@ -33,13 +30,5 @@ public final class Await {
     assertThat(cause).isInstanceOf(CoordinationException.class);
     assertThat(((CoordinationException) cause).reason()).as(cause.getMessage()).isEqualTo(reason);
     return cause.getMessage();
-  }
-
-  public static void until(BooleanSupplier condition) {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
-    while (!condition.getAsBoolean()) {
-      assertThat(System.nanoTime() - deadline).as("the condition holds in time").isNegative();
-      LockSupport.parkNanos(1_000_000);
-    }
   }
 }
