@@ -4,6 +4,7 @@ import io.vertx.core.Vertx;
 import io.vertxraft.examples.endurance.event.Event;
 import io.vertxraft.examples.endurance.event.Events;
 import io.vertxraft.examples.endurance.group.Group;
+import io.vertxraft.examples.endurance.group.Shards;
 import io.vertxraft.examples.endurance.group.Site;
 import io.vertxraft.examples.endurance.group.SmallDisk;
 import io.vertxraft.examples.endurance.group.Violation;
@@ -39,9 +40,12 @@ final class Endurance {
   private static final int FILL_AT_ONCE = 256;
   private static final int SCENARIO_KEYS = 2_000;
   private static final int REFILL_KEYS = 150;
-  private static final int SHARDS = 8;
   private static final int SHARDED_NODES = 5;
   private static final int SHARDED_KEYS = 64;
+  private static final int UPGRADED_KEYS = 256;
+
+  /** More nodes than replicas, so that the releases relay requests to each other. */
+  private static final int UPGRADED_NODES = Shards.REPLICAS + 1;
 
   private final Settings settings;
   private final PrintStream out;
@@ -106,10 +110,13 @@ final class Endurance {
     Plan plan = new Plan(settings.seed(), Events.all());
     List<Plan.Step> eachOnce = plan.eachOnce(this::isWanted);
     if (isWanted("refill")) {
-      runGroup(vertx, refillPlot(), site -> play(site, plan.refill()));
+      runGroup(vertx, refillPlot(), site -> play(site, plan.refill(settings.refills())));
     }
     if (isWanted("shards")) {
       runGroup(vertx, shardedPlot(), site -> growAndShrink(site, plan));
+    }
+    if (isWanted("update-shards")) {
+      upgradeShards(vertx, plan);
     }
     List<Path> releases = isWanted("update") ? settings.earlier() : List.of();
     for (int i = 0; i < releases.size(); i++) {
@@ -121,6 +128,22 @@ final class Endurance {
     }
     if (releases.isEmpty() && !eachOnce.isEmpty()) {
       runSteps(vertx, "each-event", settings.server(), eachOnce);
+    }
+  }
+
+  private void upgradeShards(Vertx vertx, Plan plan) throws IOException, InterruptedException {
+    List<Path> withoutShards = new ArrayList<>();
+    for (int i = 0; i < settings.earlier().size(); i++) {
+      Path release = settings.earlier().get(i);
+      if (Shards.areSupportedBy(release)) {
+        Site.Plot plot = upgradedPlot("update-shards-" + (i + 1), release);
+        runGroup(vertx, plot, site -> play(site, plan.shardedUpdate()));
+      } else {
+        withoutShards.add(release);
+      }
+    }
+    if (!withoutShards.isEmpty()) {
+      leftOut.put("update-shards", "there is no option --shards in " + withoutShards);
     }
   }
 
@@ -203,8 +226,7 @@ final class Endurance {
         settings.raftctl(),
         first,
         isWanted("full-disk") || isWanted("full-disks"),
-        /* grown= */ false,
-        /* shards= */ 0,
+        Site.Layout.GROUP,
         workload,
         Math.min(settings.keys(), keys),
         settings.timeoutsMax(),
@@ -220,8 +242,7 @@ final class Endurance {
         settings.raftctl(),
         settings.server(),
         /* smallDisks= */ false,
-        /* grown= */ true,
-        /* shards= */ 0,
+        Site.Layout.GROWN_GROUP,
         Workload.LARGE,
         REFILL_KEYS,
         settings.timeoutsMax(),
@@ -237,10 +258,24 @@ final class Endurance {
         settings.raftctl(),
         settings.server(),
         /* smallDisks= */ false,
-        /* grown= */ false,
-        SHARDS,
+        Site.Layout.GROWING_SHARDS,
         Workload.LARGE,
         SHARDED_KEYS,
+        settings.timeoutsMax(),
+        settings.seed());
+  }
+
+  private Site.Plot upgradedPlot(String name, Path release) {
+    return new Site.Plot(
+        settings.data().resolve(name),
+        UPGRADED_NODES,
+        settings.server(),
+        settings.raftctl(),
+        release,
+        /* smallDisks= */ false,
+        Site.Layout.SHARDS,
+        Workload.MIXED,
+        Math.min(settings.keys(), UPGRADED_KEYS),
         settings.timeoutsMax(),
         settings.seed());
   }

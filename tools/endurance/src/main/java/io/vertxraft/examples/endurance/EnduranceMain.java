@@ -101,6 +101,15 @@ public final class EnduranceMain implements Callable<Integer> {
   private int keys;
 
   @Option(
+      names = "--refills",
+      defaultValue = "3",
+      paramLabel = "N",
+      description =
+          "Members that lose their disk in the refill scenario, always including the initial one."
+              + " Default: ${DEFAULT-VALUE}. Allowed: 1 to 3.")
+  private int refills;
+
+  @Option(
       names = "--events",
       split = ",",
       paramLabel = "NAME",
@@ -114,7 +123,8 @@ public final class EnduranceMain implements Callable<Integer> {
       names = "--late-after",
       defaultValue = "10",
       paramLabel = "N",
-      description = "Recovery deadline, in election timeouts. Default: ${DEFAULT-VALUE}.")
+      description =
+          "Recovery deadline, in election timeouts; other waits last at least as long. Default: ${DEFAULT-VALUE}.")
   private int timeoutsMax;
 
   @Option(
@@ -153,11 +163,15 @@ public final class EnduranceMain implements Callable<Integer> {
     check("--server", server);
     earlier.forEach(jar -> check("--old-server", jar));
     check("--raftctl", raftctl);
-    if (!(minutes > 0)) {
-      throw wrong("--minutes: '%s' must be greater than 0", minutes);
+    if (!(minutes >= 0)) {
+      throw wrong("--minutes: '%s' must be 0 or more", minutes);
+    }
+    if (minutes == 0 && skipScenarios) {
+      throw wrong("--minutes: '0' leaves nothing to run with --skip-scenarios");
     }
     check("--members", members, 3, 9);
     check("--keys", keys, 1, KEYS_MAX);
+    check("--refills", refills, 1, 3);
     check("--late-after", timeoutsMax, 1, TIMEOUTS_MAX);
     Set<String> chosen = chosen();
     return new Settings(
@@ -171,6 +185,7 @@ public final class EnduranceMain implements Callable<Integer> {
         chosen,
         data == null ? Files.createTempDirectory("raft-endurance-") : data,
         keys,
+        refills,
         timeoutsMax);
   }
 

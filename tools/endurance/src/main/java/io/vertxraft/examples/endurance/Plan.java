@@ -1,6 +1,7 @@
 package io.vertxraft.examples.endurance;
 
 import io.vertxraft.examples.endurance.event.Event;
+import io.vertxraft.examples.endurance.event.Refill;
 import io.vertxraft.examples.endurance.load.Workload;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -25,7 +26,7 @@ final class Plan {
 
   private final long seed;
   private final Event update;
-  private final Event refill;
+  private final Event shardedUpdate;
   private final Event shards;
   private final List<Event> events;
   private final Random random;
@@ -38,12 +39,16 @@ final class Plan {
    */
   Plan(long seed, List<Event> events) {
     this.seed = seed;
-    this.update = events.stream().filter(Event::needsEarlierRelease).findFirst().orElseThrow();
-    this.refill = events.stream().filter(Event::needsGrownGroup).findFirst().orElseThrow();
-    this.shards = events.stream().filter(Event::needsShards).findFirst().orElseThrow();
+    this.update = named("update", events);
+    this.shardedUpdate = named("update-shards", events);
+    this.shards = named("shards", events);
     this.events = events.stream().filter(event -> event != update && !event.isScenario()).toList();
     // Scrambled, because similar seeds produce similar first numbers.
     this.random = new Random(seed * 0x9E3779B97F4A7C15L);
+  }
+
+  private static Event named(String name, List<Event> events) {
+    return events.stream().filter(event -> event.name().equals(name)).findFirst().orElseThrow();
   }
 
   long seed() {
@@ -74,12 +79,17 @@ final class Plan {
     return new Step(update, seed);
   }
 
-  /** Returns the only event of a group that grew from one member. */
-  Step refill() {
-    return new Step(refill, random.nextLong());
+  /** Returns the only event of a sharded store that starts on an earlier release. */
+  Step shardedUpdate() {
+    return new Step(shardedUpdate, seed);
   }
 
-  /** Returns the only kind of event of a sharded cluster. */
+  /** Returns the only event of a group that grew from one member. */
+  Step refill(int victims) {
+    return new Step(new Refill(victims), random.nextLong());
+  }
+
+  /** Returns the only kind of event of a sharded store that grows and shrinks. */
   Step shards(int round) {
     return new Step(shards, (seed + round) * 0x9E3779B97F4A7C15L);
   }

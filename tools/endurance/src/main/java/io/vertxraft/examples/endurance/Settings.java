@@ -18,6 +18,7 @@ import java.util.Set;
  * @param events the names of the selected events
  * @param data the parent directory of the groups
  * @param keys the maximum number of keys per group
+ * @param refills the number of victims in the refill scenario
  * @param timeoutsMax the recovery deadline, in election timeouts
  */
 record Settings(
@@ -31,6 +32,7 @@ record Settings(
     Set<String> events,
     Path data,
     int keys,
+    int refills,
     int timeoutsMax) {
 
   /** Returns the command line that reproduces this run from a seed. */
@@ -43,6 +45,7 @@ record Settings(
     words.add("--minutes " + minutes);
     words.add("--members " + members);
     words.add("--keys " + keys);
+    words.add("--refills " + refills);
     words.add("--late-after " + timeoutsMax);
     words.add("--events=" + String.join(",", events));
     words.add("--server " + server);

@@ -36,18 +36,18 @@ class PlanTest {
   void every_kind_of_event_comes_before_any_comes_again() {
     for (long seed = 0; seed < 100; seed++) {
       // The update and the scenarios are never drawn.
-      assertThat(names(steps(seed, ALL.size() - 3, event -> true)))
+      assertThat(names(steps(seed, ALL.size() - 4, event -> true)))
           .doesNotHaveDuplicates()
-          .doesNotContain("update", "refill", "shards");
+          .doesNotContain("update", "update-shards", "refill", "shards");
     }
   }
 
   @Test
   void the_scenarios_have_each_wanted_kind_of_event_once() {
     assertThat(names(new Plan(1, ALL).eachOnce(event -> !event.name().equals("kill"))))
-        .hasSize(ALL.size() - 4)
+        .hasSize(ALL.size() - 5)
         .doesNotHaveDuplicates()
-        .doesNotContain("kill", "update", "refill", "shards");
+        .doesNotContain("kill", "update", "update-shards", "refill", "shards");
   }
 
   @Test

@@ -62,6 +62,11 @@ public final class ClusterCommand implements Callable<Integer> {
       description = "Added to each time limit, for a busy machine.")
   private int slackMs;
 
+  @Option(
+      names = "--no-time-limits",
+      description = "Reports late results without failing, for a machine of unknown speed.")
+  private boolean noTimeLimits;
+
   @Option(names = "--patience-s", paramLabel = "N", description = "The longest wait for anything.")
   private int patienceSeconds = 120;
 
@@ -85,7 +90,7 @@ public final class ClusterCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     Settings settings = settings();
-    Report report = new Report(System.out, settings.slack());
+    Report report = new Report(System.out, settings.slack(), !noTimeLimits);
     WorkDirectory temporary = data == null ? WorkDirectory.create() : null;
     Path directory = data == null ? temporary.path() : data.toAbsolutePath();
     Thread killChildren =

@@ -32,7 +32,9 @@ record Event(int node, Type type, long at, JsonObject data) {
     /** The node runs the scheduled job. */
     JOB,
     /** A verticle that was deployed with high availability starts. */
-    HA
+    HA,
+    /** The cluster has recorded that verticle, and will restart it if its node fails. */
+    HA_RECORDED
   }
 
   /** Writes an event of this process to standard output. */

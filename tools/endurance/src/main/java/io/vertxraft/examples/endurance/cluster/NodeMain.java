@@ -65,7 +65,9 @@ public final class NodeMain {
     BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
     for (String line = input.readLine(); line != null; line = input.readLine()) {
       if (line.equals("ha")) {
-        vertx.deployVerticle(HaVerticle.class.getName(), new DeploymentOptions().setHa(true));
+        vertx
+            .deployVerticle(HaVerticle.class.getName(), new DeploymentOptions().setHa(true))
+            .onSuccess(id -> Event.emit(Event.Type.HA_RECORDED, new JsonObject()));
       } else {
         load.contendFor(line.substring("lock ".length()));
       }

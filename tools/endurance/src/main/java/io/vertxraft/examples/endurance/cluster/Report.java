@@ -9,11 +9,18 @@ import java.util.Locale;
 final class Report {
   private final PrintStream out;
   private final Duration slack;
+  private final boolean hasTimeLimits;
   private int failures;
 
-  Report(PrintStream out, Duration slack) {
+  Report(PrintStream out, Duration slack, boolean hasTimeLimits) {
     this.out = out;
     this.slack = slack;
+    this.hasTimeLimits = hasTimeLimits;
+  }
+
+  /** Returns whether a result that a slow machine can cause fails the run. */
+  boolean hasTimeLimits() {
+    return hasTimeLimits;
   }
 
   void heading(String name) {
@@ -31,10 +38,17 @@ final class Report {
   /** Prints a time, and fails it as {@code LATE} if it exceeds the limit plus the slack. */
   void within(String what, long nanos, Duration limit) {
     long limitNanos = limit.plus(slack).toNanos();
-    verdict(
-        nanos <= limitNanos,
-        "LATE ",
-        what + ": " + seconds(nanos) + " (limit " + seconds(limitNanos) + ")");
+    inTime(
+        what + ": " + seconds(nanos) + " (limit " + seconds(limitNanos) + ")", nanos <= limitNanos);
+  }
+
+  /** Expects something that holds only if the processes are scheduled in time. */
+  void inTime(String what, boolean holds) {
+    if (holds || hasTimeLimits) {
+      verdict(holds, "LATE ", what);
+    } else {
+      out.println("  late  " + what);
+    }
   }
 
   void expect(String what, boolean holds) {

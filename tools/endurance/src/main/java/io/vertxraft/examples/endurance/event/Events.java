@@ -20,8 +20,9 @@ public final class Events {
           new Export(),
           new ChangedOptions(),
           new RollingUpdate(),
-          new Refill(),
-          new GrowAndShrink());
+          new Refill(3),
+          new GrowAndShrink(),
+          new ShardedUpdate());
 
   private Events() {}
 

@@ -29,7 +29,7 @@ final class FaultyRefill {
   /** Long enough for a bootstrap or an election that must not happen. */
   private static final long PARTITION_MS = 4L * Group.ELECTION_TIMEOUT_MS;
 
-  private static final long PHASE_SECONDS_MAX = 40;
+  private static final long PHASE_SECONDS = 40;
   private static final long POLL_MS = 50;
 
   private final Group group;
@@ -228,7 +228,8 @@ final class FaultyRefill {
   private JsonObject await(
       MemberProcess member, String goal, Predicate<JsonObject> reached, Step step)
       throws InterruptedException {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PHASE_SECONDS_MAX);
+    long seconds = group.patienceSeconds(PHASE_SECONDS);
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
     long sampledAtMs = 0;
     while (System.nanoTime() - end < 0) {
       JsonObject status = group.status(member);
@@ -246,12 +247,7 @@ final class FaultyRefill {
         String.format(Locale.ROOT, "%s did not %s, and an election intervened", member, goal));
     throw new Violation(
         String.format(
-            Locale.ROOT,
-            "%s did not %s within %d s; %s",
-            member,
-            goal,
-            PHASE_SECONDS_MAX,
-            group.words()));
+            Locale.ROOT, "%s did not %s within %d s; %s", member, goal, seconds, group.words()));
   }
 
   private static void require(boolean holds, String otherwise) {

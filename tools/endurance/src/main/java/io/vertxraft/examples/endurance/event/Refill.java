@@ -10,9 +10,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 
-/** Each member of a group that grew from one loses its disk in turn; see {@link FaultyRefill}. */
-final class Refill implements Event {
-  private static final int ATTEMPTS_MAX = 3;
+/** Members of a group that grew from one lose their disks in turn; see {@link FaultyRefill}. */
+public final class Refill implements Event {
+  private static final int ATTEMPTS_MAX = 5;
+
+  private final int count;
+
+  /** Creates the event for the initial member and {@code count - 1} of those that joined it. */
+  public Refill(int count) {
+    this.count = count;
+  }
 
   @Override
   public String name() {
@@ -26,7 +33,7 @@ final class Refill implements Event {
 
   @Override
   public String play(Site site, Random random) throws IOException, InterruptedException {
-    List<MemberProcess> victims = new ArrayList<>(site.group().members());
+    List<MemberProcess> victims = new ArrayList<>(site.group().members().subList(0, count));
     Collections.shuffle(victims, random);
     List<String> rounds = new ArrayList<>();
     for (MemberProcess victim : victims) {

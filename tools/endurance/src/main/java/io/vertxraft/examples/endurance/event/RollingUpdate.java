@@ -3,6 +3,7 @@ package io.vertxraft.examples.endurance.event;
 import io.vertxraft.examples.endurance.group.Group;
 import io.vertxraft.examples.endurance.group.MemberProcess;
 import io.vertxraft.examples.endurance.group.Site;
+import io.vertxraft.examples.endurance.group.Violation;
 import java.io.IOException;
 import java.util.Random;
 
@@ -26,10 +27,22 @@ final class RollingUpdate implements Event {
       group.snapshot(member);
     }
     for (MemberProcess member : group.members()) {
+      String before = group.incarnation(member);
       member.run(site.server());
       RollingRestart.restart(group, member);
+      if (before != null) {
+        requireSameData(member, before, group.incarnation(member));
+      }
       Event.pass(random, 500, 3_000);
     }
     return "rolling upgrade of all members";
+  }
+
+  /** The others would refill a member that discards its old data, so no read would show that. */
+  static void requireSameData(MemberProcess member, Object before, Object after) {
+    if (!before.equals(after)) {
+      throw new Violation(
+          member + " has discarded its data: the incarnation was " + before + " and is " + after);
+    }
   }
 }

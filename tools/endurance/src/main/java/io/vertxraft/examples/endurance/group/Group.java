@@ -26,6 +26,7 @@ public final class Group {
   /** An empty disk is admitted after ten timeouts without contact with the old one. */
   private static final long COUNTED_WITHIN_SECONDS = 90;
 
+  private static final long STOP_SECONDS = 30;
   private static final int LOOK_MS = 50;
   private static final int GLANCE_MS = 1_000;
   private static final long PROCESS_START_MS_MAX = 120_000;
@@ -135,7 +136,7 @@ public final class Group {
   public void stop(List<MemberProcess> some) throws InterruptedException {
     some.forEach(MemberProcess::askToStop);
     for (MemberProcess member : some) {
-      member.awaitStop();
+      member.awaitStop(patienceSeconds(STOP_SECONDS));
     }
     disturbed();
   }
@@ -177,6 +178,11 @@ public final class Group {
 
   private Promised promised() {
     return new Promised(electionTimeoutMs, timeoutsMax, dataBytes);
+  }
+
+  /** Returns the limit of a wait: the usual one, or the recovery deadline if that is longer. */
+  public long patienceSeconds(long usualSeconds) {
+    return Math.max(usualSeconds, promised().serviceMs() / 1_000);
   }
 
   /**
@@ -305,14 +311,15 @@ public final class Group {
    */
   public long awaitCounted(MemberProcess member) throws InterruptedException {
     long start = System.nanoTime();
+    long seconds = patienceSeconds(COUNTED_WITHIN_SECONDS);
     while (!isCounted(member)) {
-      if (System.nanoTime() - start > COUNTED_WITHIN_SECONDS * 1_000_000_000L) {
+      if (System.nanoTime() - start > seconds * 1_000_000_000L) {
         throw new Violation(
             String.format(
                 Locale.ROOT,
                 "%s did not count towards the quorum again within %d s; %s",
                 member,
-                COUNTED_WITHIN_SECONDS,
+                seconds,
                 words()));
       }
       Thread.sleep(GLANCE_MS);
@@ -335,6 +342,20 @@ public final class Group {
     }
     // The member is the leader.
     return leader == member;
+  }
+
+  /** Returns the id of a member's directory; null if its release has none. */
+  public String incarnation(MemberProcess member) throws InterruptedException {
+    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(promised().readyMs());
+    while (System.nanoTime() - end < 0) {
+      JsonObject status = status(member);
+      // A sample from before the storage was opened has no incarnation yet.
+      if (status.getLong("lastIndex", 0L) > 0) {
+        return status.getString("incarnation");
+      }
+      Thread.sleep(LOOK_MS);
+    }
+    throw new Violation(member + " reports no log; " + words());
   }
 
   /** Returns the latest status sample of a member; empty if it has none or does not answer. */

@@ -16,8 +16,6 @@ import java.util.stream.Stream;
 
 /** A member process with its directory and log file. Not thread-safe. */
 public final class MemberProcess {
-  private static final long STOP_SECONDS_MAX = 30;
-
   private final String id;
   private final int httpPort;
   private final Path home;
@@ -114,11 +112,10 @@ public final class MemberProcess {
   }
 
   /** Waits for a clean exit. */
-  void awaitStop() throws InterruptedException {
-    if (!process.exitsWithin(Duration.ofSeconds(STOP_SECONDS_MAX))) {
+  void awaitStop(long seconds) throws InterruptedException {
+    if (!process.exitsWithin(Duration.ofSeconds(seconds))) {
       throw new Violation(
-          String.format(
-              Locale.ROOT, "%s is still running %d s after SIGTERM", id, STOP_SECONDS_MAX));
+          String.format(Locale.ROOT, "%s is still running %d s after SIGTERM", id, seconds));
     }
     if (process.exitCode() != 0) {
       throw new Violation(

@@ -4,12 +4,15 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.examples.endurance.load.Answer;
 import io.vertxraft.examples.endurance.load.KvClient;
+import io.vertxraft.examples.harness.Launcher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -19,13 +22,15 @@ import java.util.stream.Stream;
  * a {@link Group}. All calls block. Not thread-safe.
  */
 public final class Shards {
-  /** The number of initial members, and of each shard's replicas. */
+  /** The number of each shard's replicas. */
   public static final int REPLICAS = 3;
+
+  static final int COUNT = 8;
 
   private static final String API = "/raft/api/v1/";
   private static final long PATIENCE_SECONDS = 120;
   private static final int LOOK_MS = 200;
-  private static final int PAGE_KEYS = 25;
+  private static final int PAGES = 3;
 
   /** A condition to wait for. */
   public interface Goal {
@@ -38,13 +43,17 @@ public final class Shards {
 
   private final Group group;
   private final KvClient client;
-  private final int count;
   private int looks;
 
-  Shards(Group group, KvClient client, int count) {
+  Shards(Group group, KvClient client) {
     this.group = group;
     this.client = client;
-    this.count = count;
+  }
+
+  /** Returns whether a key-value server has the option {@code --shards}, according to its help. */
+  public static boolean areSupportedBy(Path server) throws IOException, InterruptedException {
+    String help = Launcher.jar(server, Launcher.LIGHT_JVM).arguments("--help").runChecked();
+    return help.contains("--shards");
   }
 
   /** Returns the running nodes. */
@@ -54,10 +63,11 @@ public final class Shards {
 
   /** Waits for a goal; a violation if it takes too long. */
   public void await(Goal goal) throws IOException, InterruptedException {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+    long seconds = group.patienceSeconds(PATIENCE_SECONDS);
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
     for (String missing = goal.missing(); missing != null; missing = goal.missing()) {
       if (System.nanoTime() - end > 0) {
-        throw violation("after %d s, %s", PATIENCE_SECONDS, missing);
+        throw violation("after %d s, %s", seconds, missing);
       }
       Thread.sleep(LOOK_MS);
     }
@@ -79,13 +89,7 @@ public final class Shards {
                 : node + " does not see exactly " + nodes + " as up: " + known;
           });
     }
-    await(
-        () -> {
-          List<JsonObject> shards = shards();
-          return shards.size() == count && shards.stream().allMatch(Shards::isSettled)
-              ? null
-              : "not all shards are healthy: " + shards;
-        });
+    awaitHealthy();
   }
 
   private static boolean isSettled(JsonObject shard) {
@@ -137,12 +141,45 @@ public final class Shards {
               .filter(shard -> isSettled(shard) && shard.getJsonArray("voters").contains(node.id()))
               .count());
     }
-    long all = (long) count * REPLICAS;
+    long all = (long) COUNT * REPLICAS;
     long share = all / nodes.size();
     return held.stream().mapToLong(Long::longValue).sum() == all
             && held.stream().allMatch(replicas -> replicas == share || replicas == share + 1)
         ? null
         : nodes + " hold " + held + " settled replicas: " + get(nodes.get(0), API + "nodes");
+  }
+
+  /** Returns the incarnation of each replica on a node, by group id. */
+  public Map<String, String> incarnations(MemberProcess node)
+      throws IOException, InterruptedException {
+    Map<String, String> incarnations = new TreeMap<>();
+    for (JsonObject shard : awaitHealthy()) {
+      if (shard.getJsonArray("voters").contains(node.id())) {
+        String id = shard.getString("groupId");
+        await(
+            () -> {
+              JsonObject status =
+                  get(node, "/raft/groups/" + id + "/api/v1/state").getJsonObject("status");
+              incarnations.put(id, status == null ? null : status.getString("incarnation"));
+              return incarnations.get(id) == null ? node + " has no incarnation for " + id : null;
+            });
+      }
+    }
+    return incarnations;
+  }
+
+  /** Waits until every shard is healthy, and returns them. */
+  private List<JsonObject> awaitHealthy() throws IOException, InterruptedException {
+    List<JsonObject> all = new ArrayList<>();
+    await(
+        () -> {
+          all.clear();
+          all.addAll(shards());
+          return all.size() == COUNT && all.stream().allMatch(Shards::isSettled)
+              ? null
+              : "not all shards are healthy: " + all;
+        });
+    return all;
   }
 
   /** Waits until a node has neither replicas nor their files. */
@@ -187,9 +224,7 @@ public final class Shards {
 
   /** Compares the replicas of every shard. */
   void checkReplicas() throws IOException, InterruptedException {
-    List<JsonObject> all = new ArrayList<>();
-    await(() -> all.addAll(shards()) ? null : "the shards are not listed");
-    for (JsonObject shard : all) {
+    for (JsonObject shard : awaitHealthy()) {
       await(() -> unverified(shard.getString("groupId")));
     }
     Replicas.requireNoAlarm(group.members());
@@ -197,14 +232,14 @@ public final class Shards {
 
   private void checkListing(MemberProcess node) throws IOException, InterruptedException {
     List<String> listed = new ArrayList<>();
+    int keys = group.load().keys();
     await(
         () -> {
           String after = listed.isEmpty() ? "" : listed.get(listed.size() - 1);
-          JsonObject page = get(node, "/kv?limit=" + PAGE_KEYS + "&after=" + after);
+          JsonObject page = get(node, "/kv?limit=" + (keys / PAGES + 1) + "&after=" + after);
           objects(page, "keys").forEach(key -> listed.add(key.getString("key")));
           return page.getBoolean("more", true) ? node + " has not listed all keys" : null;
         });
-    int keys = group.load().keys();
     if (!listed.equals(IntStream.range(0, keys).mapToObj(KvClient::name).sorted().toList())) {
       throw violation("%s does not list the %d keys in order: %s", node, keys, listed);
     }
@@ -223,7 +258,7 @@ public final class Shards {
 
   /** A console reuses a listing for a second, unless the request differs. */
   private List<JsonObject> shards() throws InterruptedException {
-    return objects(get(nodes().get(0), API + "groups?limit=" + (count + looks++ % 100)), "groups");
+    return objects(get(nodes().get(0), API + "groups?limit=" + (COUNT + looks++ % 100)), "groups");
   }
 
   private MemberProcess node(String id) {

@@ -33,6 +33,22 @@ public final class Site {
   /** The server's accounted size per key, excluding the value. */
   private static final int KEY_BYTES = 128 + 8;
 
+  /** How the members form groups. */
+  public enum Layout {
+    /** One group, in which all are initial members. */
+    GROUP,
+    /** One group that grows from one member, with peer traffic through a {@link Network}. */
+    GROWN_GROUP,
+    /** A sharded store, in which all are initial members. */
+    SHARDS,
+    /** A sharded store that starts with three of the members, and moves replicas slowly. */
+    GROWING_SHARDS;
+
+    boolean isSharded() {
+      return this == SHARDS || this == GROWING_SHARDS;
+    }
+  }
+
   /**
    * The configuration of a group.
    *
@@ -42,8 +58,7 @@ public final class Site {
    * @param raftctl the raftctl jar, or null
    * @param first the release that members start on
    * @param smallDisks whether each member has its own file system
-   * @param grown whether it grows from one member, with peer traffic through a {@link Network}
-   * @param shards the number of shards, of which three members start; 0 for one group
+   * @param layout how the members form groups
    * @param workload the workload
    * @param keys the number of keys
    * @param timeoutsMax the recovery deadline, in election timeouts
@@ -56,8 +71,7 @@ public final class Site {
       Path raftctl,
       Path first,
       boolean smallDisks,
-      boolean grown,
-      int shards,
+      Layout layout,
       Workload workload,
       int keys,
       int timeoutsMax,
@@ -81,6 +95,7 @@ public final class Site {
     this.plot = plot;
     Runtime.getRuntime().addShutdownHook(abandoned);
     Files.createDirectories(plot.directory());
+    boolean grown = plot.layout() == Layout.GROWN_GROUP;
     List<Integer> ports = FreePorts.find(3 * plot.members());
     for (int i = 0; i < plot.members(); i++) {
       addresses.add(String.format(Locale.ROOT, "n%d=127.0.0.1:%d", i + 1, ports.get(i)));
@@ -91,15 +106,15 @@ public final class Site {
         disks.put(id, SmallDisk.mount(directory().resolve(id + ".img"), directory().resolve(id)));
       }
       MemberProcess member = process(id, ports.get(plot.members() + i), plot.first());
-      member.set("--members", plot.grown() ? addresses.get(0) : String.join(",", addresses));
-      if (plot.grown()) {
+      member.set("--members", grown ? addresses.get(0) : String.join(",", addresses));
+      if (grown) {
         int hiddenPort = ports.get(2 * plot.members() + i);
         network.proxy(id, ports.get(i), hiddenPort);
         member.set("--address", "127.0.0.1:" + ports.get(i));
         member.set("--bind", "127.0.0.1:" + hiddenPort);
         member.set("--snapshot-retain-entries", "0");
       }
-      if (plot.shards() > 0) {
+      if (plot.layout().isSharded()) {
         shard(member, ports.get(i));
       }
     }
@@ -116,15 +131,21 @@ public final class Site {
             findings,
             plot.seed());
     group = new Group(processes, client, load, dataBytes(), plot.timeoutsMax());
-    shards = new Shards(group, client, plot.shards());
+    shards = new Shards(group, client);
   }
 
   private void shard(MemberProcess member, int peerPort) {
-    member.set("--shards", Integer.toString(plot.shards()));
-    member.set("--members", String.join(",", addresses.subList(0, Shards.REPLICAS)));
+    member.set("--shards", Integer.toString(Shards.COUNT));
+    member.set("--members", String.join(",", addresses.subList(0, initialNodes())));
     member.set("--address", "127.0.0.1:" + peerPort);
     member.set("--snapshot-retain-entries", "0");
-    member.set("--snapshot-bytes-per-second-max", MOVE_BYTES_PER_SECOND);
+    if (plot.layout() == Layout.GROWING_SHARDS) {
+      member.set("--snapshot-bytes-per-second-max", MOVE_BYTES_PER_SECOND);
+    }
+  }
+
+  private int initialNodes() {
+    return plot.layout() == Layout.GROWING_SHARDS ? Shards.REPLICAS : plot.members();
   }
 
   /** Creates a member with the common options. */
@@ -156,14 +177,19 @@ public final class Site {
 
   /** Creates the group, starts the load, and waits until every member is ready. */
   public void start() throws IOException, InterruptedException {
-    if (plot.shards() > 0) {
-      List<MemberProcess> founders = group.members().subList(0, Shards.REPLICAS);
+    if (plot.layout().isSharded()) {
+      List<MemberProcess> founders = group.members().subList(0, initialNodes());
       group.start(founders);
       shards.awaitSettled(founders);
-      group.load().start(SHARDED_WRITES_PER_SECOND);
+      group
+          .load()
+          .start(
+              plot.layout() == Layout.GROWING_SHARDS
+                  ? SHARDED_WRITES_PER_SECOND
+                  : plot.workload().writesPerSecond());
       return;
     }
-    if (plot.grown()) {
+    if (plot.layout() == Layout.GROWN_GROUP) {
       group.grow(String.join(",", addresses.subList(1, addresses.size())));
     } else {
       group.start(group.members());
@@ -175,7 +201,7 @@ public final class Site {
 
   /** Waits until all members are ready, verifies their data, and returns the number of reads. */
   public int check() throws IOException, InterruptedException {
-    if (plot.shards() > 0) {
+    if (plot.layout().isSharded()) {
       shards.awaitSettled(shards.nodes());
       shards.checkReplicas();
       return shards.checkKeys();
