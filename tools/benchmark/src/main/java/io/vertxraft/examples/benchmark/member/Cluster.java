@@ -6,9 +6,11 @@ import io.vertxraft.examples.benchmark.peer.Library;
 import io.vertxraft.examples.benchmark.peer.SnapshotPlan;
 import io.vertxraft.examples.benchmark.timeline.Timeline;
 import io.vertxraft.examples.harness.FreePorts;
+import io.vertxraft.examples.harness.TcpProxy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -24,7 +26,7 @@ public final class Cluster implements AutoCloseable {
 
   private final Launch launch;
   private final List<MemberProcess> processes = new ArrayList<>();
-  private final List<DelayingProxy> proxies = new ArrayList<>();
+  private final List<TcpProxy> proxies = new ArrayList<>();
   private List<MemberProcess> leading = List.of();
   private long probes;
 
@@ -73,7 +75,9 @@ public final class Cluster implements AutoCloseable {
     try {
       for (int place = 0; delayed && place < MEMBERS; place++) {
         cluster.proxies.add(
-            new DelayingProxy(ports.get(place), listenPorts.get(place), spec.roundTripMillis()));
+            new TcpProxy(ports.get(place), listenPorts.get(place))
+                .roundTrip(Duration.ofMillis(spec.roundTripMillis()))
+                .start());
       }
       for (int process = 0; process < cluster.launch.processes(); process++) {
         cluster.processes.add(cluster.launch.start(process));
@@ -278,7 +282,7 @@ public final class Cluster implements AutoCloseable {
   @Override
   public void close() {
     processes.forEach(MemberProcess::close);
-    proxies.forEach(DelayingProxy::close);
+    proxies.forEach(TcpProxy::close);
   }
 
   /**

@@ -5,6 +5,7 @@ import io.vertxraft.RaftStatus;
 import io.vertxraft.SnapshotActivity;
 import io.vertxraft.examples.benchmark.member.Directories;
 import io.vertxraft.examples.harness.FreePorts;
+import io.vertxraft.examples.harness.TcpProxy;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.net.http.HttpResponse;
@@ -32,7 +33,7 @@ final class BigGroup implements AutoCloseable {
   private final Map<String, ServerProcess> running = new LinkedHashMap<>();
   private final Map<String, Integer> peerPorts = new LinkedHashMap<>();
   private final Map<String, Integer> httpPorts = new LinkedHashMap<>();
-  private final Map<String, CuttableLink> links = new LinkedHashMap<>();
+  private final Map<String, TcpProxy> links = new LinkedHashMap<>();
   private final Path server;
   private final int heapMib;
 
@@ -48,7 +49,8 @@ final class BigGroup implements AutoCloseable {
     for (String id : IDS) {
       peerPorts.put(id, ports.next());
       httpPorts.put(id, ports.next());
-      links.put(id, new CuttableLink(peerPorts.get(id), linkBytesPerSecondMax));
+      links.put(
+          id, new TcpProxy(0, peerPorts.get(id)).bytesPerSecondMax(linkBytesPerSecondMax).start());
     }
   }
 
@@ -184,16 +186,18 @@ final class BigGroup implements AutoCloseable {
   }
 
   void cutLinks() {
-    links.values().forEach(CuttableLink::cut);
+    links.values().forEach(TcpProxy::cut);
   }
 
   void healLinks() {
-    links.values().forEach(CuttableLink::heal);
+    links.values().forEach(TcpProxy::heal);
   }
 
   /** Returns the bytes that n3 has received over the links, on connections in both directions. */
   long bytesToThird() {
-    return links.get("n1").bytesFrom() + links.get("n2").bytesFrom() + links.get("n3").bytesTo();
+    return links.get("n1").bytesFromTarget()
+        + links.get("n2").bytesFromTarget()
+        + links.get("n3").bytesToTarget();
   }
 
   /** Corrupts a byte in the middle of the largest file of a member's newest snapshot. */
@@ -225,9 +229,7 @@ final class BigGroup implements AutoCloseable {
     for (String id : List.copyOf(running.keySet())) {
       kill(id);
     }
-    for (CuttableLink link : links.values()) {
-      link.close();
-    }
+    links.values().forEach(TcpProxy::close);
     Directories.delete(directory);
   }
 }

@@ -176,7 +176,7 @@ final class Cluster implements AutoCloseable {
     closePorts(node);
   }
 
-  private void closePorts(int node) throws IOException {
+  private void closePorts(int node) {
     for (int port : nodes.get(node).ports()) {
       links.close(port);
     }
@@ -191,7 +191,7 @@ final class Cluster implements AutoCloseable {
   }
 
   @Override
-  public void close() throws IOException {
+  public void close() {
     nodes.values().forEach(node -> node.process().close());
     voters.close();
     links.close();

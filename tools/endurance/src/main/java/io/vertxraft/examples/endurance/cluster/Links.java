@@ -1,11 +1,9 @@
 package io.vertxraft.examples.endurance.cluster;
 
+import io.vertxraft.examples.harness.TcpProxy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,9 +22,8 @@ import java.util.concurrent.ConcurrentHashMap;
 final class Links implements AutoCloseable {
   static final String PRIVATE_HOST = "127.0.0.1";
   static final String PUBLIC_HOST = "127.0.0.2";
-  private static final int BUFFER_BYTES = 16 * 1024;
 
-  private final Map<Integer, ServerSocket> listeners = new ConcurrentHashMap<>();
+  private final Map<Integer, TcpProxy> proxies = new ConcurrentHashMap<>();
   private volatile Cut cut;
 
   /** The traffic that a cut stops, seen from the process that is cut off. */
@@ -42,28 +39,20 @@ final class Links implements AutoCloseable {
   /** A cut, with the connections that its process had at the time {@code at}. */
   private record Cut(long pid, List<Integer> ports, Direction direction, long at, Set<Ends> open) {}
 
-  private interface Task {
-    void run() throws IOException, InterruptedException;
-  }
-
   /** Starts to relay a port. */
   void open(int port) throws IOException {
-    ServerSocket listener = new ServerSocket(port, 0, InetAddress.getByName(PUBLIC_HOST));
-    listeners.put(port, listener);
-    background(
-        () -> {
-          while (true) {
-            Connection connection = new Connection(listener.accept(), port);
-            background(connection::relay);
-          }
-        });
+    TcpProxy proxy =
+        new TcpProxy(
+            new InetSocketAddress(PUBLIC_HOST, port), new InetSocketAddress(PRIVATE_HOST, port));
+    proxies.put(
+        port, proxy.gates(connection -> new CutGate(connection.callerPort(), port)).start());
   }
 
-  /** Refuses further connections to a port, as the host of a dead process does. */
-  void close(int port) throws IOException {
-    ServerSocket listener = listeners.remove(port);
-    if (listener != null) {
-      listener.close();
+  /** Stops relaying a port. */
+  void close(int port) {
+    TcpProxy proxy = proxies.remove(port);
+    if (proxy != null) {
+      proxy.close();
     }
   }
 
@@ -84,77 +73,30 @@ final class Links implements AutoCloseable {
   }
 
   @Override
-  public void close() throws IOException {
-    heal();
-    for (int port : listeners.keySet()) {
-      close(port);
-    }
+  public void close() {
+    proxies.values().forEach(TcpProxy::close);
   }
 
-  private static void background(Task task) {
-    Thread thread =
-        new Thread(
-            () -> {
-              try {
-                task.run();
-              } catch (IOException | InterruptedException expected) {
-                // Processes are killed all the time.
-              }
-            },
-            "scenario-link");
-    thread.setDaemon(true);
-    thread.start();
-  }
-
-  private final class Connection {
-    private final Socket caller;
-    private final Socket callee = new Socket();
+  private final class CutGate implements TcpProxy.Gate {
+    private final int callerPort;
     private final int port;
     private final long acceptedAt = System.nanoTime();
     private final Map<Long, Boolean> isOpenedBy = new ConcurrentHashMap<>();
 
-    Connection(Socket caller, int port) {
-      this.caller = caller;
+    CutGate(int callerPort, int port) {
+      this.callerPort = callerPort;
       this.port = port;
     }
 
-    void relay() throws IOException, InterruptedException {
-      try (caller;
-          callee) {
-        // A TCP handshake needs both directions.
-        awaitPassage(true);
-        awaitPassage(false);
-        caller.setTcpNoDelay(true);
-        callee.setTcpNoDelay(true);
-        callee.connect(new InetSocketAddress(PRIVATE_HOST, port));
-        background(() -> copy(callee, caller, false));
-        copy(caller, callee, true);
-      }
-    }
-
-    private void copy(Socket from, Socket to, boolean toCallee)
-        throws IOException, InterruptedException {
-      byte[] buffer = new byte[BUFFER_BYTES];
-      try {
-        int bytes;
-        while ((bytes = from.getInputStream().read(buffer)) >= 0) {
-          awaitPassage(toCallee);
-          to.getOutputStream().write(buffer, 0, bytes);
-        }
-      } finally {
-        awaitPassage(toCallee);
-        to.close();
-      }
-    }
-
-    private void awaitPassage(boolean toCallee) throws InterruptedException {
+    @Override
+    public void pass(boolean toTarget, byte[] data) throws InterruptedException {
       Cut current = cut;
       if (current == null) {
         return;
       }
       boolean isCallee = current.ports().contains(port);
       boolean isCaller = isOpenedBy.computeIfAbsent(current.pid(), pid -> isCaller(current));
-      Direction direction = isCallee == toCallee ? Direction.INCOMING : Direction.OUTGOING;
+      Direction direction = isCallee == toTarget ? Direction.INCOMING : Direction.OUTGOING;
       if (isCallee != isCaller
           && (current.direction() == Direction.BOTH || current.direction() == direction)) {
         awaitEnd(current);
@@ -164,7 +106,7 @@ final class Links implements AutoCloseable {
     private boolean isCaller(Cut current) {
       // Reading /proc for every established connection would stall the other processes' links.
       Set<Ends> open = acceptedAt < current.at() ? current.open() : connectionsOf(current.pid());
-      return open.contains(new Ends(caller.getPort(), port));
+      return open.contains(new Ends(callerPort, port));
     }
   }
 

@@ -90,7 +90,7 @@ final class Voters implements AutoCloseable {
             .start(directory.resolve(voter.id() + ".log")));
   }
 
-  void kill(Voter voter) throws IOException {
+  void kill(Voter voter) {
     links.close(voter.port());
     processes.remove(voter).close();
   }

@@ -1,23 +1,29 @@
 package io.vertxraft.examples.endurance.group;
 
+import io.vertxraft.examples.harness.TcpProxy;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * TCP proxies on loopback, one in front of each member, that partition members and hold back their
  * log and snapshot data. Needs no privileges. Thread-safe.
  */
 public final class Network implements AutoCloseable {
-  private final List<ServerSocket> listeners = new ArrayList<>();
-  private final Set<Relay> relays = new HashSet<>();
+  private static final Pattern GREETING =
+      Pattern.compile("(?s)raft-from=([^\n]+)\n.*raft-stream=(\\w+)\n");
+  private static final int GREETING_BYTES_MAX = 16 * 1024;
+
+  /** Starts a gRPC connection, whose compressed headers would hide the caller from a partition. */
+  private static final String HTTP2_PREFACE = "PRI * HTTP/2";
+
+  private final List<TcpProxy> proxies = new ArrayList<>();
+  private final List<PeerGate> gates = new ArrayList<>();
 
   /** Bytes of log and snapshot data that each throttled member may still receive. */
   private final Map<String, Long> budgets = new HashMap<>();
@@ -28,21 +34,14 @@ public final class Network implements AutoCloseable {
 
   /** Accepts a member's peer connections at {@code port} and relays them to {@code targetPort}. */
   synchronized void proxy(String id, int port, int targetPort) throws IOException {
-    ServerSocket listener = new ServerSocket(port, 0, InetAddress.getLoopbackAddress());
-    listeners.add(listener);
-    Relay.background(
-        () -> {
-          while (true) {
-            open(listener.accept(), id, targetPort);
-          }
-        },
-        () -> {});
+    proxies.add(new TcpProxy(port, targetPort).gates(connection -> open(connection, id)).start());
   }
 
-  private synchronized void open(Socket caller, String id, int targetPort) {
-    Relay relay = new Relay(this, caller, id);
-    relays.add(relay);
-    relay.start(targetPort);
+  private synchronized PeerGate open(TcpProxy.Connection connection, String calleeId) {
+    PeerGate gate = new PeerGate(connection, calleeId);
+    gates.removeIf(old -> !old.connection.isOpen());
+    gates.add(gate);
+    return gate;
   }
 
   /** Silently stops all peer traffic from and to a member. Its clients still reach it. */
@@ -56,8 +55,9 @@ public final class Network implements AutoCloseable {
    * @return how many connections it blocked
    */
   public synchronized int heal() {
-    List<Relay> blocked = relays.stream().filter(relay -> relay.involves(isolated)).toList();
-    blocked.forEach(Relay::close);
+    List<PeerGate> blocked =
+        gates.stream().filter(gate -> gate.connection.isOpen() && gate.isIsolated()).toList();
+    blocked.forEach(gate -> gate.connection.close());
     isolated = null;
     return blocked.size();
   }
@@ -77,32 +77,59 @@ public final class Network implements AutoCloseable {
     notifyAll();
   }
 
-  /** Blocks until a relay may deliver data to {@code receiver}, or is closed. */
-  synchronized void awaitPassage(Relay relay, String receiver, int bytes)
-      throws InterruptedException {
-    while (relays.contains(relay) && isBlocked(relay, receiver)) {
-      wait();
-    }
-    if (relay.carriesData()) {
-      budgets.computeIfPresent(receiver, (id, budget) -> budget - bytes);
-    }
-  }
-
-  private boolean isBlocked(Relay relay, String receiver) {
-    return relay.involves(isolated)
-        || (relay.carriesData() && budgets.getOrDefault(receiver, 1L) <= 0);
-  }
-
-  synchronized void closed(Relay relay) {
-    relays.remove(relay);
-    notifyAll();
-  }
-
   @Override
-  public synchronized void close() throws IOException {
-    for (ServerSocket listener : listeners) {
-      listener.close();
+  public synchronized void close() {
+    proxies.forEach(TcpProxy::close);
+  }
+
+  /**
+   * Reads the caller and the kind of stream from the plain-text greeting of the socket protocol.
+   */
+  private final class PeerGate implements TcpProxy.Gate {
+    private final TcpProxy.Connection connection;
+    private final String calleeId;
+    private final StringBuilder head = new StringBuilder();
+    private String callerId;
+    private boolean carriesData;
+
+    PeerGate(TcpProxy.Connection connection, String calleeId) {
+      this.connection = connection;
+      this.calleeId = calleeId;
     }
-    List.copyOf(relays).forEach(Relay::close);
+
+    @Override
+    public void pass(boolean toTarget, byte[] data) throws IOException, InterruptedException {
+      synchronized (Network.this) {
+        if (toTarget && callerId == null) {
+          identify(new String(data, StandardCharsets.ISO_8859_1));
+        }
+        String receiver = toTarget ? calleeId : callerId;
+        while (data.length > 0 && (isIsolated() || isThrottled(receiver))) {
+          Network.this.wait();
+        }
+        if (carriesData) {
+          budgets.computeIfPresent(receiver, (id, budget) -> budget - data.length);
+        }
+      }
+    }
+
+    private void identify(String received) throws IOException {
+      Matcher greeting = GREETING.matcher(head.append(received));
+      if (greeting.find()) {
+        carriesData = !greeting.group(2).equals("CONTROL");
+        callerId = greeting.group(1);
+      } else if (head.indexOf(HTTP2_PREFACE) == 0 || head.length() > GREETING_BYTES_MAX) {
+        // The member retries with the socket protocol.
+        throw new IOException("the connection to " + calleeId + " has no greeting");
+      }
+    }
+
+    private boolean isIsolated() {
+      return isolated != null && (isolated.equals(calleeId) || isolated.equals(callerId));
+    }
+
+    private boolean isThrottled(String receiver) {
+      return carriesData && budgets.getOrDefault(receiver, 1L) <= 0;
+    }
   }
 }
