@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -87,15 +86,16 @@ public final class LocalCluster implements AutoCloseable {
     if (running.containsKey(id) && running.get(id).isAlive()) {
       return;
     }
-    ManagedProcess process =
+    Launcher node =
         Launcher.jdkTool("java")
             .arguments(Launcher.LIGHT_JVM)
             .arguments("-cp", absoluteClassPath(), main.getName())
             .arguments(arguments.apply(id))
-            .directory(directory)
-            .startPiped(directory.resolve(id + ".log"));
-    running.put(id, process);
-    daemon(() -> relay(id, process));
+            .directory(directory);
+    Path log = directory.resolve(id + ".log");
+    LineProcess started = LineProcess.start(node, log, line -> output.accept(id + " | " + line));
+    running.put(id, started.process());
+    started.onEnd(() -> output.accept(id + " | has exited; its log is " + log));
   }
 
   private static String absoluteClassPath() {
@@ -105,18 +105,6 @@ public final class LocalCluster implements AutoCloseable {
         List.of(System.getProperty("java.class.path").split(separator)).stream()
             .map(entry -> Path.of(entry).toAbsolutePath().toString())
             .toList());
-  }
-
-  private void relay(String id, ManagedProcess process) {
-    try {
-      BufferedReader lines = reader(process.stdout());
-      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        output.accept(id + " | " + line);
-      }
-    } catch (IOException e) {
-      // Killing a process closes its streams.
-    }
-    output.accept(id + " | has exited; its log is " + directory.resolve(id + ".log"));
   }
 
   /** Kills a node with SIGKILL, and waits until it is gone. */
@@ -134,7 +122,7 @@ public final class LocalCluster implements AutoCloseable {
   public void serveCommands() throws IOException, InterruptedException {
     String help = "Type kill ID, start ID or quit. The ids are " + String.join(", ", ids) + ".";
     output.accept(help);
-    BufferedReader lines = reader(System.in);
+    BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, UTF_8));
     for (String line = lines.readLine(); line != null; line = lines.readLine()) {
       String[] words = line.strip().split("\\s+", -1);
       boolean namesNode = words.length == 2 && ids.contains(words[1]);
@@ -155,10 +143,6 @@ public final class LocalCluster implements AutoCloseable {
   @Override
   public synchronized void close() {
     ids.forEach(this::kill);
-  }
-
-  private static BufferedReader reader(InputStream in) {
-    return new BufferedReader(new InputStreamReader(in, UTF_8));
   }
 
   private static void daemon(Runnable work) {

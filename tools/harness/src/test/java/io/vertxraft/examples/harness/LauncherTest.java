@@ -7,8 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -69,6 +72,24 @@ class LauncherTest {
           .withMessageContaining("did not exit");
     }
     assertThat(process.isAlive()).isFalse();
+  }
+
+  @Test
+  void a_line_process_delivers_every_line_before_it_ends() throws Exception {
+    List<String> lines = new CopyOnWriteArrayList<>();
+    LineProcess child = LineProcess.start(child("0"), directory.resolve("log"), lines::add);
+    try (ManagedProcess process = child.process()) {
+      child.send("one");
+      child.send("zwölf");
+      child.closeInput();
+
+      CountDownLatch ended = new CountDownLatch(1);
+      child.onEnd(ended::countDown);
+      assertThat(ended.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+      assertThat(child.hasEnded()).isTrue();
+      assertThat(lines).containsExactly("one", "zwölf");
+      assertThat(process.awaitExit(TIMEOUT)).isZero();
+    }
   }
 
   @Test

@@ -1,16 +1,12 @@
 package io.vertxraft.examples.benchmark.cluster;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.vertxraft.examples.benchmark.cluster.node.NodeMain;
 import io.vertxraft.examples.benchmark.cluster.node.NodeSetup;
 import io.vertxraft.examples.benchmark.member.JavaCommand;
 import io.vertxraft.examples.harness.Launcher;
+import io.vertxraft.examples.harness.LineProcess;
 import io.vertxraft.examples.harness.ManagedProcess;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,18 +16,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Controls the process of a {@link NodeMain}. Thread-safe. */
+/** Matches the replies of a {@link NodeMain} with its commands. Thread-safe. */
 final class NodeProcess implements AutoCloseable {
   private static final String MAIN = NodeSetup.class.getPackageName() + ".NodeMain";
   private static final long REPLY_SECONDS = 120;
 
   private final NodeSetup setup;
   private final Path log;
-  private final ManagedProcess process;
-  private final PrintStream input;
+  private final LineProcess lines;
   private final AtomicLong ids = new AtomicLong();
   private final Map<String, CompletableFuture<String>> pending = new ConcurrentHashMap<>();
-  private volatile boolean ended;
 
   /** Starts a node without waiting for it. Commands wait until it has joined. */
   NodeProcess(NodeSetup setup, List<String> jvmOptions) throws IOException {
@@ -39,31 +33,16 @@ final class NodeProcess implements AutoCloseable {
     log = Files.createDirectories(setup.directory()).resolve("node.log");
     List<String> command =
         JavaCommand.of(setup.manager().libraries(), jvmOptions, MAIN, setup.arguments());
-    process = Launcher.of(command).startPiped(log);
-    input = new PrintStream(process.stdin(), true, UTF_8);
-    Thread reader = new Thread(this::read, "replies of " + setup.name());
-    reader.setDaemon(true);
-    reader.start();
+    lines = LineProcess.start(Launcher.of(command), log, this::receive);
+    lines.onEnd(
+        () -> pending.values().forEach(reply -> reply.completeExceptionally(failure("has ended"))));
   }
 
-  private void read() {
-    String why = "has ended";
-    try (BufferedReader lines =
-        new BufferedReader(new InputStreamReader(process.stdout(), UTF_8))) {
-      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        if (line.startsWith(NodeMain.MARK)) {
-          complete(line.substring(NodeMain.MARK.length()).split(" ", 3));
-        }
-      }
-    } catch (IOException e) {
-      why = "cannot be read: " + e;
+  private void receive(String line) {
+    if (!line.startsWith(NodeMain.MARK)) {
+      return;
     }
-    ended = true;
-    RuntimeException failure = failure(why);
-    pending.values().forEach(reply -> reply.completeExceptionally(failure));
-  }
-
-  private void complete(String[] words) {
+    String[] words = line.substring(NodeMain.MARK.length()).split(" ", 3);
     CompletableFuture<String> reply = pending.remove(words[0]);
     if (reply != null && words[1].equals(NodeMain.OK)) {
       reply.complete(words[2]);
@@ -82,14 +61,14 @@ final class NodeProcess implements AutoCloseable {
     String id = Long.toString(ids.incrementAndGet());
     CompletableFuture<String> reply = new CompletableFuture<>();
     pending.put(id, reply);
-    if (ended) {
+    if (lines.hasEnded()) {
       reply.completeExceptionally(failure("has ended"));
     }
     StringBuilder line = new StringBuilder(id);
     for (Object word : words) {
       line.append(' ').append(word);
     }
-    input.println(line);
+    lines.send(line.toString());
     return reply;
   }
 
@@ -110,12 +89,12 @@ final class NodeProcess implements AutoCloseable {
 
   /** Returns the process. */
   ManagedProcess process() {
-    return process;
+    return lines.process();
   }
 
   /** Kills the process. */
   @Override
   public void close() {
-    process.close();
+    process().close();
   }
 }

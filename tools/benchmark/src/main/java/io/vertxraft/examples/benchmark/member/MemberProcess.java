@@ -3,12 +3,9 @@ package io.vertxraft.examples.benchmark.member;
 import io.vertxraft.examples.benchmark.load.LoadPlan;
 import io.vertxraft.examples.benchmark.load.LoadResult;
 import io.vertxraft.examples.harness.Launcher;
+import io.vertxraft.examples.harness.LineProcess;
 import io.vertxraft.examples.harness.ManagedProcess;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -19,7 +16,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.DataFormatException;
 
-/** Controls a member process. All calls block. Not thread-safe. */
+/** Speaks the protocol of {@link Words} with a member process. All calls block. Not thread-safe. */
 public final class MemberProcess implements AutoCloseable {
   private static final long ANSWER_SECONDS = 60;
   private static final long START_SECONDS = 300;
@@ -27,7 +24,7 @@ public final class MemberProcess implements AutoCloseable {
   private static final long LOOK_MILLIS = 100;
 
   private final ManagedProcess process;
-  private final PrintStream orders;
+  private final LineProcess orders;
   private final Path errors;
   private final Map<String, BlockingQueue<String>> answers = new ConcurrentHashMap<>();
 
@@ -39,24 +36,14 @@ public final class MemberProcess implements AutoCloseable {
    */
   public MemberProcess(List<String> command, Path errors) throws IOException {
     this.errors = errors;
-    process = Launcher.of(command).startPiped(errors);
-    orders = new PrintStream(process.stdin(), true, StandardCharsets.UTF_8);
-    Thread reader = new Thread(this::read, "answers of " + process.handle().pid());
-    reader.setDaemon(true);
-    reader.start();
+    orders = LineProcess.start(Launcher.of(command), errors, this::receive);
+    process = orders.process();
   }
 
-  private void read() {
-    try (BufferedReader lines =
-        new BufferedReader(new InputStreamReader(process.stdout(), StandardCharsets.UTF_8))) {
-      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        if (line.startsWith(Words.MARK)) {
-          String[] words = line.substring(Words.MARK.length()).split(" ", 2);
-          answersTo(words[0]).add(words[1]);
-        }
-      }
-    } catch (IOException ended) {
-      answersTo(Words.TROUBLE).add("its output cannot be read: " + ended);
+  private void receive(String line) {
+    if (line.startsWith(Words.MARK)) {
+      String[] words = line.substring(Words.MARK.length()).split(" ", 2);
+      answersTo(words[0]).add(words[1]);
     }
   }
 
@@ -86,7 +73,7 @@ public final class MemberProcess implements AutoCloseable {
 
   /** Sends a command, and returns the answer that starts with the same word. */
   public String ask(String word) throws InterruptedException {
-    orders.println(word);
+    orders.send(word);
     return await(word, ANSWER_SECONDS);
   }
 
@@ -112,8 +99,7 @@ public final class MemberProcess implements AutoCloseable {
 
   /** Triggers a garbage collection. */
   public void collect() throws InterruptedException {
-    orders.println(Words.COLLECT);
-    await(Words.COLLECT, ANSWER_SECONDS);
+    ask(Words.COLLECT);
   }
 
   /** Returns its resource usage so far. */
@@ -124,7 +110,7 @@ public final class MemberProcess implements AutoCloseable {
 
   /** Requests its resource usage without waiting, so that processes are sampled together. */
   public void askUsage() {
-    orders.println(Words.USAGE);
+    orders.send(Words.USAGE);
   }
 
   /** The answer to {@link #askUsage}. */
@@ -134,7 +120,7 @@ public final class MemberProcess implements AutoCloseable {
 
   /** Makes a load on its leader. */
   public void startLoad(LoadPlan plan) {
-    orders.println(Words.LOAD + " " + plan.encode());
+    orders.send(Words.LOAD + " " + plan.encode());
   }
 
   /** Waits until the load is measured. */
@@ -158,7 +144,7 @@ public final class MemberProcess implements AutoCloseable {
 
   /** Begins to try commands until the first is acknowledged. */
   public void startProbe(long number) {
-    orders.println(Words.PROBE + " " + number);
+    orders.send(Words.PROBE + " " + number);
   }
 
   /**
@@ -177,7 +163,7 @@ public final class MemberProcess implements AutoCloseable {
   /** Ends it. */
   @Override
   public void close() {
-    orders.close();
+    orders.closeInput();
     try {
       process.exitsWithin(Duration.ofSeconds(END_SECONDS));
     } catch (InterruptedException interrupted) {

@@ -1,10 +1,13 @@
 package io.vertxraft.examples.benchmark.server;
 
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
 import io.vertxraft.NodeState;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.SnapshotActivity;
 import io.vertxraft.examples.benchmark.member.Directories;
 import io.vertxraft.examples.harness.FreePorts;
+import io.vertxraft.examples.harness.ServerProcess;
 import io.vertxraft.examples.harness.TcpProxy;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -14,10 +17,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -30,90 +31,74 @@ final class BigGroup implements AutoCloseable {
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final Path directory = Files.createTempDirectory("raft-bench-big");
-  private final Map<String, ServerProcess> running = new LinkedHashMap<>();
-  private final Map<String, Integer> peerPorts = new LinkedHashMap<>();
-  private final Map<String, Integer> httpPorts = new LinkedHashMap<>();
+  private final Map<String, ServerProcess> servers = new LinkedHashMap<>();
   private final Map<String, TcpProxy> links = new LinkedHashMap<>();
-  private final Path server;
-  private final int heapMib;
 
   /**
-   * Nothing runs yet.
+   * Describes members that take snapshots only on request, without starting them.
    *
    * @param server the jar of the key-value server
    */
   BigGroup(Path server, int heapMib, long linkBytesPerSecondMax) throws IOException {
-    this.server = server;
-    this.heapMib = heapMib;
-    Iterator<Integer> ports = FreePorts.find(2 * IDS.size()).iterator();
+    Map<String, Integer> ports = new LinkedHashMap<>();
     for (String id : IDS) {
-      peerPorts.put(id, ports.next());
-      httpPorts.put(id, ports.next());
+      ports.put(id, FreePorts.next());
       links.put(
-          id, new TcpProxy(0, peerPorts.get(id)).bytesPerSecondMax(linkBytesPerSecondMax).start());
+          id, new TcpProxy(0, ports.get(id)).bytesPerSecondMax(linkBytesPerSecondMax).start());
+    }
+    List<String> jvmOptions =
+        List.of("-Xms" + heapMib + "m", "-Xmx" + heapMib + "m", "-XX:+AlwaysPreTouch");
+    for (String id : IDS) {
+      List<String> members = new ArrayList<>();
+      for (String other : IDS) {
+        boolean overLink = !other.equals(id) && (id.equals("n3") || other.equals("n3"));
+        members.add(
+            other + "=127.0.0.1:" + (overLink ? links.get(other).port() : ports.get(other)));
+      }
+      servers.put(
+          id,
+          new ServerProcess(id, directory, server, jvmOptions)
+              .set("--members", String.join(",", members))
+              .set("--election-timeout-ms", "5000")
+              .set("--store-bytes-max", Long.toString(1L << 40))
+              .set("--snapshot-entries", "0")
+              .set("--snapshot-log-bytes", "0")
+              .set("--snapshot-interval-s", "0")
+              .set("--snapshot-retain-entries", "0"));
     }
   }
 
   int httpPort(String id) {
-    return httpPorts.get(id);
+    return servers.get(id).httpPort();
   }
 
   /** The value that a member has of a key. */
   byte[] value(String id, String key) throws IOException {
-    return ServerProcess.call("GET", httpPort(id), "/kv/" + key).body();
+    return servers.get(id).get("/kv/" + key).body();
   }
 
-  /** Starts a member that takes snapshots only on request. */
   void start(String id) throws IOException {
-    List<String> members = new ArrayList<>();
-    for (String other : IDS) {
-      boolean overLink = !other.equals(id) && (id.equals("n3") || other.equals("n3"));
-      int port = overLink ? links.get(other).port() : peerPorts.get(other);
-      members.add(String.format(Locale.ROOT, "%s=127.0.0.1:%d", other, port));
-    }
-    running.put(
-        id,
-        ServerProcess.start(
-            server,
-            directory.resolve(id + ".log"),
-            List.of("-Xms" + heapMib + "m", "-Xmx" + heapMib + "m", "-XX:+AlwaysPreTouch"),
-            List.of(
-                "--id",
-                id,
-                "--members",
-                String.join(",", members),
-                "--http",
-                "127.0.0.1:" + httpPort(id),
-                "--data",
-                directory.resolve(id).toString(),
-                "--election-timeout-ms",
-                "5000",
-                "--store-bytes-max",
-                Long.toString(1L << 40),
-                "--snapshot-entries",
-                "0",
-                "--snapshot-log-bytes",
-                "0",
-                "--snapshot-interval-s",
-                "0",
-                "--snapshot-retain-entries",
-                "0")));
+    servers.get(id).start();
   }
 
-  void kill(String id) throws IOException {
-    running.remove(id).kill();
+  void kill(String id) {
+    servers.get(id).kill();
   }
 
   long pid(String id) {
-    return running.get(id).pid();
+    return servers.get(id).process().handle().pid();
   }
 
   RaftStatus status(String id) throws IOException {
-    return new RaftStatus(ServerProcess.state(httpPort(id)).getJsonObject("status"));
+    return new RaftStatus(state(id).getJsonObject("status"));
   }
 
   String leader() throws IOException {
-    return ServerProcess.state(httpPort("n1")).getString("leaderId");
+    return state("n1").getString("leaderId");
+  }
+
+  private JsonObject state(String id) throws IOException {
+    return new JsonObject(Buffer.buffer(servers.get(id).get("/raft/api/v1/state").body()));
   }
 
   /** A condition on a member's status. */
@@ -157,8 +142,7 @@ final class BigGroup implements AutoCloseable {
         new Thread(
             () -> {
               try {
-                HttpResponse<byte[]> answer =
-                    ServerProcess.call("POST", httpPort(id), "/admin/snapshot");
+                HttpResponse<byte[]> answer = servers.get(id).call("POST", "/admin/snapshot", "");
                 if (answer.statusCode() >= 300) {
                   String why = new String(answer.body(), StandardCharsets.UTF_8);
                   System.out.println(id + " took no snapshot: " + why);
@@ -226,9 +210,7 @@ final class BigGroup implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    for (String id : List.copyOf(running.keySet())) {
-      kill(id);
-    }
+    servers.values().forEach(ServerProcess::kill);
     links.values().forEach(TcpProxy::close);
     Directories.delete(directory);
   }

@@ -16,9 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /**
  * Measures the cost of large snapshots with real processes: installation on an empty member over an
@@ -36,11 +35,7 @@ public final class LargeStateBenchmark implements Callable<Integer> {
   private static final int ENTRY_BYTES = 2 + 12 + 8 + 8 + 4;
   private static final int MIB = 1024 * 1024;
 
-  @Option(
-      names = "--server",
-      defaultValue = "examples/kv/target/raft-kv.jar",
-      description = "jar of the key-value server (${DEFAULT-VALUE})")
-  private Path server;
+  @Mixin private ServerJar server;
 
   @Option(names = "--mib", defaultValue = "1024", description = "state in MiB (${DEFAULT-VALUE})")
   private int mib;
@@ -96,8 +91,6 @@ public final class LargeStateBenchmark implements Callable<Integer> {
     DAMAGE
   }
 
-  @Spec private CommandSpec spec;
-
   private final Vertx vertx = Vertx.vertx();
   private BigGroup group;
   private int keys;
@@ -111,9 +104,9 @@ public final class LargeStateBenchmark implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    ServerProcess.require(server, spec);
+    Path jar = server.require();
     keys = (int) ((long) mib * MIB / (valueBytes + ENTRY_BYTES));
-    try (BigGroup big = new BigGroup(server, 2 * mib + mib / 2 + 512, (long) linkMib * MIB)) {
+    try (BigGroup big = new BigGroup(jar, 2 * mib + mib / 2 + 512, (long) linkMib * MIB)) {
       group = big;
       fill();
       if (stages.contains(Stage.INSTALL)) {

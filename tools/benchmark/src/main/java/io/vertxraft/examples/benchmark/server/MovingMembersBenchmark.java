@@ -1,14 +1,14 @@
 package io.vertxraft.examples.benchmark.server;
 
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.examples.benchmark.member.Directories;
 import io.vertxraft.examples.harness.FreePorts;
+import io.vertxraft.examples.harness.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -19,9 +19,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /**
  * Measures the effect on clients of replacing all three members at once, and back again. Each
@@ -46,11 +45,7 @@ public final class MovingMembersBenchmark implements Callable<Integer> {
   private static final int VALUE_BYTES = 4096;
   private static final int FILL_WINDOW = 64;
 
-  @Option(
-      names = "--server",
-      defaultValue = "examples/kv/target/raft-kv.jar",
-      description = "jar of the key-value server (${DEFAULT-VALUE})")
-  private Path server;
+  @Mixin private ServerJar server;
 
   @Option(
       names = "--in-flight",
@@ -92,11 +87,8 @@ public final class MovingMembersBenchmark implements Callable<Integer> {
       description = "seconds of writes before the first change (${DEFAULT-VALUE})")
   private int warmUp;
 
-  @Spec private CommandSpec spec;
-
   private final Map<String, ServerProcess> running = new LinkedHashMap<>();
   private final Map<String, Integer> peerPorts = new LinkedHashMap<>();
-  private final Map<String, Integer> httpPorts = new LinkedHashMap<>();
 
   private MovingMembersBenchmark() {}
 
@@ -107,31 +99,24 @@ public final class MovingMembersBenchmark implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    ServerProcess.require(server, spec);
+    Path jar = server.require();
     Path directory = Files.createTempDirectory("raft-bench-members");
     try {
-      Iterator<Integer> ports = FreePorts.find(2 * (FIRST.size() + SECOND.size())).iterator();
-      for (List<String> half : List.of(FIRST, SECOND)) {
-        for (String id : half) {
-          peerPorts.put(id, ports.next());
-          httpPorts.put(id, ports.next());
-        }
-      }
+      FIRST.forEach(id -> peerPorts.put(id, FreePorts.next()));
+      SECOND.forEach(id -> peerPorts.put(id, FreePorts.next()));
       for (String id : peerPorts.keySet()) {
-        start(id, directory);
+        start(id, directory, jar);
       }
       return measure();
     } finally {
-      for (ServerProcess process : running.values()) {
-        process.kill();
-      }
+      running.values().forEach(ServerProcess::kill);
       Directories.delete(directory);
     }
   }
 
   private int measure() throws Exception {
     fill();
-    try (PersistentWrites writes = new PersistentWrites(httpPorts.values(), inFlight, rate)) {
+    try (PersistentWrites writes = new PersistentWrites(httpPorts(), inFlight, rate)) {
       await(writes);
       sleep(warmUp);
       for (int round = 0; round < rounds; round++) {
@@ -152,7 +137,7 @@ public final class MovingMembersBenchmark implements Callable<Integer> {
             during / before);
       }
       writes.stop();
-      long lost = writes.countMissing(httpPorts.get((rounds % 2 == 0 ? FIRST : SECOND).get(0)));
+      long lost = writes.countMissing(running.get((rounds % 2 == 0 ? FIRST : SECOND).get(0)));
       say("%,d writes acknowledged, %,d of them missing afterwards", writes.count(), lost);
       return lost == 0 ? 0 : 1;
     }
@@ -163,37 +148,30 @@ public final class MovingMembersBenchmark implements Callable<Integer> {
     if (stateMib == 0) {
       return;
     }
-    try (PersistentWrites first = new PersistentWrites(httpPorts.values(), 1, 1)) {
+    try (PersistentWrites first = new PersistentWrites(httpPorts(), 1, 1)) {
       await(first);
     }
     Vertx vertx = Vertx.vertx();
     try {
-      new SteadyWrites(vertx, httpPorts.get(FIRST.get(0)), VALUE_BYTES, 0)
+      new SteadyWrites(vertx, httpPorts().get(0), VALUE_BYTES, 0)
           .fill(Math.multiplyExact(stateMib, 1024 * 1024 / VALUE_BYTES), FILL_WINDOW);
     } finally {
       vertx.close().await();
     }
   }
 
-  private void start(String id, Path directory) throws IOException {
-    List<String> arguments =
-        new ArrayList<>(
-            List.of(
-                "--id",
-                id,
-                "--members",
-                addresses(FIRST),
-                "--http",
-                "127.0.0.1:" + httpPorts.get(id),
-                "--data",
-                directory.resolve(id).toString()));
+  private void start(String id, Path directory, Path jar) throws IOException {
+    ServerProcess member = new ServerProcess(id, directory, jar, JVM_OPTIONS);
+    member.set("--members", addresses(FIRST));
     if (!FIRST.contains(id)) {
-      arguments.addAll(List.of("--address", "127.0.0.1:" + peerPorts.get(id)));
+      member.set("--address", "127.0.0.1:" + peerPorts.get(id));
     }
-    running.put(
-        id,
-        ServerProcess.start(
-            server, directory.resolve(id + ".log"), JVM_OPTIONS, List.copyOf(arguments)));
+    running.put(id, member);
+    member.start();
+  }
+
+  private List<Integer> httpPorts() {
+    return running.values().stream().map(ServerProcess::httpPort).toList();
   }
 
   private String addresses(List<String> ids) {
@@ -205,8 +183,9 @@ public final class MovingMembersBenchmark implements Callable<Integer> {
   /** Replaces the members with one call, which returns when the old ones can be stopped. */
   private void move(List<String> next, List<String> present) throws IOException {
     JsonObject change = new JsonObject().put("add", addresses(next)).put("complete", true);
-    JsonObject done =
-        ServerProcess.act(httpPorts.get(present.get(0)), "/raft/api/v1/actions/members", change);
+    ServerProcess member = running.get(present.get(0));
+    byte[] body = member.call("POST", "/raft/api/v1/actions/members", change.encode()).body();
+    JsonObject done = new JsonObject(Buffer.buffer(body));
     if (!"DONE".equals(done.getString("outcome"))) {
       throw new IllegalStateException("the members were not replaced: " + done.encode());
     }

@@ -1,5 +1,6 @@
 package io.vertxraft.examples.benchmark.server;
 
+import io.vertxraft.examples.harness.ServerProcess;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -138,10 +139,10 @@ final class PersistentWrites implements AutoCloseable {
   }
 
   /** How many of the acknowledged writes a member does not have. */
-  long countMissing(int port) throws IOException {
+  long countMissing(ServerProcess member) throws IOException {
     long missing = 0;
     for (long key : acknowledged.values()) {
-      byte[] value = ServerProcess.call("GET", port, "/kv/k" + key).body();
+      byte[] value = member.get("/kv/k" + key).body();
       missing += new String(value, StandardCharsets.UTF_8).equals(Long.toString(key)) ? 0 : 1;
     }
     return missing;

@@ -1,15 +1,11 @@
 package io.vertxraft.examples.endurance.cluster;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.vertxraft.examples.harness.FreePorts;
 import io.vertxraft.examples.harness.Launcher;
+import io.vertxraft.examples.harness.LineProcess;
 import io.vertxraft.examples.harness.ManagedProcess;
-import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,7 +31,11 @@ final class Cluster implements AutoCloseable {
   private final PeerConfiguration peers;
   private final Map<Integer, Node> nodes = new ConcurrentHashMap<>();
 
-  private record Node(ManagedProcess process, List<Integer> ports, long startedAt) {}
+  private record Node(LineProcess lines, List<Integer> ports, long startedAt) {
+    ManagedProcess process() {
+      return lines.process();
+    }
+  }
 
   Cluster(Settings settings, Path directory) throws IOException {
     this.settings = settings;
@@ -92,31 +92,22 @@ final class Cluster implements AutoCloseable {
       classPath = settings.libraries().resolve("*") + File.pathSeparator + classPath;
     }
     long startedAt = System.nanoTime();
-    ManagedProcess process =
+    Launcher java =
         Launcher.jdkTool("java")
             .arguments(JVM_OPTIONS)
             .arguments(options)
             .arguments("-cp", classPath, NodeMain.class.getName(), settings.manager().name())
             .arguments(Integer.toString(node), Integer.toString(count))
-            .arguments(ports.isEmpty() ? "0" : ports.get(0).toString())
-            .startPiped(directory.resolve("node-" + node + ".log"));
-    nodes.put(node, new Node(process, ports, startedAt));
-    Thread reader = new Thread(() -> read(node, process), "scenario-node-" + node);
-    reader.setDaemon(true);
-    reader.start();
+            .arguments(ports.isEmpty() ? "0" : ports.get(0).toString());
+    Path log = directory.resolve("node-" + node + ".log");
+    LineProcess lines = LineProcess.start(java, log, line -> receive(node, line));
+    nodes.put(node, new Node(lines, ports, startedAt));
   }
 
-  private void read(int node, ManagedProcess process) {
-    try (BufferedReader input =
-        new BufferedReader(new InputStreamReader(process.stdout(), UTF_8))) {
-      for (String line = input.readLine(); line != null; line = input.readLine()) {
-        // Libraries print banners too.
-        if (line.startsWith("{") && line.endsWith("}")) {
-          journal.add(Event.parse(node, line));
-        }
-      }
-    } catch (IOException expected) {
-      // The cluster is closed.
+  private void receive(int node, String line) {
+    // Libraries print banners too.
+    if (line.startsWith("{") && line.endsWith("}")) {
+      journal.add(Event.parse(node, line));
     }
   }
 
@@ -142,10 +133,8 @@ final class Cluster implements AutoCloseable {
   }
 
   /** Sends a command to a node; see {@link NodeMain}. */
-  void tell(int node, String command) throws IOException {
-    OutputStream input = nodes.get(node).process().stdin();
-    input.write((command + "\n").getBytes(UTF_8));
-    input.flush();
+  void tell(int node, String command) {
+    nodes.get(node).lines().send(command);
   }
 
   String log(int node) throws IOException {

@@ -99,7 +99,7 @@ abstract class Scenarios {
     return grant;
   }
 
-  void contend(List<Integer> nodes, Event grant) throws IOException {
+  void contend(List<Integer> nodes, Event grant) {
     for (int node : nodes) {
       cluster.tell(node, "lock " + grant.name());
     }

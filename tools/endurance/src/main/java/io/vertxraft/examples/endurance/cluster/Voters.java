@@ -1,45 +1,39 @@
 package io.vertxraft.examples.endurance.cluster;
 
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.examples.harness.FreePorts;
 import io.vertxraft.examples.harness.Launcher;
-import io.vertxraft.examples.harness.ManagedProcess;
+import io.vertxraft.examples.harness.ServerProcess;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The standalone voters of a cluster, each a process with its data on disk. */
 final class Voters implements AutoCloseable {
-  private static final Duration HTTP_TIMEOUT = Duration.ofSeconds(5);
-
   private final Settings settings;
   private final Links links;
   private final Path directory;
-  private final HttpClient http =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final List<Voter> members = new ArrayList<>();
-  private final Map<Voter, ManagedProcess> processes = new ConcurrentHashMap<>();
+  private final List<ServerProcess> created = new ArrayList<>();
   private String founders;
-  private int created;
 
-  record Voter(String id, int port, int httpPort) {
+  record Voter(ServerProcess server, int port) {
+    String id() {
+      return server.id();
+    }
+
     String member() {
-      return id + "=" + Links.PUBLIC_HOST + ":" + port;
+      return id() + "=" + Links.PUBLIC_HOST + ":" + port;
     }
 
     String http() {
-      return Links.PRIVATE_HOST + ":" + httpPort;
+      return Links.PRIVATE_HOST + ":" + server.httpPort();
     }
   }
 
@@ -53,13 +47,20 @@ final class Voters implements AutoCloseable {
     Stream.generate(this::newVoter).limit(3).forEach(members::add);
     founders = seeds();
     for (Voter voter : members) {
-      launch(voter, List.of());
+      launch(voter);
     }
     awaitHealthy();
   }
 
   private Voter newVoter() {
-    return new Voter("n" + ++created, FreePorts.next(), FreePorts.next());
+    String id = "n" + (created.size() + 1);
+    int port = FreePorts.next();
+    ServerProcess server =
+        new ServerProcess(id, directory, settings.coordinator(), Cluster.JVM_OPTIONS)
+            .set("--bind", Links.PRIVATE_HOST + ":" + port)
+            .set("--election-timeout-ms", "1000");
+    created.add(server);
+    return new Voter(server, port);
   }
 
   List<Voter> members() {
@@ -72,37 +73,31 @@ final class Voters implements AutoCloseable {
   }
 
   void start(Voter voter) throws IOException {
-    launch(
-        voter,
-        List.of("--bootstrap", "never", "--address", Links.PUBLIC_HOST + ":" + voter.port()));
+    voter
+        .server()
+        .set("--bootstrap", "never")
+        .set("--address", Links.PUBLIC_HOST + ":" + voter.port());
+    launch(voter);
   }
 
-  private void launch(Voter voter, List<String> flags) throws IOException {
+  private void launch(Voter voter) throws IOException {
     links.open(voter.port());
-    processes.put(
-        voter,
-        Launcher.jar(settings.coordinator(), Cluster.JVM_OPTIONS)
-            .arguments("--id", voter.id(), "--members", founders, "--http", voter.http())
-            .arguments("--bind", Links.PRIVATE_HOST + ":" + voter.port())
-            .arguments("--data", directory.resolve(voter.id()).toString())
-            .arguments("--election-timeout-ms", "1000")
-            .arguments(flags)
-            .start(directory.resolve(voter.id() + ".log")));
+    voter.server().set("--members", founders).start();
   }
 
   void kill(Voter voter) {
     links.close(voter.port());
-    processes.remove(voter).close();
+    voter.server().kill();
   }
 
   /** Leaves a killed voter without its data. */
   void loseDirectory(Voter voter) throws IOException {
-    Files.move(directory.resolve(voter.id()), directory.resolve(voter.id() + "-lost"));
+    Files.move(voter.server().data(), directory.resolve(voter.id() + "-lost"));
   }
 
   void signalAll(String signal) throws IOException, InterruptedException {
-    for (ManagedProcess process : processes.values()) {
-      process.signal(signal);
+    for (Voter voter : members) {
+      voter.server().process().signal(signal);
     }
   }
 
@@ -156,31 +151,28 @@ final class Voters implements AutoCloseable {
   }
 
   private void await(Voter voter, String path) throws IOException, InterruptedException {
-    processes
-        .get(voter)
-        .await("200 from " + path, settings.patience(), () -> get(voter, path).statusCode() == 200);
+    voter
+        .server()
+        .process()
+        .await(
+            "200 from " + path,
+            settings.patience(),
+            () -> voter.server().get(path).statusCode() == 200);
   }
 
   Voter leader() throws IOException, InterruptedException {
     awaitHealthy();
     String id =
-        new JsonObject(get(members.get(0), "/raft/api/v1/state").body()).getString("leaderId");
+        new JsonObject(Buffer.buffer(members.get(0).server().get("/raft/api/v1/state").body()))
+            .getString("leaderId");
     return members.stream()
         .filter(voter -> voter.id().equals(id))
         .findFirst()
         .orElseThrow(() -> new IOException("the voters have no leader"));
   }
 
-  private HttpResponse<String> get(Voter voter, String path)
-      throws IOException, InterruptedException {
-    URI uri = URI.create("http://" + voter.http() + path);
-    return http.send(
-        HttpRequest.newBuilder(uri).timeout(HTTP_TIMEOUT).build(),
-        HttpResponse.BodyHandlers.ofString());
-  }
-
   @Override
   public void close() {
-    processes.values().forEach(ManagedProcess::close);
+    created.forEach(ServerProcess::kill);
   }
 }

@@ -1,8 +1,8 @@
 package io.vertxraft.examples.endurance.event;
 
 import io.vertxraft.examples.endurance.group.Group;
-import io.vertxraft.examples.endurance.group.MemberProcess;
 import io.vertxraft.examples.endurance.group.Site;
+import io.vertxraft.examples.harness.ServerProcess;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -45,8 +45,8 @@ final class ChangedOptions implements Event {
     }
     Choice choice = pick(CHOICES, random);
     String value = pick(choice.values(), random);
-    List<MemberProcess> members = group.members();
-    for (MemberProcess member : members.subList(0, 1 + random.nextInt(members.size()))) {
+    List<ServerProcess> members = group.members();
+    for (ServerProcess member : members.subList(0, 1 + random.nextInt(members.size()))) {
       member.set(choice.option(), value);
       RollingRestart.restart(group, member);
     }

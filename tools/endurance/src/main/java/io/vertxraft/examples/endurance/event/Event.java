@@ -1,8 +1,8 @@
 package io.vertxraft.examples.endurance.event;
 
 import io.vertxraft.examples.endurance.group.Group;
-import io.vertxraft.examples.endurance.group.MemberProcess;
 import io.vertxraft.examples.endurance.group.Site;
+import io.vertxraft.examples.harness.ServerProcess;
 import java.io.IOException;
 import java.util.Random;
 
@@ -53,8 +53,8 @@ public interface Event {
   String play(Site site, Random random) throws IOException, InterruptedException;
 
   /** The leader half of the time, else any member. */
-  static MemberProcess victim(Group group, Random random) throws InterruptedException {
-    MemberProcess any = group.any(random);
+  static ServerProcess victim(Group group, Random random) throws InterruptedException {
+    ServerProcess any = group.any(random);
     return random.nextBoolean() ? group.leader() : any;
   }
 

@@ -1,9 +1,9 @@
 package io.vertxraft.examples.endurance.event;
 
 import io.vertxraft.examples.endurance.group.Group;
-import io.vertxraft.examples.endurance.group.MemberProcess;
 import io.vertxraft.examples.endurance.group.Site;
 import io.vertxraft.examples.harness.Launcher;
+import io.vertxraft.examples.harness.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +34,7 @@ final class Export implements Event {
   @Override
   public String play(Site site, Random random) throws IOException, InterruptedException {
     Group group = site.group();
-    MemberProcess member = Event.victim(group, random);
+    ServerProcess member = Event.victim(group, random);
     int[] promises = Group.await(group.load().promises());
     group.awaitNewSnapshot(member);
     group.stop(List.of(member));

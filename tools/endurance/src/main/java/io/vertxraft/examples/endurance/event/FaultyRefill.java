@@ -2,11 +2,11 @@ package io.vertxraft.examples.endurance.event;
 
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.examples.endurance.group.Group;
-import io.vertxraft.examples.endurance.group.MemberProcess;
 import io.vertxraft.examples.endurance.group.Network;
 import io.vertxraft.examples.endurance.group.Site;
 import io.vertxraft.examples.endurance.group.Violation;
 import io.vertxraft.examples.harness.Launcher;
+import io.vertxraft.examples.harness.ServerProcess;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -34,9 +34,9 @@ final class FaultyRefill {
 
   private final Group group;
   private final Network network;
-  private final MemberProcess victim;
-  private MemberProcess source;
-  private MemberProcess lagging;
+  private final ServerProcess victim;
+  private ServerProcess source;
+  private ServerProcess lagging;
 
   /** The last index that the lagging member has. */
   private long laggingIndex;
@@ -56,7 +56,7 @@ final class FaultyRefill {
     }
   }
 
-  FaultyRefill(Site site, MemberProcess victim) {
+  FaultyRefill(Site site, ServerProcess victim) {
     this.group = site.group();
     this.network = site.network();
     this.victim = victim;
@@ -103,7 +103,7 @@ final class FaultyRefill {
 
   /** The log reaches back to the older of two snapshots. Without it the refill needs one. */
   private void compactLogs() throws InterruptedException {
-    for (MemberProcess member : group.members()) {
+    for (ServerProcess member : group.members()) {
       await(
           member,
           "compact its log",
@@ -114,8 +114,8 @@ final class FaultyRefill {
   }
 
   private void loseDiskWhileAnotherLags() throws IOException, InterruptedException {
-    MemberProcess leader = group.leader();
-    List<MemberProcess> others = group.members().stream().filter(m -> m != victim).toList();
+    ServerProcess leader = group.leader();
+    List<ServerProcess> others = group.members().stream().filter(m -> m != victim).toList();
     source = others.contains(leader) ? leader : others.get(0);
     lagging = others.get(1 - others.indexOf(source));
     // Only a leader that has committed an entry of its term can admit the new directory.
@@ -183,10 +183,10 @@ final class FaultyRefill {
   }
 
   /** Keeps the partition, fails if a member without a quorum leads, and heals it. */
-  private void holdPartition(List<MemberProcess> withoutQuorum) throws InterruptedException {
+  private void holdPartition(List<ServerProcess> withoutQuorum) throws InterruptedException {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PARTITION_MS);
     while (System.nanoTime() - end < 0) {
-      for (MemberProcess member : withoutQuorum) {
+      for (ServerProcess member : withoutQuorum) {
         JsonObject status = group.status(member);
         if ("LEADER".equals(status.getString("role"))) {
           throw new Violation(
@@ -204,12 +204,12 @@ final class FaultyRefill {
     require(network.heal() > 0, "the partition blocked no connection");
   }
 
-  private void restart(MemberProcess member) throws IOException, InterruptedException {
+  private void restart(ServerProcess member) throws IOException, InterruptedException {
     group.kill(List.of(member));
     group.start(List.of(member));
   }
 
-  private long lastIndex(MemberProcess member) throws InterruptedException {
+  private long lastIndex(ServerProcess member) throws InterruptedException {
     return await(member, "report its status", status -> true, () -> {}).getLong("lastIndex");
   }
 
@@ -226,7 +226,7 @@ final class FaultyRefill {
 
   /** Takes one step per new status sample of a member, and returns the first that is accepted. */
   private JsonObject await(
-      MemberProcess member, String goal, Predicate<JsonObject> reached, Step step)
+      ServerProcess member, String goal, Predicate<JsonObject> reached, Step step)
       throws InterruptedException {
     long seconds = group.patienceSeconds(PHASE_SECONDS);
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);

@@ -1,8 +1,8 @@
 package io.vertxraft.examples.endurance.event;
 
 import io.vertxraft.examples.endurance.group.Group;
-import io.vertxraft.examples.endurance.group.MemberProcess;
 import io.vertxraft.examples.endurance.group.Site;
+import io.vertxraft.examples.harness.ServerProcess;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -36,9 +36,9 @@ final class FullDisk implements Event {
   @Override
   public String play(Site site, Random random) throws IOException, InterruptedException {
     Group group = site.group();
-    List<MemberProcess> met = all ? group.members() : List.of(Event.victim(group, random));
+    List<ServerProcess> met = all ? group.members() : List.of(Event.victim(group, random));
     int fullMs = 500 + random.nextInt(LONGEST_MS);
-    for (MemberProcess member : met) {
+    for (ServerProcess member : met) {
       site.fillDisk(member);
     }
     group.disturbed();
@@ -46,7 +46,7 @@ final class FullDisk implements Event {
       group.awaitService();
     }
     Thread.sleep(fullMs);
-    for (MemberProcess member : met) {
+    for (ServerProcess member : met) {
       site.freeDisk(member);
     }
     group.disturbed();

@@ -2,11 +2,11 @@ package io.vertxraft.examples.endurance.event;
 
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.examples.endurance.group.Group;
-import io.vertxraft.examples.endurance.group.MemberProcess;
 import io.vertxraft.examples.endurance.group.Shards;
 import io.vertxraft.examples.endurance.group.Site;
 import io.vertxraft.examples.endurance.group.Violation;
 import io.vertxraft.examples.harness.Launcher;
+import io.vertxraft.examples.harness.ServerProcess;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,9 +29,9 @@ final class GrowAndShrink implements Event {
     LEADER(Shards.Move::leader);
 
     @SuppressWarnings("ImmutableEnumChecker") // An accessor has no state.
-    private final Function<Shards.Move, MemberProcess> node;
+    private final Function<Shards.Move, ServerProcess> node;
 
-    Role(Function<Shards.Move, MemberProcess> node) {
+    Role(Function<Shards.Move, ServerProcess> node) {
       this.node = node;
     }
   }
@@ -66,16 +66,16 @@ final class GrowAndShrink implements Event {
       throws IOException, InterruptedException {
     Group group = site.group();
     Shards shards = site.shards();
-    List<MemberProcess> all = group.members();
-    List<MemberProcess> old = shards.nodes();
-    List<MemberProcess> added = all.stream().filter(node -> !old.contains(node)).toList();
-    for (MemberProcess node : added) {
+    List<ServerProcess> all = group.members();
+    List<ServerProcess> old = shards.nodes();
+    List<ServerProcess> added = all.stream().filter(node -> !old.contains(node)).toList();
+    for (ServerProcess node : added) {
       Launcher.of("rm", "-rf", node.data().toString()).runChecked();
     }
     group.start(added);
     // The second snapshot compacts the logs, so that moves need a throttled download.
     for (int i = 0; i < 2; i++) {
-      for (MemberProcess node : old) {
+      for (ServerProcess node : old) {
         group.awaitNewSnapshot(node);
       }
     }
@@ -90,15 +90,15 @@ final class GrowAndShrink implements Event {
       throws IOException, InterruptedException {
     Group group = site.group();
     Shards shards = site.shards();
-    List<MemberProcess> all = new ArrayList<>(group.members());
+    List<ServerProcess> all = new ArrayList<>(group.members());
     Collections.shuffle(all, random);
-    List<MemberProcess> kept = all.subList(0, Shards.REPLICAS);
-    List<MemberProcess> removed = all.subList(Shards.REPLICAS, all.size());
-    for (MemberProcess node : removed) {
+    List<ServerProcess> kept = all.subList(0, Shards.REPLICAS);
+    List<ServerProcess> removed = all.subList(Shards.REPLICAS, all.size());
+    for (ServerProcess node : removed) {
       shards.act(group.any(random), "decommission", JsonObject.of("node", node.id()));
     }
     List<String> kills = killDuringMoves(site, due, due.size(), kept);
-    for (MemberProcess node : removed) {
+    for (ServerProcess node : removed) {
       shards.awaitEmpty(node);
     }
     group.stop(removed);
@@ -110,7 +110,7 @@ final class GrowAndShrink implements Event {
    * operation is not repeated: it must resume by itself.
    */
   private static List<String> killDuringMoves(
-      Site site, List<Role> due, int killsMax, List<MemberProcess> holders)
+      Site site, List<Role> due, int killsMax, List<ServerProcess> holders)
       throws IOException, InterruptedException {
     Group group = site.group();
     Shards shards = site.shards();
@@ -122,7 +122,7 @@ final class GrowAndShrink implements Event {
         break;
       }
       Role role = due.remove(0);
-      MemberProcess victim = role.node.apply(moves.get(0));
+      ServerProcess victim = role.node.apply(moves.get(0));
       group.kill(List.of(victim));
       group.start(List.of(victim));
       group.awaitService();

@@ -1,8 +1,8 @@
 package io.vertxraft.examples.endurance.event;
 
 import io.vertxraft.examples.endurance.group.Group;
-import io.vertxraft.examples.endurance.group.MemberProcess;
 import io.vertxraft.examples.endurance.group.Site;
+import io.vertxraft.examples.harness.ServerProcess;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -18,7 +18,7 @@ final class Kill implements Event {
   @Override
   public String play(Site site, Random random) throws IOException, InterruptedException {
     Group group = site.group();
-    MemberProcess member = Event.victim(group, random);
+    ServerProcess member = Event.victim(group, random);
     group.kill(List.of(member));
     long after = group.awaitService();
     Event.pass(random, 10, 4_000);

@@ -1,9 +1,9 @@
 package io.vertxraft.examples.endurance.event;
 
 import io.vertxraft.examples.endurance.group.Group;
-import io.vertxraft.examples.endurance.group.MemberProcess;
 import io.vertxraft.examples.endurance.group.Site;
 import io.vertxraft.examples.harness.Launcher;
+import io.vertxraft.examples.harness.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ final class LostDisk implements Event {
   @Override
   public String play(Site site, Random random) throws IOException, InterruptedException {
     Group group = site.group();
-    MemberProcess member = Event.victim(group, random);
+    ServerProcess member = Event.victim(group, random);
     boolean copied = random.nextBoolean();
     Path backup = Files.createDirectories(site.directory().resolve("backup"));
     if (copied) {

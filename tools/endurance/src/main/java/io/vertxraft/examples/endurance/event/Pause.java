@@ -1,8 +1,8 @@
 package io.vertxraft.examples.endurance.event;
 
 import io.vertxraft.examples.endurance.group.Group;
-import io.vertxraft.examples.endurance.group.MemberProcess;
 import io.vertxraft.examples.endurance.group.Site;
+import io.vertxraft.examples.harness.ServerProcess;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Random;
@@ -19,7 +19,7 @@ final class Pause implements Event {
   @Override
   public String play(Site site, Random random) throws IOException, InterruptedException {
     Group group = site.group();
-    MemberProcess member = Event.victim(group, random);
+    ServerProcess member = Event.victim(group, random);
     int pauseMs = 100 + random.nextInt(LONGEST_MS);
     long began = System.nanoTime();
     group.pause(member);

@@ -1,8 +1,8 @@
 package io.vertxraft.examples.endurance.event;
 
-import io.vertxraft.examples.endurance.group.MemberProcess;
 import io.vertxraft.examples.endurance.group.Site;
 import io.vertxraft.examples.endurance.group.Violation;
+import io.vertxraft.examples.harness.ServerProcess;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -33,17 +33,17 @@ public final class Refill implements Event {
 
   @Override
   public String play(Site site, Random random) throws IOException, InterruptedException {
-    List<MemberProcess> victims = new ArrayList<>(site.group().members().subList(0, count));
+    List<ServerProcess> victims = new ArrayList<>(site.group().members().subList(0, count));
     Collections.shuffle(victims, random);
     List<String> rounds = new ArrayList<>();
-    for (MemberProcess victim : victims) {
+    for (ServerProcess victim : victims) {
       rounds.add(refill(site, victim));
     }
     return String.join("; ", rounds);
   }
 
   /** On a busy machine a spontaneous election can spoil an attempt. */
-  private static String refill(Site site, MemberProcess victim)
+  private static String refill(Site site, ServerProcess victim)
       throws IOException, InterruptedException {
     List<String> misses = new ArrayList<>();
     while (misses.size() < ATTEMPTS_MAX) {

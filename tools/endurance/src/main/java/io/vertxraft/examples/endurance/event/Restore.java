@@ -1,9 +1,9 @@
 package io.vertxraft.examples.endurance.event;
 
 import io.vertxraft.examples.endurance.group.Group;
-import io.vertxraft.examples.endurance.group.MemberProcess;
 import io.vertxraft.examples.endurance.group.Site;
 import io.vertxraft.examples.harness.Launcher;
+import io.vertxraft.examples.harness.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,12 +25,12 @@ final class Restore implements Event {
   public String play(Site site, Random random) throws IOException, InterruptedException {
     Group group = site.group();
     boolean all = random.nextBoolean();
-    List<MemberProcess> some = all ? group.members() : List.of(Event.victim(group, random));
+    List<ServerProcess> some = all ? group.members() : List.of(Event.victim(group, random));
     group.stop(some);
     if (!all) {
       group.awaitService();
     }
-    for (MemberProcess member : some) {
+    for (ServerProcess member : some) {
       Path backup = Files.createDirectories(site.directory().resolve("backup"));
       Launcher.of("cp", "-a", member.data().toString(), backup.toString()).runChecked();
       Launcher.of("rm", "-rf", member.data().toString()).runChecked();

@@ -1,8 +1,8 @@
 package io.vertxraft.examples.endurance.event;
 
 import io.vertxraft.examples.endurance.group.Group;
-import io.vertxraft.examples.endurance.group.MemberProcess;
 import io.vertxraft.examples.endurance.group.Site;
+import io.vertxraft.examples.harness.ServerProcess;
 import java.io.IOException;
 import java.util.List;
 import java.util.Random;
@@ -21,13 +21,13 @@ final class RollingRestart implements Event {
   }
 
   static void restartAll(Group group) throws IOException, InterruptedException {
-    for (MemberProcess member : group.members()) {
+    for (ServerProcess member : group.members()) {
       restart(group, member);
     }
   }
 
   /** Restarts a member, and waits until it is ready. */
-  static void restart(Group group, MemberProcess member) throws IOException, InterruptedException {
+  static void restart(Group group, ServerProcess member) throws IOException, InterruptedException {
     group.stop(List.of(member));
     group.awaitService();
     group.start(List.of(member));

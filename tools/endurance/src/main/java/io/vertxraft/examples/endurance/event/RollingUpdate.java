@@ -1,9 +1,9 @@
 package io.vertxraft.examples.endurance.event;
 
 import io.vertxraft.examples.endurance.group.Group;
-import io.vertxraft.examples.endurance.group.MemberProcess;
 import io.vertxraft.examples.endurance.group.Site;
 import io.vertxraft.examples.endurance.group.Violation;
+import io.vertxraft.examples.harness.ServerProcess;
 import java.io.IOException;
 import java.util.Random;
 
@@ -22,13 +22,13 @@ final class RollingUpdate implements Event {
   @Override
   public String play(Site site, Random random) throws IOException, InterruptedException {
     Group group = site.group();
-    for (MemberProcess member : group.members()) {
+    for (ServerProcess member : group.members()) {
       // The earlier release may have bugs here, which the current one must tolerate.
       group.snapshot(member);
     }
-    for (MemberProcess member : group.members()) {
+    for (ServerProcess member : group.members()) {
       String before = group.incarnation(member);
-      member.run(site.server());
+      member.setJar(site.server());
       RollingRestart.restart(group, member);
       if (before != null) {
         requireSameData(member, before, group.incarnation(member));
@@ -39,7 +39,7 @@ final class RollingUpdate implements Event {
   }
 
   /** The others would refill a member that discards its old data, so no read would show that. */
-  static void requireSameData(MemberProcess member, Object before, Object after) {
+  static void requireSameData(ServerProcess member, Object before, Object after) {
     if (!before.equals(after)) {
       throw new Violation(
           member + " has discarded its data: the incarnation was " + before + " and is " + after);

@@ -1,9 +1,9 @@
 package io.vertxraft.examples.endurance.event;
 
 import io.vertxraft.examples.endurance.group.Group;
-import io.vertxraft.examples.endurance.group.MemberProcess;
 import io.vertxraft.examples.endurance.group.Shards;
 import io.vertxraft.examples.endurance.group.Site;
+import io.vertxraft.examples.harness.ServerProcess;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -31,17 +31,17 @@ final class ShardedUpdate implements Event {
   public String play(Site site, Random random) throws IOException, InterruptedException {
     Group group = site.group();
     Shards shards = site.shards();
-    for (MemberProcess node : group.members()) {
+    for (ServerProcess node : group.members()) {
       group.awaitNewSnapshot(node);
     }
     int replicas = 0;
-    for (MemberProcess node : group.members()) {
+    for (ServerProcess node : group.members()) {
       Map<String, String> before = shards.incarnations(node);
       group.stop(List.of(node));
       group.awaitService();
       // The node's shards now need both remaining replicas, whatever their releases.
       shards.checkKeys();
-      node.run(site.server());
+      node.setJar(site.server());
       group.start(List.of(node));
       shards.awaitSettled(group.members());
       RollingUpdate.requireSameData(node, before, shards.incarnations(node));

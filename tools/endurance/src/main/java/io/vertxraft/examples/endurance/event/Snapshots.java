@@ -1,10 +1,10 @@
 package io.vertxraft.examples.endurance.event;
 
 import io.vertxraft.examples.endurance.group.Group;
-import io.vertxraft.examples.endurance.group.MemberProcess;
 import io.vertxraft.examples.endurance.group.Site;
 import io.vertxraft.examples.endurance.group.Violation;
 import io.vertxraft.examples.endurance.load.Answer;
+import io.vertxraft.examples.harness.ServerProcess;
 import java.util.Locale;
 import java.util.Random;
 
@@ -25,14 +25,14 @@ final class Snapshots implements Event {
   public String play(Site site, Random random) throws InterruptedException {
     Group group = site.group();
     long bytes = 0;
-    for (MemberProcess member : group.members()) {
+    for (ServerProcess member : group.members()) {
       bytes = Math.max(bytes, take(group, member));
     }
     return String.format(Locale.ROOT, "each member takes a snapshot of %.1f MB", bytes / 1e6);
   }
 
   /** Requests a snapshot, and returns its size, or 0 if it was skipped. */
-  long take(Group group, MemberProcess member) throws InterruptedException {
+  long take(Group group, ServerProcess member) throws InterruptedException {
     Answer answer = group.snapshot(member);
     if (!answer.isDone() && answer.status() != SKIPPED && answer.status() != IN_PROGRESS) {
       throw new Violation(

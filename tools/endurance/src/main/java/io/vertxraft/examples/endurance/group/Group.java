@@ -6,7 +6,9 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.examples.endurance.load.Answer;
 import io.vertxraft.examples.endurance.load.KvClient;
 import io.vertxraft.examples.endurance.load.Load;
+import io.vertxraft.examples.harness.ServerProcess;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -35,7 +37,7 @@ public final class Group {
   /** Waiting is aborted after this multiple of the deadline. */
   private static final int PATIENCE = 3;
 
-  private final List<MemberProcess> members;
+  private final List<ServerProcess> members;
   private final KvClient client;
   private final Load load;
   private final long dataBytes;
@@ -52,7 +54,7 @@ public final class Group {
    * @param dataBytes the approximate data size
    * @param timeoutsMax the recovery deadline, in election timeouts
    */
-  Group(List<MemberProcess> members, KvClient client, Load load, long dataBytes, int timeoutsMax) {
+  Group(List<ServerProcess> members, KvClient client, Load load, long dataBytes, int timeoutsMax) {
     this.members = List.copyOf(members);
     this.client = client;
     this.load = load;
@@ -61,7 +63,7 @@ public final class Group {
   }
 
   /** All members. */
-  public List<MemberProcess> members() {
+  public List<ServerProcess> members() {
     return members;
   }
 
@@ -71,16 +73,16 @@ public final class Group {
   }
 
   /** Returns a random member. */
-  public MemberProcess any(Random random) {
+  public ServerProcess any(Random random) {
     return members.get(random.nextInt(members.size()));
   }
 
   /** Returns the leader according to the first member that knows one, or else any member. */
-  public MemberProcess leader() throws InterruptedException {
-    for (MemberProcess member : members) {
+  public ServerProcess leader() throws InterruptedException {
+    for (ServerProcess member : members) {
       if (member.isAwake()) {
         String leader = state(member).getString("leaderId");
-        for (MemberProcess one : members) {
+        for (ServerProcess one : members) {
           if (one.id().equals(leader)) {
             return one;
           }
@@ -91,12 +93,12 @@ public final class Group {
   }
 
   /** Starts members, all at once, and waits until their processes answer. */
-  public void start(List<MemberProcess> some) throws IOException, InterruptedException {
+  public void start(List<ServerProcess> some) throws IOException, InterruptedException {
     boolean served = hasMajority();
-    for (MemberProcess member : some) {
+    for (ServerProcess member : some) {
       member.start();
     }
-    for (MemberProcess member : some) {
+    for (ServerProcess member : some) {
       awaitAnswer(member);
     }
     if (!served) {
@@ -110,9 +112,9 @@ public final class Group {
    * @param joiners the other members as {@code id=host:port,...}
    */
   void grow(String joiners) throws IOException, InterruptedException {
-    MemberProcess founder = members.get(0);
+    ServerProcess founder = members.get(0);
     start(List.of(founder));
-    members.forEach(MemberProcess::neverBootstrap);
+    members.forEach(Group::neverBootstrap);
     load.start();
     awaitService();
     start(members.subList(1, members.size()));
@@ -124,40 +126,65 @@ public final class Group {
     }
   }
 
+  /** Disables bootstrap from the next start on, with a variable that earlier releases ignore. */
+  static void neverBootstrap(ServerProcess member) {
+    member.setVariable("RAFT_KV_BOOTSTRAP", "never");
+  }
+
   /** Asks the leader to transfer its leadership, unless the target leads. May have no effect. */
-  public void transferLeadership(MemberProcess target) throws InterruptedException {
-    MemberProcess leader = leader();
+  public void transferLeadership(ServerProcess target) throws InterruptedException {
+    ServerProcess leader = leader();
     if (leader != target) {
       await(client.action(leader.httpPort(), "transfer", JsonObject.of("target", target.id())));
     }
   }
 
   /** Stops members gracefully, all at once. */
-  public void stop(List<MemberProcess> some) throws InterruptedException {
-    some.forEach(MemberProcess::askToStop);
-    for (MemberProcess member : some) {
-      member.awaitStop(patienceSeconds(STOP_SECONDS));
+  public void stop(List<ServerProcess> some) throws InterruptedException {
+    some.forEach(member -> member.process().terminate());
+    for (ServerProcess member : some) {
+      awaitStop(member);
     }
     disturbed();
   }
 
+  private void awaitStop(ServerProcess member) throws InterruptedException {
+    long seconds = patienceSeconds(STOP_SECONDS);
+    if (!member.process().exitsWithin(Duration.ofSeconds(seconds))) {
+      throw new Violation(member + " is still running " + seconds + " s after SIGTERM");
+    }
+    int code = member.process().exitCode();
+    if (code != 0) {
+      throw new Violation(
+          member + " exited with code " + code + " after SIGTERM: " + lastLine(member));
+    }
+  }
+
+  private static String lastLine(ServerProcess member) {
+    try {
+      return member.logLines().stream().reduce("", (earlier, later) -> later);
+    } catch (IOException unreadable) {
+      return "(its log cannot be read: " + unreadable + ")";
+    }
+  }
+
   /** Kills members, all at once. */
-  public void kill(List<MemberProcess> some) throws InterruptedException {
-    for (MemberProcess member : some) {
+  public void kill(List<ServerProcess> some) throws InterruptedException {
+    for (ServerProcess member : some) {
       member.kill();
     }
     disturbed();
   }
 
   /** Suspends a member, like a VM migration or heavy swapping. */
-  public void pause(MemberProcess member) throws IOException, InterruptedException {
-    member.pause();
+  public void pause(ServerProcess member) throws IOException, InterruptedException {
+    member.setPaused(true);
     disturbed();
   }
 
   /** Resumes a suspended member. */
-  public void resume(MemberProcess member) throws IOException, InterruptedException {
-    member.resume();
+  public void resume(ServerProcess member) throws IOException, InterruptedException {
+    member.setPaused(false);
     disturbed();
   }
 
@@ -173,7 +200,7 @@ public final class Group {
   }
 
   private boolean hasMajority() {
-    return members.stream().filter(MemberProcess::isAwake).count() > members.size() / 2;
+    return members.stream().filter(ServerProcess::isAwake).count() > members.size() / 2;
   }
 
   private Promised promised() {
@@ -220,7 +247,7 @@ public final class Group {
   /** Waits until every member serves; a violation if one fails, ends or is late. */
   public void awaitReady() throws InterruptedException {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(promised().readyMs());
-    for (MemberProcess member : members) {
+    for (ServerProcess member : members) {
       while (!isReady(member)) {
         if (System.nanoTime() - end > 0) {
           throw new Violation(
@@ -236,7 +263,7 @@ public final class Group {
     }
   }
 
-  private boolean isReady(MemberProcess member) throws InterruptedException {
+  private boolean isReady(ServerProcess member) throws InterruptedException {
     requireAlive(member);
     if (await(client.get(member.httpPort(), "/health")).isDone()) {
       return true;
@@ -247,7 +274,7 @@ public final class Group {
 
   /** Fails fast if a member reports a failure. */
   private void requireNoFailure() throws InterruptedException {
-    for (MemberProcess member : members) {
+    for (ServerProcess member : members) {
       String failure = member.isAwake() ? failure(member) : null;
       if (failure != null) {
         throw new Violation(String.format(Locale.ROOT, "%s has failed: %s", member, failure));
@@ -256,12 +283,12 @@ public final class Group {
   }
 
   /** Why a member has failed; null if it has not. */
-  private String failure(MemberProcess member) throws InterruptedException {
+  private String failure(ServerProcess member) throws InterruptedException {
     JsonObject status = status(member);
     return "FAILED".equals(status.getString("state")) ? status.getString("failure") : null;
   }
 
-  private void awaitAnswer(MemberProcess member) throws InterruptedException {
+  private void awaitAnswer(ServerProcess member) throws InterruptedException {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PROCESS_START_MS_MAX);
     while (await(client.get(member.httpPort(), "/health")).status() == Answer.NOT_SENT) {
       requireAlive(member);
@@ -277,21 +304,18 @@ public final class Group {
     }
   }
 
-  static void requireAlive(MemberProcess member) {
+  static void requireAlive(ServerProcess member) {
     if (!member.isAlive()) {
       throw new Violation(
           String.format(
-              Locale.ROOT,
-              "the process of %s exited unexpectedly: %s",
-              member,
-              member.lastWords()));
+              Locale.ROOT, "the process of %s exited unexpectedly: %s", member, lastLine(member)));
     }
   }
 
   /** Returns the members' status headlines. */
   public String words() throws InterruptedException {
     List<String> words = new ArrayList<>();
-    for (MemberProcess member : members) {
+    for (ServerProcess member : members) {
       if (!member.isAwake()) {
         words.add(member + (member.isAlive() ? " is paused" : " is not running"));
         continue;
@@ -309,7 +333,7 @@ public final class Group {
    *
    * @return the elapsed milliseconds
    */
-  public long awaitCounted(MemberProcess member) throws InterruptedException {
+  public long awaitCounted(ServerProcess member) throws InterruptedException {
     long start = System.nanoTime();
     long seconds = patienceSeconds(COUNTED_WITHIN_SECONDS);
     while (!isCounted(member)) {
@@ -327,8 +351,8 @@ public final class Group {
     return (System.nanoTime() - start) / 1_000_000;
   }
 
-  private boolean isCounted(MemberProcess member) throws InterruptedException {
-    MemberProcess leader = leader();
+  private boolean isCounted(ServerProcess member) throws InterruptedException {
+    ServerProcess leader = leader();
     String incarnation = status(member).getString("incarnation");
     if (incarnation == null || !status(member).getJsonArray("alarms").isEmpty()) {
       return false;
@@ -345,7 +369,7 @@ public final class Group {
   }
 
   /** Returns the id of a member's directory; null if its release has none. */
-  public String incarnation(MemberProcess member) throws InterruptedException {
+  public String incarnation(ServerProcess member) throws InterruptedException {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(promised().readyMs());
     while (System.nanoTime() - end < 0) {
       JsonObject status = status(member);
@@ -359,22 +383,22 @@ public final class Group {
   }
 
   /** Returns the latest status sample of a member; empty if it has none or does not answer. */
-  public JsonObject status(MemberProcess member) throws InterruptedException {
+  public JsonObject status(ServerProcess member) throws InterruptedException {
     JsonObject status = state(member).getJsonObject("status");
     return status == null ? new JsonObject() : status;
   }
 
-  private JsonObject state(MemberProcess member) throws InterruptedException {
+  private JsonObject state(ServerProcess member) throws InterruptedException {
     return await(client.get(member.httpPort(), "/raft/api/v1/state")).json();
   }
 
   /** Requests a snapshot from a member. */
-  public Answer snapshot(MemberProcess member) throws InterruptedException {
+  public Answer snapshot(ServerProcess member) throws InterruptedException {
     return await(client.post(member.httpPort(), "/admin/snapshot", 60_000));
   }
 
   /** Makes a member take a snapshot that includes every write acknowledged before this call. */
-  public void awaitNewSnapshot(MemberProcess member) throws InterruptedException {
+  public void awaitNewSnapshot(ServerProcess member) throws InterruptedException {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(promised().readyMs());
     // The leader has applied all acknowledged writes; a follower has after a linearizable read.
     while (!await(client.get(member.httpPort(), "/kv?limit=1")).isDone()
@@ -394,7 +418,7 @@ public final class Group {
 
   /** Reads every key, and returns the number of reads. */
   public int check() throws InterruptedException {
-    List<Integer> ports = members.stream().map(MemberProcess::httpPort).toList();
+    List<Integer> ports = members.stream().map(ServerProcess::httpPort).toList();
     return await(load.check(ports, checks++));
   }
 

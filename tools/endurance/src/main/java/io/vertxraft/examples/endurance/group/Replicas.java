@@ -2,6 +2,7 @@ package io.vertxraft.examples.endurance.group;
 
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.examples.endurance.load.Answer;
+import io.vertxraft.examples.harness.ServerProcess;
 import java.io.IOException;
 import java.util.List;
 
@@ -15,11 +16,12 @@ final class Replicas {
    *
    * @throws Violation if a member has ever raised the divergence alarm
    */
-  static void requireNoAlarm(List<MemberProcess> members) throws IOException {
-    for (MemberProcess member : members) {
-      String line = member.logged("STATE_DIVERGED");
-      if (line != null) {
-        throw new Violation(member + " has diverged: " + line);
+  static void requireNoAlarm(List<ServerProcess> members) throws IOException {
+    for (ServerProcess member : members) {
+      for (String line : member.logLines()) {
+        if (line.contains("STATE_DIVERGED")) {
+          throw new Violation(member + " has diverged: " + line);
+        }
       }
     }
   }

@@ -5,6 +5,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.examples.endurance.load.Answer;
 import io.vertxraft.examples.endurance.load.KvClient;
 import io.vertxraft.examples.harness.Launcher;
+import io.vertxraft.examples.harness.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +40,7 @@ public final class Shards {
   }
 
   /** A move whose target has joined the group and does not vote yet. */
-  public record Move(MemberProcess source, MemberProcess target, MemberProcess leader) {}
+  public record Move(ServerProcess source, ServerProcess target, ServerProcess leader) {}
 
   private final Group group;
   private final KvClient client;
@@ -57,8 +58,8 @@ public final class Shards {
   }
 
   /** Returns the running nodes. */
-  public List<MemberProcess> nodes() {
-    return group.members().stream().filter(MemberProcess::isAlive).toList();
+  public List<ServerProcess> nodes() {
+    return group.members().stream().filter(ServerProcess::isAlive).toList();
   }
 
   /** Waits for a goal; a violation if it takes too long. */
@@ -74,8 +75,8 @@ public final class Shards {
   }
 
   /** Waits until exactly these nodes are up, each of them is ready, and every shard is healthy. */
-  public void awaitSettled(List<MemberProcess> nodes) throws IOException, InterruptedException {
-    for (MemberProcess node : nodes) {
+  public void awaitSettled(List<ServerProcess> nodes) throws IOException, InterruptedException {
+    for (ServerProcess node : nodes) {
       await(
           () -> {
             Group.requireAlive(node);
@@ -99,7 +100,7 @@ public final class Shards {
   }
 
   /** Runs an action of a node's console, and repeats it until it is accepted. */
-  public void act(MemberProcess node, String action, JsonObject parameters)
+  public void act(ServerProcess node, String action, JsonObject parameters)
       throws IOException, InterruptedException {
     await(
         () -> {
@@ -132,10 +133,10 @@ public final class Shards {
   }
 
   /** Returns why these nodes do not hold all replicas in equal shares, or null if they do. */
-  public String imbalance(List<MemberProcess> nodes) throws InterruptedException {
+  public String imbalance(List<ServerProcess> nodes) throws InterruptedException {
     List<JsonObject> shards = shards();
     List<Long> held = new ArrayList<>();
-    for (MemberProcess node : nodes) {
+    for (ServerProcess node : nodes) {
       held.add(
           shards.stream()
               .filter(shard -> isSettled(shard) && shard.getJsonArray("voters").contains(node.id()))
@@ -150,7 +151,7 @@ public final class Shards {
   }
 
   /** Returns the incarnation of each replica on a node, by group id. */
-  public Map<String, String> incarnations(MemberProcess node)
+  public Map<String, String> incarnations(ServerProcess node)
       throws IOException, InterruptedException {
     Map<String, String> incarnations = new TreeMap<>();
     for (JsonObject shard : awaitHealthy()) {
@@ -183,7 +184,7 @@ public final class Shards {
   }
 
   /** Waits until a node has neither replicas nor their files. */
-  public void awaitEmpty(MemberProcess node) throws IOException, InterruptedException {
+  public void awaitEmpty(ServerProcess node) throws IOException, InterruptedException {
     await(
         () -> {
           boolean hasNone =
@@ -213,10 +214,10 @@ public final class Shards {
    * @return the number of reads
    */
   public int checkKeys() throws IOException, InterruptedException {
-    List<MemberProcess> nodes = nodes();
+    List<ServerProcess> nodes = nodes();
     int reads =
-        Group.await(group.load().check(nodes.stream().map(MemberProcess::httpPort).toList(), 0));
-    for (MemberProcess node : nodes) {
+        Group.await(group.load().check(nodes.stream().map(ServerProcess::httpPort).toList(), 0));
+    for (ServerProcess node : nodes) {
       checkListing(node);
     }
     return reads;
@@ -230,7 +231,7 @@ public final class Shards {
     Replicas.requireNoAlarm(group.members());
   }
 
-  private void checkListing(MemberProcess node) throws IOException, InterruptedException {
+  private void checkListing(ServerProcess node) throws IOException, InterruptedException {
     List<String> listed = new ArrayList<>();
     int keys = group.load().keys();
     await(
@@ -261,12 +262,12 @@ public final class Shards {
     return objects(get(nodes().get(0), API + "groups?limit=" + (COUNT + looks++ % 100)), "groups");
   }
 
-  private MemberProcess node(String id) {
+  private ServerProcess node(String id) {
     return group.members().stream().filter(one -> one.id().equals(id)).findFirst().orElseThrow();
   }
 
   /** Returns an empty object if the request fails. */
-  private JsonObject get(MemberProcess node, String uri) throws InterruptedException {
+  private JsonObject get(ServerProcess node, String uri) throws InterruptedException {
     Answer answer = Group.await(client.get(node.httpPort(), uri));
     return answer.isDone() ? answer.json() : new JsonObject();
   }

@@ -10,6 +10,7 @@ import io.vertxraft.examples.endurance.load.Load;
 import io.vertxraft.examples.endurance.load.Workload;
 import io.vertxraft.examples.harness.FreePorts;
 import io.vertxraft.examples.harness.Launcher;
+import io.vertxraft.examples.harness.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,7 +81,7 @@ public final class Site {
   private final Plot plot;
   private final KvClient client;
   private final Map<String, SmallDisk> disks = new HashMap<>();
-  private final List<MemberProcess> processes = new ArrayList<>();
+  private final List<ServerProcess> processes = new ArrayList<>();
   private final Thread abandoned = new Thread(this::abandon, "endurance-abandoned");
   private final Network network = new Network();
 
@@ -96,7 +97,7 @@ public final class Site {
     Runtime.getRuntime().addShutdownHook(abandoned);
     Files.createDirectories(plot.directory());
     boolean grown = plot.layout() == Layout.GROWN_GROUP;
-    List<Integer> ports = FreePorts.find(3 * plot.members());
+    List<Integer> ports = FreePorts.find(plot.members());
     for (int i = 0; i < plot.members(); i++) {
       addresses.add(String.format(Locale.ROOT, "n%d=127.0.0.1:%d", i + 1, ports.get(i)));
     }
@@ -105,10 +106,10 @@ public final class Site {
       if (plot.smallDisks()) {
         disks.put(id, SmallDisk.mount(directory().resolve(id + ".img"), directory().resolve(id)));
       }
-      MemberProcess member = process(id, ports.get(plot.members() + i), plot.first());
+      ServerProcess member = process(id, plot.first());
       member.set("--members", grown ? addresses.get(0) : String.join(",", addresses));
       if (grown) {
-        int hiddenPort = ports.get(2 * plot.members() + i);
+        int hiddenPort = FreePorts.next();
         network.proxy(id, ports.get(i), hiddenPort);
         member.set("--address", "127.0.0.1:" + ports.get(i));
         member.set("--bind", "127.0.0.1:" + hiddenPort);
@@ -127,14 +128,14 @@ public final class Site {
             client,
             plot.workload(),
             new Ledger(plot.keys()),
-            processes.stream().map(MemberProcess::httpPort).toList(),
+            processes.stream().map(ServerProcess::httpPort).toList(),
             findings,
             plot.seed());
     group = new Group(processes, client, load, dataBytes(), plot.timeoutsMax());
     shards = new Shards(group, client);
   }
 
-  private void shard(MemberProcess member, int peerPort) {
+  private void shard(ServerProcess member, int peerPort) {
     member.set("--shards", Integer.toString(Shards.COUNT));
     member.set("--members", String.join(",", addresses.subList(0, initialNodes())));
     member.set("--address", "127.0.0.1:" + peerPort);
@@ -149,16 +150,10 @@ public final class Site {
   }
 
   /** Creates a member with the common options. */
-  private MemberProcess process(String id, int httpPort, Path jar) throws IOException {
-    Path home = Files.createDirectories(directory().resolve(id));
-    MemberProcess member =
-        new MemberProcess(
-            id,
-            httpPort,
-            home,
-            directory().resolve(id + ".log"),
-            plot.workload().heapMegabytes(),
-            jar);
+  private ServerProcess process(String id, Path jar) {
+    List<String> jvmOptions = new ArrayList<>(Launcher.LIGHT_JVM);
+    jvmOptions.add("-Xmx" + plot.workload().heapMegabytes() + "m");
+    ServerProcess member = new ServerProcess(id, directory(), jar, jvmOptions);
     member.set("--apply-timeout-ms", ANSWER_MS);
     member.set("--read-timeout-ms", ANSWER_MS);
     member.set("--store-bytes-max", Long.toString(2 * dataBytes() + (64L << 20)));
@@ -178,7 +173,7 @@ public final class Site {
   /** Creates the group, starts the load, and waits until every member is ready. */
   public void start() throws IOException, InterruptedException {
     if (plot.layout().isSharded()) {
-      List<MemberProcess> founders = group.members().subList(0, initialNodes());
+      List<ServerProcess> founders = group.members().subList(0, initialNodes());
       group.start(founders);
       shards.awaitSettled(founders);
       group
@@ -243,12 +238,12 @@ public final class Site {
   }
 
   /** Completely fills a member's disk. */
-  public void fillDisk(MemberProcess member) throws IOException, InterruptedException {
+  public void fillDisk(ServerProcess member) throws IOException, InterruptedException {
     disks.get(member.id()).fill();
   }
 
   /** Frees the space taken by {@link #fillDisk}. */
-  public void freeDisk(MemberProcess member) throws IOException {
+  public void freeDisk(ServerProcess member) throws IOException {
     disks.get(member.id()).free();
   }
 
@@ -261,11 +256,10 @@ public final class Site {
    */
   public void checkCopy(String clusterId, String id, int[] promises)
       throws IOException, InterruptedException {
-    List<Integer> ports = FreePorts.find(2);
-    MemberProcess copy = process(id, ports.get(0), plot.server());
-    copy.neverBootstrap();
+    ServerProcess copy = process(id, plot.server());
+    Group.neverBootstrap(copy);
     copy.set("--cluster-id", clusterId);
-    copy.set("--members", String.format(Locale.ROOT, "%s=127.0.0.1:%d", id, ports.get(1)));
+    copy.set("--members", String.format(Locale.ROOT, "%s=127.0.0.1:%d", id, FreePorts.next()));
     Group alone = new Group(List.of(copy), client, group.load(), dataBytes(), plot.timeoutsMax());
     alone.start(List.of(copy));
     alone.awaitReady();
@@ -277,7 +271,7 @@ public final class Site {
   /** Stops all processes and unmounts the disks. Kept data remains in plain directories. */
   public void close(boolean keep) throws IOException, InterruptedException {
     Future<Void> ended = group.load().stop();
-    for (MemberProcess process : processes) {
+    for (ServerProcess process : processes) {
       process.kill();
     }
     network.close();
@@ -304,7 +298,7 @@ public final class Site {
   /** Cleans up processes and mounts when the program is interrupted. */
   private void abandon() {
     try {
-      for (MemberProcess process : List.copyOf(processes)) {
+      for (ServerProcess process : List.copyOf(processes)) {
         process.kill();
       }
       for (SmallDisk disk : List.copyOf(disks.values())) {

@@ -7,6 +7,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.examples.endurance.load.Answer;
+import io.vertxraft.examples.harness.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +38,7 @@ class ReplicasTest {
   @Test
   void an_alarm_before_a_restart_is_a_violation(@TempDir Path home) throws IOException {
     Path log = home.resolve("n1.log");
-    List<MemberProcess> members = List.of(new MemberProcess("n1", 1, home, log, 64, home));
+    List<ServerProcess> members = List.of(new ServerProcess("n1", home, home, List.of()));
     Files.writeString(log, "started\n");
     Replicas.requireNoAlarm(members);
 
