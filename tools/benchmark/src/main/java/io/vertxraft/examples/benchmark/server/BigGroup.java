@@ -73,8 +73,8 @@ final class BigGroup implements AutoCloseable {
   }
 
   /** The value that a member has of a key. */
-  byte[] value(String id, String key) throws IOException {
-    return servers.get(id).get("/kv/" + key).body();
+  byte[] value(String id, String path) throws IOException {
+    return servers.get(id).get(path).body();
   }
 
   void start(String id) throws IOException {

@@ -6,8 +6,8 @@ import io.vertxraft.SnapshotStatus;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
@@ -138,7 +138,7 @@ public final class LargeStateBenchmark implements Callable<Integer> {
     group.awaitReady("n1");
     group.awaitReady("n2");
     long begun = System.nanoTime();
-    SteadyWrites load = load(0);
+    Writes load = load();
     load.fill(keys, FILL_WINDOW);
     say("filled: %,d keys of %,d B in %.0f s", keys, valueBytes, secondsSince(begun));
     // Of two snapshots the log is kept back to the older one.
@@ -157,15 +157,16 @@ public final class LargeStateBenchmark implements Callable<Integer> {
     }
   }
 
-  private SteadyWrites load(int writesMax) throws IOException {
-    return new SteadyWrites(vertx, group.httpPort(group.leader()), valueBytes, writesMax);
+  private Writes load() throws IOException {
+    return new Writes(
+        vertx, List.of(group.httpPort(group.leader())), valueBytes, Duration.ofMinutes(1));
   }
 
   private void requireAll(String id) throws IOException {
     Random random = new Random(5);
     for (int i = 0; i < 1_000; i++) {
       int number = random.nextInt(keys);
-      byte[] value = group.value(id, SteadyWrites.key(number));
+      byte[] value = group.value(id, Writes.path(number));
       if (value.length != valueBytes || ByteBuffer.wrap(value).getInt() != number) {
         throw new IllegalStateException(
             String.format(Locale.ROOT, "%s has lost key %d", id, number));
@@ -232,13 +233,17 @@ public final class LargeStateBenchmark implements Callable<Integer> {
   // --- writes while snapshots are saved ---------------------------------------------------------
 
   /** A span of time. */
-  private record Span(long from, long to) {}
+  private record Span(long from, long to) {
+    boolean contains(long nanos) {
+      return nanos - from >= 0 && nanos - to < 0;
+    }
+  }
 
   private void save() throws Exception {
     String leader = group.leader();
-    SteadyWrites load = load(writesPerSecond * 3_600);
+    Writes load = load();
     Random random = new Random(7);
-    load.start(writesPerSecond, number -> random.nextInt(keys));
+    load.start(writesPerSecond, Writes.CONNECTIONS_MAX, number -> random.nextInt(keys));
     sleep(10);
     List<Span> quiet = new ArrayList<>();
     List<Span> leaderSaves = new ArrayList<>();
@@ -250,7 +255,6 @@ public final class LargeStateBenchmark implements Callable<Integer> {
       allSave.add(saving(List.of("n1", "n2", "n3")));
     }
     load.stop();
-    sleep(2);
     double base = told(load, "no save", quiet);
     double one = told(load, "leader saves", leaderSaves);
     double all = told(load, "all save", allSave);
@@ -288,10 +292,11 @@ public final class LargeStateBenchmark implements Callable<Integer> {
   }
 
   /** Prints percentiles, and returns p99 in milliseconds. */
-  private static double told(SteadyWrites load, String name, List<Span> spans) {
+  private static double told(Writes load, String name, List<Span> spans) {
     long[] all =
-        spans.stream()
-            .flatMapToLong(span -> Arrays.stream(load.tookMicros(span.from, span.to)))
+        load.acknowledged().stream()
+            .filter(write -> spans.stream().anyMatch(span -> span.contains(write.due())))
+            .mapToLong(write -> (write.at() - write.due()) / 1_000)
             .sorted()
             .toArray();
     double elapsed = spans.stream().mapToLong(span -> span.to - span.from).sum() / 1e9;
@@ -315,7 +320,7 @@ public final class LargeStateBenchmark implements Callable<Integer> {
 
   private void restart() throws Exception {
     RaftStatus saved = group.snapshot("n3");
-    load(0).fill(replayed, FILL_WINDOW);
+    load().fill(replayed, FILL_WINDOW);
     long last = group.status(group.leader()).getCommitIndex();
     group.await("n3", status -> status.getAppliedIndex() >= last);
     group.kill("n3");

@@ -9,6 +9,7 @@ import io.vertxraft.examples.harness.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -33,7 +34,7 @@ import picocli.CommandLine.Option;
 public final class MovingMembersBenchmark implements Callable<Integer> {
   private static final List<String> FIRST = List.of("n1", "n2", "n3");
   private static final List<String> SECOND = List.of("n4", "n5", "n6");
-  private static final int WAIT_SECONDS_MAX = 60;
+  private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(2);
 
   /**
    * JIT compilation in new processes takes a minute. On a shared machine it would dominate the
@@ -101,63 +102,75 @@ public final class MovingMembersBenchmark implements Callable<Integer> {
   public Integer call() throws Exception {
     Path jar = server.require();
     Path directory = Files.createTempDirectory("raft-bench-members");
+    Vertx vertx = Vertx.vertx();
     try {
       FIRST.forEach(id -> peerPorts.put(id, FreePorts.next()));
       SECOND.forEach(id -> peerPorts.put(id, FreePorts.next()));
       for (String id : peerPorts.keySet()) {
         start(id, directory, jar);
       }
-      return measure();
+      return measure(vertx);
     } finally {
       running.values().forEach(ServerProcess::kill);
+      vertx.close().await();
       Directories.delete(directory);
     }
   }
 
-  private int measure() throws Exception {
-    fill();
-    try (PersistentWrites writes = new PersistentWrites(httpPorts(), inFlight, rate)) {
-      await(writes);
-      sleep(warmUp);
-      for (int round = 0; round < rounds; round++) {
-        long from = System.nanoTime();
-        sleep(seconds);
-        long begun = System.nanoTime();
-        move(round % 2 == 0 ? SECOND : FIRST, round % 2 == 0 ? FIRST : SECOND);
-        long ended = System.nanoTime();
-        double before = writes.perSecond(from, begun);
-        double during = writes.perSecond(begun, ended);
-        say(
-            "round %d: replaced in %.2f s, longest write gap %.0f ms, %,.0f writes/s, %.2f"
-                + " of the baseline",
-            round + 1,
-            (ended - begun) / 1e9,
-            writes.longestPauseMillis(begun, ended + TimeUnit.SECONDS.toNanos(1)),
-            during,
-            during / before);
-      }
-      writes.stop();
-      long lost = writes.countMissing(running.get((rounds % 2 == 0 ? FIRST : SECOND).get(0)));
-      say("%,d writes acknowledged, %,d of them missing afterwards", writes.count(), lost);
-      return lost == 0 ? 0 : 1;
+  private int measure(Vertx vertx) throws IOException {
+    // The state that new members must download. Its first write also waits for a leader.
+    int stateKeys = Math.max(1, Math.multiplyExact(stateMib, 1024 * 1024 / VALUE_BYTES));
+    new Writes(vertx, httpPorts(), VALUE_BYTES, Duration.ofMinutes(1)).fill(stateKeys, FILL_WINDOW);
+    Writes writes = new Writes(vertx, httpPorts(), Integer.BYTES, ATTEMPT_TIMEOUT);
+    writes.start(rate, inFlight, number -> stateKeys + (int) number);
+    sleep(warmUp);
+    for (int round = 0; round < rounds; round++) {
+      long from = System.nanoTime();
+      sleep(seconds);
+      long begun = System.nanoTime();
+      move(round % 2 == 0 ? SECOND : FIRST, round % 2 == 0 ? FIRST : SECOND);
+      long ended = System.nanoTime();
+      double before = perSecond(writes, from, begun);
+      double during = perSecond(writes, begun, ended);
+      say(
+          "round %d: replaced in %.2f s, longest write gap %.0f ms, %,.0f writes/s, %.2f"
+              + " of the baseline",
+          round + 1,
+          (ended - begun) / 1e9,
+          longestGapMillis(writes, begun),
+          during,
+          during / before);
     }
+    writes.stop();
+    ServerProcess member = running.get((rounds % 2 == 0 ? FIRST : SECOND).get(0));
+    long lost = 0;
+    for (Writes.Acknowledged write : writes.acknowledged()) {
+      byte[] value = member.get(Writes.path(write.key())).body();
+      lost += Buffer.buffer(value).equals(writes.value(write.key())) ? 0 : 1;
+    }
+    say(
+        "%,d writes acknowledged, %,d of them missing afterwards",
+        writes.acknowledged().size(), lost);
+    return lost == 0 ? 0 : 1;
   }
 
-  /** Writes the state that new members must download. */
-  private void fill() throws Exception {
-    if (stateMib == 0) {
-      return;
+  private static double perSecond(Writes writes, long from, long to) {
+    long count =
+        writes.acknowledged().stream().filter(w -> w.at() - from >= 0 && w.at() - to < 0).count();
+    return count / ((to - from) / 1e9);
+  }
+
+  /** Returns the longest time between two acknowledgements since {@code from}. */
+  private static double longestGapMillis(Writes writes, long from) {
+    long last = from;
+    long longest = 0;
+    for (Writes.Acknowledged write : writes.acknowledged()) {
+      if (write.at() - from >= 0) {
+        longest = Math.max(longest, write.at() - last);
+        last = write.at();
+      }
     }
-    try (PersistentWrites first = new PersistentWrites(httpPorts(), 1, 1)) {
-      await(first);
-    }
-    Vertx vertx = Vertx.vertx();
-    try {
-      new SteadyWrites(vertx, httpPorts().get(0), VALUE_BYTES, 0)
-          .fill(Math.multiplyExact(stateMib, 1024 * 1024 / VALUE_BYTES), FILL_WINDOW);
-    } finally {
-      vertx.close().await();
-    }
+    return longest / 1e6;
   }
 
   private void start(String id, Path directory, Path jar) throws IOException {
@@ -188,16 +201,6 @@ public final class MovingMembersBenchmark implements Callable<Integer> {
     JsonObject done = new JsonObject(Buffer.buffer(body));
     if (!"DONE".equals(done.getString("outcome"))) {
       throw new IllegalStateException("the members were not replaced: " + done.encode());
-    }
-  }
-
-  private static void await(PersistentWrites writes) {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(WAIT_SECONDS_MAX);
-    while (writes.count() == 0) {
-      if (System.nanoTime() - deadline > 0) {
-        throw new IllegalStateException("no write is served after " + WAIT_SECONDS_MAX + " s");
-      }
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
     }
   }
 

@@ -4,6 +4,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertxraft.examples.harness.LoadDriver;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Iterator;
@@ -11,19 +12,32 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
 
 /**
  * Writes at a steady rate through all members, regardless of faults. Everything runs on one
  * context, which also owns the ledger.
  */
 public final class Load {
-  private static final int TICK_MS = 10;
   private static final int RETRY_MS = 100;
 
   /** High enough that an unresponsive member cannot starve requests to the others. */
   private static final int IN_FLIGHT_MAX = 1_024;
 
   private static final int SERVER_ERROR = 500;
+  private static final int CHECKS_IN_FLIGHT = 256;
+
+  /** The read budget of a check. With more keys, each key is read through only one member. */
+  private static final int READS_MAX = 60_000;
+
+  /** A key that cannot be read through a member for this long is a violation. */
+  private static final long READ_PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(3);
+
+  /** Reads and verifies a key through a member, and returns whether it responded. */
+  private interface Reader {
+    Future<Boolean> read(int port, int key);
+  }
 
   /** A caller that waits for the group to serve. */
   private record Waiting(long sinceNanos, Promise<Long> served) {}
@@ -39,12 +53,8 @@ public final class Load {
   private final Random random;
   private final BitSet busy;
   private final List<Waiting> waiting = new ArrayList<>();
-  private int inFlight;
-  private double due;
-  private long timer = -1;
-  private int nextToFill;
-  private int filled;
-  private boolean ended;
+  private volatile LoadDriver steady;
+  private volatile boolean ended;
   private volatile long written;
 
   /**
@@ -76,40 +86,46 @@ public final class Load {
 
   /** Writes each key once, as fast as the group takes it. */
   public Future<Void> fill(int atOnce) {
+    return Future.fromCompletionStage(
+        driver(atOnce, key -> retry(() -> fillKey((int) key))).run(ledger.keys()));
+  }
+
+  /** Returns whether the key has a value. */
+  private Future<Boolean> fillKey(int key) {
+    if (ended) {
+      return Future.failedFuture("the load has ended");
+    }
+    return busy.get(key)
+        ? Future.succeededFuture(false)
+        : visit(key).map(visited -> ledger.promised(key) > 0);
+  }
+
+  private LoadDriver driver(int inFlightMax, LongFunction<Future<Void>> operation) {
+    return new LoadDriver(
+        task -> context.runOnContext(start -> task.run()),
+        inFlightMax,
+        (number, due) -> operation.apply(number).toCompletionStage());
+  }
+
+  /** Repeats an attempt until it returns true or fails. */
+  private Future<Void> retry(Supplier<Future<Boolean>> attempt) {
     Promise<Void> done = Promise.promise();
-    context.runOnContext(
-        start -> {
-          for (int i = 0; i < atOnce; i++) {
-            fillNext(done);
-          }
-        });
+    retry(attempt, done);
     return done.future();
   }
 
-  private void fillNext(Promise<Void> done) {
-    if (nextToFill < ledger.keys()) {
-      fill(nextToFill++, done);
-    }
-  }
-
-  private void fill(int key, Promise<Void> done) {
-    if (busy.get(key)) {
-      vertx.setTimer(RETRY_MS, again -> fill(key, done));
-      return;
-    }
-    visit(key)
+  private void retry(Supplier<Future<Boolean>> attempt, Promise<Void> done) {
+    attempt
+        .get()
         .onComplete(
-            visited -> {
-              if (ended) {
-                done.tryFail("the load has ended");
-              } else if (ledger.promised(key) == 0) {
-                vertx.setTimer(RETRY_MS, again -> fill(key, done));
-              } else if (++filled == ledger.keys()) {
-                done.tryComplete();
+            succeeded -> {
+              if (succeeded) {
+                done.complete();
               } else {
-                fillNext(done);
+                vertx.setTimer(RETRY_MS, again -> retry(attempt, done));
               }
-            });
+            },
+            done::fail);
   }
 
   /** How many keys there are. */
@@ -124,50 +140,28 @@ public final class Load {
 
   /** Begins to write at another rate. */
   public void start(int writesPerSecond) {
-    context.runOnContext(start -> timer = vertx.setPeriodic(TICK_MS, id -> tick(writesPerSecond)));
+    steady = driver(IN_FLIGHT_MAX, number -> visitAnyKey()).start(writesPerSecond);
   }
 
-  /** Stops the load permanently; completes when no request is in flight. */
+  /** Stops the load permanently; completes when no request of the steady load is in flight. */
   public Future<Void> stop() {
-    Promise<Void> stopped = Promise.promise();
-    context.runOnContext(
-        stop -> {
-          ended = true;
-          vertx.cancelTimer(timer);
-          vertx.setPeriodic(
-              TICK_MS,
-              look -> {
-                if (inFlight == 0) {
-                  vertx.cancelTimer(look);
-                  stopped.tryComplete();
-                }
-              });
-        });
-    return stopped.future();
+    ended = true;
+    return steady == null ? Future.succeededFuture() : Future.fromCompletionStage(steady.stop());
   }
 
-  private void tick(int writesPerSecond) {
-    due = Math.min(due + writesPerSecond * TICK_MS / 1_000.0, IN_FLIGHT_MAX);
-    while (due >= 1 && inFlight < IN_FLIGHT_MAX) {
-      due--;
-      int key = random.nextInt(ledger.keys());
-      if (!busy.get(key)) {
-        visit(key);
-      }
-    }
+  private Future<Void> visitAnyKey() {
+    int key = random.nextInt(ledger.keys());
+    return busy.get(key)
+        ? Future.succeededFuture()
+        : visit(key).onFailure(cause -> findings.add("the load has stopped: " + cause));
   }
 
   /** Writes a key through some member, or reads it if the last write's outcome is unknown. */
   private Future<Void> visit(int key) {
     busy.set(key);
-    inFlight++;
     int port = ports.get(random.nextInt(ports.size()));
     return (ledger.isUncertain(key) ? read(port, key).<Void>mapEmpty() : write(port, key))
-        .onComplete(
-            done -> {
-              busy.clear(key);
-              inFlight--;
-            });
+        .onComplete(done -> busy.clear(key));
   }
 
   private Future<Void> write(int port, int key) {
@@ -270,14 +264,34 @@ public final class Load {
     return check((from, key) -> readCopy(from, key, promises[key]), List.of(port), 0);
   }
 
-  private Future<Integer> check(Check.Reader reader, List<Integer> through, int round) {
-    Promise<Integer> checked = Promise.promise();
-    context.runOnContext(
-        start ->
-            new Check(vertx, reader, ledger.keys(), through, round, findings)
-                .run()
-                .onComplete(checked));
-    return checked.future();
+  /** The round rotates the assignment of keys to members. */
+  private Future<Integer> check(Reader reader, List<Integer> through, int round) {
+    int keys = ledger.keys();
+    int reads = (long) keys * through.size() <= READS_MAX ? keys * through.size() : keys;
+    LongFunction<Future<Void>> readOne =
+        number -> {
+          int key = (int) (number % keys);
+          // Each further pass over the keys gives every key to the next member.
+          int member = (int) ((number / keys + key + round) % through.size());
+          return readPatiently(reader, through.get(member), key);
+        };
+    return Future.fromCompletionStage(driver(CHECKS_IN_FLIGHT, readOne).run(reads)).map(reads);
+  }
+
+  private Future<Void> readPatiently(Reader reader, int port, int key) {
+    if (findings.count() > 0) {
+      // The run has failed, and each further key could take as long.
+      return Future.succeededFuture();
+    }
+    long deadline = System.nanoTime() + READ_PATIENCE_NANOS;
+    return retry(
+        () -> {
+          if (System.nanoTime() - deadline < 0) {
+            return reader.read(port, key);
+          }
+          findings.add("key " + key + " cannot be read through the member at port " + port);
+          return Future.succeededFuture(true);
+        });
   }
 
   private Future<Boolean> readCopy(int port, int key, int promised) {
