@@ -12,7 +12,7 @@
 
   <artifactId>vertx-raft-harness</artifactId>
   <name>vertx-raft process harness</name>
-  <description>Child processes, free ports and load pacing for the examples and their tests; needs only the JDK</description>
+  <description>Child processes, free ports, TCP proxies and load for the examples and their tests; needs only the JDK</description>
 
   <properties>
     <!-- Not published, and not API. -->

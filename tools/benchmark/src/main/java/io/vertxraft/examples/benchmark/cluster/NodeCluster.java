@@ -2,10 +2,8 @@ package io.vertxraft.examples.benchmark.cluster;
 
 import io.vertxraft.examples.benchmark.cluster.node.Manager;
 import io.vertxraft.examples.benchmark.cluster.node.NodeSetup;
-import io.vertxraft.examples.harness.FreePorts;
+import io.vertxraft.examples.harness.PeerManager;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +22,7 @@ final class NodeCluster implements AutoCloseable {
   private final Manager manager;
   private final Path directory;
   private final List<String> jvmOptions;
-  private final List<Integer> ports = Stream.generate(NodeCluster::freePort).limit(SIZE).toList();
+  private final List<Integer> ports = Stream.generate(PeerManager::freePort).limit(SIZE).toList();
   private final List<NodeProcess> nodes = new ArrayList<>();
 
   /** Chooses ports and starts nothing. */
@@ -32,24 +30,6 @@ final class NodeCluster implements AutoCloseable {
     this.manager = manager;
     this.directory = directory;
     this.jvmOptions = List.copyOf(jvmOptions);
-  }
-
-  /** Returns a free port whose failure detector's port is free too. */
-  private static int freePort() {
-    while (true) {
-      int port = FreePorts.next();
-      if (isFree(port + NodeSetup.DETECTOR_PORT_OFFSET)) {
-        return port;
-      }
-    }
-  }
-
-  private static boolean isFree(int port) {
-    try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-      return socket.isBound();
-    } catch (IOException taken) {
-      return false;
-    }
   }
 
   /** Launches the three members at once, and waits until each sees all. */
@@ -62,14 +42,13 @@ final class NodeCluster implements AutoCloseable {
 
   /** Adds a node that has no voter, and waits until each node sees all. */
   NodeProcess add(String name) throws IOException, InterruptedException {
-    NodeProcess node = launch(name, freePort());
+    NodeProcess node = launch(name, PeerManager.freePort());
     awaitAll();
     return node;
   }
 
   private NodeProcess launch(String name, int port) throws IOException {
-    List<String> members = ports.stream().map(member -> HOST + ":" + member).toList();
-    NodeSetup setup = new NodeSetup(manager, name, HOST, port, members, directory.resolve(name));
+    NodeSetup setup = new NodeSetup(manager, name, HOST, port, ports, directory.resolve(name));
     NodeProcess node = new NodeProcess(setup, jvmOptions);
     nodes.add(node);
     return node;

@@ -4,6 +4,7 @@ import io.vertxraft.examples.harness.FreePorts;
 import io.vertxraft.examples.harness.Launcher;
 import io.vertxraft.examples.harness.LineProcess;
 import io.vertxraft.examples.harness.ManagedProcess;
+import io.vertxraft.examples.harness.PeerManager;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +29,8 @@ final class Cluster implements AutoCloseable {
   private final Links links = new Links();
   private final Journal journal = new Journal();
   private final Voters voters;
-  private final PeerConfiguration peers;
+  private final List<Integer> peerPorts =
+      Stream.generate(PeerManager::freePort).limit(NODES).toList();
   private final Map<Integer, Node> nodes = new ConcurrentHashMap<>();
 
   private record Node(LineProcess lines, List<Integer> ports, long startedAt) {
@@ -41,7 +43,6 @@ final class Cluster implements AutoCloseable {
     this.settings = settings;
     this.directory = Files.createDirectories(directory);
     this.voters = new Voters(settings, links, directory);
-    this.peers = new PeerConfiguration(settings, NODES);
   }
 
   Settings settings() {
@@ -71,8 +72,8 @@ final class Cluster implements AutoCloseable {
               "-Dvertx.raft.nodeName=" + NodeLoad.addressOf(node),
               "-Dvertx.raft.sessionTimeoutMs=" + settings.session().toMillis());
     } else {
-      ports.addAll(peers.portsOf(node));
-      options = peers.write(node, directory.resolve("node-" + node + ".xml"));
+      ports.addAll(settings.manager().peer().portsOf(peerPorts.get(node)));
+      options = List.of("-Djava.net.preferIPv4Stack=true");
     }
     for (int port : ports) {
       links.open(port);
@@ -98,7 +99,9 @@ final class Cluster implements AutoCloseable {
             .arguments(options)
             .arguments("-cp", classPath, NodeMain.class.getName(), settings.manager().name())
             .arguments(Integer.toString(node), Integer.toString(count))
-            .arguments(ports.isEmpty() ? "0" : ports.get(0).toString());
+            .arguments(ports.isEmpty() ? "0" : ports.get(0).toString())
+            .arguments(directory.resolve("node-" + node + ".xml").toString())
+            .arguments(peerPorts.stream().map(Object::toString).toList());
     Path log = directory.resolve("node-" + node + ".log");
     LineProcess lines = LineProcess.start(java, log, line -> receive(node, line));
     nodes.put(node, new Node(lines, ports, startedAt));

@@ -1,18 +1,15 @@
 package io.vertxraft.examples.endurance.cluster;
 
+import io.vertxraft.examples.harness.PeerManager;
+
 /** The cluster managers that the scenarios run on. */
 enum Manager {
-  RAFT("io.vertxraft.cluster.RaftClusterManager"),
-  HAZELCAST("io.vertx.spi.cluster.hazelcast.HazelcastClusterManager"),
-  INFINISPAN("io.vertx.ext.cluster.infinispan.InfinispanClusterManager");
+  RAFT,
+  HAZELCAST,
+  INFINISPAN;
 
-  private final String className;
-
-  Manager(String className) {
-    this.className = className;
-  }
-
-  String className() {
-    return className;
+  /** Returns a manager other than {@link #RAFT}. */
+  PeerManager peer() {
+    return PeerManager.valueOf(name());
   }
 }

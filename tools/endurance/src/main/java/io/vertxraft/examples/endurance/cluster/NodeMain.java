@@ -10,9 +10,14 @@ import io.vertx.core.VertxBuilder;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.spi.cluster.ClusterManager;
+import io.vertxraft.cluster.RaftClusterManager;
+import io.vertxraft.examples.harness.PeerManager;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * An application node. It writes {@link Event}s to standard output, and takes the commands {@code
@@ -25,8 +30,9 @@ public final class NodeMain {
   /**
    * Runs a node.
    *
-   * @param arguments the {@link Manager}, this node's number, the number of nodes, and the event
-   *     bus port, or 0 to configure nothing
+   * @param arguments the {@link Manager}, this node's number, the number of nodes, the event bus
+   *     port or 0 to configure nothing, and for another manager its configuration file and each
+   *     node's port
    */
   public static void main(String[] arguments) throws IOException, ReflectiveOperationException {
     Manager manager = Manager.valueOf(arguments[0]);
@@ -42,10 +48,7 @@ public final class NodeMain {
           .setClusterPublicHost(Links.PUBLIC_HOST)
           .setClusterPublicPort(port);
       builder.withClusterManager(
-          Class.forName(manager.className())
-              .asSubclass(ClusterManager.class)
-              .getConstructor()
-              .newInstance());
+          manager == Manager.RAFT ? new RaftClusterManager() : createPeer(manager, arguments));
     }
     try {
       Vertx vertx = builder.buildClustered().await();
@@ -59,6 +62,14 @@ public final class NodeMain {
       e.printStackTrace(System.err);
     }
     System.exit(1);
+  }
+
+  private static ClusterManager createPeer(Manager manager, String[] arguments)
+      throws IOException, ReflectiveOperationException {
+    List<Integer> ports = Stream.of(arguments).skip(5).map(Integer::valueOf).toList();
+    int port = ports.get(Integer.parseInt(arguments[1]));
+    PeerManager.Addresses addresses = new PeerManager.Addresses(Links.PUBLIC_HOST, port, ports);
+    return manager.peer().create(ClusterManager.class, addresses, Path.of(arguments[4]));
   }
 
   private static void obey(Vertx vertx, NodeLoad load) throws IOException {

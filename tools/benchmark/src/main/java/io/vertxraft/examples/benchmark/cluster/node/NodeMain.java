@@ -7,6 +7,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.spi.cluster.ClusterManager;
+import io.vertxraft.examples.harness.PeerManager;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -40,12 +41,12 @@ public final class NodeMain {
     }
   }
 
-  private static void serve(NodeSetup setup) throws IOException {
+  private static void serve(NodeSetup setup) throws IOException, ReflectiveOperationException {
     ClusterManager manager =
         switch (setup.manager()) {
           case RAFT_DISK, RAFT_MEMORY -> RaftManagers.create(setup);
-          case HAZELCAST -> PeerManagers.hazelcast(setup);
-          case INFINISPAN -> PeerManagers.infinispan(setup);
+          case HAZELCAST -> create(PeerManager.HAZELCAST, setup);
+          case INFINISPAN -> create(PeerManager.INFINISPAN, setup);
         };
     VertxOptions options = new VertxOptions();
     options.getEventBusOptions().setHost(setup.host());
@@ -64,6 +65,14 @@ public final class NodeMain {
                       result -> reply(words.get(0), OK, result == null ? "" : result),
                       cause -> reply(words.get(0), "failed", cause)));
     }
+  }
+
+  private static ClusterManager create(PeerManager peer, NodeSetup setup)
+      throws IOException, ReflectiveOperationException {
+    return peer.create(
+        ClusterManager.class,
+        new PeerManager.Addresses(setup.host(), setup.port(), setup.memberPorts()),
+        setup.directory().resolve("cluster.xml"));
   }
 
   private static void reply(String id, String outcome, Object text) {

@@ -59,8 +59,10 @@ final class RaftManagers {
 
   private static CoordinationOptions clientOptions(NodeSetup setup) {
     CoordinationOptions options = new CoordinationOptions().setNodeName(setup.name());
-    for (int i = 0; i < setup.members().size(); i++) {
-      options.addMember(Member.parse(NodeSetup.memberName(i) + "=" + setup.members().get(i)));
+    for (int i = 0; i < setup.memberPorts().size(); i++) {
+      options.addMember(
+          Member.parse(
+              NodeSetup.memberName(i) + "=" + setup.host() + ":" + setup.memberPorts().get(i)));
     }
     return options;
   }
