@@ -37,7 +37,6 @@ final class Endurance {
   /** The maximum lifetime of a group. */
   private static final double GROUP_MINUTES_MAX = 20;
 
-  private static final int FILL_AT_ONCE = 256;
   private static final int SCENARIO_KEYS = 2_000;
   private static final int REFILL_KEYS = 150;
   private static final int SHARDED_NODES = 5;
@@ -229,6 +228,7 @@ final class Endurance {
         Site.Layout.GROUP,
         workload,
         Math.min(settings.keys(), keys),
+        settings.rate(),
         settings.timeoutsMax(),
         seed);
   }
@@ -245,6 +245,7 @@ final class Endurance {
         Site.Layout.GROWN_GROUP,
         Workload.LARGE,
         REFILL_KEYS,
+        settings.rate(),
         settings.timeoutsMax(),
         settings.seed());
   }
@@ -261,6 +262,7 @@ final class Endurance {
         Site.Layout.GROWING_SHARDS,
         Workload.LARGE,
         SHARDED_KEYS,
+        settings.rate(),
         settings.timeoutsMax(),
         settings.seed());
   }
@@ -276,6 +278,7 @@ final class Endurance {
         Site.Layout.SHARDS,
         Workload.MIXED,
         Math.min(settings.keys(), UPGRADED_KEYS),
+        settings.rate(),
         settings.timeoutsMax(),
         settings.seed());
   }
@@ -283,7 +286,7 @@ final class Endurance {
   private void fill(Site site, Site.Plot plot) throws IOException, InterruptedException {
     long start = System.nanoTime();
     site.start();
-    Group.await(site.group().load().fill(FILL_AT_ONCE));
+    Group.await(site.group().load().fill());
     say(
         "%s: %,d keys, %s%s; filled in %.1f s",
         plot.directory().getFileName(),

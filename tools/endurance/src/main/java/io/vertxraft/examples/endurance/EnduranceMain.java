@@ -101,6 +101,15 @@ public final class EnduranceMain implements Callable<Integer> {
   private int keys;
 
   @Option(
+      names = "--rate",
+      defaultValue = "300",
+      paramLabel = "N",
+      description =
+          "Maximum writes per second during events; lower it on a shared machine. Default:"
+              + " ${DEFAULT-VALUE}. Allowed: 10 to 300.")
+  private int rate;
+
+  @Option(
       names = "--refills",
       defaultValue = "3",
       paramLabel = "N",
@@ -171,6 +180,7 @@ public final class EnduranceMain implements Callable<Integer> {
     }
     check("--members", members, 3, 9);
     check("--keys", keys, 1, KEYS_MAX);
+    check("--rate", rate, 10, 300);
     check("--refills", refills, 1, 3);
     check("--late-after", timeoutsMax, 1, TIMEOUTS_MAX);
     Set<String> chosen = chosen();
@@ -185,6 +195,7 @@ public final class EnduranceMain implements Callable<Integer> {
         chosen,
         data == null ? Files.createTempDirectory("raft-endurance-") : data,
         keys,
+        rate,
         refills,
         timeoutsMax);
   }

@@ -18,6 +18,7 @@ import java.util.Set;
  * @param events the names of the selected events
  * @param data the parent directory of the groups
  * @param keys the maximum number of keys per group
+ * @param rate the maximum number of writes per second
  * @param refills the number of victims in the refill scenario
  * @param timeoutsMax the recovery deadline, in election timeouts
  */
@@ -32,6 +33,7 @@ record Settings(
     Set<String> events,
     Path data,
     int keys,
+    int rate,
     int refills,
     int timeoutsMax) {
 
@@ -45,6 +47,7 @@ record Settings(
     words.add("--minutes " + minutes);
     words.add("--members " + members);
     words.add("--keys " + keys);
+    words.add("--rate " + rate);
     words.add("--refills " + refills);
     words.add("--late-after " + timeoutsMax);
     words.add("--events=" + String.join(",", events));

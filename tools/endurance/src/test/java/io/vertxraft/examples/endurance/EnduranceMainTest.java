@@ -46,7 +46,18 @@ class EnduranceMainTest {
   void the_command_that_repeats_a_run_gives_the_same_settings() throws IOException {
     String old = "--old-server=" + directory.resolve("kv.jar");
     Settings once =
-        settings("--seed", "7", "--keys", "500", "--refills", "2", "--events=-full-disk", old, old);
+        settings(
+            "--seed",
+            "7",
+            "--keys",
+            "500",
+            "--refills",
+            "2",
+            "--rate",
+            "40",
+            "--events=-full-disk",
+            old,
+            old);
     List<String> words = new ArrayList<>(List.of(once.command(7, false).split(" ")));
     words.subList(0, words.indexOf("--seed")).clear();
 
@@ -60,6 +71,7 @@ class EnduranceMainTest {
     assertThat(again.events()).isEqualTo(once.events());
     assertThat(again.keys()).isEqualTo(500);
     assertThat(again.refills()).isEqualTo(2);
+    assertThat(again.rate()).isEqualTo(40);
   }
 
   @Test

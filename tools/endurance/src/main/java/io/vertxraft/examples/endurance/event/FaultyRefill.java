@@ -30,7 +30,7 @@ final class FaultyRefill {
   private static final long PARTITION_MS = 4L * Group.ELECTION_TIMEOUT_MS;
 
   private static final long PHASE_SECONDS = 40;
-  private static final long POLL_MS = 50;
+  private static final long POLL_MS = 100;
 
   private final Group group;
   private final Network network;

@@ -29,7 +29,7 @@ public final class Group {
   private static final long COUNTED_WITHIN_SECONDS = 90;
 
   private static final long STOP_SECONDS = 30;
-  private static final int LOOK_MS = 50;
+  private static final int LOOK_MS = 100;
   private static final int GLANCE_MS = 1_000;
   private static final long PROCESS_START_MS_MAX = 120_000;
   private static final long CHECK_MINUTES_MAX = 30;
@@ -111,11 +111,11 @@ public final class Group {
    *
    * @param joiners the other members as {@code id=host:port,...}
    */
-  void grow(String joiners) throws IOException, InterruptedException {
+  void grow(String joiners, int writesPerSecond) throws IOException, InterruptedException {
     ServerProcess founder = members.get(0);
     start(List.of(founder));
     members.forEach(Group::neverBootstrap);
-    load.start();
+    load.start(writesPerSecond);
     awaitService();
     start(members.subList(1, members.size()));
     Answer added =

@@ -62,6 +62,7 @@ public final class Site {
    * @param layout how the members form groups
    * @param workload the workload
    * @param keys the number of keys
+   * @param rate the maximum number of writes per second
    * @param timeoutsMax the recovery deadline, in election timeouts
    * @param seed the seed of the load
    */
@@ -75,6 +76,7 @@ public final class Site {
       Layout layout,
       Workload workload,
       int keys,
+      int rate,
       int timeoutsMax,
       long seed) {}
 
@@ -176,22 +178,23 @@ public final class Site {
       List<ServerProcess> founders = group.members().subList(0, initialNodes());
       group.start(founders);
       shards.awaitSettled(founders);
-      group
-          .load()
-          .start(
-              plot.layout() == Layout.GROWING_SHARDS
-                  ? SHARDED_WRITES_PER_SECOND
-                  : plot.workload().writesPerSecond());
+      group.load().start(rate());
       return;
     }
     if (plot.layout() == Layout.GROWN_GROUP) {
-      group.grow(String.join(",", addresses.subList(1, addresses.size())));
+      group.grow(String.join(",", addresses.subList(1, addresses.size())), rate());
     } else {
       group.start(group.members());
-      group.load().start();
+      group.load().start(rate());
       group.awaitService();
     }
     group.awaitReady();
+  }
+
+  private int rate() {
+    boolean movesReplicas = plot.layout() == Layout.GROWING_SHARDS;
+    return Math.min(
+        plot.rate(), movesReplicas ? SHARDED_WRITES_PER_SECOND : plot.workload().writesPerSecond());
   }
 
   /** Waits until all members are ready, verifies their data, and returns the number of reads. */

@@ -26,7 +26,9 @@ public final class Load {
   private static final int IN_FLIGHT_MAX = 1_024;
 
   private static final int SERVER_ERROR = 500;
-  private static final int CHECKS_IN_FLIGHT = 256;
+  private static final int WINDOW_MIN = 8;
+  private static final int WINDOW_MAX = 256;
+  private static final int KEYS_PER_WINDOW_SLOT = 64;
 
   /** The read budget of a check. With more keys, each key is read through only one member. */
   private static final int READS_MAX = 60_000;
@@ -45,7 +47,6 @@ public final class Load {
   private final Vertx vertx;
   private final Context context;
   private final KvClient client;
-  private final Workload workload;
   private final Ledger ledger;
   private final Values values;
   private final List<Integer> ports;
@@ -75,7 +76,6 @@ public final class Load {
     this.vertx = vertx;
     this.context = context;
     this.client = client;
-    this.workload = workload;
     this.ledger = ledger;
     this.values = new Values(workload);
     this.ports = List.copyOf(ports);
@@ -85,9 +85,9 @@ public final class Load {
   }
 
   /** Writes each key once, as fast as the group takes it. */
-  public Future<Void> fill(int atOnce) {
+  public Future<Void> fill() {
     return Future.fromCompletionStage(
-        driver(atOnce, key -> retry(() -> fillKey((int) key))).run(ledger.keys()));
+        driver(window(), key -> retry(() -> fillKey((int) key))).run(ledger.keys()));
   }
 
   /** Returns whether the key has a value. */
@@ -98,6 +98,14 @@ public final class Load {
     return busy.get(key)
         ? Future.succeededFuture(false)
         : visit(key).map(visited -> ledger.promised(key) > 0);
+  }
+
+  /**
+   * Returns the requests in flight during a fill or a check. Few keys need few, and a burst would
+   * make servers that have just started on a slow machine time out.
+   */
+  private int window() {
+    return Math.max(WINDOW_MIN, Math.min(WINDOW_MAX, ledger.keys() / KEYS_PER_WINDOW_SLOT));
   }
 
   private LoadDriver driver(int inFlightMax, LongFunction<Future<Void>> operation) {
@@ -133,12 +141,7 @@ public final class Load {
     return ledger.keys();
   }
 
-  /** Begins to write at the rate of the workload. */
-  public void start() {
-    start(workload.writesPerSecond());
-  }
-
-  /** Begins to write at another rate. */
+  /** Begins to write at a steady rate. */
   public void start(int writesPerSecond) {
     steady = driver(IN_FLIGHT_MAX, number -> visitAnyKey()).start(writesPerSecond);
   }
@@ -275,7 +278,7 @@ public final class Load {
           int member = (int) ((number / keys + key + round) % through.size());
           return readPatiently(reader, through.get(member), key);
         };
-    return Future.fromCompletionStage(driver(CHECKS_IN_FLIGHT, readOne).run(reads)).map(reads);
+    return Future.fromCompletionStage(driver(window(), readOne).run(reads)).map(reads);
   }
 
   private Future<Void> readPatiently(Reader reader, int port, int key) {

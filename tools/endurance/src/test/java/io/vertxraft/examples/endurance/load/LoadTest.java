@@ -95,8 +95,8 @@ class LoadTest {
 
   @Test
   void a_server_that_keeps_everything_is_found_right() {
-    await(load.fill(8));
-    load.start();
+    await(load.fill());
+    load.start(300);
 
     assertThat(await(load.servedSince(System.nanoTime()))).isNotNegative();
     assertThat(check()).isEqualTo(KEYS);
@@ -108,7 +108,7 @@ class LoadTest {
   @Test
   void writes_whose_answers_are_lost_are_told_from_lost_writes() {
     answersToDrop = 10;
-    await(load.fill(8));
+    await(load.fill());
 
     check();
 
@@ -118,7 +118,7 @@ class LoadTest {
 
   @Test
   void a_server_that_forgets_a_write_is_found_out() {
-    await(load.fill(8));
+    await(load.fill());
     map.remove("/kv/k7");
 
     check();
@@ -131,7 +131,7 @@ class LoadTest {
 
   @Test
   void a_server_that_mixes_up_values_is_found_out() {
-    await(load.fill(8));
+    await(load.fill());
     map.put("/kv/k7", map.get("/kv/k8"));
 
     check();
