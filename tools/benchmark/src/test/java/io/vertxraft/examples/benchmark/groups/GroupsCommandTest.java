@@ -1,5 +1,6 @@
 package io.vertxraft.examples.benchmark.groups;
 
+import io.vertxraft.examples.harness.Launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertxraft.examples.benchmark.peer.Library;
@@ -24,6 +25,7 @@ class GroupsCommandTest {
     String[] words = (arguments + " --dir").split(" ", -1);
     List<String> all = new ArrayList<>(List.of(words));
     all.add(directory.toString());
+    Launcher.LIGHT_JVM.forEach(option -> all.add("--jvm-option=" + option));
     return new CommandLine(new GroupsCommand())
         .setOut(writer)
         .setErr(writer)

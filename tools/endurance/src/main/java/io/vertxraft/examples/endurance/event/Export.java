@@ -65,6 +65,6 @@ final class Export implements Event {
 
   private static void raftctl(Site site, String... arguments)
       throws IOException, InterruptedException {
-    Launcher.jar(site.raftctl(), List.of()).arguments(arguments).runChecked();
+    Launcher.jar(site.raftctl(), Launcher.LIGHT_JVM).arguments(arguments).runChecked();
   }
 }
