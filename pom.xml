@@ -685,6 +685,7 @@
         <module>examples/cluster</module>
         <module>examples/kv</module>
         <module>examples/kubernetes</module>
+        <module>packaging/compatibility-tests</module>
       </modules>
     </profile>
 
@@ -813,7 +814,7 @@
           <plugin>
             <groupId>com.github.siom79.japicmp</groupId>
             <artifactId>japicmp-maven-plugin</artifactId>
-            <!-- The API of earlier releases must stay: docs/compatibility.md. -->
+            <!-- The newest baseline contains the API of the earlier ones: docs/compatibility.md. -->
             <configuration>
               <newVersion>
                 <file>
@@ -848,7 +849,7 @@
             </configuration>
             <executions>
               <execution>
-                <id>api-1dc2ad6</id>
+                <id>api</id>
                 <phase>verify</phase>
                 <goals>
                   <goal>cmp</goal>
@@ -856,21 +857,7 @@
                 <configuration>
                   <oldVersion>
                     <file>
-                      <path>${compatibility.directory}/1dc2ad6/${project.artifactId}.jar</path>
-                    </file>
-                  </oldVersion>
-                </configuration>
-              </execution>
-              <execution>
-                <id>api-bac874ae</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>cmp</goal>
-                </goals>
-                <configuration>
-                  <oldVersion>
-                    <file>
-                      <path>${compatibility.directory}/bac874ae/${project.artifactId}.jar</path>
+                      <path>${compatibility.directory}/9bddcff8/${project.artifactId}.jar</path>
                     </file>
                   </oldVersion>
                 </configuration>

@@ -15,8 +15,6 @@
 
   <properties>
     <java.module.name>io.vertxraft.app</java.module.name>
-    <!-- No earlier release has this module. -->
-    <japicmp.skip>true</japicmp.skip>
   </properties>
 
   <dependencies>

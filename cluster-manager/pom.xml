@@ -18,7 +18,6 @@
     <tests.forks>2</tests.forks>
     <!-- The tests inherited from Vert.x run with the profile long, except for one smoke test. -->
     <suites.excluded>io.vertxraft.cluster.suite.LongSuite,</suites.excluded>
-    <japicmp.skip>true</japicmp.skip>
   </properties>
 
   <dependencies>

@@ -15,7 +15,6 @@
 
   <properties>
     <java.module.name>io.vertxraft.coordination</java.module.name>
-    <japicmp.skip>true</japicmp.skip>
     <!-- The generated sources have lint warnings. -->
     <compile.failOnWarning>false</compile.failOnWarning>
   </properties>

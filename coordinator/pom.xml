@@ -14,8 +14,6 @@
   <description>A standalone voter for coordination and the cluster manager, one process per member</description>
 
   <properties>
-    <!-- No earlier release has this module. -->
-    <japicmp.skip>true</japicmp.skip>
     <java.module.name>io.vertxraft.coordinator</java.module.name>
     <runnable.name>raft-coordinator</runnable.name>
     <runnable.mainClass>io.vertxraft.coordinator.CoordinatorMain</runnable.mainClass>

@@ -119,23 +119,5 @@
         </dependency>
       </dependencies>
     </profile>
-    <profile>
-      <id>checks</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>com.github.siom79.japicmp</groupId>
-            <artifactId>japicmp-maven-plugin</artifactId>
-            <executions>
-              <!-- Clients use KvCodec and its types. Their first recorded API is that of bac874ae. -->
-              <execution>
-                <id>api-1dc2ad6</id>
-                <phase>none</phase>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
   </profiles>
 </project>

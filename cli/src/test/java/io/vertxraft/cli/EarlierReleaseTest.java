@@ -13,11 +13,12 @@ import picocli.CommandLine;
 /** Scripts of operators go on working. */
 class EarlierReleaseTest {
   @ParameterizedTest
-  @ValueSource(strings = {"1dc2ad6", "bac874ae"})
+  @ValueSource(strings = {"1dc2ad6", "bac874ae", "9bddcff8"})
   void everyCommandAndFlagOfAnEarlierReleaseIsThere(String release) throws Exception {
     CommandLine raftctl = RaftCtl.commandLine();
     List<String> gone = new ArrayList<>();
-    for (String line : Files.readAllLines(Path.of("../packaging/compatibility", release, "flags.txt"))) {
+    for (String line :
+        Files.readAllLines(Path.of("../packaging/compatibility", release, "flags.txt"))) {
       if (line.startsWith("raftctl ") && !isKnown(raftctl, line.split(" "))) {
         gone.add(line);
       }
@@ -28,7 +29,7 @@ class EarlierReleaseTest {
   private static boolean isKnown(CommandLine raftctl, String... words) {
     CommandLine at = raftctl;
     for (int word = 1; word < words.length; word++) {
-      if (words[word].startsWith("--")) {
+      if (words[word].startsWith("-")) {
         return at.getCommandSpec().findOption(words[word]) != null;
       }
       at = at.getSubcommands().get(words[word]);

@@ -143,10 +143,11 @@ class SimulatorMainTest {
       throws InterruptedException, IOException {
     assertThat(run("--help")).isZero();
 
-    assertThat(output())
-        .contains("--seeds", "an invariant was violated")
-        .contains(earlierFlags("1dc2ad6"))
-        .contains(earlierFlags("bac874ae"));
+    assertThat(output()).contains("an invariant was violated");
+    for (String release : List.of("1dc2ad6", "bac874ae", "9bddcff8")) {
+      // Whole words, because one flag can be a prefix of another.
+      assertThat(output().split("[^a-z-]+", -1)).containsAll(earlierFlags(release));
+    }
   }
 
   private static List<String> earlierFlags(String release) throws IOException {

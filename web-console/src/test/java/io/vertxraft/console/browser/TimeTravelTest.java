@@ -16,7 +16,7 @@ import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @BrowserTest
 class TimeTravelTest {
@@ -72,15 +72,15 @@ class TimeTravelTest {
 
   /** Those releases wrote the files, for a group whose leader had been killed. */
   @ParameterizedTest
-  @ValueSource(strings = {"1dc2ad6", "bac874ae"})
+  @CsvSource({"1dc2ad6, Unreachable", "bac874ae, Unreachable", "9bddcff8, Down"})
   void a_bundle_of_an_earlier_release_opens_on_every_tab(
-      String release, Visitor visitor, PageServer server) {
+      String release, String condition, Visitor visitor, PageServer server) {
     visitor.opens(server.preview("healthy", 5));
     visitor.at("#file").setInputFiles(Path.of("../packaging/compatibility", release, "bundle.zip"));
 
     assertThat(visitor.at(".banner-state")).hasText("Degraded");
     assertThat(visitor.at("#nodes tbody tr")).hasCount(3);
-    assertThat(visitor.at("#nodes tbody tr").first()).containsText("Unreachable");
+    assertThat(visitor.at("#nodes tbody tr").first()).containsText(condition);
     assertThat(visitor.at("#figures")).containsText("2 of 3");
     assertThat(visitor.at(".alert").first()).isVisible();
     visitor.photographs("bundle-" + release);

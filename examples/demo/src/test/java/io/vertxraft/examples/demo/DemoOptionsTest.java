@@ -72,7 +72,7 @@ class DemoOptionsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1dc2ad6", "bac874ae"})
+  @CsvSource({"1dc2ad6", "bac874ae", "9bddcff8"})
   void everyFlagOfAnEarlierReleaseIsThere(String release) throws IOException {
     assertThat(run("--help")).isZero();
     Path flags = Path.of("../../packaging/compatibility", release, "flags.txt");
@@ -82,7 +82,7 @@ class DemoOptionsTest {
         .allSatisfy(
             line ->
                 assertThat(out.toString(StandardCharsets.UTF_8))
-                    .contains(line.substring("raft-demo ".length())));
+                    .containsPattern(line.substring("raft-demo ".length()) + "(?![a-z-])"));
   }
 
   private int run(String... args) {

@@ -56,17 +56,57 @@ final class CallShapes {
     }
   }
 
-  void add(HostTraffic.Sent sent, JsonObject message) {
+  /**
+   * Removes the fields of a recorded kind that are not recorded, and returns whether it had any.
+   */
+  boolean removeUnrecorded(HostTraffic.Sent sent, JsonObject message, Set<String> recorded) {
+    String section = section(sent, message);
+    String before = message.encode();
+    if (recorded.contains(section)) {
+      prune(section + " body", "body", message.getValue("body"), recorded);
+      prune(section + " error", "error", message.getValue("error"), recorded);
+    }
+    return !message.encode().equals(before);
+  }
+
+  private static void prune(String path, String name, Object value, Set<String> recorded) {
+    if (value instanceof JsonObject object && !MAPS.contains(name)) {
+      for (String key : List.copyOf(object.fieldNames())) {
+        if (object.getValue(key) != null && !isRecorded(path + "." + key, recorded)) {
+          object.remove(key);
+        }
+        prune(path + "." + key, key, object.getValue(key), recorded);
+      }
+    } else if (value instanceof JsonArray array) {
+      for (Object element : array) {
+        while (element instanceof JsonArray row
+            && !row.isEmpty()
+            && !isRecorded(path + "[][" + (row.size() - 1) + "]", recorded)) {
+          row.remove(row.size() - 1);
+        }
+        prune(path + "[]", "", element, recorded);
+      }
+    }
+  }
+
+  private static boolean isRecorded(String path, Set<String> recorded) {
+    return recorded.stream()
+        .anyMatch(line -> line.startsWith(path) && !Character.isLetter(line.charAt(path.length())));
+  }
+
+  private String section(HostTraffic.Sent sent, JsonObject message) {
     String kind = message.getString("kind");
     Long id = message.getLong("id");
-    String section;
     if (kind == null) {
       String asked = kinds.get(Arrays.asList(sent.to(), id));
-      section = message.containsKey("error") ? "failure of any request" : asked + " reply";
-    } else {
-      kinds.put(Arrays.asList(sent.from(), id), kind);
-      section = kind + " request";
+      return message.containsKey("error") ? "failure of any request" : asked + " reply";
     }
+    kinds.put(Arrays.asList(sent.from(), id), kind);
+    return kind + " request";
+  }
+
+  void add(HostTraffic.Sent sent, JsonObject message) {
+    String section = section(sent, message);
     Set<String> lines = fields.computeIfAbsent(section, key -> new TreeSet<>());
     for (String key : message.fieldNames()) {
       if (!key.equals("kind") && !key.equals("id")) {

@@ -25,15 +25,21 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /**
  * The JSON messages between hosts, which must stay compatible as {@code HostCalls} describes. After
- * adding a kind or an optional field, make {@link #makeEveryCall} send it, and rewrite the golden
- * file with {@code -Dgolden.update=true}. Its existing lines must remain.
+ * adding a kind or an optional field, make {@link #makeEveryCall} send it, so that the next
+ * baseline includes it.
  */
 class HostCallsGoldenTest {
-  private static final Path GOLDEN = Path.of("src/test/resources/golden/host-calls-1.txt");
+  private static final Path BASELINE =
+      Path.of("../packaging/compatibility/9bddcff8/host-calls.txt");
+
+  /** The source of the next baseline. */
+  private static final Path OBSERVED = Path.of("target/host-calls.txt");
 
   private final SimHosts hosts =
       new SimHosts(1, 4, new RaftHostOptions().setBalanceLeaders(false)).withoutOracles();
@@ -55,10 +61,39 @@ class HostCallsGoldenTest {
     makeEveryCall();
 
     assertThat(shapes.kinds()).containsAll(parts("n1").calls().kinds());
-    if (Boolean.getBoolean("golden.update")) {
-      Files.writeString(GOLDEN, shapes.toString());
+    Files.writeString(OBSERVED, shapes.toString());
+    assertThat(qualified(OBSERVED)).containsAll(qualified(BASELINE));
+  }
+
+  /** Returns each section, and each field preceded by its section. */
+  private static Set<String> qualified(Path file) throws IOException {
+    Set<String> lines = new TreeSet<>();
+    String section = "";
+    for (String line : Files.readAllLines(file)) {
+      section = line.startsWith(" ") ? section : line;
+      lines.add(line.startsWith(" ") ? section + " " + line.strip() : line);
     }
-    assertThat(shapes.toString().lines()).containsExactlyElementsOf(Files.readAllLines(GOLDEN));
+    return lines;
+  }
+
+  /** A host of the baseline's release sends none of the fields that were added since. */
+  @Test
+  void everyCallWorksWithOnlyTheRecordedFields() throws IOException {
+    Set<String> recorded = qualified(BASELINE);
+    CallShapes shapes = new CallShapes();
+    hosts
+        .traffic()
+        .drop(
+            sent -> {
+              JsonObject message = CallShapes.decode(sent);
+              if (message == null || !shapes.removeUnrecorded(sent, message, recorded)) {
+                return false;
+              }
+              parts(sent.from()).endpoint().send(sent.to(), CallShapes.encode(message));
+              return true;
+            });
+
+    makeEveryCall();
   }
 
   @Test
@@ -160,6 +195,16 @@ class HostCallsGoldenTest {
         .isInstanceOf(IllegalStateException.class);
     assertThat(hosts.failureOf(caller.moveReplica("g", "n9", "n1")))
         .isInstanceOf(IllegalArgumentException.class);
+    parts("n2")
+        .calls()
+        .handle(
+            "later.request",
+            (from, request) ->
+                Future.failedFuture(
+                    new RaftException.Unknown(RaftException.Unknown.Reason.DEADLINE, "why", "n2")));
+    assertThat(hosts.failureOf(call("n4", "n2", "later.request", new JsonObject())))
+        .isInstanceOfSatisfying(
+            RaftException.Unknown.class, failure -> assertThat(failure.leaderId()).isEqualTo("n2"));
   }
 
   private void loseALeaderUnnoticed() {
@@ -187,6 +232,9 @@ class HostCallsGoldenTest {
         .isNotEmpty();
     assertThat(hosts.await(caller.drain(drain)).finished()).isTrue();
     hosts.await(caller.undrain(leader));
+    JsonObject rebalance = JsonObject.of("kind", "REBALANCE", "node", "n1", "dryRun", true);
+    hosts.await(call("n4", "n1", "operation.begin", rebalance));
+    hosts.await(caller.rebalance(new DrainOptions().setDryRun(true)));
     hosts.await(caller.cancelRebalance());
     JsonObject offer = JsonObject.of("leaders", 9, "groups", JsonObject.of("none", 1));
     assertThat(hosts.await(call("n4", "n1", "leaderships", offer)).getJsonObject("refused"))

@@ -1,0 +1,271 @@
+package io.vertxraft.compatibility;
+
+import static io.vertxraft.compatibility.Calls.result;
+import static io.vertxraft.compatibility.Calls.retried;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.Member;
+import io.vertxraft.RaftNode;
+import io.vertxraft.RaftOptions;
+import io.vertxraft.RaftStatus;
+import io.vertxraft.ReplicaResult;
+import io.vertxraft.ReplicaVerdict;
+import io.vertxraft.SnapshotOutcome;
+import io.vertxraft.examples.harness.FreePorts;
+import io.vertxraft.grpc.GrpcTransportOptions;
+import io.vertxraft.spi.PeerAddress;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+
+/**
+ * Three members of one kind in this JVM, on real directories and free ports. The recorded release
+ * runs {@link #write} and then, after a restart, {@link #read}. Later releases must read the same.
+ */
+abstract class Cluster {
+  static final List<String> INITIAL_MEMBERS = List.of("n1", "n2", "n3");
+
+  /** The delay of timers that are pending in the recording and fire soon after a restart. */
+  static final long SOON_MS = 2_500;
+
+  private static final int CONNECT_TIMEOUT_MS = 600_000;
+
+  /** A running member. */
+  record Running(Http http, Supplier<Future<?>> stop) {}
+
+  final Vertx vertx = Vertx.vertx();
+  private final Map<String, Running> running = new TreeMap<>();
+  private final Map<String, Integer> peerPorts = new ConcurrentHashMap<>();
+  private final Map<String, Promise<PeerAddress>> listening = new ConcurrentHashMap<>();
+  private final String folder;
+  private Path directory;
+  private long soonSinceNanos;
+
+  /** Takes the prefix of this kind's files in a baseline. */
+  Cluster(String folder) {
+    this.folder = folder;
+  }
+
+  abstract Running launch(String id) throws Exception;
+
+  /** Returns the running replicas by node id, or by node and group id on hosts. */
+  abstract Map<String, RaftNode> replicas();
+
+  /** Writes a snapshot and a log after it, and returns the sessions that a test can retry. */
+  abstract JsonArray write() throws Exception;
+
+  /** Returns all application data that a member serves, once the short timers have fired. */
+  abstract JsonObject readData(String id) throws Exception;
+
+  /** Returns whether the checksum of the state is independent of the time. */
+  boolean hasStableChecksum() {
+    return true;
+  }
+
+  final String file(String name) {
+    return folder + name;
+  }
+
+  final Path data(String id) {
+    return directory.resolve(id);
+  }
+
+  final Http http(String id) {
+    return running.get(id).http();
+  }
+
+  final List<Http> ports() {
+    return running.values().stream().map(Running::http).toList();
+  }
+
+  final String address(String id) {
+    return "127.0.0.1:" + peerPort(id);
+  }
+
+  private int peerPort(String id) {
+    return peerPorts.computeIfAbsent(id, absent -> FreePorts.next());
+  }
+
+  final String members() {
+    return INITIAL_MEMBERS.stream()
+        .map(id -> id + "=" + address(id))
+        .collect(Collectors.joining(","));
+  }
+
+  /**
+   * The logs contain the ports of the recording, which a member tries if the resolved address
+   * fails. The resolver therefore answers only while the peer is listening.
+   */
+  final void configure(RaftOptions raft, GrpcTransportOptions transport) {
+    raft.setPeerResolver(id -> listening(id).future());
+    transport.setConnectTimeoutMs(CONNECT_TIMEOUT_MS);
+    // Without the log before the snapshot, a replay cannot hide an unreadable snapshot.
+    raft.getSnapshots().setRetainEntries(0).setRetainBytes(0);
+  }
+
+  private Promise<PeerAddress> listening(String id) {
+    return listening.computeIfAbsent(id, absent -> Promise.promise());
+  }
+
+  final void start(Path newDirectory, List<String> ids) throws Exception {
+    directory = newDirectory;
+    for (String id : ids) {
+      running.put(id, launch(id));
+      announce(id);
+    }
+    ports().forEach(member -> member.get("/health"));
+  }
+
+  /** Makes the resolver answer for a member, until {@link #withdraw}. */
+  final void announce(String id) {
+    listening(id).complete(new PeerAddress(id, "127.0.0.1", peerPort(id)));
+  }
+
+  final void withdraw(String id) {
+    listening.remove(id);
+  }
+
+  /** Starts a member on each directory of an archive. */
+  final void open(Path archive, Path newDirectory) throws Exception {
+    unzip(archive, newDirectory);
+    try (Stream<Path> all = Files.list(newDirectory)) {
+      start(newDirectory, all.map(data -> data.getFileName().toString()).sorted().toList());
+    }
+  }
+
+  private static void unzip(Path archive, Path into) throws IOException {
+    try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(archive))) {
+      for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+        Path target = into.resolve(entry.getName());
+        Files.createDirectories(entry.isDirectory() ? target : target.getParent());
+        if (!entry.isDirectory()) {
+          Files.copy(zip, target);
+        }
+      }
+    }
+  }
+
+  final void stop(List<String> ids) {
+    ids.forEach(this::withdraw);
+    List<Future<?>> stops = new ArrayList<>();
+    ids.forEach(id -> stops.add(running.remove(id).stop().get()));
+    result(Future.join(stops));
+  }
+
+  final void close() {
+    try {
+      stop(List.copyOf(running.keySet()));
+    } finally {
+      result(vertx.close());
+    }
+  }
+
+  /** Notes that the recording is about to start its first short timer. */
+  final void startingTimers() {
+    soonSinceNanos = System.nanoTime();
+  }
+
+  /** Log time is never faster than the clock, so this proves that no short timer has fired. */
+  final boolean timersArePending() {
+    return soonSinceNanos == 0 || System.nanoTime() - soonSinceNanos < SOON_MS * 1_000_000;
+  }
+
+  /** Makes every replica save all that is committed; twice, as compaction keeps two snapshots. */
+  final void snapshot() {
+    for (int round = 0; round < 2; round++) {
+      replicas().values().forEach(Cluster::check);
+      for (RaftNode node : replicas().values()) {
+        Calls.eventually(
+            () ->
+                assertThat(result(node.snapshot()).getOutcome()).isEqualTo(SnapshotOutcome.TAKEN));
+      }
+    }
+    for (RaftNode node : replicas().values()) {
+      Calls.eventually(() -> assertThat(result(node.status()).getFirstIndex()).isGreaterThan(1));
+    }
+  }
+
+  /** Asserts that all replicas of a group have the same state, and returns its checksum. */
+  private static String check(RaftNode node) {
+    List<ReplicaResult> results =
+        retried(
+            () -> {
+              List<ReplicaResult> all = result(node.checkReplicas());
+              assertThat(all)
+                  .hasSameSizeAs(result(node.status()).getMembers())
+                  .allMatch(replica -> replica.getVerdict() == ReplicaVerdict.AGREES);
+              return all;
+            });
+    String checksum = results.get(0).getChecksum().getState();
+    assertThat(checksum).isNotNull();
+    return checksum;
+  }
+
+  /** Returns the content of the directories, on which all members must agree. */
+  final JsonObject read() throws Exception {
+    JsonObject content = null;
+    for (String id : running.keySet()) {
+      JsonObject data = new JsonObject(readData(id).encode());
+      content = content == null ? data : content;
+      assertThat(data.encodePrettily()).as(id).isEqualTo(content.encodePrettily());
+    }
+    JsonObject incarnations = new JsonObject();
+    JsonObject voters = new JsonObject();
+    JsonObject snapshots = new JsonObject();
+    JsonObject checksums = new JsonObject();
+    for (Map.Entry<String, RaftNode> replica : replicas().entrySet()) {
+      String name = replica.getKey();
+      checksums.put(name, check(replica.getValue()));
+      RaftStatus status = result(replica.getValue().status());
+      assertThat(status.getSnapshots().getLastFailure()).as(name).isNull();
+      incarnations.put(name, status.getIncarnation());
+      voters.put(
+          name,
+          status.getMembers().stream().map(Member::getNodeId).collect(Collectors.joining(",")));
+      snapshots.put(name, status.getSnapshots().getLastIndex());
+    }
+    content.put("incarnations", incarnations).put("voters", voters).put("snapshots", snapshots);
+    // A changed checksum would make the members of two releases report divergence.
+    return hasStableChecksum() ? content.put("checksums", checksums) : content;
+  }
+
+  /** Asserts that the members have all recorded content, and returns that. */
+  final JsonObject assertContent(EarlierRelease release) throws Exception {
+    JsonObject recorded = release.json(file("members.json"));
+    // A second execution of any of these commands would have another reply.
+    assertThat(HttpSurface.objects(recorded, "sessions"))
+        .isNotEmpty()
+        .allSatisfy(
+            session -> {
+              RaftNode node = replicas().get(session.getString("replica", "n1"));
+              assertThat(Sessions.retry(node, session)).isEqualTo(session.getBuffer("reply"));
+            });
+    JsonObject content = read();
+    for (String part : recorded.fieldNames()) {
+      if (!part.equals("sessions")) {
+        assertThat(content.getValue(part)).as(part).isEqualTo(recorded.getValue(part));
+      }
+    }
+    return recorded;
+  }
+
+  final void assertRoutesAndMetrics(EarlierRelease release) throws IOException {
+    HttpSurface.assertRoutes(ports(), release.lines(file("routes.txt")));
+    HttpSurface.assertMetrics(ports(), release.lines(file("metrics.txt")));
+  }
+}

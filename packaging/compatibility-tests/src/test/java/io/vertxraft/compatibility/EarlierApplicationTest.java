@@ -1,0 +1,55 @@
+package io.vertxraft.compatibility;
+
+import static io.vertxraft.compatibility.Calls.result;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.Promise;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.ApplyOptions;
+import io.vertxraft.app.Event;
+import io.vertxraft.app.RaftApp;
+import io.vertxraft.compatibility.Orders.Cancel;
+import io.vertxraft.compatibility.Orders.Describe;
+import io.vertxraft.compatibility.Orders.Ended;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Deploys {@code RaftApp} on directories that earlier releases wrote. */
+class EarlierApplicationTest {
+  private final OrderApps cluster = new OrderApps();
+  @TempDir Path directory;
+
+  @AfterEach
+  void stop() throws Exception {
+    cluster.close();
+  }
+
+  @ParameterizedTest
+  @MethodSource("io.vertxraft.compatibility.EarlierRelease#sinceHosts")
+  void state_timers_events_and_sessions_continue(EarlierRelease release) throws Exception {
+    cluster.open(release.file(cluster.file("members.zip")), directory);
+
+    JsonObject recorded = cluster.assertContent(release);
+    cluster.assertRoutesAndMetrics(release);
+
+    RaftApp<Orders> app = cluster.apps.get("n2");
+    long revision = recorded.getLong("revision");
+    Promise<Event<Object>> next = Promise.promise();
+    app.events(revision).exceptionHandler(next::tryFail).handler(next::tryComplete);
+    ApplyOptions patient = new ApplyOptions().setTimeoutMs(120_000);
+    for (String order : List.of("snapshot-later", "log-later")) {
+      assertThat(result(app.apply(new Cancel(order), patient))).as("timer of %s", order).isTrue();
+    }
+    // The write and its event take one revision each.
+    assertThat(result(next.future()))
+        .isEqualTo(new Event<>(revision + 2, new Ended("snapshot-later", "cancelled")));
+
+    HttpSurface.objects(recorded, "sessions").forEach(open -> Sessions.close(app.node(), open));
+    assertThat(Calls.retried(() -> result(app.read(new Describe()))))
+        .contains("history snapshot-session abandoned", "history log-session abandoned");
+  }
+}

@@ -1,0 +1,119 @@
+package io.vertxraft.compatibility;
+
+import static io.vertxraft.compatibility.Calls.eventually;
+import static io.vertxraft.compatibility.Calls.result;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.examples.kv.Condition;
+import io.vertxraft.examples.kv.KvCodec;
+import io.vertxraft.examples.kv.KvCommand;
+import io.vertxraft.examples.kv.KvKey;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Starts key-value servers on directories that earlier releases wrote. Each has a snapshot, later
+ * entries and client sessions, and one member of each cluster was not closed.
+ */
+class EarlierKeyValueTest {
+  @TempDir Path directory;
+  private Cluster cluster;
+
+  @AfterEach
+  void stop() throws Exception {
+    cluster.close();
+  }
+
+  private <C extends Cluster> C open(C members, EarlierRelease release) throws Exception {
+    cluster = members;
+    members.open(release.file(members.file("members.zip")), directory);
+    return members;
+  }
+
+  /** Returns the values that the group of 1dc2ad6 acknowledged. */
+  private static Map<String, String> written() {
+    Map<String, String> all = new TreeMap<>();
+    for (int i = 0; i < 120; i++) {
+      all.put("key-" + i, "value " + i);
+    }
+    for (int i = 0; i < 50; i++) {
+      all.put("session-" + i, "from a session " + i);
+    }
+    for (int i = 0; i < 15; i++) {
+      all.put("large-" + i, ("large " + i + " ").repeat(600));
+    }
+    all.remove("key-7");
+    return all;
+  }
+
+  @Test
+  void directories_of_format_5_open_with_every_value() throws Exception {
+    EarlierRelease release = EarlierRelease.COMMIT_1DC2AD6;
+    JsonObject values = open(new KeyValueGroup(), release).read().getJsonObject("values");
+
+    Map<String, String> found = new TreeMap<>();
+    values
+        .fieldNames()
+        .forEach(key -> found.put(key, values.getJsonObject(key).getString("value")));
+    assertThat(found).isEqualTo(written());
+    HttpSurface.assertMetrics(cluster.ports(), release.lines("metrics.txt"));
+    cluster.http("n2").served("PUT", "/kv/key-7", "again");
+  }
+
+  /** In bac874ae, n4 replaced n3, and then n2 lost its disk and was refilled from a snapshot. */
+  @ParameterizedTest
+  @EnumSource(names = "COMMIT_1DC2AD6", mode = EnumSource.Mode.EXCLUDE)
+  void a_group_opens_with_every_value_session_member_route_and_metric(EarlierRelease release)
+      throws Exception {
+    KeyValueGroup group = open(new KeyValueGroup(), release);
+
+    group.assertContent(release);
+    group.assertRoutesAndMetrics(release);
+    if (EarlierRelease.sinceHosts().contains(release)) {
+      HttpSurface.assertRoutes(group.serveGroupList(), release.lines("group-list-routes.txt"));
+    }
+
+    // The other two form a quorum only if both still count as voters.
+    group.stop(List.of("n1"));
+    group.http("n2").served("PUT", "/kv/key-7", "again");
+  }
+
+  @ParameterizedTest
+  @MethodSource("io.vertxraft.compatibility.EarlierRelease#sinceHosts")
+  void a_sharded_store_opens_with_every_value_replica_route_and_metric(EarlierRelease release)
+      throws Exception {
+    KeyValueShards shards = open(new KeyValueShards(), release);
+
+    JsonObject values = shards.assertContent(release).getJsonObject("values");
+    shards.assertRoutesAndMetrics(release);
+
+    // Without the tombstones, the group would merely be unknown.
+    Buffer delete = KvCodec.encode(new KvCommand.Delete(KvKey.of("key"), Condition.NONE));
+    eventually(
+        () ->
+            assertThatThrownBy(
+                    () -> result(shards.host("n1").group(KeyValueShards.DESTROYED).apply(delete)))
+                .isInstanceOfSatisfying(
+                    Rejected.class,
+                    refusal ->
+                        assertThat(refusal.reason()).isEqualTo(Rejected.Reason.GROUP_DESTROYED)));
+    // With two replicas, each of them must acknowledge a write.
+    for (String key : List.of("log-0", "log-1", "log-2", "log-3", "log-4", "log-5")) {
+      String index = shards.http("n1").served("PUT", "/kv/" + key, "again").header("ETag");
+      assertThat(Long.parseLong(index.replace("\"", "")))
+          .isGreaterThan(values.getJsonObject(key).getLong("index"));
+    }
+  }
+}

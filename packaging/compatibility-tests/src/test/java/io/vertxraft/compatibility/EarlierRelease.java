@@ -1,0 +1,33 @@
+package io.vertxraft.compatibility;
+
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+
+/** A release that the build must stay compatible with, as recorded in its baseline. */
+enum EarlierRelease {
+  COMMIT_1DC2AD6,
+  COMMIT_BAC874AE,
+  COMMIT_9BDDCFF8;
+
+  /** Returns the releases whose baselines have hosts, applications, coordination and variables. */
+  static List<EarlierRelease> sinceHosts() {
+    return List.of(values()).subList(COMMIT_9BDDCFF8.ordinal(), values().length);
+  }
+
+  JsonObject json(String name) throws IOException {
+    return new JsonObject(Files.readString(file(name)));
+  }
+
+  List<String> lines(String name) throws IOException {
+    return Files.readAllLines(file(name));
+  }
+
+  Path file(String name) {
+    String commit = name().substring("COMMIT_".length()).toLowerCase(Locale.ROOT);
+    return Path.of("../compatibility", commit, name);
+  }
+}

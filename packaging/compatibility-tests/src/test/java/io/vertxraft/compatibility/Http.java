@@ -1,0 +1,67 @@
+package io.vertxraft.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+
+/** A client of one HTTP port on loopback. */
+record Http(int port) {
+  private static final HttpClient CLIENT =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+  record Answer(int status, HttpHeaders headers, Buffer body) {
+    String header(String name) {
+      return headers.firstValue(name).orElse("");
+    }
+
+    String type() {
+      return header("Content-Type").replaceFirst(";.*", "");
+    }
+
+    JsonObject json() {
+      return body.toJsonObject();
+    }
+  }
+
+  Answer get(String path) {
+    return served("GET", path, "");
+  }
+
+  /** Repeats a request until it succeeds. */
+  Answer served(String method, String path, String body) {
+    return Calls.retried(
+        () -> {
+          Answer answer = call(method, path, body);
+          assertThat(answer.status()).as("%s %s: %s", method, path, answer.body()).isEqualTo(200);
+          return answer;
+        });
+  }
+
+  /** Makes one request. The body of an event stream, which never ends, is left empty. */
+  Answer call(String method, String path, String body) throws IOException, InterruptedException {
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+            .timeout(Duration.ofMinutes(1))
+            .method(method, BodyPublishers.ofString(body))
+            .build();
+    HttpResponse<InputStream> response = CLIENT.send(request, BodyHandlers.ofInputStream());
+    try (InputStream in = response.body()) {
+      Answer answer = new Answer(response.statusCode(), response.headers(), Buffer.buffer());
+      if (!answer.type().equals("text/event-stream")) {
+        answer.body().appendBytes(in.readAllBytes());
+      }
+      return answer;
+    }
+  }
+}

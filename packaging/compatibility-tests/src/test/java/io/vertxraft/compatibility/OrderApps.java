@@ -1,0 +1,137 @@
+package io.vertxraft.compatibility;
+
+import static io.vertxraft.compatibility.Calls.eventually;
+import static io.vertxraft.compatibility.Calls.result;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.vertx.core.Promise;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.CommandRefusedException;
+import io.vertxraft.RaftNode;
+import io.vertxraft.SessionOptions;
+import io.vertxraft.app.AppClient;
+import io.vertxraft.app.EventsLostException;
+import io.vertxraft.app.RaftApp;
+import io.vertxraft.app.RaftAppOptions;
+import io.vertxraft.app.Revised;
+import io.vertxraft.app.impl.model.Frame;
+import io.vertxraft.compatibility.Orders.Announce;
+import io.vertxraft.compatibility.Orders.Cancel;
+import io.vertxraft.compatibility.Orders.Card;
+import io.vertxraft.compatibility.Orders.Describe;
+import io.vertxraft.compatibility.Orders.Invoice;
+import io.vertxraft.compatibility.Orders.Payment;
+import io.vertxraft.compatibility.Orders.Place;
+import io.vertxraft.grpc.GrpcClientChannelOptions;
+import java.net.URI;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Members of {@link Orders}. Snapshot and log each have timers, events and a session. */
+final class OrderApps extends Cluster {
+  final Map<String, RaftApp<Orders>> apps = new TreeMap<>();
+
+  OrderApps() {
+    super("app/");
+  }
+
+  @Override
+  Running launch(String id) throws Exception {
+    RaftAppOptions options =
+        new RaftAppOptions(
+            JsonObject.of("nodeId", id, "members", members(), "data", data(id).toString())
+                .put("console", JsonObject.of("port", 0, "actions", true)));
+    options.getTransport().setServeClients(true);
+    configure(options.getRaft(), options.getTransport());
+    RaftApp<Orders> app = new RaftApp<>(Orders.MODEL, options);
+    String deployment = result(vertx.deployVerticle(app));
+    apps.put(id, app);
+    return new Running(
+        new Http(URI.create(app.consoleUrl()).getPort()), () -> vertx.undeploy(deployment));
+  }
+
+  @Override
+  Map<String, RaftNode> replicas() {
+    Map<String, RaftNode> nodes = new TreeMap<>();
+    apps.forEach((id, app) -> nodes.put(id, app.node()));
+    return nodes;
+  }
+
+  /** Uses a remote client, because a member's own client ends its session when the member stops. */
+  @Override
+  JsonArray write() throws Exception {
+    RaftNode node = apps.get("n1").node();
+    eventually(
+        () -> assertThat(result(node.status()).getEffectiveApplicationVersion()).isEqualTo(2));
+    AppClient client =
+        RaftApp.connect(
+            vertx,
+            Orders.MODEL,
+            new GrpcClientChannelOptions(JsonObject.of("members", members())),
+            new SessionOptions().setKeptMs(Sessions.KEPT_MS));
+    result(client.apply(new Announce(Orders.RETAINED_BYTES)));
+    Payment card = new Card("Zoë", Instant.parse("2031-02-03T04:05:06.789Z"));
+    Payment invoice = new Invoice(LocalDate.of(2030, 2, 28), "net");
+    result(client.apply(new Place("snapshot-later", card, Sessions.KEPT_MS)));
+    result(client.apply(new Place("snapshot-cancelled", invoice, Sessions.KEPT_MS)));
+    JsonObject inSnapshot = placeInSession(node, "snapshot-session");
+    startingTimers();
+    result(client.apply(new Place("snapshot-soon", invoice, SOON_MS)));
+    snapshot();
+    result(client.apply(new Place("log-soon", card, SOON_MS)));
+    result(client.apply(new Place("log-later", invoice, Sessions.KEPT_MS)));
+    result(client.apply(new Cancel("snapshot-cancelled")));
+    assertThatThrownBy(() -> result(client.apply(new Place("log-later", card, 1))))
+        .isInstanceOf(CommandRefusedException.class);
+    return JsonArray.of(inSnapshot, placeInSession(node, "log-session"));
+  }
+
+  private static JsonObject placeInSession(RaftNode node, String id) {
+    JsonObject session = Sessions.open(node);
+    JsonObject place = JsonObject.of("id", id, "payment", null, "expiresInMs", Sessions.KEPT_MS);
+    Sessions.apply(node, session, new Frame(0, "place", place.toBuffer()).toBuffer());
+    return session;
+  }
+
+  @Override
+  JsonObject readData(String id) throws Exception {
+    RaftApp<Orders> app = apps.get(id);
+    Revised<List<String>> state =
+        Calls.retried(
+            () -> {
+              Revised<List<String>> read = result(app.readWithRevision(new Describe()));
+              assertThat(read.value())
+                  .as("the timers of the snapshot and the log have fired")
+                  .anyMatch(line -> line.startsWith("history snapshot-soon expired"))
+                  .anyMatch(line -> line.startsWith("history log-soon expired"));
+              return read;
+            });
+    Promise<Throwable> failure = Promise.promise();
+    app.events(0).exceptionHandler(failure::tryComplete).handler(event -> failure.tryFail("kept"));
+    long lostRevision = ((EventsLostException) result(failure.future())).lostRevision();
+
+    // The last change is the event of a timer.
+    JsonArray events = new JsonArray();
+    Promise<Void> complete = Promise.promise();
+    app.events(lostRevision)
+        .exceptionHandler(complete::tryFail)
+        .handler(
+            event -> {
+              if (!complete.future().isComplete()) {
+                events.add(event.revision() + " " + event.value());
+              }
+              if (event.revision() >= state.revision()) {
+                complete.tryComplete();
+              }
+            });
+    result(complete.future());
+    return JsonObject.of("revision", state.revision(), "state", new JsonArray(state.value()))
+        .put("lostRevision", lostRevision)
+        .put("events", events);
+  }
+}
