@@ -104,8 +104,7 @@ final class Coordinators extends Servers {
     return client.map(name, Codec.string(), Codec.string());
   }
 
-  private JsonObject writePart(String part, Coordination web, Coordination standby)
-      {
+  private JsonObject writePart(String part, Coordination web, Coordination standby) {
     result(result(web.lock(part + "-released", 60_000)).release());
     result(web.lock(part + "-held", new LockOptions().setTimeoutMs(60_000)));
     result(web.election(part).campaign());

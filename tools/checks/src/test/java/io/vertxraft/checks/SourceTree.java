@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The hand-written files of the whole repository. Build
- * output, generated code and files taken over from others are left out.
+ * The hand-written files of the whole repository. Build output, generated code and files taken over
+ * from others are left out.
  */
 final class SourceTree {
   private static final Set<String> SKIPPED_DIRECTORIES =

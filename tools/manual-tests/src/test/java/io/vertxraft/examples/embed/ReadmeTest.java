@@ -39,7 +39,8 @@ class ReadmeTest {
 
   /** The parts of this test's class path that an application does not have. */
   private static final Pattern NOT_NEEDED =
-      Pattern.compile("testkit|manual-tests|harness|junit|assertj|apiguardian|byte-buddy|rx|surefire");
+      Pattern.compile(
+          "testkit|manual-tests|harness|junit|assertj|apiguardian|byte-buddy|rx|surefire");
 
   /** What an editor adds to the README's code. */
   private static final String IMPORTS =

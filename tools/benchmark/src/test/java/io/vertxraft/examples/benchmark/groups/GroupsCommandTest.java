@@ -1,9 +1,9 @@
 package io.vertxraft.examples.benchmark.groups;
 
-import io.vertxraft.examples.harness.Launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertxraft.examples.benchmark.peer.Library;
+import io.vertxraft.examples.harness.Launcher;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
