@@ -24,14 +24,12 @@ public final class TestHost implements HostReceiver {
 
   public final Queue<String> gone = new ConcurrentLinkedQueue<>();
   public final Queue<Unknown> unknown = new ConcurrentLinkedQueue<>();
-  private final Vertx vertx;
   private final String id;
 
   public record Unknown(String from, String groupId, Origin origin, Message message) {}
 
   /** Joins cluster c and waits until it has. */
   public TestHost(Vertx vertx, PeerTransport transport, String id, PeerAddress... nodes) {
-    this.vertx = vertx;
     this.transport = transport;
     this.id = id;
     Context context = vertx.getOrCreateContext();

@@ -33,14 +33,14 @@ class SocketGroupTest {
     GroupOfThree group = new GroupOfThree(vertx, SocketTransport::create);
     TestMember leader = knownLeader(group);
     applyByAll(group.members);
-    assertSame(group, group.members);
+    assertSame(group.members);
 
     GroupOfThree.get(leader.node().close());
     GroupOfThree.get(leader.transport().close());
     group.members.remove(leader);
     assertThat(knownLeader(group)).isNotEqualTo(leader);
     applyByAll(group.members);
-    assertSame(group, group.members);
+    assertSame(group.members);
   }
 
   /** A leader that all members know of. */
@@ -74,7 +74,7 @@ class SocketGroupTest {
     GroupOfThree.get(Future.all(replies));
   }
 
-  private static void assertSame(GroupOfThree group, List<TestMember> members) throws Exception {
+  private static void assertSame(List<TestMember> members) throws Exception {
     int most = members.stream().mapToInt(member -> member.applied().size()).max().orElseThrow();
     assertThat(most).isGreaterThanOrEqualTo(COMMANDS * members.size());
     Await.until(() -> members.stream().allMatch(member -> member.applied().size() == most));
