@@ -1,8 +1,6 @@
 package io.vertxraft.console.browser;
 
 import org.junit.jupiter.api.extension.AfterEachCallback;
-import org.junit.jupiter.api.extension.ConditionEvaluationResult;
-import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -10,18 +8,10 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
  * Gives tests one browser and one server for all of them, and a {@link Visitor} for each. After
- * each test the visitor must have met no error and asked nobody else for anything. Skips all tests,
- * with the reason, where no browser is found.
+ * each test the visitor must have met no error and asked nobody else for anything.
  */
-final class BrowserExtension implements ExecutionCondition, ParameterResolver, AfterEachCallback {
+final class BrowserExtension implements ParameterResolver, AfterEachCallback {
   private static final Namespace NAMESPACE = Namespace.create(BrowserExtension.class);
-
-  @Override
-  public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-    return Chromium.missing()
-        .map(ConditionEvaluationResult::disabled)
-        .orElse(ConditionEvaluationResult.enabled("there is a browser"));
-  }
 
   @Override
   public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
@@ -57,7 +47,7 @@ final class BrowserExtension implements ExecutionCondition, ParameterResolver, A
     return context
         .getRoot()
         .getStore(NAMESPACE)
-        .getOrComputeIfAbsent(Chromium.class, key -> Chromium.start(), Chromium.class);
+        .getOrComputeIfAbsent(Chromium.class, key -> new Chromium(), Chromium.class);
   }
 
   private static PageServer server(ExtensionContext context) {

@@ -8,16 +8,17 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * Finds the installed Chromium and Node for the examples' browser tests, so that nothing is
- * downloaded.
- */
+/** Finds the installed Chromium and Node for the browser tests, so that nothing is downloaded. */
 public final class BrowserPrograms {
   private BrowserPrograms() {}
 
-  /** Returns the browser that the variable {@code CHROMIUM} names, or one on the {@code PATH}. */
+  /**
+   * Returns the browser that the variable {@code CHROMIUM} names, or one on the {@code PATH}. The
+   * headless shell comes first, because the full browser builds a window for every test.
+   */
   public static Path chromium() {
-    return find("CHROMIUM", "chromium", "chromium-browser", "google-chrome");
+    return find(
+        "CHROMIUM", "chromium-headless-shell", "chromium", "chromium-browser", "google-chrome");
   }
 
   /** Returns the environment in which Playwright uses the installed Node. */
