@@ -110,6 +110,8 @@
     <!-- The tags of the tests that do not run by default. A profile of the same name runs each. -->
     <tests.excluded>long,search,fuzz,root,browser</tests.excluded>
     <tests.included/>
+    <!-- The tags of the long tests that also need the profile extended. -->
+    <tests.extendedOnly>extended,io.vertxraft.cluster.suite.ExtendedSuite</tests.extendedOnly>
     <!-- Most tests are too short to benefit from C2 and G1; these options halve their CPU time. -->
     <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</tests.jvm>
     <!-- Verifying what javac wrote takes a quarter of the time in which a JVM loads its classes. -->
@@ -441,8 +443,7 @@
           <version>3.5.4</version>
           <configuration>
             <argLine>${tests.jvm} -XX:ReservedCodeCacheSize=256m -XX:MetaspaceSize=256m ${tests.verification} ${tests.tuning} ${jdk.nativeAccess.argLine} ${jdk.unsafeMemory.argLine}</argLine>
-            <!-- Tests of processes mostly wait. -->
-            <forkCount>2</forkCount>
+            <forkCount>${tests.forks}</forkCount>
             <groups>${tests.included}</groups>
             <excludedGroups>${tests.excluded}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
@@ -944,7 +945,7 @@
     <profile>
       <id>long</id>
       <properties>
-        <tests.excluded/>
+        <tests.excluded>${tests.extendedOnly}</tests.excluded>
         <tests.included>long</tests.included>
       </properties>
     </profile>
@@ -1052,6 +1053,9 @@
     <!-- More repetitions of the randomized tests, for the nightly run: .ci/run with the option "extended". -->
     <profile>
       <id>extended</id>
+      <properties>
+        <tests.extendedOnly/>
+      </properties>
       <build>
         <plugins>
           <plugin>

@@ -3,7 +3,7 @@ package io.vertxraft.cluster.suite;
 import io.vertx.core.spi.cluster.ClusterManager;
 import org.junit.experimental.categories.Category;
 
-@Category(LongSuite.class)
+@Category({LongSuite.class, ExtendedSuite.class})
 public class RaftEventBusTracingTest extends io.vertx.tests.tracing.ClusteredEventBusTracingTest {
   private final TracingCluster cluster = new TracingCluster();
 

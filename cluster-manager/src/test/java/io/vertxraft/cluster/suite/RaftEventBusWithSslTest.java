@@ -5,7 +5,7 @@ import io.vertxraft.cluster.RaftClusterManager;
 import io.vertxraft.coordination.CoordinationOptions;
 import org.junit.experimental.categories.Category;
 
-@Category(LongSuite.class)
+@Category({LongSuite.class, ExtendedSuite.class})
 public class RaftEventBusWithSslTest extends io.vertx.tests.eventbus.ClusteredEventBusWithSSLTest {
   private final CoordinationOptions cluster = SharedVoters.newCluster();
 

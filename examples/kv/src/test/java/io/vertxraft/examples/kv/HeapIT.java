@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** A server under G1, with values of half a region, which as one array would take a whole one. */
 @Tag("long")
+@Tag("extended")
 class HeapIT extends ProcessStory {
   private static final int VALUE_BYTES = 512 * 1024;
 

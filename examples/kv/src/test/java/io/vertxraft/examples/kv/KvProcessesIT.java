@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** The packaged server as its users meet it: processes, signals, sockets and files. */
 @Tag("long")
+@Tag("extended")
 class KvProcessesIT extends ProcessStory {
   private static final int KEYS = 1_000;
   private static final int CLIENTS = 12;

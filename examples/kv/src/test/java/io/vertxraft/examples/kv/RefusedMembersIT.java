@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** Nodes that cannot become members as they are, and what whoever asks for them is told. */
 @Tag("long")
+@Tag("extended")
 class RefusedMembersIT extends ProcessStory {
 
   @BeforeEach

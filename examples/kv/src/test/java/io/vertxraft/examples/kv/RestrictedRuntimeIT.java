@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The packaged server with Arabic digits, few JDK modules and no usable temporary directory. */
 @Tag("long")
+@Tag("extended")
 class RestrictedRuntimeIT {
   private static final String VALUE = "x".repeat(50_000);
 

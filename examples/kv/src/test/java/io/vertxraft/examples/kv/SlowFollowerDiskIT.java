@@ -36,6 +36,7 @@ import org.junit.jupiter.api.condition.OS;
  * made slow by a library that is preloaded into the member's process.
  */
 @Tag("long")
+@Tag("extended")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs LD_PRELOAD")
 class SlowFollowerDiskIT extends ProcessStory {
   private static final String SYNC_MS = "300";

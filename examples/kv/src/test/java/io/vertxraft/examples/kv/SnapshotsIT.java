@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Snapshots of the packaged server: its logs are cut all the time, and nothing is ever missing. */
 @Tag("long")
+@Tag("extended")
 class SnapshotsIT extends ProcessStory {
   private static final int SNAPSHOT_ENTRIES = 60;
 

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * example out of the tree, builds it there, and runs it.
  */
 @Tag("long")
+@Tag("extended")
 class CopiedExampleTest {
   private static final int AMOUNT = 20_000;
   private static final String ONE = AMOUNT + "\n";
@@ -246,7 +247,10 @@ class CopiedExampleTest {
           @Override
           public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes)
               throws IOException {
-            if (NOT_COPIED.contains(folder.getFileName().toString()) && !folder.equals(from)) {
+            boolean isSource = from.relativize(folder).toString().contains("src/");
+            if (NOT_COPIED.contains(folder.getFileName().toString())
+                && !folder.equals(from)
+                && !isSource) {
               return FileVisitResult.SKIP_SUBTREE;
             }
             Files.createDirectories(to.resolve(from.relativize(folder).toString()));

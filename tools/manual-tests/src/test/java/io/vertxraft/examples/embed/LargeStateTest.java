@@ -40,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code app.entries} sets its size.
  */
 @Tag("long")
+@Tag("extended")
 class LargeStateTest {
   private static final int ENTRIES = Integer.getInteger("app.entries", 50_000);
   private static final int BATCH = 500;

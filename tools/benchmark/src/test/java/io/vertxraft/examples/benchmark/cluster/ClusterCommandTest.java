@@ -24,6 +24,7 @@ class ClusterCommandTest {
 
   @Test
   @Tag("long")
+  @Tag("extended")
   void ourManagerRunsEveryMeasure() {
     int code =
         run(

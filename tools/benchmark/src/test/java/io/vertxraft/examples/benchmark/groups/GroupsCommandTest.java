@@ -76,6 +76,7 @@ class GroupsCommandTest {
 
   @Test
   @Tag("long")
+  @Tag("extended")
   void threeHostsAreMeasuredUntilAfterACrash() {
     int code =
         run("--peers ours --groups 3 --busy 3 --settle 0 --seconds 1 --warm-up 0 --heap 256");

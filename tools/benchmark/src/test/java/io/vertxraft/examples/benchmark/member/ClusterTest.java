@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A small real cluster. */
 @Tag("long")
+@Tag("extended")
 @Timeout(300)
 class ClusterTest {
   private static final List<String> JVM_OPTIONS =

@@ -1,0 +1,4 @@
+package io.vertxraft.cluster.suite;
+
+/** The JUnit 4 category that stands for the tag {@code extended}; see {@link LongSuite}. */
+public interface ExtendedSuite {}
