@@ -24,9 +24,9 @@ fail() {
   exit 1
 }
 
-# await SECONDS COMMAND...: repeats the command until it succeeds or the time is over.
+# await SECONDS COMMAND...: repeats the command until it succeeds or the time, times CI_TIME_FACTOR, is over.
 await() {
-  local deadline=$((SECONDS + $1))
+  local deadline=$((SECONDS + $1 * ${CI_TIME_FACTOR:-1}))
   shift
   until "$@"; do
     if ((SECONDS >= deadline)); then return 1; fi

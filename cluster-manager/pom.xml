@@ -159,6 +159,7 @@
     <profile>
       <id>cluster-settings</id>
       <properties>
+        <tests.excluded/>
         <suites.excluded/>
       </properties>
       <build>

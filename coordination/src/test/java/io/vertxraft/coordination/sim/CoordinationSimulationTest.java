@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.EnumSet;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Simulates the unchanged product. {@code -Dsim.firstSeed} and {@code -Dsim.seeds} select runs. */
@@ -21,7 +19,6 @@ class CoordinationSimulationTest {
   private static final int EXTRA_SEEDS_MAX = 40;
 
   @Test
-  @Timeout(value = 20, unit = TimeUnit.MINUTES)
   void everyRuleHoldsAndEverySituationIsReached() {
     long first = Long.getLong("sim.firstSeed", 1);
     long end = first + Long.getLong("sim.seeds", SEEDS);

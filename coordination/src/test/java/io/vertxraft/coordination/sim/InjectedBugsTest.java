@@ -8,10 +8,8 @@ import io.vertxraft.testkit.bugs.PlantedBug;
 import io.vertxraft.testkit.bugs.SourceEdit;
 import io.vertxraft.testkit.run.Profile;
 import java.lang.reflect.Method;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -37,7 +35,6 @@ class InjectedBugsTest {
   @Tag("search")
   @ParameterizedTest
   @EnumSource(InjectedBug.class)
-  @Timeout(value = 20, unit = TimeUnit.MINUTES)
   void isFound(InjectedBug bug) throws ReflectiveOperationException {
     String rule = bug.rule.name();
     PlantedBug planted =

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Three members of 1dc2ad6 are updated one after the other, and then there are five. */
 @Tag("long")
+@Tag("extended")
 class UpdateAndGrowIT extends ProcessStory {
   private static final List<String> FOUNDERS = List.of("n1", "n2", "n3");
 

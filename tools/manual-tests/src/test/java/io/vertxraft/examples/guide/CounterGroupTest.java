@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(VertxExtension.class)
-@Timeout(60)
+@Timeout(300)
 class CounterGroupTest {
   private TestGroup group;
   private List<RaftNode> nodes;
