@@ -1,5 +1,6 @@
 package io.vertxraft.leveldb.impl.engine;
 
+import java.util.NoSuchElementException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -22,7 +23,7 @@ import org.iq80.leveldb.WriteOptions;
 public final class NativeEngine implements Engine {
   private final DB db;
 
-  private NativeEngine(DB db) {
+  NativeEngine(DB db) {
     this.db = db;
   }
 
@@ -89,11 +90,20 @@ public final class NativeEngine implements Engine {
     }
   }
 
+  /**
+   * Ends with a seek, because this version of LevelDB repeats a record when an iterator turns
+   * forward after a concurrent insertion. {@code hasPrev} and {@code peekPrev} turn too.
+   */
   private static void stepBackUnlessAt(DBIterator iterator, byte[] key) {
-    if (!iterator.hasNext()) {
-      iterator.seekToLast();
-    } else if (!Arrays.equals(iterator.peekNext().getKey(), key) && iterator.hasPrev()) {
-      iterator.prev();
+    try {
+      if (!iterator.hasNext()) {
+        iterator.seekToLast();
+        iterator.seek(iterator.peekNext().getKey());
+      } else if (!Arrays.equals(iterator.peekNext().getKey(), key)) {
+        iterator.seek(iterator.prev().getKey());
+      }
+    } catch (NoSuchElementException nothingBefore) {
+      iterator.seek(key);
     }
   }
 
