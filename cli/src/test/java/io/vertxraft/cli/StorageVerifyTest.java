@@ -127,6 +127,23 @@ class StorageVerifyTest {
   }
 
   @Test
+  void tablesWithTheSuffixOfALaterLevelDbAreRead() throws Exception {
+    // The second opening turns LevelDB's log into a table.
+    LevelDbStorage storage =
+        LevelDbStorage.create(new LevelDbOptions().setDirectory(member.toString()));
+    storage.open(new GroupIdentity("shop", "orders", "n1"), Runnable::run).await();
+    storage.close().await();
+    try (Stream<Path> files = Files.list(member.resolve("db"))) {
+      Path table = files.filter(file -> file.toString().endsWith(".sst")).findAny().orElseThrow();
+      Files.move(table, Path.of(table.toString().replaceFirst("sst$", "ldb")));
+    }
+    for (String engine : List.of("native", "java")) {
+      assertThat(verify("--storage-engine", engine)).isZero();
+      assertThat(out.toString()).contains("entries 91 to 120").contains("good");
+    }
+  }
+
+  @Test
   void aWholeDirectoryIsGood() throws Exception {
     assertThat(verify()).isZero();
     assertThat(out.toString()).contains("entries 91 to 120").contains("good");

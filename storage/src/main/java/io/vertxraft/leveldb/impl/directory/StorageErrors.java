@@ -30,6 +30,9 @@ public final class StorageErrors {
   /** LevelDB's texts for a missing or truncated file, besides {@link SystemErrors#MISSING}. */
   private static final String MISSING = "(?s).*(does not exist|invalid argument|not an sstable).*";
 
+  /** LevelDB's texts for a block that has passed its checksum and that it cannot decompress. */
+  private static final String COMPRESSED = "(?s).*(bad block type|compressed block contents).*";
+
   private StorageErrors() {}
 
   /** Returns the error for corruption that the storage cannot work around. */
@@ -108,7 +111,8 @@ public final class StorageErrors {
       return OwnerLock.locked(directory, cause);
     }
     boolean missing = SystemErrors.MISSING.isIn(text) || text.matches(MISSING);
-    if (text.contains("corruption") || (isLevelDb(cause) && missing)) {
+    boolean corrupt = text.contains("corruption") && !text.matches(COMPRESSED);
+    if (corrupt || (isLevelDb(cause) && missing)) {
       return corrupt(directory, what + " failed with " + cause, cause);
     }
     return new StorageException(
@@ -142,6 +146,10 @@ public final class StorageErrors {
           "Give the user that runs the member full access to '%s' and its contents", directory);
     }
     String text = text(cause);
+    if (text.matches(COMPRESSED)) {
+      return "Another program has compressed a table. Use the Java storage engine for Snappy, or"
+          + " rewrite the tables without compression,";
+    }
     if (SystemErrors.FILE_LIMIT.isIn(text)) {
       return "Raise the limit of open files (ulimit -n)";
     }

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /** A database file is corrupt or missing. The message starts like that of the native library. */
-final class CorruptionException extends IOException {
+public final class CorruptionException extends IOException {
   private static final long serialVersionUID = 1L;
 
   CorruptionException(Path file, String problem) {

@@ -9,7 +9,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
@@ -78,12 +77,7 @@ public final class LevelDbManifest implements LevelDbLogReader.Visitor {
 
   /** Returns the paths of the live tables, whether or not they exist. */
   public List<Path> tables(Path database) {
-    List<Path> files = new ArrayList<>();
-    for (long table : tables.keySet()) {
-      Path sst = database.resolve(name(table, "sst"));
-      files.add(Presence.isFile(sst) ? sst : database.resolve(name(table, "ldb")));
-    }
-    return files;
+    return tables.values().stream().map(placed -> placed.table().find(database)).toList();
   }
 
   /** Applies the next intact edit. */

@@ -1,10 +1,10 @@
 package io.vertxraft.leveldb.impl.engine;
 
-import java.util.NoSuchElementException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.fusesource.leveldbjni.JniDBFactory;
@@ -31,16 +31,24 @@ public final class NativeEngine implements Engine {
    * Opens a database.
    *
    * @param create whether to create it if it has no CURRENT file
+   * @throws CorruptionException if the database is too corrupt to pass it to the library
    */
   public static Engine open(Path directory, boolean create, int writeBufferBytes, int cacheBytes)
       throws IOException {
+    // The library trusts footers and index blocks without a checksum, and aborts the process if
+    // they declare an impossible size.
+    for (Table table : new TableSet(directory, create).levels().all().toList()) {
+      try (TableReader reader = new TableReader(directory, table)) {
+        Object unused = reader.index();
+      }
+    }
     Options options =
         new Options()
             .createIfMissing(create)
             // Without it LevelDB silently skips corrupt parts of its log.
             .paranoidChecks(true)
             .verifyChecksums(true)
-            // Neither the Java engine nor the library for macOS on arm64 has Snappy.
+            // The library for macOS on arm64 has no Snappy.
             .compressionType(CompressionType.NONE)
             .writeBufferSize(writeBufferBytes)
             .cacheSize(cacheBytes);

@@ -33,14 +33,8 @@ final class TableReader implements Closeable {
   static final int HANDLES_BYTES = 40;
   static final int FOOTER_BYTES = HANDLES_BYTES + Long.BYTES;
   static final int UNCOMPRESSED = 0;
+  private static final int SNAPPY = 1;
   private static final int TRAILER_BYTES = 1 + Integer.BYTES;
-
-  /** An intact block that only the native library can decode. */
-  static final class CompressedException extends IOException {
-    CompressedException(Path file) {
-      super("'" + file + "' was compressed by another program: use the native storage engine");
-    }
-  }
 
   private final Table table;
   private final Path file;
@@ -91,10 +85,12 @@ final class TableReader implements Closeable {
       if (block.getInt(size + 1) != Encoder.masked(crc)) {
         throw new CorruptionException(file, "block checksum mismatch at offset " + offset);
       }
-      if (block.get(size) != UNCOMPRESSED) {
-        throw new CompressedException(file);
-      }
-      return decode(block.limit(size));
+      return switch (block.get(size)) {
+        case UNCOMPRESSED -> decode(block.limit(size));
+        case SNAPPY -> decode(Snappy.uncompress(block.limit(size)));
+        // The block is intact. The text is that of the native library.
+        default -> throw new IOException("bad block type " + block.get(size) + ": " + file);
+      };
     } catch (BufferUnderflowException e) {
       throw new CorruptionException(file, "malformed block or block handle", e);
     }

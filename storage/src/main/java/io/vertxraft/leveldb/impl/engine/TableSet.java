@@ -52,7 +52,8 @@ final class TableSet {
   private boolean inDoubt;
 
   /**
-   * Reads the state of a database without changing it.
+   * Reads the state of a database. Its only change is to give all tables the suffix "sst", which
+   * every version of LevelDB reads.
    *
    * @param create whether to start with an empty state if there is no CURRENT file
    */
@@ -84,8 +85,13 @@ final class TableSet {
     lastSequence = read.lastSequence();
     nextNumber.set(Math.max(read.nextFile(), oldestLog + 1));
     for (Table table : levels.all().toList()) {
-      if (!Presence.exists(Table.file(directory, table.number))) {
-        throw new CorruptionException(Table.file(directory, table.number), "missing file");
+      Path found = table.find(directory);
+      if (!Presence.exists(found)) {
+        throw new CorruptionException(found, "missing file");
+      }
+      if (!found.equals(Table.file(directory, table.number))) {
+        // Needs no fsync, because either name is found.
+        Files.move(found, Table.file(directory, table.number), StandardCopyOption.ATOMIC_MOVE);
       }
     }
   }

@@ -5,10 +5,10 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertxraft.leveldb.impl.directory.ShortageException;
 import io.vertxraft.leveldb.impl.directory.StorageErrors;
 import io.vertxraft.leveldb.impl.directory.StorageSettings;
+import io.vertxraft.leveldb.impl.engine.CorruptionException;
 import io.vertxraft.leveldb.impl.engine.Engine;
 import io.vertxraft.leveldb.impl.engine.JavaEngine;
 import io.vertxraft.leveldb.impl.engine.NativeEngine;
-import io.vertxraft.leveldb.impl.engine.TableIndexes;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.protocol.CorruptEntryException;
 import java.io.IOException;
@@ -77,24 +77,23 @@ public final class Database implements AutoCloseable {
   public static Database open(
       Path home, Path path, Path journal, boolean create, long sequence, StorageSettings settings)
       throws IOException {
-    int bufferBytes = settings.writeBufferBytes();
-    Engine db =
-        settings.nativeEngine() && isSafeForNativeEngine(path)
-            ? NativeEngine.open(path, create, bufferBytes, settings.cacheBytes())
-            : JavaEngine.open(path, create, bufferBytes);
-    return new Database(home, path, journal, db, sequence);
+    return new Database(home, path, journal, engine(path, create, settings), sequence);
   }
 
-  private static boolean isSafeForNativeEngine(Path path) throws IOException {
-    String corruption = TableIndexes.corruption(path);
-    if (corruption != null) {
-      LOG.log(
-          System.Logger.Level.WARNING,
-          "using the Java storage engine for ''{0}'': {1}",
-          path,
-          corruption);
+  private static Engine engine(Path path, boolean create, StorageSettings settings)
+      throws IOException {
+    if (settings.nativeEngine()) {
+      try {
+        return NativeEngine.open(path, create, settings.writeBufferBytes(), settings.cacheBytes());
+      } catch (CorruptionException e) {
+        LOG.log(
+            System.Logger.Level.WARNING,
+            "using the Java storage engine for ''{0}'': {1}",
+            path,
+            e.getMessage());
+      }
     }
-    return corruption == null;
+    return JavaEngine.open(path, create, settings.writeBufferBytes());
   }
 
   /** Returns the directory of the database. */
