@@ -21,8 +21,18 @@ final class EngineSelection {
    * @throws StorageException UNSUPPORTED_PLATFORM if the native engine is required and unusable
    */
   static StorageSettings resolve(Path directory, LevelDbOptions options) throws IOException {
+    return resolve(directory, options, System.getProperty("os.arch"));
+  }
+
+  /** Resolves the option as on the given CPU architecture. */
+  static StorageSettings resolve(Path directory, LevelDbOptions options, String arch)
+      throws IOException {
     if (options.getEngine() == StorageEngine.JAVA) {
       return options.settings();
+    }
+    if (options.getEngine() == StorageEngine.AUTO && arch.equals("aarch64")) {
+      return javaEngine(
+          directory, options, "the native LevelDB library has no verifiable build for arm64");
     }
     NativeLibrary.Obstacle obstacle = NativeLibrary.checkPath(directory);
     if (obstacle == null) {
@@ -37,11 +47,15 @@ final class EngineSelection {
           Kind.UNSUPPORTED_PLATFORM,
           "Set the storage engine to auto or java" + alternative + ": " + obstacle.reason());
     }
+    return javaEngine(directory, options, obstacle.reason());
+  }
+
+  private static StorageSettings javaEngine(Path directory, LevelDbOptions options, String reason) {
     LOG.log(
         System.Logger.Level.INFO,
         "using the Java storage engine for ''{0}'': {1}",
         directory,
-        obstacle.reason());
+        reason);
     return new LevelDbOptions(options).setEngine(StorageEngine.JAVA).settings();
   }
 }

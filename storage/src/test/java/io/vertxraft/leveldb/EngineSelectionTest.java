@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Where the native library is unusable, AUTO falls back and NATIVE fails with a remedy. */
 class EngineSelectionTest {
@@ -84,13 +86,21 @@ class EngineSelectionTest {
         .containsSubsequence("using the Java storage engine", reason);
   }
 
-  @Test
-  void autoPrefersTheNativeEngine() throws Exception {
+  @ParameterizedTest
+  @CsvSource({
+    "amd64, AUTO, true",
+    "x86_64, AUTO, true",
+    "amd64, JAVA, false",
+    "aarch64, AUTO, false",
+    "aarch64, NATIVE, true"
+  })
+  void autoPrefersTheNativeEngineExceptOnArm64(String arch, StorageEngine engine, boolean isNative)
+      throws Exception {
     LevelDbOptions options = new LevelDbOptions().setDirectory(directory.toString());
     assertThat(options.getEngine()).isEqualTo(StorageEngine.AUTO);
-    assertThat(EngineSelection.resolve(directory, options).nativeEngine()).isTrue();
-    options.setEngine(StorageEngine.JAVA);
-    assertThat(EngineSelection.resolve(directory, options).nativeEngine()).isFalse();
+    options.setEngine(engine);
+    assertThat(EngineSelection.resolve(directory, options, arch).nativeEngine())
+        .isEqualTo(isNative);
   }
 
   @Test
