@@ -14,7 +14,6 @@ import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 
 /** Writes messages as frames, straight into a buffer. See the package for their format. */
 final class FrameWriter {
@@ -25,16 +24,13 @@ final class FrameWriter {
 
   /** Decides which entries are left out of the buffer, to be sent from their own arrays. */
   interface Gaps {
-    /** Copies every entry. */
-    Gaps NONE = entry -> false;
-
     /** Returns whether the caller sends this entry itself, at the buffer's writer index. */
     boolean leave(byte[] entry);
   }
 
   /** Writes a message. */
   static void write(ByteBuf out, Outgoing item) {
-    write(out, item, Gaps.NONE);
+    write(out, item, entry -> false);
   }
 
   /** Writes a message, except for some entries. The length of the frame includes those. */
@@ -105,10 +101,6 @@ final class FrameWriter {
         .writeLong(m.prevLogTerm())
         .writeLong(m.leaderCommit())
         .writeInt(m.entries().size());
-    if (gaps == Gaps.NONE) {
-      copyEntries(out, m);
-      return 0;
-    }
     int gapBytes = 0;
     for (LogEntry entry : m.entries()) {
       byte[] encoded = entry.encoded();
@@ -120,16 +112,6 @@ final class FrameWriter {
       }
     }
     return gapBytes;
-  }
-
-  /** Writes through a view, because a Netty buffer checks its state again for every call. */
-  private static void copyEntries(ByteBuf out, AppendEntries m) {
-    int bytes = Math.toIntExact(m.entryBytes() + (long) Integer.BYTES * m.entries().size());
-    ByteBuffer view = out.ensureWritable(bytes).nioBuffer(out.writerIndex(), bytes);
-    for (LogEntry entry : m.entries()) {
-      view.putInt(entry.encodedBytes()).put(entry.encoded());
-    }
-    out.writerIndex(out.writerIndex() + bytes);
   }
 
   private static void origin(ByteBuf out, Origin origin) {
