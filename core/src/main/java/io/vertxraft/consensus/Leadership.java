@@ -133,6 +133,16 @@ public final class Leadership {
     }
   }
 
+  /**
+   * Reports the address of a directory that is not the member's yet. A leader records it only with
+   * the entry that binds the member to that directory.
+   */
+  public void foundDirectory(String member, long incarnation, String host, int port) {
+    if (state.role() instanceof Leader leader) {
+      leader.membership().moves().foundDirectory(member, incarnation, host, port);
+    }
+  }
+
   /** Records that a peer has announced its shutdown. */
   public void leaves(String peer, long now) {
     if (state.role() instanceof Leader leader) {

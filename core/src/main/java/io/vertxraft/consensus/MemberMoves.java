@@ -18,7 +18,13 @@ final class MemberMoves {
 
   private record Address(String host, int port) {}
 
+  private record Directory(long incarnation, Address address) {}
+
   private final Map<String, Address> found = new TreeMap<>();
+
+  /** The last unbound directory that has answered for each member. */
+  private final Map<String, Directory> candidates = new TreeMap<>();
+
   private boolean written;
   private long writtenAt;
 
@@ -27,11 +33,20 @@ final class MemberMoves {
     found.put(id, new Address(host, port));
   }
 
+  /** Records an address that applies only once an entry binds the member to the directory. */
+  void foundDirectory(String id, long incarnation, String host, int port) {
+    candidates.put(id, new Directory(incarnation, new Address(host, port)));
+  }
+
   /** Returns the entry with the recorded addresses, and clears them. */
   MembershipEntry in(MembershipEntry entry) {
     List<Member> members = new ArrayList<>();
     for (Member member : entry.members()) {
       Address address = found.get(member.id());
+      Directory candidate = candidates.get(member.id());
+      if (candidate != null && candidate.incarnation == member.incarnation()) {
+        address = candidates.remove(member.id()).address;
+      }
       members.add(address == null ? member : member.at(address.host, address.port));
     }
     // A further change of address is reported again.

@@ -111,7 +111,7 @@ final class MessageReceiver {
       if (message instanceof VoteReply vote) {
         health.voteReceived(from, vote);
       }
-      identity.heard(origin, message);
+      identity.heard(from, origin, message);
       dispatch(from, origin, message);
     }
   }

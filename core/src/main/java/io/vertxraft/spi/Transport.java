@@ -156,6 +156,17 @@ public interface Transport {
     }
 
     /**
+     * Returns the address like {@link #foundAt}, even if the node there has no group identity. That
+     * node may not be the member, so the leader records the address only when it accepts the node's
+     * directory as the member's. Thread-safe.
+     *
+     * @return null if unknown
+     */
+    default PeerAddress candidateAt(String member) {
+      return null;
+    }
+
+    /**
      * Returns the size limit for new entries, based on the known limits of the members. The
      * transport must still send larger entries that are already in a log.
      */

@@ -396,6 +396,22 @@ class MembershipStepsTest {
     assertThat(moves.alone(moved, 60 * TIMEOUT).member("n3").port()).isEqualTo(7_300);
   }
 
+  @Test
+  void theAddressOfANewDirectoryIsWrittenOnlyWithItsIncarnation() {
+    MembershipEntry now = group("n1", "n2", "n3");
+    MemberMoves moves = new MemberMoves();
+    moves.foundDirectory("n3", 99, "elsewhere", 7_300);
+    assertThat(moves.isPending()).isFalse();
+    assertThat(moves.alone(now, 0)).isNull();
+    assertThat(moves.in(now)).isEqualTo(now);
+    MembershipEntry other = now.with(now.member("n3").replacedBy(98));
+    assertThat(moves.in(other)).isEqualTo(other);
+
+    MembershipEntry replaced = now.with(now.member("n3").replacedBy(99));
+    assertThat(moves.in(replaced).member("n3"))
+        .isEqualTo(replaced.member("n3").at("elsewhere", 7_300));
+  }
+
   private static MembershipRequest adding(int count, int priority, boolean votes) {
     List<MembershipRequest.Member> members =
         IntStream.range(0, count)

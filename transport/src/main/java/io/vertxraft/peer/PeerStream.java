@@ -9,6 +9,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.peer.impl.EventLoops;
+import io.vertxraft.protocol.IntroductionReply;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.protocol.StatusReply;
@@ -49,6 +50,9 @@ final class PeerStream {
 
     /** Disconnects from an address at which a node of another group listens. */
     void leave(PeerAddress foreign);
+
+    /** Reports the members that the peer lists for a group that has no identity here. */
+    void listed(JoinedGroup group, List<PeerAddress> members);
   }
 
   private final Vertx vertx;
@@ -355,11 +359,21 @@ final class PeerStream {
       if (isForeign) {
         leaveSoonIfForeign();
       }
+      // A host knows the addresses of its nodes without the groups' logs.
+      boolean lacksMembers =
+          group.origin().groupId() == 0 && origin.groupId() != 0 && parts.groups().host() == null;
+      if (lacksMembers && message instanceof IntroductionReply) {
+        // An empty node repeats its introduction until it has entries, and so retries this too.
+        send(group.identity().groupId(), group.origin(), MemberInquiry.REQUEST);
+      }
       if (!MemberInquiry.isAnswer(message)) {
         return true;
       }
       if (!isForeign) {
         parts.groups().addMemberIds(MemberInquiry.memberIds((StatusReply) message));
+      }
+      if (lacksMembers) {
+        siblings.listed(group, MemberInquiry.addresses((StatusReply) message));
       }
       return false;
     }

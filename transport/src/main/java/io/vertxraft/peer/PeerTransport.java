@@ -587,7 +587,12 @@ public abstract class PeerTransport implements Transport {
 
     @Override
     public PeerAddress foundAt(String member) {
-      return peers.foundAt(member);
+      return peers.foundAt(member, false);
+    }
+
+    @Override
+    public PeerAddress candidateAt(String member) {
+      return peers.foundAt(member, true);
     }
 
     @Override

@@ -108,14 +108,14 @@ final class Peers {
               kind,
               parts,
               outage,
-              siblings(address.nodeId()));
+              siblings(address.nodeId(), home));
       kinds.put(kind, stream);
       stream.open();
     }
     return kinds;
   }
 
-  private PeerStream.Siblings siblings(String peerId) {
+  private PeerStream.Siblings siblings(String peerId, Context home) {
     return new PeerStream.Siblings() {
       @Override
       public void reviewAddresses() {
@@ -125,6 +125,17 @@ final class Peers {
       @Override
       public void leave(PeerAddress foreign) {
         forEachStream(peerId, stream -> stream.leave(foreign));
+      }
+
+      @Override
+      public void listed(JoinedGroup group, List<PeerAddress> members) {
+        home.runOnContext(
+            v -> {
+              // Connecting announces this node's address, which the leader may lack.
+              if (!group.hasLeft() && parts.groups().addMembers(group, members)) {
+                connect(group, home);
+              }
+            });
       }
     };
   }
@@ -180,15 +191,22 @@ final class Peers {
     }
   }
 
-  /** Returns the address at which a peer is connected, if it has announced that address. */
-  PeerAddress foundAt(String peerId) {
+  /**
+   * Returns the address at which a peer is connected, if it has announced that address.
+   *
+   * @param orCandidate whether a process without a group identity counts as the peer
+   */
+  PeerAddress foundAt(String peerId, boolean orCandidate) {
     if (parts.groups().isHostNode(peerId)) {
       // The host keeps this address, so that a move does not cost an entry in every group's log.
       return null;
     }
     PeerStream stream = stream(peerId, StreamKind.CONTROL);
     PeerProcess process = stream == null ? null : stream.process();
-    if (process == null || (parts.groups().hasIdentity() && !process.isConfirmed())) {
+    if (process == null || process.isForeign()) {
+      return null;
+    }
+    if (!orCandidate && parts.groups().hasIdentity() && !process.isConfirmed()) {
       return null;
     }
     PeerAddress address = stream.status().peer();

@@ -4,6 +4,9 @@ import static io.vertxraft.peer.TestNode.address;
 import static io.vertxraft.peer.TestNode.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.Member;
 import io.vertxraft.examples.harness.Await;
 import io.vertxraft.protocol.ForwardRequest;
 import io.vertxraft.protocol.Heartbeat;
@@ -12,6 +15,8 @@ import io.vertxraft.protocol.IntroductionReply;
 import io.vertxraft.protocol.IntroductionRequest;
 import io.vertxraft.protocol.LogSample;
 import io.vertxraft.protocol.Origin;
+import io.vertxraft.protocol.StatusReply;
+import io.vertxraft.protocol.StatusRequest;
 import io.vertxraft.spi.PeerAddress;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -105,6 +110,7 @@ public abstract class ForeignNodesContract extends ContractTest {
     assertThat(real.next().message()).isEqualTo(introduction(ofReal.requestId()));
     assertThat(other.next().message()).isEqualTo(introduction(ofOther.requestId()));
     assertThat(a.endpoint.foundAt("n2")).isEqualTo(n2);
+    assertThat(a.endpoint.candidateAt("n2")).isEqualTo(n2);
     assertThat(a.endpoint.runsTwice("n2")).isFalse();
 
     get(other.transport.close());
@@ -182,10 +188,52 @@ public abstract class ForeignNodesContract extends ContractTest {
     exchange(a, "n1", moved, "n2");
     exchange(moved, "n2", a, "n1");
     assertThat(a.endpoint.foundAt("n2")).isEqualTo(identity == OURS ? elsewhere : null);
+    assertThat(a.endpoint.candidateAt("n2")).isEqualTo(elsewhere);
 
     moved.endpoint.announce(new Origin(OURS, 2));
     exchange(a, "n1", moved, "n2");
     assertThat(a.endpoint.foundAt("n2")).isEqualTo(elsewhere);
+  }
+
+  /** Answers the introduction of the empty n2, and then its request for the members. */
+  private void listMembers(TestNode listed, TestNode empty, PeerAddress... members) {
+    listed.endpoint.send("n2", introduction(introduce(empty, listed).requestId()));
+    JsonArray list = new JsonArray();
+    for (PeerAddress member : members) {
+      list.add(new Member(member.nodeId(), member.host(), member.port()).toJson());
+    }
+    byte[] json = new JsonObject().put("members", list).toBuffer().getBytes();
+    listed.endpoint.send("n2", new StatusReply(listed.next(StatusRequest.class).requestId(), json));
+  }
+
+  @Test
+  void an_empty_member_announces_its_address_to_members_that_it_does_not_list() {
+    PeerAddress n3 = address("n3");
+    TestNode leader = start(OURS, n3, n2);
+    TestNode moved = start(EMPTY, elsewhere, n1);
+
+    listMembers(start(OURS, n1, n2), moved, n1, n2, n3);
+
+    exchange(leader, "n3", moved, "n2");
+    assertThat(leader.endpoint.candidateAt("n2")).isEqualTo(elsewhere);
+  }
+
+  @Test
+  void an_empty_node_that_has_the_member_list_does_not_divert_a_live_member() {
+    PeerAddress n3 = address("n3");
+    TestNode leader = start(OURS, n3, n2);
+    TestNode real = start(OURS, n2, n3);
+    leader.awaitStreams(real, "n2");
+    List<PeerStatus> before = leader.lastingStreams();
+    TestNode empty = start(EMPTY, elsewhere, n1);
+
+    // This member has no connection to the real n2, so it answers.
+    listMembers(start(OURS, n1, address("n2")), empty, n1, n2, n3);
+    awaitConnected(empty, n3);
+
+    exchange(leader, "n3", real, "n2");
+    assertThat(leader.lastingStreams()).isEqualTo(before);
+    assertThat(leader.endpoint.candidateAt("n2")).isEqualTo(n2);
   }
 
   @Test
@@ -200,6 +248,7 @@ public abstract class ForeignNodesContract extends ContractTest {
     TestNode a = start(OURS, n1, n2);
     a.reach(foreign, "n2", new Heartbeat(99, 1, 1, 1, 0));
     assertThat(a.endpoint.foundAt("n2")).isNull();
+    assertThat(a.endpoint.candidateAt("n2")).isNull();
 
     TestNode real = start(OURS, elsewhere, n1);
     awaitConnected(a, elsewhere);

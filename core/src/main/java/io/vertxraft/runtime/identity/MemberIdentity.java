@@ -6,6 +6,7 @@ import io.vertxraft.consensus.MembershipLog;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.Heartbeat;
+import io.vertxraft.protocol.HeartbeatReply;
 import io.vertxraft.protocol.InstallSnapshot;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Message;
@@ -72,9 +73,11 @@ public final class MemberIdentity {
   }
 
   /** Records an admitted message. */
-  public void heard(Origin sender, Message message) {
+  public void heard(String from, Origin sender, Message message) {
     if (isOfLeader(message)) {
       groupOfLeader = sender.groupId();
+    } else if (sender.groupId() == 0 && message instanceof HeartbeatReply) {
+      addresses.answered(endpoint, from, sender.incarnation());
     }
   }
 

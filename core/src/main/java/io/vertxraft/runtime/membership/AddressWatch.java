@@ -42,11 +42,34 @@ public final class AddressWatch {
           member.id().equals(core.nodeId()) ? self() : endpoint.foundAt(member.id());
       boolean isNews =
           found != null && !(found.host().equals(member.host()) && found.port() == member.port());
-      // Some members advertise a host-local address, which must not replace a routable one.
-      if (isNews && (!OwnHost.isLocal(found.host()) || OwnHost.isLocal(member.host()))) {
+      if (isNews && mayReplace(found, member)) {
         parts.host().step(raft -> raft.leadership().found(member.id(), found.host(), found.port()));
       }
     }
+  }
+
+  /**
+   * Reports the address of a node without a group identity that has answered a heartbeat. Call it
+   * before the core gets the reply, which may make it accept the node's directory.
+   */
+  public void answered(Transport.Endpoint endpoint, String id, long incarnation) {
+    MembershipEntry.Member member = core.log().memberships().inForce().member(id);
+    if (member == null || member.incarnation() == incarnation) {
+      return;
+    }
+    PeerAddress found = endpoint.candidateAt(id);
+    if (found != null && mayReplace(found, member)) {
+      parts
+          .host()
+          .step(
+              raft ->
+                  raft.leadership().foundDirectory(id, incarnation, found.host(), found.port()));
+    }
+  }
+
+  /** Some members advertise a host-local address, which must not replace a routable one. */
+  private static boolean mayReplace(PeerAddress found, MembershipEntry.Member member) {
+    return !OwnHost.isLocal(found.host()) || OwnHost.isLocal(member.host());
   }
 
   private PeerAddress self() {
