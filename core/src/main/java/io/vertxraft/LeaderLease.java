@@ -22,7 +22,11 @@ import io.vertx.core.json.JsonObject;
 public class LeaderLease {
   /** The states of a lease. */
   public enum State {
-    /** No other member can become leader for {@link LeaderLease#getRemainingMicros()}. */
+    /**
+     * No other member has become leader, and none can for {@link LeaderLease#getRemainingMicros()}
+     * unless this member gives up the leadership. A transfer, a graceful shutdown or a step-down
+     * ends the lease early, so check it again after acting on it.
+     */
     VALID,
     /** The member is not the leader, or no quorum has responded recently. */
     EXPIRED,

@@ -42,6 +42,13 @@ public class RaftAlarm {
    */
   public static final String SECOND_GROUP = "SECOND_GROUP";
 
+  /**
+   * The group has no identity, or a voter is not bound to its storage directory, so a member that
+   * loses its disk can make the group lose writes. Earlier releases have started such groups. The
+   * alarm ends once all members run together.
+   */
+  public static final String MEMBERS_UNBOUND = "MEMBERS_UNBOUND";
+
   /** A peer certificate expires within weeks, has expired, or is unusable. */
   public static final String CERTIFICATE_EXPIRES = "CERTIFICATE_EXPIRES";
 

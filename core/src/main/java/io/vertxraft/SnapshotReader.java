@@ -28,6 +28,17 @@ public interface SnapshotReader {
   /** Returns the term of that entry. */
   long lastTerm();
 
+  /**
+   * Returns how many log indexes the group has skipped between the state in the files and {@link
+   * #lastIndex()}. That is 0, except in the first snapshot after a restore or a forced recovery,
+   * where it exceeds the number of commands that can have been lost. A state machine that issues
+   * ids or versions from a counter of its own adds it to that counter, so that none is issued
+   * twice.
+   */
+  default long skippedIndexes() {
+    return 0;
+  }
+
   /** Returns the names of all files, in creation order. */
   List<String> files();
 

@@ -8,6 +8,7 @@ import io.vertxraft.leveldb.LevelDbStorage;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.HardState;
+import io.vertxraft.protocol.IndexGap;
 import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.protocol.MembershipCodec;
 import io.vertxraft.protocol.MembershipEntry;
@@ -115,7 +116,10 @@ class ForceMembersTest {
     LevelDbStorage storage = storage();
     GroupStorage group = storage.open(N1, Runnable::run).await();
     MembershipEntry alone = newest(group);
-    assertThat(group.recovered().hardState()).isEqualTo(new HardState(5, "n1"));
+    long gap = alone.ancestry().continuesAfter() - 20;
+    assertThat(gap).isGreaterThanOrEqualTo(IndexGap.INDEXES_MIN);
+    assertThat(group.recovered().hardState())
+        .isEqualTo(new HardState(5 + IndexGap.terms(gap), "n1"));
     assertThat(group.recovered().lastIndex()).isEqualTo(21);
     assertThat(group.groupIdentity()).isEqualTo(alone.groupId()).isNotEqualTo(99);
     assertThat(alone.ancestry().leftBehind(99)).isTrue();

@@ -11,6 +11,7 @@ import io.vertxraft.leveldb.LevelDbOptions;
 import io.vertxraft.leveldb.LevelDbStorage;
 import io.vertxraft.protocol.Configuration;
 import io.vertxraft.protocol.HardState;
+import io.vertxraft.protocol.IndexGap;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.RecoveredLog;
@@ -39,6 +40,9 @@ import picocli.CommandLine;
 
 /** An operator looks after snapshots of a member that was stopped, and begins a new group. */
 class SnapshotCommandTest {
+  private static final long GAP = IndexGap.afterRestore("shop-restored/orders-2/4711");
+  private static final long RESTORED_INDEX = 4_711 + GAP;
+  private static final long RESTORED_TERM = 7 + IndexGap.terms(GAP);
   private static final Buffer STATE = Buffer.buffer("the orders of a year ".repeat(5_000));
 
   @TempDir Path directory;
@@ -115,6 +119,21 @@ class SnapshotCommandTest {
         "b",
         "--member",
         "c");
+  }
+
+  @Test
+  void theSnapshotOfARestoredMemberIsExportedAndVerified() {
+    assertThat(run("snapshot", "export", member, archive, "--group", "orders"))
+        .as("%s", err)
+        .isZero();
+    assertThat(run("backup", "verify", archive)).as("%s", err).isZero();
+    assertThat(importFor("a")).as("%s", err).isZero();
+    Path again = directory.resolve("again.zip");
+
+    assertThat(run("snapshot", "export", directory.resolve("new-a"), again, "--group", "orders-2"))
+        .as("export: %s", err)
+        .isZero();
+    assertThat(run("backup", "verify", again)).as("%s", err).isZero();
   }
 
   private void flip(String file) throws IOException {
@@ -199,14 +218,17 @@ class SnapshotCommandTest {
       assertThat(out.toString())
           .contains(
               format("initialized shop-restored/orders-2/%s from", nodeId), "--bootstrap never")
-          .contains("index 4711, term 7");
+          .contains("index 4711, term 7", "the log continues after index " + RESTORED_INDEX);
       Path home = directory.resolve("new-" + nodeId);
       assertThat(run("snapshot", "verify", home)).isZero();
-      assertThat(out.toString()).contains("good     group orders-2, index 4711");
+      assertThat(out.toString()).contains("good     group orders-2, index " + RESTORED_INDEX);
       assertThat(run("storage", "verify", home)).isZero();
       assertThat(out.toString())
           .contains(format("node %s of cluster shop-restored", nodeId))
-          .contains("term 7, vote for nobody, empty log, next entry 4712");
+          .contains(
+              format(
+                  "term %d, vote for nobody, empty log, next entry %d",
+                  RESTORED_TERM, RESTORED_INDEX + 1));
       assertThat(home.resolve("importing")).doesNotExist();
       requireGood(home, nodeId);
     }
@@ -218,14 +240,21 @@ class SnapshotCommandTest {
     GroupStorage group =
         storage.open(new GroupIdentity("shop-restored", "orders-2", nodeId), Runnable::run).await();
     assertThat(group.recovered())
-        .isEqualTo(new RecoveredLog(new HardState(7, null), 4_712, 4_711, 7, List.of(), Health.OK));
+        .isEqualTo(
+            new RecoveredLog(
+                new HardState(RESTORED_TERM, null),
+                RESTORED_INDEX + 1,
+                RESTORED_INDEX,
+                7,
+                List.of(),
+                Health.OK));
     group.requireVoters(Set.of("a", "b", "c")).await();
     assertThat(
             catchThrowableOfType(
                     StorageException.class, () -> group.requireVoters(Set.of("n1", "n2")).await())
                 .kind())
         .isEqualTo(StorageException.Kind.WRONG_OWNER);
-    StoredSnapshot snapshot = group.snapshots().open(4_711).await();
+    StoredSnapshot snapshot = group.snapshots().open(RESTORED_INDEX).await();
     assertThat(snapshot.manifest().configuration())
         .isEqualTo(Configuration.of(Set.of("a", "b", "c")));
     assertThat(snapshot.manifest().sessions()).isEqualTo(Buffer.buffer("sessions"));
@@ -318,13 +347,13 @@ class SnapshotCommandTest {
   void anArchiveOfANewerVersionIsNotCalledDamaged() throws Exception {
     try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(archive))) {
       zip.putNextEntry(new ZipEntry("manifest"));
-      zip.write("vertx-raft-snapshot 2 abc\n{}".getBytes(StandardCharsets.US_ASCII));
+      zip.write("vertx-raft-snapshot 3 abc\n{}".getBytes(StandardCharsets.US_ASCII));
     }
 
     assertThat(importFor("a")).isEqualTo(2);
     assertThat(out.toString()).isEmpty();
     assertThat(err.toString())
-        .contains("was written by a newer version, in format 2; this one reads 1");
+        .contains("was written by a newer version, in format 3; this one reads 2");
   }
 
   @Test

@@ -379,18 +379,11 @@ public final class NetworkClient implements RaftClient, BoundedCommands, FeedCli
    * @param ended runs before the result is delivered
    */
   private <T> Future<T> onContext(Runnable ended, Supplier<Future<T>> call) {
-    Executor caller = scheduler.callerContext();
-    Promise<T> promise = CallerFutures.promise(scheduler);
-    scheduler.execute(
-        () -> {
-          Future<T> result = closed == null ? guarded(call) : Future.failedFuture(closedAlready());
-          result.onComplete(
-              done -> {
-                ended.run();
-                caller.execute(() -> promise.handle(done));
-              });
-        });
-    return promise.future();
+    return CallerFutures.onContext(
+        scheduler,
+        () ->
+            (closed == null ? guarded(call) : Future.<T>failedFuture(closedAlready()))
+                .andThen(done -> ended.run()));
   }
 
   private static <T> Future<T> guarded(Supplier<Future<T>> call) {

@@ -2,7 +2,9 @@ package io.vertxraft.consensus;
 
 import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.Heartbeat;
+import io.vertxraft.protocol.IndexGap;
 import io.vertxraft.protocol.InstallSnapshot;
+import io.vertxraft.protocol.IntroductionReply;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.MembershipEntry.Member;
 import io.vertxraft.protocol.Origin;
@@ -13,8 +15,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Decides whether this node takes part in a bootstrap, which is the election of a candidate with an
- * empty log. A node that has ever learned that its group exists never does.
+ * Decides whether this node takes part in a bootstrap, which is the election of a group's first
+ * leader. The candidate's log is empty, or ends with the snapshot that was imported from a backup.
+ * A node that has ever learned that its group exists never takes part.
  */
 public final class BootstrapGuard {
   /** Stands for an existing group whose identity is not known. */
@@ -22,7 +25,7 @@ public final class BootstrapGuard {
 
   private final MemberState state;
 
-  /** The incarnation that each peer had when it was last heard with the log here still empty. */
+  /** The incarnation that each peer had when it was last heard before the first entry. */
   private final Map<String, Long> present = new TreeMap<>();
 
   /** The group that this node heard of while its log was empty; 0 for none. Durable. */
@@ -47,7 +50,7 @@ public final class BootstrapGuard {
 
   /** Returns whether only the listening period keeps this node from a bootstrap. */
   public boolean isListening(long now) {
-    return listens && now - listenUntil < 0 && isEmpty() && isWilling();
+    return listens && now - listenUntil < 0 && awaitsFirstEntry() && isWilling();
   }
 
   /** Returns whether this node learned that its group exists while its log was empty. */
@@ -55,17 +58,63 @@ public final class BootstrapGuard {
     return existingGroup != 0;
   }
 
-  /** Returns whether this node, with an empty log, may campaign or vote for an empty candidate. */
+  /**
+   * Returns whether this node, before the first entry, may campaign or vote for such a candidate.
+   */
   boolean mayBootstrap(long now) {
     return isWilling() && !isListening(now);
   }
 
   private boolean isWilling() {
-    return state.settings().mayBootstrap() && !knowsOfGroup();
+    return (state.settings().mayBootstrap() || startIndex() > 0) && !knowsOfGroup();
   }
 
-  private boolean isEmpty() {
-    return state.log().lastIndex() == 0;
+  /**
+   * Returns the index before the group's first entry, for as long as that entry is not committed:
+   * 0, or the last index of the imported snapshot. Only an import leaves a log without a
+   * configuration beyond an {@link IndexGap}.
+   */
+  long startIndex() {
+    LogView log = state.log();
+    if (log.lastIndex() < IndexGap.INDEXES_MIN || state.introductions().incarnation() == 0) {
+      return 0;
+    }
+    long first = log.memberships().firstIndex();
+    return first == 0 ? log.lastIndex() : first - 1;
+  }
+
+  /** Returns whether the log has no entry of this group yet. */
+  public boolean awaitsFirstEntry() {
+    return state.log().lastIndex() == startIndex();
+  }
+
+  /** Returns whether the log has an imported snapshot, and no entry of this group yet. */
+  public boolean isImported() {
+    return awaitsFirstEntry() && startIndex() > 0;
+  }
+
+  /**
+   * Returns whether a directory has imported the same backup as this one. No other counts in the
+   * first election: an empty one may have lost entries that the group has committed.
+   */
+  public boolean hasSameImport(long incarnation) {
+    return Member.hasImported(incarnation, startIndex());
+  }
+
+  /** Returns whether a peer's log cannot continue from the snapshot that this node has imported. */
+  public boolean hasOtherImport(Origin origin, IntroductionReply reply) {
+    long theirs = reply.commitIndex();
+    boolean hasOnlySnapshot = origin.groupId() == 0 && reply.terms().isEmpty();
+    return isImported()
+        && theirs > 0
+        && (theirs < startIndex() || (hasOnlySnapshot && theirs > startIndex()));
+  }
+
+  /** Returns whether a leader's log ends before the snapshot that this node has imported. */
+  boolean isBeforeImport(RaftMessage message) {
+    return isImported()
+        && ((message instanceof AppendEntries append && append.prevLogIndex() < startIndex())
+            || (message instanceof InstallSnapshot offer && offer.lastIndex() < startIndex()));
   }
 
   /** Records the evidence of an existing group that a Raft message carries. */
@@ -78,12 +127,15 @@ public final class BootstrapGuard {
   }
 
   /**
-   * Records a peer's incarnation and group, while the local log is empty.
+   * Records a peer's incarnation and group, while this node does not know its own for certain.
    *
    * @param founded whether the peer reports that the group exists
    */
   public void heard(String from, Origin origin, boolean founded, long now) {
-    if (!isEmpty()) {
+    if (!awaitsFirstEntry()) {
+      if (origin.groupId() != 0 && isRival(from, origin)) {
+        winningRival = origin.groupId();
+      }
       return;
     }
     if (state.configuration().isMember(from)) {
@@ -91,7 +143,8 @@ public final class BootstrapGuard {
     }
     if (origin.groupId() != 0) {
       discovered(origin.groupId(), now);
-    } else if (founded) {
+    } else if (founded && !isImported()) {
+      // Every imported directory reports a group, so that empty nodes bootstrap none beside it.
       discovered(UNIDENTIFIED, now);
     }
   }
@@ -117,7 +170,10 @@ public final class BootstrapGuard {
     Member self = inForce.member(state.nodeId());
     boolean isUnbound =
         !inForce.isKnown() || (self != null && self.votes() && self.incarnation() == 0);
-    return existingGroup > 0 && state.introductions().incarnation() != 0 && !isEmpty() && isUnbound;
+    return existingGroup > 0
+        && state.introductions().incarnation() != 0
+        && !awaitsFirstEntry()
+        && isUnbound;
   }
 
   /**
@@ -127,11 +183,12 @@ public final class BootstrapGuard {
   List<Member> initialMembers() {
     List<Member> members = new ArrayList<>();
     for (Member member : state.settings().members()) {
-      members.add(
-          member.with(
-              member.id().equals(state.nodeId())
-                  ? state.introductions().incarnation()
-                  : present.getOrDefault(member.id(), Member.ABSENT)));
+      long heard =
+          member.id().equals(state.nodeId())
+              ? state.introductions().incarnation()
+              : present.getOrDefault(member.id(), Member.ABSENT);
+      boolean lacksImport = isImported() && !hasSameImport(heard);
+      members.add(member.with(lacksImport ? Member.absentImport(startIndex()) : heard));
     }
     return members;
   }
@@ -143,14 +200,22 @@ public final class BootstrapGuard {
    * directory named in the entry here has joined it; its log replaces this one as usual.
    */
   public boolean isOfOtherBootstrap(String from, Origin origin) {
-    MembershipEntry first = state.log().memberships().at(1);
+    return isOfOtherGroup(origin) && origin.groupId() != winningRival && !isRival(from, origin);
+  }
+
+  private boolean isOfOtherGroup(Origin origin) {
+    MembershipEntry first = firstEntry();
     long group = origin.groupId();
-    if (group == 0 || !first.isKnown() || group == first.groupId() || group == existingGroup) {
-      return false;
-    }
-    if (first.counts(from, origin.incarnation())) {
-      winningRival = group;
-    }
-    return group != winningRival;
+    return group != 0 && first.isKnown() && group != first.groupId() && group != existingGroup;
+  }
+
+  private boolean isRival(String from, Origin origin) {
+    return state.commitIndex() <= startIndex()
+        && isOfOtherGroup(origin)
+        && firstEntry().counts(from, origin.incarnation());
+  }
+
+  private MembershipEntry firstEntry() {
+    return state.log().memberships().at(startIndex() + 1);
   }
 }

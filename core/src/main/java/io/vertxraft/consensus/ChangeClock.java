@@ -15,7 +15,7 @@ final class ChangeClock {
   /** A member that needs more snapshots than this cannot keep up with log compaction. */
   private static final int SNAPSHOTS_MAX = 5;
 
-  /** Saving and loading a snapshot report no progress; the clock runs this much slower then. */
+  /** Saving, loading and applying report no progress; the clock runs this much slower then. */
   private static final int SNAPSHOT_PATIENCE = 10;
 
   /** The best progress of one follower during the change. */
@@ -83,7 +83,7 @@ final class ChangeClock {
               follower.nodeId(),
               (id, old) -> old != null && old.follower == follower ? old : new Best(follower));
       progressed |= own.improves(state.log().lastIndex());
-      unobservable |= awaitsSaveOrLoad(follower, state);
+      unobservable |= follower.isApplying() || awaitsSaveOrLoad(follower, state);
     }
     long elapsed = now - observedAt;
     observedAt = now;

@@ -35,6 +35,9 @@ final class Follower extends Role {
   /** The log is known to match that of this term's leader up to this index. */
   private long verifiedIndex;
 
+  /** The first index that this term's leader has required of a corrupt log; 0 for none. */
+  private long healIndex;
+
   private final FollowerQuiescence quiescence;
 
   Follower(MemberState state, String leaderId, long now) {
@@ -204,6 +207,7 @@ final class Follower extends Role {
   @Override
   void onAppendEntries(String from, AppendEntries message, long now) {
     heardLeader(from, now);
+    state.peerHasCommitted(message.leaderCommit(), false);
     LogView log = state.log();
     long prev = message.prevLogIndex();
     if (prev > log.lastIndex()) {
@@ -296,14 +300,20 @@ final class Follower extends Role {
     if (message.leaseInUse()) {
       state.eligibility().promiseSilence(now);
     }
+    // The leader never sends a commit index beyond this member's acknowledgements in this term.
+    boolean hasLostEntries = message.commitIndex() > state.log().lastIndex();
+    if (hasLostEntries) {
+      state.reached(Mark.LOSS_FOUND_BY_HEARTBEAT);
+    }
     verifyBy(message);
     if (Math.min(message.commitIndex(), verifiedIndex) > state.commitIndex()) {
       state.reached(Mark.HEARTBEAT_COMMITTED);
     }
     // Never commit entries that are not verified against this leader's log: they may differ.
     commitTo(Math.min(message.commitIndex(), verifiedIndex));
-    if (message.healIndex() > 0) {
-      state.healBy(message.healIndex(), Math.min(verifiedIndex, state.log().durableIndex()));
+    healIndex = healIndex == 0 ? message.healIndex() : healIndex;
+    if (healIndex > 0) {
+      state.healBy(healIndex, Math.min(verifiedIndex, state.log().durableIndex()));
     }
     int acknowledgement = quiescence.heard(from, message) ? HeartbeatReply.QUIESCENT : 0;
     state
@@ -314,8 +324,9 @@ final class Follower extends Role {
                 state.term(),
                 message.sentAtNanos(),
                 now,
-                state.lossTerm(),
-                state.eligibility().features() | state.quiescence().features() | acknowledgement,
+                // Only this reply reports it: the heartbeat may be meant for an earlier directory.
+                hasLostEntries ? state.term() : state.lossTerm(),
+                state.features() | acknowledgement,
                 state.receiveWindow().advertisedBytes(),
                 state.eligibility().promiseNanos()));
   }
@@ -324,12 +335,6 @@ final class Follower extends Role {
   private void verifyBy(Heartbeat message) {
     long commitIndex = message.commitIndex();
     LogView log = state.log();
-    if (commitIndex > log.lastIndex()) {
-      // The leader never sends a commit index beyond this member's acknowledgements in this term,
-      // so entries were lost.
-      state.introductions().lossFound();
-      return;
-    }
     boolean news = commitIndex > verifiedIndex && log.contains(commitIndex);
     if (news && log.termAt(commitIndex) == message.commitTerm()) {
       verifiedIndex = commitIndex;

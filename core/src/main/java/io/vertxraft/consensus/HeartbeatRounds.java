@@ -46,7 +46,8 @@ final class HeartbeatRounds {
       // Cap at the match index: beyond it, the follower may have conflicting entries.
       long held = Math.min(state.commitIndex(), follower.matchIndex());
       // The term of a compacted entry is unknown, and its commit is no news to the follower.
-      long commit = state.log().contains(held) ? held : 0;
+      // Another directory would report the entries of its predecessor as lost.
+      long commit = state.log().contains(held) && !follower.isSuperseded() ? held : 0;
       follower.commitTold(commit, lastSentAt);
       state
           .effects()

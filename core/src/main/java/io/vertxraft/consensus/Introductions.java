@@ -78,11 +78,11 @@ public final class Introductions {
   }
 
   /**
-   * Returns whether the node can stop querying its peers. A node with an empty log keeps querying,
+   * Returns whether the node can stop querying its peers. A node without an entry keeps querying,
    * because it must know whether a group exists by the time its election timeout expires.
    */
   public boolean areOver(long now) {
-    return incarnation == 0 || (isOver(now) && !isNew());
+    return incarnation == 0 || (isOver(now) && !state.bootstrap().awaitsFirstEntry());
   }
 
   /** Returns whether all peers have answered, or an election timeout has passed since startup. */
@@ -113,6 +113,7 @@ public final class Introductions {
     state.bootstrap().heard(from, origin, reply.founded(), now);
     if (!wasOver) {
       learn(from, reply, now);
+      state.peerHasCommitted(origin.groupId() == 0 ? 0 : reply.commitIndex(), true);
     }
     lookAround(now);
     state.stepped(Probe.Step.INTRODUCED);
@@ -207,18 +208,6 @@ public final class Introductions {
 
   private static boolean covers(long lastTerm, long lastIndex, long term, long index) {
     return lastTerm > term || (lastTerm == term && lastIndex >= index);
-  }
-
-  /**
-   * Records that this member lacks entries that it acknowledged in this term. The handshake misses
-   * such a loss if no peer knew of it, or if the restored copy predates the first entry and looks
-   * like a new disk.
-   */
-  void lossFound() {
-    if (lossTerm != state.term()) {
-      state.reached(Mark.LOSS_FOUND_BY_HEARTBEAT);
-      lossTerm = state.term();
-    }
   }
 
   /**

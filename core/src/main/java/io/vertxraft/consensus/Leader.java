@@ -66,18 +66,16 @@ final class Leader extends Role {
         new ClockDrift(settings.electionTimeoutNanos(), settings.clockDriftMaxPercent());
     long next = state.log().lastIndex() + 1;
     Progress follower = new Progress(id, next, window, clock, now);
-    follower.expect(known == null || !isBound(known) ? 0 : known.incarnation());
+    follower.expect(known == null || !known.isBound() ? 0 : known.incarnation());
     followers.put(id, follower);
-  }
-
-  private static boolean isBound(MembershipEntry.Member member) {
-    return member.incarnation() != 0 && member.incarnation() != MembershipEntry.Member.ABSENT;
   }
 
   /** Appends the term's first entry, which lets earlier entries commit, and sends heartbeats. */
   void start(long now) {
     byte[] opening = state.takeOpening();
-    if (opening == null && firstOwnIndex == 1 && state.introductions().incarnation() != 0) {
+    if (opening == null
+        && state.bootstrap().awaitsFirstEntry()
+        && state.introductions().incarnation() != 0) {
       append(MembershipDriver.founding(state), now);
     } else if (opening == null) {
       append(EntryCodec.allocate(0), EntryType.NO_OP);
@@ -140,7 +138,7 @@ final class Leader extends Role {
       gone.remove(member.id());
       Progress follower = followers.get(member.id());
       boolean isOther =
-          follower == null || (isBound(member) && !follower.isOf(member.incarnation()));
+          follower == null || (member.isBound() && !follower.isOf(member.incarnation()));
       if (isOther && !member.id().equals(state.nodeId())) {
         follow(member.id(), member, now);
       }
@@ -157,7 +155,7 @@ final class Leader extends Role {
     for (Progress follower : List.copyOf(followers.values())) {
       MembershipEntry.Member member = known.member(follower.nodeId());
       // An unbound member may use any directory, but a new one must be probed from scratch.
-      boolean any = !known.isKnown() || (member != null && !isBound(member));
+      boolean any = !known.isKnown() || (member != null && !member.isBound());
       if (any && membership.replacement(follower, now) >= 0) {
         follow(follower.nodeId(), null, now);
       }

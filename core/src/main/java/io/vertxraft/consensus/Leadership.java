@@ -213,8 +213,15 @@ public final class Leadership {
         : -1;
   }
 
-  /** Returns whether this leader holds back commands for a leadership transfer. */
+  /**
+   * Returns whether this leader holds back commands, for a leadership transfer or until it has
+   * {@linkplain Snapshots#gapEnd skipped indexes}.
+   */
   public boolean holdsProposals() {
+    return holdsForTransfer() || (state.isLeader() && state.snapshots().gapEnd() > 0);
+  }
+
+  private boolean holdsForTransfer() {
     return state.role() instanceof Leader leader && leader.transfer().holdsProposals();
   }
 
@@ -240,7 +247,7 @@ public final class Leadership {
 
   /** Returns whether this member is a ready leader that can append entries of its own now. */
   public boolean mayAppend() {
-    return state.isReady() && !holdsProposals() && !state.eligibility().isShortOfRoom();
+    return state.isReady() && !holdsForTransfer() && !state.eligibility().isShortOfRoom();
   }
 
   /** Returns the target of the leadership transfer in progress, or null. */

@@ -50,9 +50,20 @@ final class LeadershipTransfer {
 
   private String obstacle(Progress target, long now) {
     String id = target.nodeId();
-    if (!state.configuration().voters().contains(id)) {
-      return id + " does not vote";
+    return state.configuration().voters().contains(id)
+        ? obstacleToLeading(id, now)
+        : id + " does not vote";
+  }
+
+  /**
+   * Returns why a member could not take over or keep the leadership as a voter, or null if it
+   * could. Transfers and membership changes both decide by this.
+   */
+  String obstacleToLeading(String id, long now) {
+    if (id.equals(state.nodeId())) {
+      return state.eligibility().isFitToLead() ? null : id + " is giving up the leadership";
     }
+    Progress target = followers.get(id);
     if (state.eligibility().priorities().of(id) == 0) {
       return id + " has priority 0 and never leads";
     }

@@ -2,6 +2,7 @@ package io.vertxraft.consensus;
 
 import io.vertxraft.protocol.Configuration;
 import io.vertxraft.protocol.HardState;
+import io.vertxraft.protocol.HeartbeatReply;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Origin;
 import java.util.Objects;
@@ -34,8 +35,14 @@ final class MemberState {
   private Role role;
   private Effects effects = new Effects();
   private boolean hardStateChanged;
-  private boolean recovered;
   private boolean commitTold;
+
+  /** The first commit index that a leader has confirmed in its own term; 0 until then. */
+  private long recoveryIndex;
+
+  /** The group's commit index by the startup handshake, or else by the first entries; or 0. */
+  private long catchUpIndex;
+
   private long writeSeq;
   private boolean readyAnnounced;
   private long electionsStarted;
@@ -149,7 +156,16 @@ final class MemberState {
 
   /** See {@link RaftCore#isRecovered()}. */
   boolean isRecovered() {
-    return recovered;
+    return recoveryIndex > 0
+        && appliedIndex >= Math.max(recoveryIndex, catchUpIndex)
+        && snapshots.gapEnd() == 0;
+  }
+
+  /** Records a peer's commit index, which unlike a heartbeat's may be beyond this log. */
+  void peerHasCommitted(long index, boolean inHandshake) {
+    if ((inHandshake || catchUpIndex == 0) && !isRecovered()) {
+      catchUpIndex = Math.max(catchUpIndex, index);
+    }
   }
 
   /** See {@link RaftCore#hasCommitted()}. */
@@ -253,7 +269,6 @@ final class MemberState {
   /** Records that the state machine has applied all entries up to {@code index}. */
   void applied(long index) {
     appliedIndex = index;
-    noteRecovery();
   }
 
   /** Combines the turn's changes into one write, and returns the turn's effects. */
@@ -314,7 +329,7 @@ final class MemberState {
    * that candidate holds an entry that promotes the learner, but can never win its vote.
    */
   boolean mayLead(long now) {
-    if (log.lastIndex() == 0) {
+    if (bootstrap.awaitsFirstEntry()) {
       return voters.countsSelf() && bootstrap.mayBootstrap(now);
     }
     if (!introductions.hasAll() || bootstrap.replaysUnboundSeat()) {
@@ -346,7 +361,7 @@ final class MemberState {
    * @param lastLogIndex index of the candidate's last entry
    */
   boolean mayVote(long campaignTerm, long lastLogIndex, long now) {
-    if (lastLogIndex > 0 || log.lastIndex() > 0) {
+    if (lastLogIndex != log.lastIndex() || !bootstrap.awaitsFirstEntry()) {
       return !bootstrap.replaysUnboundSeat() && introductions.mayVote(campaignTerm, now);
     }
     if (bootstrap.knowsOfGroup()) {
@@ -365,10 +380,6 @@ final class MemberState {
       eligibility.heal();
       effects.notice(new Effects.Healed(index));
     }
-  }
-
-  private void noteRecovery() {
-    recovered |= appliedIndex >= commitIndex && hasCommitted();
   }
 
   /** Returns whether this member is the sole voter. */
@@ -405,6 +416,14 @@ final class MemberState {
     return Math.max(eligibility.damagedTerm(), introductions.lossTermFor(term));
   }
 
+  /** Returns the {@link HeartbeatReply#features()} that describe this member. */
+  int features() {
+    boolean isApplying = appliedIndex < log.memberships().committedIndex(commitIndex);
+    return eligibility.features()
+        | quiescence.features()
+        | (isApplying ? HeartbeatReply.APPLYING : 0);
+  }
+
   void vote(String candidate) {
     if (!candidate.equals(votedFor)) {
       votedFor = candidate;
@@ -418,7 +437,9 @@ final class MemberState {
     }
     if (index > 0 && index == commitIndex) {
       commitTold = true;
-      noteRecovery();
+      if (recoveryIndex == 0 && hasCommitted()) {
+        recoveryIndex = commitIndex;
+      }
     }
   }
 

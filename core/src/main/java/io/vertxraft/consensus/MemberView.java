@@ -23,8 +23,17 @@ interface MemberView {
   /** Returns whether the member replicates with a known incarnation, and so may become a voter. */
   boolean hasCaughtUp(String id);
 
-  /** Returns whether the member's priority allows it to lead. */
-  boolean mayLead(String id);
+  /**
+   * Returns whether a member that is being added or promoted has caught up, and its state machine
+   * has applied the entries before the configuration in force.
+   */
+  boolean hasJoined(String id);
+
+  /** Describes the failure of the member's state machine; null if none is known. */
+  String failure(String id);
+
+  /** Describes why the member could not lead as a voter; null if it could. */
+  String obstacleToLeading(String id);
 
   /** Returns whether the member knows that the configuration in force is committed. */
   boolean knowsInForce(String id);

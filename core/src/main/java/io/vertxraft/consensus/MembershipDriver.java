@@ -47,8 +47,10 @@ final class MembershipDriver implements MemberView {
 
   /** Returns the first entry of a new group: its initial members and a random identity. */
   static MembershipEntry founding(MemberState state) {
-    return new MembershipEntry(
-        1 + state.random(Long.MAX_VALUE - 1), state.bootstrap().initialMembers());
+    return MembershipEntry.UNKNOWN.founding(
+        1 + state.random(Long.MAX_VALUE - 1),
+        state.bootstrap().initialMembers(),
+        MembershipEntry.Ancestry.NONE);
   }
 
   /** Describes the condition that the change in progress waits for; null if there is none. */
@@ -63,10 +65,11 @@ final class MembershipDriver implements MemberView {
   /**
    * Returns whether a configuration may be appended: the previous one and an entry of this term
    * must be committed. Otherwise two leaders could derive configurations with disjoint quorums from
-   * the same entry.
+   * the same entry. After a forced recovery, the group first skips its indexes.
    */
   private boolean mayGoOn() {
-    return state.commitIndex() >= Math.max(firstOwnIndex, state.log().memberships().index());
+    return state.commitIndex() >= Math.max(firstOwnIndex, state.log().memberships().index())
+        && state.snapshots().gapEnd() == 0;
   }
 
   /**
@@ -110,12 +113,17 @@ final class MembershipDriver implements MemberView {
     for (Progress follower : followers.values()) {
       follower.startRound(state.log().lastIndex(), now);
       Member member = inForce().member(follower.nodeId());
-      boolean matters = member != null && (member.mustCatchUp() || member.wish() == Seat.VOTER);
-      if (matters && inForce().isChanging() && !replicates(member.id())) {
+      if (member != null && inForce().isChanging() && isBehind(member)) {
         behind.add(follower);
       }
     }
     clock.observe(state, behind, now);
+  }
+
+  private boolean isBehind(Member member) {
+    return member.mustCatchUp()
+        ? !hasJoined(member.id())
+        : member.wish() == Seat.VOTER && !replicates(member.id());
   }
 
   /** Returns the member addresses that differ from those in the log. */
@@ -392,8 +400,20 @@ final class MembershipDriver implements MemberView {
   }
 
   @Override
-  public boolean mayLead(String id) {
-    return isSelf(id) || state.eligibility().priorities().of(id) > 0;
+  public boolean hasJoined(String id) {
+    Progress follower = followers.get(id);
+    return isSelf(id)
+        || (hasCaughtUp(id) && knowsInForce(id) && follower.isServing() && !follower.isApplying());
+  }
+
+  @Override
+  public String failure(String id) {
+    return isSelf(id) || followers.get(id).isServing() ? null : state.troubles().failure(id);
+  }
+
+  @Override
+  public String obstacleToLeading(String id) {
+    return transfer.obstacleToLeading(id, now);
   }
 
   @Override
@@ -425,9 +445,12 @@ final class MembershipDriver implements MemberView {
 
   @Override
   public int percent(String id) {
-    return isSelf(id)
+    // Indexes before the log may have been skipped, so they say nothing about the remaining work.
+    long before = state.log().firstIndex() - 1;
+    long held = isSelf(id) ? state.log().lastIndex() : followers.get(id).matchIndex();
+    return held >= state.log().lastIndex()
         ? 100
-        : (int) (100 * followers.get(id).matchIndex() / Math.max(1, state.log().lastIndex()));
+        : (int) (100 * Math.max(0, held - before) / Math.max(1, state.log().lastIndex() - before));
   }
 
   @Override

@@ -45,6 +45,11 @@ public final class MembershipLog {
     return entries.isEmpty() ? 0 : entries.lastKey();
   }
 
+  /** Returns the index of the oldest known configuration; 0 if there is none. */
+  long firstIndex() {
+    return entries.isEmpty() ? 0 : entries.firstKey();
+  }
+
   /** Returns the index of the last configuration at or before {@code commitIndex}; 0 for none. */
   public long committedIndex(long commitIndex) {
     Long index = entries.floorKey(commitIndex);

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -192,16 +193,20 @@ final class MembershipPlan {
               allSilent ? "start" : "repair",
               ids(hindered, " or ")));
     }
-    boolean mayLead =
-        working.stream()
-            .anyMatch(m -> m.arrival() == Arrival.NEW ? m.priority() > 0 : view.mayLead(m.id()));
-    if (!mayLead) {
+    List<String> obstacles = working.stream().map(this::obstacleToLeading).toList();
+    if (obstacles.stream().allMatch(Objects::nonNull)) {
       throw new Refused(
           format(
-                  "the working future voters %s have priority 0, and none would lead: keep or add one with",
-                  ids(working, ", "))
-              + " a higher priority");
+              "none of the working future voters could lead (%s): keep or add one that can",
+              String.join(", ", obstacles)));
     }
+  }
+
+  private String obstacleToLeading(Member member) {
+    if (member.arrival() != Arrival.NEW) {
+      return view.obstacleToLeading(member.id());
+    }
+    return member.priority() > 0 ? null : member.id() + " has priority 0 and never leads";
   }
 
   private static String ids(List<Member> members, String separator) {

@@ -139,11 +139,16 @@ final class MembershipSteps {
       if (obstacle != null) {
         return giveUp(now, obstacle);
       }
+      String failure = view.failure(member.id());
+      if (failure != null) {
+        return giveUp(
+            now, format("%s does not serve (%s): repair it and retry", member.id(), failure));
+      }
       if (limitNanos > 0 && view.silence(member.id()) > limitNanos) {
         return giveUp(now, silent(member));
       }
     }
-    List<Member> behind = joining.stream().filter(m -> !view.hasCaughtUp(m.id())).toList();
+    List<Member> behind = joining.stream().filter(m -> !view.hasJoined(m.id())).toList();
     List<Member> missing = behind.isEmpty() ? missingVoters(now) : behind;
     if (missing.isEmpty()) {
       return Step.write(seated(now));
@@ -209,7 +214,7 @@ final class MembershipSteps {
     List<String> behind = new ArrayList<>();
     for (Member member : now.members()) {
       String id = member.id();
-      if (member.mustCatchUp() && !view.hasCaughtUp(id)) {
+      if (member.mustCatchUp() && !view.hasJoined(id)) {
         behind.add(
             view.answers(id)
                 ? format("%s is catching up, %d %%", id, view.percent(id))
@@ -231,7 +236,7 @@ final class MembershipSteps {
         incoming.equals(outgoing)
             || (hasQuorum(outgoing)
                 && hasQuorum(incoming)
-                && incoming.stream().anyMatch(m -> replicates(m) && view.mayLead(m.id())));
+                && incoming.stream().anyMatch(m -> replicates(m) && mayLead(m)));
     if (ready) {
       return List.of();
     }
@@ -243,6 +248,10 @@ final class MembershipSteps {
 
   private boolean hasQuorum(List<Member> voters) {
     return voters.stream().filter(this::replicates).count() >= Quorum.majority(voters.size());
+  }
+
+  private boolean mayLead(Member member) {
+    return view.obstacleToLeading(member.id()) == null;
   }
 
   private boolean replicates(Member member) {
@@ -293,9 +302,13 @@ final class MembershipSteps {
   /** Binds incarnations and recovers lost disks, also while a change is pending. */
   private Step directories(MembershipEntry now) {
     for (Member member : now.members()) {
-      if (member.incarnation() == Member.ABSENT && view.answers(member.id())) {
-        // No directory has counted for it, so it has nothing to catch up on first.
-        return Step.write(now.with(member.with(view.incarnation(member.id()))));
+      if (member.isAbsent() && view.answers(member.id())) {
+        long directory = view.incarnation(member.id());
+        // Unless another directory may have counted for it, it has nothing to catch up on first.
+        boolean isFirst =
+            member.incarnation() == Member.ABSENT || member.matches(directory) || !member.votes();
+        return Step.write(
+            now.with(isFirst ? member.with(directory) : member.replacedBy(directory)));
       }
       long replacement = view.replacement(member.id());
       if (replacement != 0) {

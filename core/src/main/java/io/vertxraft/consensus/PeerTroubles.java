@@ -21,4 +21,12 @@ public interface PeerTroubles {
 
   /** Describes why a node cannot be a member, with a remedy; null if it can. */
   String obstacle(String nodeId);
+
+  /**
+   * Describes the failure of a node that reports that it does not serve; null while the description
+   * is being fetched.
+   */
+  default String failure(String nodeId) {
+    return "its state machine has failed or diverged";
+  }
 }

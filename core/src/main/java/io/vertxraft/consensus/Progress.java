@@ -179,6 +179,11 @@ public final class Progress {
     return (features & HeartbeatReply.NOT_SERVING) == 0;
   }
 
+  /** See {@link HeartbeatReply#APPLYING}. */
+  boolean isApplying() {
+    return (features & HeartbeatReply.APPLYING) != 0;
+  }
+
   /** Returns whether the follower supports configuration entries. */
   boolean understandsConfigurations() {
     return (features & HeartbeatReply.CONFIGURATIONS) != 0;

@@ -74,7 +74,8 @@ public final class RaftCore {
   public void receive(String from, Origin origin, RaftMessage message, long now) {
     if (from.equals(settings.nodeId())
         || state.eligibility().isFenced()
-        || isForeign(from, origin)) {
+        || isForeign(from, origin)
+        || state.bootstrap().isBeforeImport(message)) {
       return;
     }
     state.bootstrap().heard(from, origin, message, now);
@@ -111,7 +112,8 @@ public final class RaftCore {
    * members are fixed to those in the options.
    */
   public boolean answers(String from) {
-    boolean membersMayChange = log.lastIndex() == 0 || log.memberships().inForce().isKnown();
+    boolean membersMayChange =
+        state.bootstrap().awaitsFirstEntry() || log.memberships().inForce().isKnown();
     return membersMayChange || configuration().isMember(from);
   }
 
@@ -162,7 +164,7 @@ public final class RaftCore {
 
   private boolean isHeard(String from, RaftMessage message) {
     // An empty node takes no part in a bootstrap by nodes outside its own member list.
-    boolean isCautious = log.lastIndex() == 0 && isOfFounder(message);
+    boolean isCautious = state.bootstrap().awaitsFirstEntry() && isOfFounder(message);
     return configuration().isMember(from) || (!isAnswer(message) && !isCautious && answers(from));
   }
 
@@ -170,9 +172,10 @@ public final class RaftCore {
    * Returns whether the message comes from a candidate whose log holds no command: it is empty or
    * has only the first entry.
    */
-  private static boolean isOfFounder(RaftMessage message) {
-    return (message instanceof VoteRequest vote && vote.lastLogIndex() <= 1)
-        || (message instanceof PreVoteRequest preVote && preVote.lastLogIndex() <= 1);
+  private boolean isOfFounder(RaftMessage message) {
+    long first = state.bootstrap().startIndex() + 1;
+    return (message instanceof VoteRequest vote && vote.lastLogIndex() <= first)
+        || (message instanceof PreVoteRequest preVote && preVote.lastLogIndex() <= first);
   }
 
   /**
@@ -419,8 +422,9 @@ public final class RaftCore {
   }
 
   /**
-   * Returns whether, since it started, this member has once applied all entries up to a commit
-   * index that a leader confirmed in its own term. Stays true.
+   * Returns whether this member has applied all entries up to the first commit index that a leader
+   * has confirmed in its own term since this member started, and has no {@linkplain
+   * Snapshots#gapEnd gap} ahead.
    */
   public boolean isRecovered() {
     return state.isRecovered();

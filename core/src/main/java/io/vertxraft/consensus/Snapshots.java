@@ -15,6 +15,9 @@ public final class Snapshots {
   private long bytesDone;
   private long bytesTotal;
 
+  /** Whether the state machine or the storage has turned out to support no snapshots. */
+  private boolean areUnsupported;
+
   Snapshots(MemberState state) {
     this.state = state;
   }
@@ -28,6 +31,23 @@ public final class Snapshots {
   public void available(long lastIndex, long lastTerm) {
     availableIndex = lastIndex;
     availableTerm = lastTerm;
+  }
+
+  /**
+   * Returns the index up to which the survivor of a forced recovery has yet to skip; 0 if there is
+   * none. Until then it appends nothing that has an effect on the state, so a snapshot of any later
+   * index has the same state. It saves one as of this index and {@linkplain #installed installs}
+   * it.
+   */
+  public long gapEnd() {
+    long end = state.log().memberships().inForce().ancestry().continuesAfter();
+    boolean isAhead = end > state.log().lastIndex() && !areUnsupported;
+    return isAhead && state.isLoneVoter() && state.configuration().members().size() == 1 ? end : 0;
+  }
+
+  /** Records that this member cannot take snapshots, and so cannot skip indexes. */
+  public void unsupported() {
+    areUnsupported = true;
   }
 
   /** Returns whether there is a snapshot from which the log continues without a gap. */
@@ -105,6 +125,10 @@ public final class Snapshots {
    */
   public boolean installed(
       long lastIndex, long lastTerm, long snapshotTerm, MembershipEntry membership, long now) {
+    if (state.isLeader() && lastIndex == gapEnd()) {
+      state.becomeFollower(state.term(), null, "skips the indexes of the former group", now);
+      state.stepped(Probe.Step.TICK);
+    }
     if (lastIndex <= state.commitIndex() || state.isLeader()) {
       state.reached(Mark.SNAPSHOT_NEEDLESS);
       return false;

@@ -22,7 +22,12 @@ final class Voters {
   /** Returns whether the directory {@code incarnation} of the node {@code id} is a voter. */
   boolean counts(String id, long incarnation) {
     MembershipEntry inForce = state.log().memberships().inForce();
-    return inForce.isKnown() ? inForce.counts(id, incarnation) : state.configuration().isVoter(id);
+    if (inForce.isKnown()) {
+      return inForce.counts(id, incarnation);
+    }
+    BootstrapGuard bootstrap = state.bootstrap();
+    return state.configuration().isVoter(id)
+        && (!bootstrap.isImported() || bootstrap.hasSameImport(incarnation));
   }
 
   /** Returns whether the local member is a voter. */

@@ -164,6 +164,13 @@ public record Envelope(
         && isOf(Kind.READ_ONLY, entry.encoded(), entry.payloadOffset());
   }
 
+  /** Returns whether an entry sets the application version or read-only mode, and nothing else. */
+  public static boolean changesOnlySettings(LogEntry entry) {
+    return switchesReadOnly(entry)
+        || (entry.type() == EntryType.ENVELOPE
+            && isOf(Kind.APPLICATION_VERSION, entry.encoded(), entry.payloadOffset()));
+  }
+
   /** Returns an unsealed entry that destroys the group. */
   public static byte[] destroy() {
     return allocate(Kind.DESTROY, false, false, 0, 0, 0, 0);

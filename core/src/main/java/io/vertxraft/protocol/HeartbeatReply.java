@@ -45,6 +45,12 @@ public record HeartbeatReply(
   /** The follower's state machine has failed or diverged, so it should not become the leader. */
   public static final int NOT_SERVING = 1 << 9;
 
+  /**
+   * The follower has not yet applied the entries before its newest committed configuration. Earlier
+   * versions never set this bit.
+   */
+  public static final int APPLYING = 1 << 11;
+
   /** Position of the application version in the features. */
   public static final int APPLICATION_VERSION_SHIFT = 16;
 

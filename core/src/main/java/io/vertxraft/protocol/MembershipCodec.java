@@ -27,6 +27,7 @@ import java.util.List;
  * u64  identity of the group
  *      only after a forced recovery:
  * text id of the surviving member, u16 number of former identities, u64 each
+ * u64  only if the group skips indexes: the last of them
  * </pre>
  *
  * <p>Readers ignore trailing bytes. A member stops at an unknown version or phase, because skipping
@@ -64,7 +65,9 @@ public final class MembershipCodec {
       bytesMax += MEMBER_BYTES + BYTES_PER_CHAR_MAX * chars;
     }
     MembershipEntry.Ancestry ancestry = membership.ancestry();
-    return bytesMax + BYTES_PER_CHAR_MAX * ancestry.from().length() + Long.BYTES * ancestry.epoch();
+    return bytesMax
+        + BYTES_PER_CHAR_MAX * ancestry.from().length()
+        + Long.BYTES * (ancestry.epoch() + 1);
   }
 
   /** Returns the encoded payload. */
@@ -89,6 +92,9 @@ public final class MembershipCodec {
       putText(out, ancestry.from());
       out.putShort((short) ancestry.epoch());
       ancestry.formerIds().forEach(out::putLong);
+      if (ancestry.continuesAfter() > 0) {
+        out.putLong(ancestry.continuesAfter());
+      }
     }
     byte[] payload = new byte[out.position()];
     out.flip().get(payload);
@@ -172,7 +178,8 @@ public final class MembershipCodec {
     for (int i = 0; i < epoch; i++) {
       formerIds.add(in.getLong());
     }
-    return new MembershipEntry.Ancestry(from, formerIds);
+    return new MembershipEntry.Ancestry(
+        from, formerIds, in.remaining() < Long.BYTES ? 0 : in.getLong());
   }
 
   private static MembershipEntry.Outcome outcome(byte code) {

@@ -51,14 +51,21 @@ public record MembershipEntry(
    *
    * @param from the surviving member of the last forced recovery; empty if there was none
    * @param formerIds the group's former identities, oldest first
+   * @param continuesAfter the index up to which the group skips before it accepts commands, see
+   *     {@link IndexGap}; 0 if it skips none
    */
-  public record Ancestry(String from, List<Long> formerIds) {
+  public record Ancestry(String from, List<Long> formerIds, long continuesAfter) {
     /** The ancestry of a group without forced recoveries. */
     public static final Ancestry NONE = new Ancestry("", List.of());
 
     /** Copies the list. */
     public Ancestry {
       formerIds = List.copyOf(formerIds);
+    }
+
+    /** Creates the ancestry of a group that skips no indexes. */
+    public Ancestry(String from, List<Long> formerIds) {
+      this(from, formerIds, 0);
     }
 
     /** Returns the number of forced recoveries. */
@@ -140,9 +147,10 @@ public record MembershipEntry(
    * A member of the configuration.
    *
    * @param id the node id
-   * @param incarnation identifies its directory. {@link #ABSENT} for an initial member that has not
-   *     been heard yet. 0 matches any directory, and is used for a new learner, for a storage
-   *     without incarnations, and by earlier versions for a member that has not been heard yet
+   * @param incarnation identifies its directory. {@link #ABSENT} or {@link #absentImport} for an
+   *     initial member that has not been heard yet. 0 matches any directory, and is used for a new
+   *     learner, for a storage without incarnations, and by earlier versions for a member that has
+   *     not been heard yet
    * @param host the host of its peer address
    * @param port the port of its peer address
    * @param priority its election priority
@@ -166,6 +174,38 @@ public record MembershipEntry(
      * so the member counts for nothing until a later entry binds it to its directory.
      */
     public static final long ABSENT = -1;
+
+    private static final long TAG_MASK = 0xffff_ffffL;
+
+    /**
+     * Returns the incarnation for a directory that imports a backup. Its lower half names the
+     * import, so that peers can tell it from an empty directory, which may have lost entries.
+     *
+     * @param startIndex the last index of the imported snapshot
+     * @param random a random number
+     */
+    public static long imported(long startIndex, long random) {
+      return (random & Long.MAX_VALUE & ~TAG_MASK) | tag(startIndex);
+    }
+
+    /**
+     * Returns the incarnation of an initial member of a restored group that took no part in the
+     * first election. Unlike {@link #ABSENT}, it matches the directory that has imported the same
+     * backup.
+     */
+    public static long absentImport(long startIndex) {
+      return ABSENT - tag(startIndex);
+    }
+
+    /** Returns whether a directory has imported the snapshot that ends at the given index. */
+    public static boolean hasImported(long directory, long startIndex) {
+      return directory > 0 && (directory & TAG_MASK) == tag(startIndex);
+    }
+
+    /** Never 0, and its own tag. */
+    private static long tag(long startIndex) {
+      return (startIndex | (1L << 31)) & TAG_MASK;
+    }
 
     /** Returns a voter that has caught up. */
     public static Member voter(String id, long incarnation, String host, int port, int priority) {
@@ -221,11 +261,24 @@ public record MembershipEntry(
 
     /**
      * Returns whether the member is the directory with the given incarnation. 0 on either side
-     * matches every directory, except that an {@link #ABSENT} member matches none.
+     * matches every directory, except that an {@link #ABSENT} member matches none, and an
+     * {@linkplain #absentImport absent import} only its own.
      */
     public boolean matches(long directory) {
-      return incarnation == 0
-          || (directory == 0 ? incarnation != ABSENT : incarnation == directory);
+      if (isAbsent()) {
+        return incarnation != ABSENT && hasImported(directory, ABSENT - incarnation);
+      }
+      return incarnation == 0 || directory == 0 || incarnation == directory;
+    }
+
+    /** Returns whether this is an initial member that no leader has heard yet. */
+    public boolean isAbsent() {
+      return incarnation <= ABSENT && incarnation >= ABSENT - TAG_MASK;
+    }
+
+    /** Returns whether exactly one directory matches the member. */
+    public boolean isBound() {
+      return incarnation != 0 && !isAbsent();
     }
 
     /** Returns whether the member votes in either half. */
@@ -253,6 +306,14 @@ public record MembershipEntry(
   /** Returns whether this entry lists members, unlike {@link #UNKNOWN}. */
   public boolean isKnown() {
     return !members.isEmpty();
+  }
+
+  /**
+   * Returns whether the group has an identity, and no voter matches every directory. Otherwise a
+   * voter that has lost its disk still counts.
+   */
+  public boolean isBound() {
+    return isKnown() && members.stream().noneMatch(m -> m.votes() && m.incarnation == 0);
   }
 
   /** Returns whether a requested change is in progress. */
@@ -318,6 +379,18 @@ public record MembershipEntry(
   }
 
   /**
+   * Returns the first entry of a group, however the group starts. Call it on the last entry of the
+   * former group after a forced recovery, and otherwise on {@link #UNKNOWN}.
+   *
+   * @param identity the group's new, random identity
+   * @param voters each bound to its directory, or {@linkplain Member#ABSENT absent}
+   */
+  public MembershipEntry founding(long identity, List<Member> voters, Ancestry newAncestry) {
+    return new MembershipEntry(
+        identity, new Change(change.version, 0, 0), ended, voters, newAncestry);
+  }
+
+  /**
    * Returns the entry of a forced recovery after the permanent loss of a quorum: a new group with
    * the survivor as its only member and no change in progress.
    *
@@ -325,14 +398,19 @@ public record MembershipEntry(
    * @param newId its new identity
    */
   public MembershipEntry beginningAnew(long formerId, long newId, Member survivor) {
+    return beginningAnew(formerId, newId, survivor, 0);
+  }
+
+  /**
+   * Returns the entry of a forced recovery whose group skips indexes.
+   *
+   * @param continuesAfter see {@link Ancestry#continuesAfter()}
+   */
+  public MembershipEntry beginningAnew(
+      long formerId, long newId, Member survivor, long continuesAfter) {
     List<Long> formerIds = new ArrayList<>(ancestry.formerIds);
     formerIds.add(formerId);
-    return new MembershipEntry(
-        newId,
-        new Change(change.version, 0, 0),
-        ended,
-        List.of(survivor),
-        new Ancestry(survivor.id, formerIds));
+    return founding(newId, List.of(survivor), new Ancestry(survivor.id, formerIds, continuesAfter));
   }
 
   /** Returns a copy in which the current change has ended with the given outcome. */

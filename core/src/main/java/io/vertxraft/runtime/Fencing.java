@@ -1,7 +1,7 @@
 package io.vertxraft.runtime;
 
+import io.vertx.core.Future;
 import io.vertxraft.consensus.LogView;
-import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.identity.SecondGroup;
 import java.util.function.Consumer;
@@ -45,10 +45,11 @@ final class Fencing {
     parts.host().step(raft -> raft.fence("an existing group has claimed this node", now));
     metadata
         .claimedBy(claimant)
+        .compose(recorded -> holdsNoCommand())
         .onFailure(lifecycle::accept)
         .onSuccess(
-            recorded -> {
-              if (holdsNoCommand(parts.core()) && parts.storage().snapshots().list().isEmpty()) {
+            isEmpty -> {
+              if (isEmpty) {
                 lifecycle.rejoin();
               } else {
                 raiseAlarm();
@@ -56,15 +57,14 @@ final class Fencing {
             });
   }
 
-  private static boolean holdsNoCommand(RaftCore core) {
-    LogView log = core.log();
-    return !core.eligibility().isDamaged()
-        && SecondGroup.holdsNoCommand(
-            log.firstIndex(),
-            log.lastIndex(),
-            index ->
-                log.memberships().committedIndex(index) == index
-                    || log.firstIndexOfTermAt(index) == index);
+  private Future<Boolean> holdsNoCommand() {
+    LogView log = parts.core().log();
+    long durable = log.durableIndex();
+    return parts.core().eligibility().isDamaged()
+            || log.cachedFrom(durable + 1, Integer.MAX_VALUE, Long.MAX_VALUE).stream()
+                .anyMatch(SecondGroup::isOfApplication)
+        ? Future.succeededFuture(false)
+        : SecondGroup.holdsNoCommand(parts.storage(), log.firstIndex(), durable);
   }
 
   private void raiseAlarm() {

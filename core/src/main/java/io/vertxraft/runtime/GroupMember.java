@@ -48,6 +48,7 @@ import io.vertxraft.runtime.identity.ForeignGroups;
 import io.vertxraft.runtime.identity.MemberIdentity;
 import io.vertxraft.runtime.identity.StartupHandshake;
 import io.vertxraft.runtime.membership.MembershipRequests;
+import io.vertxraft.runtime.membership.PeerFailures;
 import io.vertxraft.runtime.membership.RemovalWatch;
 import io.vertxraft.runtime.replica.ReplicaChecks;
 import io.vertxraft.runtime.snapshot.SnapshotExecutor;
@@ -202,7 +203,7 @@ final class GroupMember {
           health.check();
           views.refresh();
         });
-    logWriter.connect(effects::send, router::written);
+    logWriter.connect(effects::send, router::release);
     applier.connect(
         new ApplyResults(
             parts, path, replicas, logTime::nowMs, this::stateMachineFailed, failureSink));
@@ -276,7 +277,8 @@ final class GroupMember {
   void start(Transport.Endpoint endpoint) {
     health.watchPeers(endpoint, handshake);
     foreignGroups.start(endpoint);
-    core.troubles(health.troubles(this::obstacleToJoining));
+    core.troubles(
+        health.troubles(this::obstacleToJoining, new PeerFailures(this::askStatus)::take));
     peers = newPeerServices(endpoint);
     router.start(endpoint, peers.calls());
     notices.start(peers.calls());
@@ -577,8 +579,7 @@ final class GroupMember {
   boolean isIdle() {
     return proposals.inFlight() == 0
         && calls.reads().inFlight() == 0
-        && logWriter.writesInFlight() == 0
-        && router.isIdle();
+        && logWriter.writesInFlight() == 0;
   }
 
   private boolean mayQuiesce() {
@@ -586,8 +587,8 @@ final class GroupMember {
         && core.appliedIndex() >= core.commitIndex()
         && !applier.isLoading()
         && !core.eligibility().isIsolated()
-        && proposals.inFlight() == 0
-        && router.isIdle();
+        && core.snapshots().gapEnd() == 0
+        && proposals.inFlight() == 0;
   }
 
   /** Returns whether commands in flight can still be committed, as far as this member knows. */

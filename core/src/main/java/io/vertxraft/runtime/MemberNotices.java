@@ -117,7 +117,7 @@ final class MemberNotices {
     } else if (notice instanceof Effects.TransferEnded ended) {
       events.publish(RaftEventType.TRANSFER_ENDED, ended.target(), ended.cause());
       transfers.ended(ended.cause());
-      router.leaderKnown();
+      router.release();
     } else if (notice instanceof Effects.DamageFound found) {
       events.publish(
           RaftEventType.DAMAGE_FOUND,
@@ -145,7 +145,7 @@ final class MemberNotices {
     }
     transfers.leaderChanged(newLeaderId);
     if (newLeaderId != null) {
-      router.leaderKnown();
+      router.release();
     }
   }
 

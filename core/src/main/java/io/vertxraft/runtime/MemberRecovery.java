@@ -140,7 +140,11 @@ final class MemberRecovery {
               storage = opened;
               log = opened.recovered();
               metadata = new MemberMetadata(opened);
-              if (metadata.claimedBy() != 0 && holdsNoCommand()) {
+              return mayLeaveSecondGroup();
+            })
+        .compose(
+            leaves -> {
+              if (leaves) {
                 return leaveSecondGroup().compose(left -> openStorage(identity));
               }
               requireHelpAgainstDamage();
@@ -148,15 +152,12 @@ final class MemberRecovery {
             });
   }
 
-  private boolean holdsNoCommand() {
-    Set<Long> ofProtocol = new TreeSet<>();
-    log.termRuns().forEach(run -> ofProtocol.add(run.firstIndex()));
-    log.configurations().forEach(entry -> ofProtocol.add(entry.index()));
-    MembershipEntry newest = newestMembership();
-    return !log.health().damaged()
-        && storage.snapshots().list().isEmpty()
-        && (newest == null || newest.ancestry().epoch() == 0)
-        && SecondGroup.holdsNoCommand(log.firstIndex(), log.lastIndex(), ofProtocol::contains);
+  private Future<Boolean> mayLeaveSecondGroup() {
+    MembershipEntry newest = metadata.claimedBy() == 0 ? null : newestMembership();
+    boolean isForced = newest != null && newest.ancestry().epoch() > 0;
+    return metadata.claimedBy() == 0 || isForced || log.health().damaged()
+        ? Future.succeededFuture(false)
+        : SecondGroup.holdsNoCommand(storage, log.firstIndex(), log.lastIndex());
   }
 
   /** The claim is cleared last, so that the next start finishes what a crash has interrupted. */
@@ -316,7 +317,7 @@ final class MemberRecovery {
           StorageException.Kind.CORRUPT,
           format(
               "%s '%s' is the only member of its group, so no peer can restore its lost data:"
-                  + " restore a backup, or start from scratch with an empty directory",
+                  + " keep this directory, and restore a backup into a new one",
               detail, options.getNodeId()));
     }
   }
@@ -381,8 +382,8 @@ final class MemberRecovery {
     throw new IllegalStateException(
         format(
             "the state machine says it has durably applied up to index %s, but the log ends at %d:"
-                + " one of the two belongs to another member, or has lost data; start this member"
-                + " with an empty state machine and, if its log was lost, under a new node id",
+                + " one of the two belongs to another member, or has lost data; keep both, and start"
+                + " this member with a new, empty state machine and, if its log was lost, under a new node id",
             durable, log.lastIndex()));
   }
 
@@ -518,7 +519,7 @@ final class MemberRecovery {
           StorageException.Kind.IO_ERROR,
           format(
               "the log begins at index %d and needs a snapshot, but %s: repair the disk and"
-                  + " restart, or delete the snapshot to fetch the state from the leader",
+                  + " restart, or move the snapshot away to fetch the state from the leader",
               log.firstIndex(), unreadable.values()),
           trouble);
     }

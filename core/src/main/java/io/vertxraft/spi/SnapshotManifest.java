@@ -8,6 +8,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.protocol.Configuration;
 import io.vertxraft.protocol.CorruptEntryException;
+import io.vertxraft.protocol.IndexGap;
 import io.vertxraft.protocol.MembershipCodec;
 import io.vertxraft.protocol.MembershipEntry;
 import java.nio.ByteBuffer;
@@ -35,6 +36,8 @@ import java.util.TreeSet;
  * @param savedAtMs the wall-clock time in milliseconds since the epoch; for display only
  * @param files the files, in creation order
  * @param membership the membership that the log had recorded at that entry
+ * @param skippedIndexes the {@linkplain IndexGap gap} between the state in the files and {@code
+ *     lastIndex}; 0 except in the first snapshot after a restore or a forced recovery
  */
 public record SnapshotManifest(
     String clusterId,
@@ -46,9 +49,16 @@ public record SnapshotManifest(
     Buffer sessions,
     long savedAtMs,
     List<SnapshotFile> files,
-    MembershipEntry membership) {
-  /** The version of the encoded form. */
+    MembershipEntry membership,
+    long skippedIndexes) {
+  /** The version of the encoded form, unless the snapshot skips indexes. */
   public static final int FORMAT_VERSION = 1;
+
+  /**
+   * The version of a snapshot that skips indexes, and the newest that is read. Releases that would
+   * ignore the skipped indexes, and so diverge, refuse it.
+   */
+  public static final int FORMAT_WITH_GAP = 2;
 
   /** The maximum size in bytes of a manifest that is read: {@value}. */
   public static final int ENCODED_BYTES_MAX = 64 * 1024 * 1024;
@@ -65,6 +75,10 @@ public record SnapshotManifest(
               "a snapshot of term %d cannot end at index %d of term %d",
               term, lastIndex, lastTerm));
     }
+    if (skippedIndexes < 0 || skippedIndexes >= lastIndex) {
+      throw new IllegalArgumentException(
+          format("a snapshot at index %d cannot skip %d indexes", lastIndex, skippedIndexes));
+    }
     files = List.copyOf(files);
     Set<String> names = new TreeSet<>();
     for (SnapshotFile file : files) {
@@ -73,6 +87,32 @@ public record SnapshotManifest(
         throw new IllegalArgumentException(format("the snapshot lists '%s' twice", file.name()));
       }
     }
+  }
+
+  /** Creates the manifest of a snapshot that skips no indexes. */
+  public SnapshotManifest(
+      String clusterId,
+      String groupId,
+      long lastIndex,
+      long lastTerm,
+      long term,
+      Configuration configuration,
+      Buffer sessions,
+      long savedAtMs,
+      List<SnapshotFile> files,
+      MembershipEntry membership) {
+    this(
+        clusterId,
+        groupId,
+        lastIndex,
+        lastTerm,
+        term,
+        configuration,
+        sessions,
+        savedAtMs,
+        files,
+        membership,
+        0);
   }
 
   /** Creates the manifest for a log that records no membership. */
@@ -111,7 +151,33 @@ public record SnapshotManifest(
         sessions,
         savedAtMs,
         newFiles,
-        membership);
+        membership,
+        skippedIndexes);
+  }
+
+  /**
+   * Returns the manifest with which each member of a new group starts from this backup. It has the
+   * same state and sessions, no membership, and an index and a term beyond an {@link IndexGap}.
+   *
+   * <p>The directory needs an {@linkplain MembershipEntry.Member#imported imported incarnation} to
+   * count in the first election.
+   *
+   * @param voters the ids of the new group's members
+   */
+  public SnapshotManifest restoredAs(String newClusterId, String newGroupId, Set<String> voters) {
+    long gap = IndexGap.afterRestore(newClusterId + "/" + newGroupId + "/" + lastIndex);
+    return new SnapshotManifest(
+        newClusterId,
+        newGroupId,
+        lastIndex + gap,
+        lastTerm,
+        term + IndexGap.terms(gap),
+        Configuration.of(voters),
+        sessions,
+        savedAtMs,
+        files,
+        MembershipEntry.UNKNOWN,
+        skippedIndexes + gap);
   }
 
   /** Returns the total size of all files in bytes. */
@@ -158,8 +224,12 @@ public record SnapshotManifest(
     if (membership.isKnown()) {
       json.put("membership", MembershipCodec.encode(membership));
     }
+    if (skippedIndexes > 0) {
+      json.put("skippedIndexes", skippedIndexes);
+    }
     Buffer text = json.toBuffer();
-    return Buffer.buffer(MAGIC + FORMAT_VERSION + " " + sha256(text) + "\n").appendBuffer(text);
+    int version = skippedIndexes > 0 ? FORMAT_WITH_GAP : FORMAT_VERSION;
+    return Buffer.buffer(MAGIC + version + " " + sha256(text) + "\n").appendBuffer(text);
   }
 
   /**
@@ -177,11 +247,12 @@ public record SnapshotManifest(
     if (head.length != 3 || !MAGIC.trim().equals(head[0]) || end == bytes.length) {
       throw new IllegalArgumentException("this is not a snapshot manifest");
     }
-    if (!Integer.toString(FORMAT_VERSION).equals(head[1])) {
+    if (!Integer.toString(FORMAT_VERSION).equals(head[1])
+        && !Integer.toString(FORMAT_WITH_GAP).equals(head[1])) {
       throw new IllegalArgumentException(
           format(
-              "the manifest has format version %s, this version reads %d: use a newer version",
-              head[1], FORMAT_VERSION));
+              "the manifest has format version %s, this version reads up to %d: use a newer version",
+              head[1], FORMAT_WITH_GAP));
     }
     Buffer json = encoded.slice(end + 1, encoded.length());
     if (!sha256(json).equals(head[2])) {
@@ -235,7 +306,8 @@ public record SnapshotManifest(
         files,
         json.containsKey("membership")
             ? MembershipCodec.decode(ByteBuffer.wrap(json.getBinary("membership")))
-            : MembershipEntry.UNKNOWN);
+            : MembershipEntry.UNKNOWN,
+        json.getLong("skippedIndexes", 0L));
   }
 
   private static JsonArray array(Set<String> ids) {

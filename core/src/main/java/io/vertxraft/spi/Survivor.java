@@ -3,6 +3,7 @@ package io.vertxraft.spi;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.HardState;
+import io.vertxraft.protocol.IndexGap;
 import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.protocol.MembershipCodec;
 import io.vertxraft.protocol.MembershipEntry;
@@ -67,14 +68,19 @@ public record Survivor(GroupIdentity owner, RecoveredLog log, SnapshotManifest s
         .beginningAnew(
             formerId,
             newId,
-            Member.voter(owner.nodeId(), incarnation, address.host(), address.port(), priority));
+            Member.voter(owner.nodeId(), incarnation, address.host(), address.port(), priority),
+            // An earlier recovery may not have skipped its indexes yet.
+            Math.max(lastIndex(), membership().ancestry().continuesAfter())
+                + IndexGap.afterForcedRecovery(newId));
   }
 
   /**
    * Returns the write that appends the entry in a new term, in which the member votes for itself.
+   * If the entry skips indexes, the term is above any that the former group can have reached.
    */
   public StorageWrite write(MembershipEntry alone) {
     long term = 1 + Math.max(log.hardState().term(), snapshot == null ? 0 : snapshot.term());
+    term += IndexGap.terms(Math.max(0, alone.ancestry().continuesAfter() - lastIndex()));
     LogEntry entry =
         new EntryCodec(owner.groupId())
             .encode(lastIndex() + 1, term, EntryType.CONFIGURATION, MembershipCodec.encode(alone));

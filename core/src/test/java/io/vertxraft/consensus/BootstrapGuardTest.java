@@ -229,6 +229,8 @@ class BootstrapGuardTest {
     MembershipEntry winner = new MembershipEntry(OTHER_GROUP, voters(ABSENT, 2, 3).members());
 
     assertThat(n1.core.isForeign("n2", new Origin(OTHER_GROUP, 2))).isFalse();
+    assertThat(n1.core.isForeign("n3", new Origin(OTHER_GROUP, 3))).isTrue();
+    n1.core.bootstrap().heard("n2", new Origin(OTHER_GROUP, 2), true, n1.now);
     n1.receive(
         "n3",
         new Origin(OTHER_GROUP, 3),

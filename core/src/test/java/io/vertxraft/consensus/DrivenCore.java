@@ -111,12 +111,29 @@ final class DrivenCore {
     LogView log =
         new LogView(
             1, lastIndex, 0, runs, runs.clone(), 1 << 20, new MembershipLog(configurations));
-    HardState hardState = new HardState(Math.min(lastIndex, 1), null);
+    return start(log, 0, commitIndex);
+  }
+
+  /** Starts after the import of a backup of term 1. */
+  DrivenCore startImported(long index) {
+    return start(new LogView(index + 1, index, 1, new long[0], new long[0], 1 << 20), index, index);
+  }
+
+  private DrivenCore start(LogView log, long applied, long commitIndex) {
+    HardState hardState = new HardState(log.lastTerm(), null);
     core =
         new RaftCore(
             settings(),
             new Recovery(
-                hardState, log, 0, commitIndex, damaged, incarnation, groupId, idleNanos, facts),
+                hardState,
+                log,
+                applied,
+                commitIndex,
+                damaged,
+                incarnation,
+                groupId,
+                idleNanos,
+                facts),
             bound -> random % bound,
             now);
     return this;

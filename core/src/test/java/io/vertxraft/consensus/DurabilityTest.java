@@ -96,9 +96,21 @@ class DurabilityTest {
     n1.receive("n2", new Heartbeat(2, 0, 0, 0, 6));
     assertThat(n1.core.eligibility().isDamaged()).isTrue();
     n1.sync();
-    n1.receive("n2", new Heartbeat(2, 0, 0, 0, 0));
-    assertThat(n1.core.eligibility().isDamaged()).as("the leader names no index").isTrue();
+    n1.receive("n2", new Heartbeat(2, 0, 0, 0, 9));
+    assertThat(n1.core.eligibility().isDamaged()).as("the first index stays the target").isFalse();
+  }
+
+  @Test
+  void aCorruptMemberIsNotHealedByTheTargetOfAnEarlierLeader() {
+    n1.damaged = true;
+    n1.start(5, 1, Map.of(1L, voters(1, 2, 3)));
     n1.receive("n2", new Heartbeat(2, 0, 0, 0, 6));
-    assertThat(n1.core.eligibility().isDamaged()).isFalse();
+
+    n1.receive("n3", new AppendEntries(3, 5, 1, 0, List.of(command(6, 3))));
+    n1.sync();
+    n1.receive("n3", new Heartbeat(3, 0, 0, 0, 0));
+    assertThat(n1.core.eligibility().isDamaged()).as("the leader names no index").isTrue();
+    n1.receive("n3", new Heartbeat(3, 0, 0, 0, 7));
+    assertThat(n1.core.eligibility().isDamaged()).isTrue();
   }
 }

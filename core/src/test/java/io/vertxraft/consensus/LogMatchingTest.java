@@ -88,6 +88,7 @@ class LogMatchingTest {
     assertThat(n1.lastSent("n2", HeartbeatReply.class).features())
         .isEqualTo(
             HeartbeatReply.CONFIGURATIONS
+                | HeartbeatReply.APPLYING
                 | HeartbeatReply.READ_ONLY_MODE
                 | HeartbeatReply.DISK_FULL);
   }

@@ -113,7 +113,7 @@ class MembershipDriverTest {
     run(3, "n4");
     assertThat(n1.core.configuration()).hasToString("[n1, n2, n3] learners [n4]");
 
-    run(1, "n2", "n4");
+    run(2, "n2", "n4");
     assertThat(n1.core.configuration()).hasToString("[n1, n2, n3, n4]+[n1, n2, n3]");
     run(3, "n2");
     assertThat(n1.core.configuration().isJoint()).as("two of four have it").isTrue();
@@ -131,7 +131,7 @@ class MembershipDriverTest {
     assertThat(lastIndex()).isEqualTo(3);
 
     n1.heartbeats(1, "n4");
-    run(2, "n2", "n4");
+    run(3, "n2", "n4");
     assertThat(inForce().isChanging()).isFalse();
     assertThat(ask(add("n4")).verdict()).isEqualTo(Verdict.NOT_YET);
     assertThat(cancel().verdict()).isEqualTo(Verdict.NOT_YET);
@@ -170,7 +170,7 @@ class MembershipDriverTest {
     lead();
     assertThat(ask(add(REQUEST, "n4", 0)).verdict()).isEqualTo(Verdict.BEGUN);
     n1.heartbeats(1, "n4");
-    run(3, "n2", "n3", "n4");
+    run(6, "n2", "n3", "n4");
 
     assertThat(ask(add(6, "n5", 0)).verdict()).isEqualTo(Verdict.REFUSED);
     assertThat(ask(add(6, "n5", 3)).verdict()).isEqualTo(Verdict.BEGUN);
@@ -289,7 +289,7 @@ class MembershipDriverTest {
         four.with(Member.voter("n2", 2, "host", 2, 0)).with(Member.voter("n3", 3, "host", 3, 0)));
     n1.leading("n2", "n3").heartbeats(1, "n2", "n3");
 
-    assertThat(ask(remove("n1")).why()).contains("n2, n3 have priority 0");
+    assertThat(ask(remove("n1")).why()).contains("n2 has priority 0 and never leads, n3 has");
     n1.heartbeats(1, "n4");
     assertThat(ask(remove("n1")).verdict()).isEqualTo(Verdict.BEGUN);
   }

@@ -60,8 +60,18 @@ class MembershipStepsTest {
     }
 
     @Override
-    public boolean mayLead(String id) {
-      return !withoutPriority.contains(id);
+    public String obstacleToLeading(String id) {
+      return !withoutPriority.contains(id) ? null : id + " has priority 0 and never leads";
+    }
+
+    @Override
+    public boolean hasJoined(String id) {
+      return hasCaughtUp(id);
+    }
+
+    @Override
+    public String failure(String id) {
+      return null;
     }
 
     @Override
@@ -288,7 +298,8 @@ class MembershipStepsTest {
     MembershipEntry begun = ask(now, Set.of("n1"));
     view.silence.put("n4", TIMEOUT);
 
-    assertThat(refusal(now, request(Set.of("n1")))).contains("n2, n3 have priority 0");
+    assertThat(refusal(now, request(Set.of("n1"))))
+        .contains("n2 has priority 0 and never leads, n3 has");
     assertThat(steps.after(begun).waitsFor()).contains("n4 does not answer");
     view.waitedNanos = 11 * TIMEOUT;
     assertThat(last(begun).members()).isEqualTo(now.members());
@@ -442,7 +453,7 @@ class MembershipStepsTest {
     view.withoutPriority.add("n1");
 
     assertThat(refusal(now, adding(1, 1, true))).isNull();
-    assertThat(refusal(now, adding(1, 0, true))).contains("have priority 0");
+    assertThat(refusal(now, adding(1, 0, true))).contains("n1 has priority 0");
   }
 
   @Test

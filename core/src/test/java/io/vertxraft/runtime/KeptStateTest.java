@@ -97,7 +97,7 @@ class KeptStateTest {
 
     assertThat(startFailing().cause())
         .hasMessageContaining("durably applied up to index 6, but the log ends at 0")
-        .hasMessageContaining("start this member with an empty state machine");
+        .hasMessageContaining("start this member with a new, empty state machine");
   }
 
   /** Nobody could give it the rest. */

@@ -12,9 +12,11 @@ import io.vertxraft.SnapshotReader;
 import io.vertxraft.SnapshotWriter;
 import io.vertxraft.StateMachine;
 import io.vertxraft.consensus.Probe;
+import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.HardState;
 import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.protocol.Message;
+import io.vertxraft.protocol.Origin;
 import io.vertxraft.runtime.context.StateMachineContext;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.GroupStorage;
@@ -29,7 +31,9 @@ import io.vertxraft.spi.Transport;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
@@ -38,7 +42,7 @@ final class NodeFixture {
   private record Write(Runnable change, Promise<Void> done) {}
 
   /** A message and whom it is for. */
-  record Sent(String to, Message message) {}
+  record Sent(String to, Message message, Origin origin) {}
 
   final ManualScheduler scheduler;
   final List<LogEntry> disk = new ArrayList<>();
@@ -88,6 +92,15 @@ final class NodeFixture {
 
   /** If set, the state machine's context is never released. */
   boolean contextStaysOpen;
+
+  /** The directory's incarnation. With 0, the disk and the network keep no identities. */
+  long incarnation;
+
+  long groupIdentity;
+  final Map<String, Long> metadata = new TreeMap<>();
+
+  /** The origin that the node's messages carry. */
+  private Origin origin = Origin.NONE;
 
   NodeFixture() {
     this(new ManualScheduler());
@@ -143,9 +156,33 @@ final class NodeFixture {
         runs.add(new RecoveredLog.TermRun(entry.index(), entry.term()));
       }
     }
+    List<LogEntry> configurations =
+        disk.stream().filter(entry -> entry.type() == EntryType.CONFIGURATION).toList();
     recovered =
         new RecoveredLog(
-            diskHardState, diskFirst, diskLast(), diskPrevTerm, runs, recovered.health());
+            diskHardState,
+            diskFirst,
+            diskLast(),
+            diskPrevTerm,
+            runs,
+            recovered.health(),
+            configurations);
+  }
+
+  /** Returns a new process, with its own clock, that finds what is durable here. */
+  NodeFixture afterCrash() {
+    NodeFixture next = new NodeFixture();
+    next.disk.addAll(disk);
+    next.diskFirst = diskFirst;
+    next.diskPrevTerm = diskPrevTerm;
+    next.diskHardState = diskHardState;
+    next.incarnation = incarnation;
+    next.groupIdentity = groupIdentity;
+    next.metadata.putAll(metadata);
+    next.snapshots.published.putAll(snapshots.published);
+    next.snapshots.restart();
+    next.recover();
+    return next;
   }
 
   long diskLast() {
@@ -186,6 +223,16 @@ final class NodeFixture {
     @Override
     public CommandValidator commandValidator() {
       return stateMachine.commandValidator();
+    }
+
+    @Override
+    public int applicationVersion() {
+      return stateMachine.applicationVersion();
+    }
+
+    @Override
+    public Future<Long> stateChecksum() {
+      return stateMachine.stateChecksum();
     }
   }
 
@@ -229,7 +276,7 @@ final class NodeFixture {
     }
   }
 
-  private void store(StorageWrite write) {
+  void store(StorageWrite write) {
     if (write.hardState() != null) {
       diskHardState = write.hardState();
     }
@@ -264,7 +311,39 @@ final class NodeFixture {
   private final class Storage implements RaftStorage, GroupStorage {
     @Override
     public Future<GroupStorage> open(GroupIdentity identity, Executor context) {
+      if (incarnation != 0) {
+        recover();
+      }
       return Future.succeededFuture(this);
+    }
+
+    @Override
+    public long incarnation() {
+      return incarnation;
+    }
+
+    @Override
+    public long groupIdentity() {
+      return groupIdentity;
+    }
+
+    @Override
+    public Future<Void> rememberGroup(long identity) {
+      return keep(() -> groupIdentity = identity);
+    }
+
+    @Override
+    public Map<String, Long> metadata() {
+      return metadata;
+    }
+
+    @Override
+    public Future<Void> putMetadata(String key, long value) {
+      return keep(() -> metadata.put(key, value));
+    }
+
+    private Future<Void> keep(Runnable change) {
+      return incarnation == 0 ? Future.succeededFuture() : inOrder(change);
     }
 
     @Override
@@ -354,7 +433,18 @@ final class NodeFixture {
     @Override
     public void send(String to, Message message) {
       sent.add(message);
-      outbox.add(new Sent(to, message));
+      outbox.add(new Sent(to, message, origin));
+    }
+
+    @Override
+    public boolean announce(Origin newOrigin) {
+      origin = newOrigin;
+      return incarnation != 0;
+    }
+
+    @Override
+    public boolean members(List<PeerAddress> members) {
+      return incarnation != 0;
     }
 
     @Override

@@ -242,6 +242,7 @@ final class Catalogue {
           RaftAlarm.DISK_FORGOT,
           RaftAlarm.OTHER_GROUP,
           RaftAlarm.SECOND_GROUP,
+          RaftAlarm.MEMBERS_UNBOUND,
           RaftAlarm.STATE_DIVERGED);
 
   /** The published latency quantiles, by tag value. */

@@ -158,12 +158,12 @@ public final class SnapshotArchive {
         new String(manifest, 0, Math.min(manifest.length, 200), StandardCharsets.US_ASCII);
     Matcher version = VERSION.matcher(head);
     if (version.lookingAt()
-        && Integer.parseInt(version.group(1)) > SnapshotManifest.FORMAT_VERSION) {
+        && Integer.parseInt(version.group(1)) > SnapshotManifest.FORMAT_WITH_GAP) {
       throw new StorageException(
           Kind.IO_ERROR,
           format(
                   "'%s' was written by a newer version, in format %s; this one reads %d: use raftctl of that",
-                  name, version.group(1), SnapshotManifest.FORMAT_VERSION)
+                  name, version.group(1), SnapshotManifest.FORMAT_WITH_GAP)
               + " version or a later one");
     }
   }

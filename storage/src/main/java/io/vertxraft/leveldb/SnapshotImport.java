@@ -7,11 +7,12 @@ import io.vertx.core.buffer.Buffer;
 import io.vertxraft.leveldb.impl.directory.DataDirectory;
 import io.vertxraft.leveldb.impl.directory.FreeSpace;
 import io.vertxraft.leveldb.impl.directory.Identity;
+import io.vertxraft.leveldb.impl.directory.IdentityFile;
 import io.vertxraft.leveldb.impl.directory.OwnerLock;
 import io.vertxraft.leveldb.impl.directory.Presence;
 import io.vertxraft.leveldb.impl.snapshot.SnapshotPaths;
-import io.vertxraft.protocol.Configuration;
 import io.vertxraft.protocol.HardState;
+import io.vertxraft.protocol.MembershipEntry.Member;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.SnapshotChunk;
@@ -35,8 +36,10 @@ import java.util.stream.Stream;
  * Bootstraps a new group from an exported snapshot. Run the import for the directory of each
  * member, with the same archive and the same member list.
  *
- * <p>The new group inherits the state, log index and sessions of the snapshot, but not its
- * membership or cluster id, so members of the old group cannot interfere.
+ * <p>The new group inherits the state and sessions of the snapshot, but not its membership or
+ * cluster id, so members of the old group cannot interfere. Its log continues after an {@link
+ * io.vertxraft.protocol.IndexGap}. A quorum of the imported directories elects the first leader,
+ * which gives the group its identity.
  */
 public final class SnapshotImport {
   private SnapshotImport() {}
@@ -87,6 +90,7 @@ public final class SnapshotImport {
     Path building = home.resolve(DataDirectory.IMPORTING);
     try {
       SnapshotManifest manifest = build(archive, building, owner, voters, engine, freeSpace);
+      IdentityFile.create(building, Member.imported(manifest.lastIndex(), IdentityFile.draw()));
       takePlace(building, home);
       return manifest;
     } catch (Throwable e) {
@@ -174,17 +178,7 @@ public final class SnapshotImport {
 
     @Override
     public void manifest(SnapshotManifest exported) throws IOException {
-      SnapshotManifest manifest =
-          new SnapshotManifest(
-              owner.clusterId(),
-              owner.groupId(),
-              exported.lastIndex(),
-              exported.lastTerm(),
-              exported.term(),
-              Configuration.of(voters),
-              exported.sessions(),
-              exported.savedAtMs(),
-              exported.files());
+      SnapshotManifest manifest = exported.restoredAs(owner.clusterId(), owner.groupId(), voters);
       draft = await(group.snapshots().receive(manifest));
     }
 
@@ -205,6 +199,7 @@ public final class SnapshotImport {
             || name.equals(DataDirectory.WATERMARK)
             || name.equals(OwnerLock.FILE)
             || name.equals(Identity.COPY)
+            || name.equals(IdentityFile.NAME)
             || name.equals(SnapshotPaths.ROOT)) {
           Files.move(child, home.resolve(name), StandardCopyOption.ATOMIC_MOVE);
         }

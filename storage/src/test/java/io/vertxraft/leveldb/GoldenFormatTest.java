@@ -14,6 +14,7 @@ import io.vertxraft.leveldb.impl.log.WatermarkEntry;
 import io.vertxraft.leveldb.impl.snapshot.SnapshotPaths;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.HardState;
+import io.vertxraft.protocol.IndexGap;
 import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.spi.GroupCatalog;
 import io.vertxraft.spi.GroupIdentity;
@@ -109,8 +110,13 @@ class GoldenFormatTest {
     SnapshotManifest imported =
         SnapshotImport.run(archive, home, new GroupIdentity("c", "g1", "n1"), Set.of("n1"));
     assertThat(imported.files()).isEqualTo(Exported.MANIFEST.files());
-    assertThat(new SnapshotPaths(home, "g1").snapshot(4_711).resolve("files/state"))
-        .hasContent("golden");
+    assertThat(imported.skippedIndexes()).isGreaterThanOrEqualTo(IndexGap.INDEXES_MIN);
+    Path snapshot = new SnapshotPaths(home, "g1").snapshot(4_711 + imported.skippedIndexes());
+    assertThat(snapshot.resolve("files/state")).hasContent("golden");
+    // Members that different releases have restored must agree on the gap.
+    assertThat(snapshot.resolve("manifest")).hasBinaryContent(golden("manifest-2.bin"));
+    assertThat(SnapshotManifest.decode(Buffer.buffer(golden("manifest-2.bin"))))
+        .isEqualTo(imported);
   }
 
   @Test

@@ -118,7 +118,8 @@ public final class RandomMessages {
           MembershipEntry.Member.voter(
               "n" + i, random.nextLong(), "größe-" + i, random.nextInt(65_536), i));
     }
-    return new MembershipEntry(1 + random.nextInt(100), members);
+    MembershipEntry entry = new MembershipEntry(1 + random.nextInt(100), members);
+    return random.nextBoolean() ? entry : entry.beginningAnew(7, 8, members.get(0), number());
   }
 
   /** Entries as a leader would send them: contiguous, terms that never decrease. */

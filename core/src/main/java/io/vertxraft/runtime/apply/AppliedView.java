@@ -1,5 +1,6 @@
 package io.vertxraft.runtime.apply;
 
+import io.vertxraft.protocol.Envelope;
 import io.vertxraft.runtime.command.AppliedState;
 
 /** Presents an applier and its session table to the write path. Confined to the node's context. */
@@ -43,6 +44,11 @@ public record AppliedView(Applier applier) implements AppliedState {
   public boolean isSettled(long sessionId, long sequence) {
     // A session's id is the index of the entry that opened it, so it is unknown until then.
     return sessionId > 0 && sessionId <= index() && applier.sessions().knows(sessionId, sequence);
+  }
+
+  @Override
+  public boolean hasSlotFor(Envelope command, long index) {
+    return !applier.isLoading() && applier.sessions().hasSlotFor(command, index - 1 - index());
   }
 
   @Override

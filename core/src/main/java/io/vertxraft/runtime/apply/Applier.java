@@ -532,19 +532,6 @@ public final class Applier {
     }
   }
 
-  /**
-   * A batch ends with a replica check, so that the state at its index can be observed, and before
-   * the entry that destroys the group.
-   */
-  private static List<LogEntry> upToFirstCheck(List<LogEntry> entries) {
-    for (int i = 0; i < entries.size() - 1; i++) {
-      if (ReplicaCheckEntry.is(entries.get(i)) || Envelope.destroys(entries.get(i + 1))) {
-        return entries.subList(0, i + 1);
-      }
-    }
-    return entries;
-  }
-
   private void apply(List<LogEntry> available) {
     if (stopped) {
       return;
@@ -556,13 +543,12 @@ public final class Applier {
       scheduler.execute(listener::destroyed);
       return;
     }
-    List<LogEntry> entries = upToFirstCheck(available);
     CommittedBatch batch =
-        new CommittedBatch(entries, sessions, stateIndex, tellsSessionEnds, skips);
+        new CommittedBatch(available, sessions, stateIndex, tellsSessionEnds, skips);
     requireSupportedVersion();
     givenIndex = batch.lastIndex();
     sizes.add(givenIndex, batch.bytes());
-    meter.batch(entries.size());
+    meter.batch((int) (givenIndex - appliedIndex));
     batchBytes = batch.bytes();
     batchSince = scheduler.nanoTime();
     if (batch.commands().isEmpty()) {

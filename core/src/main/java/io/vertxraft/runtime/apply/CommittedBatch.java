@@ -10,6 +10,7 @@ import io.vertxraft.protocol.CorruptEntryException;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.Envelope;
 import io.vertxraft.protocol.LogEntry;
+import io.vertxraft.protocol.ReplicaCheckEntry;
 import io.vertxraft.runtime.command.CommandBodies;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +54,7 @@ final class CommittedBatch {
   private final boolean tellsSessionEnds;
   private final EntrySkips skips;
   private final List<Command> commands;
-  private final LogEntry last;
+  private LogEntry last;
 
   /** Null while every entry is a plain command. */
   private List<Item> items;
@@ -63,7 +64,8 @@ final class CommittedBatch {
   private long bytes;
 
   /**
-   * Creates a batch by admitting the entries to the session table.
+   * Creates a batch by admitting the entries to the session table. It ends with a replica check, so
+   * that the state at its index can be observed, and before the entry that destroys the group.
    *
    * @param entries contiguous entries, at least one
    * @param stateIndex the last index already included in the state; entries up to it only update
@@ -83,8 +85,11 @@ final class CommittedBatch {
     this.stateIndex = stateIndex;
     this.tellsSessionEnds = tellsSessionEnds;
     this.commands = new ArrayList<>(entries.size());
-    this.last = entries.get(entries.size() - 1);
     for (LogEntry entry : entries) {
+      if (last != null && (ReplicaCheckEntry.is(last) || Envelope.destroys(entry))) {
+        break;
+      }
+      last = entry;
       bytes += entry.encodedBytes();
       if (entry.type() == EntryType.ENVELOPE) {
         admit(entry);

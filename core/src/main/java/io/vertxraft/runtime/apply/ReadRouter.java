@@ -91,13 +91,20 @@ public final class ReadRouter implements PendingReads.Sink {
     }
 
     void send() {
+      if (underWay || waiting.isEmpty()) {
+        return;
+      }
+      List<Read> batch = waiting;
+      waiting = new ArrayList<>();
       String leader = core.leaderId();
-      if (underWay || waiting.isEmpty() || leader == null || core.isLeader()) {
+      if (leader == null || core.isLeader()) {
+        // The leader has changed while these reads waited for the previous request.
+        batch.removeIf(Read::isDone);
+        route(batch);
+        reads.flush();
         return;
       }
       underWay = true;
-      List<Read> batch = waiting;
-      waiting = new ArrayList<>();
       long epoch = host.lookAtClock();
       long sentAt = scheduler.nanoTime();
       peerCalls

@@ -203,6 +203,26 @@ public final class SessionTable {
         || session.slots.containsKey(sequence);
   }
 
+  /**
+   * Returns whether a session command is certain to find a slot when it is applied. A command that
+   * is refused then could be overtaken by its successor, so the leader rejects it before the log.
+   *
+   * @param entriesBefore the entries that precede it and are not admitted yet, at most
+   */
+  boolean hasSlotFor(Envelope command, long entriesBefore) {
+    Session session = sessions.get(command.sessionId());
+    long sequence = command.sequence();
+    if (session != null && knows(session.id, sequence)) {
+      return true;
+    }
+    long acknowledged =
+        Math.max(command.acknowledged(), session == null ? 0 : session.acknowledged);
+    long excess = slots + entriesBefore + 1 - SLOTS_MAX;
+    return sequence < acknowledged + WINDOW
+        && (excess <= 0
+            || (session != null && session.slots.headMap(acknowledged).size() >= excess));
+  }
+
   /** Decides on the entry at {@code index}, before its batch is applied. */
   Admission admit(long index, Envelope envelope) {
     Admission admission = new Admission();

@@ -18,13 +18,15 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Enforces read-only mode and the session limit on the leader, before the log. Members apply
- * whatever is in the log, so neither can make them diverge. Confined to the node's context.
+ * Enforces read-only mode and the limits of the session table on the leader, before the log.
+ * Members apply whatever is in the log, so none of them can make them diverge. Confined to the
+ * node's context.
  *
  * <p>Invariants: no command that can take effect follows an entry that turns read-only mode on,
  * until one turns it off. With {@link OverflowPolicy#REJECT}, no entry that this leader appends
- * evicts a session. Both depend on the whole log, so a new leader waits for the entries of earlier
- * terms to be applied, unless it can see that they do not matter.
+ * evicts a session. No command that it appends is refused for lack of a slot. The first two depend
+ * on the whole log, so a new leader waits for the entries of earlier terms to be applied, unless it
+ * can see that they do not matter.
  */
 public final class AppendPolicy {
   private final MemberContext parts;
@@ -118,16 +120,30 @@ public final class AppendPolicy {
       return readOnly && type == EntryType.COMMAND ? inReadOnlyMode() : null;
     }
     return switch (Envelope.kindOfUnsealed(entry)) {
-      case COMMAND -> readOnly && !isSettled(Envelope.ofUnsealed(entry)) ? inReadOnlyMode() : null;
+      case COMMAND -> command(Envelope.ofUnsealed(entry), index);
       case OPEN_SESSION -> rejectsOverflow() ? open(Envelope.ofUnsealed(entry), index) : null;
       case READ_ONLY -> switchMode(Envelope.ofUnsealed(entry).sequence() != 0);
       default -> null;
     };
   }
 
-  /** The retry of an applied command still gets its reply. */
-  private boolean isSettled(Envelope command) {
-    return applied.isSettled(command.sessionId(), command.sequence());
+  private Rejected command(Envelope command, long index) {
+    if (applied.isSettled(command.sessionId(), command.sequence())) {
+      // The retry of an applied command still gets its reply.
+      return null;
+    }
+    if (readOnly) {
+      return inReadOnlyMode();
+    }
+    return command.sessionId() == 0 || applied.hasSlotFor(command, index)
+        ? null
+        : new Rejected(
+            Rejected.Reason.OVERLOADED,
+            format(
+                "the session table has no slot for a command of session %d, because too many"
+                    + " replies are unacknowledged: retry with backoff",
+                command.sessionId()),
+            null);
   }
 
   private Rejected inReadOnlyMode() {

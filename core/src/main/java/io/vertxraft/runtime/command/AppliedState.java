@@ -1,5 +1,7 @@
 package io.vertxraft.runtime.command;
 
+import io.vertxraft.protocol.Envelope;
+
 /** The applied state, as far as the leader's decisions depend on it. */
 public interface AppliedState {
   /** Returns the applied index, or 0 while a snapshot is being loaded. */
@@ -25,6 +27,9 @@ public interface AppliedState {
 
   /** Returns whether appending a session's command cannot apply it, because its fate is settled. */
   boolean isSettled(long sessionId, long sequence);
+
+  /** Returns whether the session table will have a slot for a command at the given log index. */
+  boolean hasSlotFor(Envelope command, long index);
 
   /** Returns whether the group is in read-only mode. */
   boolean isReadOnly();

@@ -2,15 +2,19 @@ package io.vertxraft.runtime.command;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
- * Batches a leader's commands while a log write is in flight (group commit). Writes are sequential,
- * so these commands could not become durable before that write anyway. Appending them together
- * saves a turn, and a message to and from every follower, for each small batch. Commands do not
- * wait if no write is in flight or the batch has reached {@link #BYTES_MAX}.
+ * The queue of the commands that a leader has accepted and not yet appended, in their order.
  *
- * <p>Commands also wait while the {@link AppendWindow} is full. Keep-alives and replica checks pass
- * them, because their order does not matter and a delay could expire a session.
+ * <p>It batches them while a log write is in flight (group commit). Writes are sequential, so these
+ * commands could not become durable before that write anyway. Appending them together saves a turn,
+ * and a message to and from every follower, for each small batch. Commands do not wait if no write
+ * is in flight or the batch has reached {@link #BYTES_MAX}.
+ *
+ * <p>Commands also wait while the {@link AppendWindow} is full, and behind one on which the leader
+ * cannot decide yet. Keep-alives and replica checks pass them, because their order does not matter
+ * and a delay could expire a session.
  */
 public final class GroupCommit {
   /** A batch of this size is appended without waiting. */
@@ -22,9 +26,6 @@ public final class GroupCommit {
   private List<Proposal> waiting = new ArrayList<>();
   private long bytes;
   private boolean hasUrgent;
-
-  /** Whether commands wait for the window. */
-  private boolean backlogged;
 
   /** Adds commands, and takes ownership of the list. */
   public void add(List<Proposal> batch) {
@@ -43,72 +44,62 @@ public final class GroupCommit {
     return proposal.isKeepAlive || proposal.isCheck;
   }
 
-  /**
-   * Returns whether waiting commands should be appended now.
-   *
-   * @param freeBytes the free space of the window
-   */
-  boolean isDue(int writesInFlight, long freeBytes) {
-    if (waiting.isEmpty()) {
-      return false;
-    }
-    backlogged |= bytes > freeBytes;
-    return (writesInFlight == 0 || bytes >= BYTES_MAX)
-        && (hasUrgent || Math.min(bytes, RESUME_BYTES) <= freeBytes);
-  }
-
   int size() {
     return waiting.size();
   }
 
   /**
-   * Returns whether commands wait for the window. Drops the expired ones if they are the majority.
+   * Drops the completed commands if they are the majority.
    *
    * @param pending the number of all commands in flight
    */
-  boolean refreshBacklog(int pending) {
-    if (backlogged && waiting.size() > 2L * pending) {
-      keep(take());
+  void dropExpired(int pending) {
+    if (waiting.size() > 2L * pending) {
+      add(take());
     }
-    return backlogged;
   }
 
-  private void keep(List<Proposal> rest) {
-    add(rest);
-    backlogged = !rest.isEmpty();
-  }
-
-  /** Removes and returns the commands that the window admits; the last one may exceed it. */
-  List<Proposal> take(long freeBytes) {
-    if (bytes <= freeBytes) {
-      return take();
+  /**
+   * Removes and returns the commands to append now. The last one may exceed the window.
+   *
+   * @param freeBytes the free space of the window
+   * @param mustWait whether a command, and with it all later ones, cannot be appended yet
+   */
+  List<Proposal> takeDue(int writesInFlight, long freeBytes, Predicate<Proposal> mustWait) {
+    boolean isDue =
+        !waiting.isEmpty()
+            && (writesInFlight == 0 || bytes >= BYTES_MAX)
+            && (hasUrgent
+                || (Math.min(bytes, RESUME_BYTES) <= freeBytes
+                    && (waiting.get(0).isDone() || !mustWait.test(waiting.get(0)))));
+    if (!isDue) {
+      return List.of();
     }
-    List<Proposal> batch = new ArrayList<>();
+    List<Proposal> batch = new ArrayList<>(waiting.size());
     List<Proposal> rest = new ArrayList<>();
     long left = freeBytes;
     for (Proposal proposal : take()) {
-      (left > 0 || isUrgent(proposal) ? batch : rest).add(proposal);
+      boolean passes =
+          isUrgent(proposal) || (rest.isEmpty() && left > 0 && !mustWait.test(proposal));
+      (passes ? batch : rest).add(proposal);
       left -= proposal.bytes;
     }
-    keep(rest);
+    add(rest);
     return batch;
   }
 
   /** Removes and returns the waiting commands, except those that have completed meanwhile. */
-  public List<Proposal> take() {
+  List<Proposal> take() {
     List<Proposal> batch = waiting;
     waiting = new ArrayList<>();
     bytes = 0;
     hasUrgent = false;
-    backlogged = false;
     batch.removeIf(Proposal::isDone);
     return batch;
   }
 
-  /** Returns a new list of the given commands followed by the waiting ones. */
-  public List<Proposal> with(List<Proposal> others) {
-    List<Proposal> all = new ArrayList<>(others);
-    all.addAll(waiting);
-    return all;
+  /** Returns a copy of the queue. */
+  List<Proposal> all() {
+    return new ArrayList<>(waiting);
   }
 }

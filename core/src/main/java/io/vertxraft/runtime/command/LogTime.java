@@ -62,7 +62,8 @@ public final class LogTime {
 
   /** Returns the log time. It advances only while this member can append keep-alives as leader. */
   public long nowMs() {
-    boolean serves = core.isReady() && !core.eligibility().isShortOfRoom();
+    boolean serves =
+        core.isReady() && !core.eligibility().isShortOfRoom() && !core.eligibility().isIsolated();
     // A quiescent leader reads the clock rarely; its host subtracts the pauses instead.
     long gapMsMax =
         parts.shared().isHosted()
@@ -80,7 +81,7 @@ public final class LogTime {
    * Appends a tick if one is due. An awake leader ends a turn at least once per heartbeat interval.
    */
   void turnEnded() {
-    if (!core.isLeader()) {
+    if (!core.isLeader() || core.snapshots().gapEnd() > 0) {
       return;
     }
     long now = nowMs();

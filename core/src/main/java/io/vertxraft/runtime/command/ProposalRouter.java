@@ -48,20 +48,11 @@ public final class ProposalRouter {
   private final AppendPolicy policy;
   private final LogTime time;
   private final IntSupplier writesInFlight;
-  private final GroupCommit groupCommit = new GroupCommit();
+  private final GroupCommit waiting = new GroupCommit();
   private final AppendWindow window;
   private Transport.Endpoint endpoint;
   private PeerCalls peerCalls;
   private boolean stopped;
-
-  /** Commands that wait for a leadership change, an application version or the policy. */
-  private List<Proposal> held = new ArrayList<>();
-
-  /** The application version that the held commands wait for, or 0. */
-  private int awaitedVersion;
-
-  /** The kind of the first held entry if the policy cannot decide on it yet, or null. */
-  private Envelope.Kind undecided;
 
   /**
    * Creates a router, which must be {@linkplain #start started} before use.
@@ -105,38 +96,46 @@ public final class ProposalRouter {
 
   /** Appends new commands if this member is the leader; otherwise forwards or rejects them. */
   public void offer(List<Proposal> batch) {
-    if (hasOverdue()) {
-      held.addAll(groupCommit.take());
-      leaderKnown();
+    if (!core.isLeader()) {
+      // This turn may have found the next leader, and new commands must not overtake earlier ones.
+      release();
     }
-    route(batch);
+    List<Proposal> own = route(batch);
+    if (!own.isEmpty() && core.leadership().holdsProposals()) {
+      probe.reached(Mark.PROPOSALS_HELD);
+    }
+    waiting.add(own);
+    release();
   }
 
   /**
-   * Returns whether this turn has ended the wait of earlier commands. They would be released only
-   * at its end, and new ones must not overtake them.
+   * Passes on the commands that need not wait any longer, in order. Without a leader they wait for
+   * the next one.
    */
-  private boolean hasOverdue() {
-    if (!core.isLeader()) {
-      return core.leaderId() != null && held.size() + groupCommit.size() > 0;
+  public void release() {
+    if (!core.isLeader() && core.leaderId() != null && waiting.size() > 0) {
+      route(waiting.take());
     }
-    return !held.isEmpty()
-        && awaitedVersion == 0
-        && undecided == null
-        && !core.leadership().holdsProposals();
+    while (core.isLeader() && !core.leadership().holdsProposals()) {
+      List<Proposal> due = waiting.takeDue(writesInFlight.getAsInt(), freeBytes(), this::mustWait);
+      if (due.isEmpty()) {
+        return;
+      }
+      // The term or other conditions may have changed while they waited.
+      append(route(due));
+    }
   }
 
-  private void route(List<Proposal> batch) {
-    if (stopped || CurrentMembers.isRemoved(options, core)) {
-      batch.forEach(late -> proposals.fail(late, notLeader()));
-      proposals.flush();
-      return;
-    }
-    List<Proposal> mine = new ArrayList<>(batch.size());
+  /** Forwards or rejects commands, except those for this leader's log, which it returns. */
+  private List<Proposal> route(List<Proposal> batch) {
+    boolean serves = !stopped && !CurrentMembers.isRemoved(options, core);
+    List<Proposal> own = new ArrayList<>(batch.size());
     for (Proposal proposal : batch) {
       boolean fits = proposal.fits(core.term());
-      if (core.isLeader() && fits) {
-        takeOrHold(proposal, mine);
+      if (!serves) {
+        proposals.fail(proposal, notLeader());
+      } else if (core.isLeader() && fits) {
+        takeOrReject(proposal, own);
       } else if (proposal.conditions.passedOn()) {
         probe.reached(Mark.FORWARD_OUTLIVED_LEADER);
         proposals.fail(proposal, notLeader());
@@ -155,30 +154,24 @@ public final class ProposalRouter {
         proposals.fail(proposal, notLeader());
       }
     }
-    proposals.flush();
-    groupCommit.add(mine);
-    // If leadership was lost in this turn, they are held and routed again at its end.
-    while (core.isLeader() && isAppendDue()) {
-      append(groupCommit.take(freeBytes()));
+    if (own.size() < batch.size()) {
+      proposals.flush();
     }
+    return own;
   }
 
   /** A transfer lifts the limit for a backlog that is too long to be forwarded afterwards. */
   private long freeBytes() {
     boolean lifted =
-        groupCommit.size() > FORWARDED_BACKLOG_MAX && core.leadership().transferTarget() != null;
+        waiting.size() > FORWARDED_BACKLOG_MAX && core.leadership().transferTarget() != null;
     return lifted ? Long.MAX_VALUE : window.freeBytes();
-  }
-
-  private boolean isAppendDue() {
-    return groupCommit.isDue(writesInFlight.getAsInt(), freeBytes());
   }
 
   private Rejected notLeader() {
     return Rejections.notLeader(options, core);
   }
 
-  private void takeOrHold(Proposal proposal, List<Proposal> mine) {
+  private void takeOrReject(Proposal proposal, List<Proposal> own) {
     int flagsBytes = isValidated(proposal) ? EntryCodec.FLAGS_BYTES : 0;
     Rejected tooLarge = EntrySizeCheck.refusal(proposal.bytes + flagsBytes, endpoint);
     if (tooLarge != null) {
@@ -186,23 +179,14 @@ public final class ProposalRouter {
     } else if (core.eligibility().isShortOfRoom()) {
       proposals.fail(
           proposal, new Rejected(Rejected.Reason.STORAGE_FULL, storage.room().reason(), null));
-    } else if (core.leadership().holdsProposals()) {
-      probe.reached(Mark.PROPOSALS_HELD);
-      proposals.watch(proposal);
-      // Preserve the submission order.
-      held.addAll(groupCommit.take());
-      held.add(proposal);
-    } else if (core.eligibility().isIsolated() && !proposal.isCheck) {
+    } else if (core.eligibility().isIsolated()
+        && !proposal.isCheck
+        && !core.leadership().holdsProposals()) {
       proposals.fail(proposal, Rejections.isolated(core));
-    } else if (!proposal.isCheck && (undecided != null || policy.isUndecided(proposal.kind()))) {
-      undecided = undecided == null ? proposal.kind() : undecided;
-      hold(proposal, mine);
-    } else if (awaitedVersion > 0 || !versions.admits(proposal.requiredVersion)) {
-      holdOrReject(proposal, mine);
     } else {
       // Watch it before the core's step, so that it is failed with all others if the step fails.
       proposals.watch(proposal);
-      mine.add(proposal);
+      own.add(proposal);
     }
   }
 
@@ -210,84 +194,33 @@ public final class ProposalRouter {
     return proposal.requiredVersion != CommandValidation.UNVALIDATED;
   }
 
-  /** Commands keep their order, so those around one that waits for a version wait with it. */
-  private void holdOrReject(Proposal proposal, List<Proposal> mine) {
-    if (awaitedVersion == 0 && !versions.isUndecided(proposal.requiredVersion)) {
-      proposals.fail(proposal, versions.rejection(proposal.requiredVersion));
-      return;
-    }
-    awaitedVersion = awaitedVersion == 0 ? proposal.requiredVersion : awaitedVersion;
-    hold(proposal, mine);
-  }
-
-  private void hold(Proposal proposal, List<Proposal> mine) {
-    proposals.watch(proposal);
-    held.addAll(groupCommit.take());
-    held.addAll(mine);
-    mine.clear();
-    held.add(proposal);
+  /** Returns whether this leader cannot yet decide on a command's version or on its policy. */
+  private boolean mustWait(Proposal proposal) {
+    int version = proposal.requiredVersion;
+    return policy.isUndecided(proposal.kind())
+        || (!versions.admits(version) && versions.isUndecided(version));
   }
 
   /** Appends the leader's own entries, and releases the commands that need not wait any longer. */
   public void turnEnded() {
     window.freeUpTo(core.commitIndex());
-    if (groupCommit.refreshBacklog(proposals.inFlight())) {
-      written();
+    waiting.dropExpired(proposals.inFlight());
+    if (!stopped) {
+      versions.raiseIfSupported();
+      time.turnEnded();
     }
-    if (stopped) {
-      return;
-    }
-    versions.raiseIfSupported();
-    time.turnEnded();
-    if (!held.isEmpty() && held.get(0).isDone()) {
-      held.removeIf(Proposal::isDone);
-    }
-    if (core.isLeader()
-        && (isVersionDecided() || (undecided != null && !policy.isUndecided(undecided)))) {
-      leaderKnown();
-    }
+    release();
   }
 
-  private boolean isVersionDecided() {
-    return awaitedVersion > 0
-        && (versions.admits(awaitedVersion) || !versions.isUndecided(awaitedVersion));
-  }
-
-  /** Routes the commands that were waiting for a log write to complete, or for the window. */
-  public void written() {
-    if (isAppendDue()) {
-      // Route them again, because the role or other conditions may have changed.
-      route(groupCommit.take());
-    }
-  }
-
-  /** Fails the uncommitted commands, and holds those not yet appended for the next leader. */
+  /** Fails the uncommitted commands. Those not yet appended wait for the next leader. */
   public void leadershipLost() {
     proposals.leadershipLost(core.commitIndex(), core.leaderId());
     window.freeUpTo(Long.MAX_VALUE);
-    held.addAll(groupCommit.take());
-  }
-
-  /** Routes the held commands, now that the leader is known. */
-  public void leaderKnown() {
-    awaitedVersion = 0;
-    undecided = null;
-    if (!held.isEmpty()) {
-      List<Proposal> batch = held;
-      held = new ArrayList<>();
-      batch.removeIf(Proposal::isDone);
-      route(batch);
-    }
-  }
-
-  /** Returns whether no command is held. */
-  public boolean isIdle() {
-    return held.isEmpty();
   }
 
   /** Returns the status of the commands that are accepted but neither appended nor forwarded. */
   public StageStatus describe() {
-    return proposals.describe(groupCommit.with(held));
+    return proposals.describe(waiting.all());
   }
 
   private void append(List<Proposal> batch) {
@@ -296,7 +229,10 @@ public final class ProposalRouter {
     long timeMs = time.nowMs();
     for (Proposal proposal : batch) {
       byte[] entry = proposal.takeEncoded();
-      Rejected refusal = policy.refusal(entry, core.log().lastIndex() + taken.size() + 1);
+      Rejected refusal =
+          versions.admits(proposal.requiredVersion)
+              ? policy.refusal(entry, core.log().lastIndex() + taken.size() + 1)
+              : versions.rejection(proposal.requiredVersion);
       if (refusal != null) {
         proposals.fail(proposal, refusal);
         continue;

@@ -135,8 +135,8 @@ public final class MemberHealth {
    *
    * @param obstacles returns any further reason why a node cannot join, or null
    */
-  public PeerTroubles troubles(UnaryOperator<String> obstacles) {
-    return monitor.troubles(obstacles);
+  public PeerTroubles troubles(UnaryOperator<String> obstacles, UnaryOperator<String> failures) {
+    return monitor.troubles(obstacles, failures);
   }
 
   /** Records that no leader is known, and returns the event to publish. */

@@ -129,7 +129,7 @@ final class MemberMonitor {
    *
    * @param foreign returns any further reason why a node cannot join, or null
    */
-  PeerTroubles troubles(UnaryOperator<String> foreign) {
+  PeerTroubles troubles(UnaryOperator<String> foreign, UnaryOperator<String> failures) {
     return new PeerTroubles() {
       @Override
       public String silence(String nodeId) {
@@ -144,6 +144,11 @@ final class MemberMonitor {
                 "two processes with different storage directories run as %s: stop the unwanted one",
                 nodeId)
             : foreign.apply(nodeId);
+      }
+
+      @Override
+      public String failure(String nodeId) {
+        return failures.apply(nodeId);
       }
     };
   }
@@ -248,6 +253,7 @@ final class MemberMonitor {
       lookAtCertificates(now);
     }
     lookAtDirectory(now);
+    lookAtBindings(now);
     lookAtStateMachine(now);
   }
 
@@ -293,7 +299,7 @@ final class MemberMonitor {
       return format(
           "the storage of %s is empty, and it has learned that its group exists, so it waits for that"
               + " group's leader: start the members that have data, and add %1$s if it was removed. To create a"
-              + " new group instead, stop all initial members and empty their directories",
+              + " new group instead, stop all initial members and move their directories away",
           core.nodeId());
     }
     if (core.introductions().isNew() && options.getBootstrap() == Bootstrap.NEVER) {
@@ -304,6 +310,9 @@ final class MemberMonitor {
           core.nodeId());
     }
     Configuration configuration = core.configuration();
+    if (core.bootstrap().isImported()) {
+      return whyImportWaits(configuration);
+    }
     String forgetful = membersWithoutMemory(heard);
     if (!forgetful.isEmpty()) {
       return format(
@@ -349,6 +358,26 @@ final class MemberMonitor {
       }
     }
     return String.join(", ", forgetful);
+  }
+
+  private String whyImportWaits(Configuration configuration) {
+    if (core.bootstrap().knowsOfGroup()) {
+      return format(
+          "%s has only the restored backup, and the group has started without it: start the other members",
+          core.nodeId());
+    }
+    List<String> missing =
+        configuration.voters().stream()
+            .filter(id -> !id.equals(core.nodeId()))
+            .filter(id -> !core.bootstrap().hasSameImport(contacts.incarnation(id)))
+            .toList();
+    return format(
+        "a restored group needs a quorum that has the same backup, or a member that has already run in it: %s",
+        missing.isEmpty()
+            ? "check the status of the other members"
+            : format(
+                "start %s, and restore the backup there, with the raftctl of this release, only if the group has never had a leader",
+                String.join(", ", missing)));
   }
 
   private static boolean contains(List<Member> members, String id) {
@@ -487,6 +516,28 @@ final class MemberMonitor {
           now);
     } else if (!hasForgotten) {
       alarms.clear(RaftAlarm.DISK_FORGOT, null, () -> core.nodeId() + " has caught up", now);
+    }
+  }
+
+  private void lookAtBindings(long now) {
+    boolean isUnbound =
+        core.introductions().incarnation() != 0
+            && !core.bootstrap().awaitsFirstEntry()
+            // A node that has joined later is only replaying the entries of such a time.
+            && !core.bootstrap().knowsOfGroup()
+            && !core.log().memberships().inForce().isBound();
+    if (isUnbound) {
+      alarms.raise(
+          RaftAlarm.MEMBERS_UNBOUND,
+          null,
+          now,
+          "the group has not recorded the storage directories of its voters, so the loss of one disk"
+              + " can lose acknowledged writes: run all members at the same time, on this release,"
+              + " and replace no disk until this alarm has ended",
+          now);
+    } else {
+      alarms.clear(
+          RaftAlarm.MEMBERS_UNBOUND, null, () -> "all voters are bound to their directories", now);
     }
   }
 

@@ -95,7 +95,7 @@ record GroupCharter(long identity, List<MembershipEntry.Member> founders, JsonOb
 
   /** Returns the content of the group's first log entry. */
   MembershipEntry firstEntry() {
-    return new MembershipEntry(identity, founders);
+    return MembershipEntry.UNKNOWN.founding(identity, founders, MembershipEntry.Ancestry.NONE);
   }
 
   /** Returns whether a request repeats this creation. Any request fits an adopted group. */

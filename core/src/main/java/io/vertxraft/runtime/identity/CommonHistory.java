@@ -38,4 +38,18 @@ final class CommonHistory {
     }
     return NOTHING;
   }
+
+  /**
+   * Returns whether the local log lacks the peer's last committed entry, although leader
+   * completeness requires it there. That holds only for leaders from the term in which the entry
+   * was committed, which may be later than its own term (figure 8), but not than the peer's.
+   */
+  static boolean lacksCommitted(LogView log, IntroductionReply answer) {
+    long index = answer.commitIndex();
+    return answer.commitTerm() > 0
+        && log.lastTerm() > answer.commitTerm()
+        && log.lastTerm() >= answer.term()
+        && index >= log.firstIndex()
+        && (index > log.lastIndex() || log.termAt(index) != answer.commitTerm());
+  }
 }

@@ -22,6 +22,11 @@ import java.util.concurrent.TimeUnit;
  * Confined to the node's context.
  */
 public final class ForeignGroups {
+  /** The remedy for a wrong directory, which may be the only copy of another group's data. */
+  static final String MOVE_AWAY =
+      "start that node with the right directory, or move the wrong one away, keep it, and start"
+          + " with bootstrap set to never";
+
   /** The id of an unsolicited message; no request uses it. */
   private static final long UNASKED = 0;
 
@@ -135,7 +140,7 @@ public final class ForeignGroups {
             || isReplaceable(foreigner)
         ? null
         : format(
-            "%s has data of another group of this name (identity %s): give it an empty directory",
+            "%s has data of another group of this name (identity %s): move its directory away and keep it",
             node, Origin.text(foreigner.identity));
   }
 
@@ -155,14 +160,13 @@ public final class ForeignGroups {
           "its storage directory predates a forced recovery, in which %s: %s",
           identity.ancestry().words(),
           isReplaceable(foreigner)
-              ? "stop its replica, which deletes that data"
-              : "restart it with an empty directory");
+              ? "copy what is still needed, then stop its replica, which deletes it"
+              : "move it away, keep it for the writes that the recovery lost, and restart the node");
     }
     return format(
         "its storage directory belongs to another group '%s' (identity %s, here %s): correct the"
-            + " address if that is another deployment; otherwise restart the node that has the wrong"
-            + " directory with the right one, or with an empty one and bootstrap set to never",
-        parts.options().getGroupId(), Origin.text(foreigner.identity), ownIdentity());
+            + " address if that is another deployment; otherwise check which directory is the wrong one, and %s",
+        parts.options().getGroupId(), Origin.text(foreigner.identity), ownIdentity(), MOVE_AWAY);
   }
 
   private String ownIdentity() {
@@ -222,8 +226,7 @@ public final class ForeignGroups {
                 .toList());
     return format(
         "the storage directory of '%s' belongs to another group '%s' (identity %s) than %s, whose"
-            + " group '%s' has identity %s: start this member with the right directory, or with an"
-            + " empty one and bootstrap set to never; nothing was changed in this one",
-        core.nodeId(), group, ownIdentity(), others, group, Origin.text(claimant));
+            + " group '%s' has identity %s; nothing was changed in it: %s",
+        core.nodeId(), group, ownIdentity(), others, group, Origin.text(claimant), MOVE_AWAY);
   }
 }

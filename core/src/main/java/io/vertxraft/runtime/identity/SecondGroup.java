@@ -2,20 +2,73 @@ package io.vertxraft.runtime.identity;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertxraft.Member;
 import io.vertxraft.consensus.Quorum;
+import io.vertxraft.protocol.Envelope;
 import io.vertxraft.protocol.IntroductionRequest;
+import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Origin;
+import io.vertxraft.runtime.context.CurrentMembers;
+import io.vertxraft.runtime.context.GuardedCalls;
+import io.vertxraft.runtime.context.MemberContext;
+import io.vertxraft.spi.GroupStorage;
 import java.util.List;
-import java.util.function.LongPredicate;
 
 /**
  * Recognizes a second group: one that empty nodes have bootstrapped by mistake, at the addresses of
  * members of a group that exists already.
  */
 public final class SecondGroup {
+  private static final int SCAN_BYTES = 1024 * 1024;
+
+  /** What it means that the leader of another group counts this node among its members. */
+  enum Claim {
+    /** A forced recovery has continued this node's group without it. */
+    LEFT_BEHIND,
+    /** This node's group is a second one. */
+    SECOND_GROUP,
+    /** The options name the claimant's members, so the directory may be the wrong one. */
+    WRONG_DIRECTORY,
+    /** Nothing, such as after a mistyped address. */
+    UNFOUNDED
+  }
+
   private SecondGroup() {}
+
+  /**
+   * Judges the claim in a request. It never stops a member of a working group, unless it shows that
+   * group to be a second one.
+   *
+   * @param own the identity of this node's group; 0 if it is not known
+   * @param hasHadLeader whether this node has led or followed since it started
+   */
+  static Claim judge(
+      MemberContext parts,
+      long own,
+      long claimant,
+      IntroductionRequest request,
+      boolean hasHadLeader) {
+    MembershipEntry claim = request.claim();
+    MembershipEntry inForce = parts.core().log().memberships().inForce();
+    if (claim.ancestry().leftBehind(own)) {
+      return Claim.LEFT_BEHIND;
+    }
+    if (parts.core().eligibility().isFenced()
+        || !parts.shared().fate().canBeClaimed()
+        || inForce.ancestry().leftBehind(claimant)
+        || !isClaimed(claim, CurrentMembers.self(parts.options()))) {
+      return Claim.UNFOUNDED;
+    }
+    if (isProvenBy(request, inForce) && (hasHadLeader || own == 0)) {
+      return Claim.SECOND_GROUP;
+    }
+    return coversOptions(claim, parts.options().getMembers())
+        ? Claim.WRONG_DIRECTORY
+        : Claim.UNFOUNDED;
+  }
 
   /**
    * Returns whether another group has counted on a directory of this id at this address. A node
@@ -26,8 +79,7 @@ public final class SecondGroup {
     MembershipEntry.Member claimed = claim.member(node.getNodeId());
     return claimed != null
         && claimed.arrival() != MembershipEntry.Arrival.NEW
-        && claimed.incarnation() != MembershipEntry.Member.ABSENT
-        && claimed.incarnation() != 0
+        && claimed.isBound()
         && !claimed.isLeaving()
         && claimed.host().equalsIgnoreCase(node.getHost())
         && claimed.port() == node.getPort();
@@ -58,17 +110,44 @@ public final class SecondGroup {
   }
 
   /**
-   * Returns whether a log holds no command, so that nothing is lost if it is discarded.
-   *
-   * @param isOfProtocol whether an entry is a configuration or the first of its term
+   * Returns whether a member has stored nothing of the application, so that nothing is lost if its
+   * log is discarded. Reads the log up to the first such entry.
    */
-  public static boolean holdsNoCommand(
-      long firstIndex, long lastIndex, LongPredicate isOfProtocol) {
-    long index = 1;
-    while (firstIndex == 1 && index <= lastIndex && isOfProtocol.test(index)) {
-      index++;
+  public static Future<Boolean> holdsNoCommand(
+      GroupStorage storage, long firstIndex, long lastIndex) {
+    Promise<Boolean> result = Promise.promise();
+    if (firstIndex > 1 || !storage.snapshots().list().isEmpty()) {
+      result.complete(false);
+    } else {
+      scan(storage, 1, lastIndex, result);
     }
-    return firstIndex == 1 && index > lastIndex;
+    return result.future();
+  }
+
+  private static void scan(GroupStorage storage, long from, long to, Promise<Boolean> result) {
+    if (from > to) {
+      result.complete(true);
+      return;
+    }
+    GuardedCalls.guarded(() -> storage.read(from, to, SCAN_BYTES))
+        .onFailure(result::fail)
+        .onSuccess(
+            entries -> {
+              if (entries.stream().anyMatch(SecondGroup::isOfApplication)) {
+                result.complete(false);
+              } else {
+                scan(storage, from + entries.size(), to, result);
+              }
+            });
+  }
+
+  /** Returns whether a client has written an entry, or the state machine may have seen it. */
+  public static boolean isOfApplication(LogEntry entry) {
+    return switch (entry.type()) {
+      case NO_OP, CONFIGURATION -> false;
+      case ENVELOPE -> !Envelope.changesOnlySettings(entry);
+      case COMMAND, UNKNOWN -> true;
+    };
   }
 
   /** Returns what a fenced node reports: condition and remedy. */

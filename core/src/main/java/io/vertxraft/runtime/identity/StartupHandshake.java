@@ -16,7 +16,6 @@ import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.protocol.RaftMessage;
-import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.GuardedCalls;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.PeerCalls;
@@ -187,7 +186,7 @@ public final class StartupHandshake {
     }
     asked.forEach(member -> ask(member, now));
     boolean polls =
-        core.introductions().isNew()
+        core.bootstrap().awaitsFirstEntry()
             && core.introductions().isOver(now)
             && !core.bootstrap().isListening(now);
     long pauseMs =
@@ -238,7 +237,8 @@ public final class StartupHandshake {
       contradicted(member, theirs.lastIndex(), theirs.lastTerm(), answer.leads());
       return;
     }
-    if (lacksCommitted(answer.commitIndex(), answer.commitTerm())) {
+    if (CommonHistory.lacksCommitted(core.log(), answer)
+        || core.bootstrap().hasOtherImport(origins.getOrDefault(member, Origin.NONE), answer)) {
       contradicted(member, answer.commitIndex(), answer.commitTerm(), answer.leads());
       return;
     }
@@ -262,18 +262,6 @@ public final class StartupHandshake {
                 contradicted(member, theirs.lastIndex(), theirs.lastTerm(), answer.leads());
               }
             });
-  }
-
-  /**
-   * Returns whether the local log has entries of a later term but lacks the given committed entry.
-   * By leader completeness, no leader of the same history can have written such a log.
-   */
-  private boolean lacksCommitted(long index, long term) {
-    LogView log = core.log();
-    return term > 0
-        && log.lastTerm() > term
-        && index >= log.firstIndex()
-        && (index > log.lastIndex() || log.termAt(index) != term);
   }
 
   /** Returns whether the local log holds the sampled range and has the same term at its end. */
@@ -366,7 +354,7 @@ public final class StartupHandshake {
     noteOrigin(from, sender);
     foreignGroups.heardOwn(from);
     if (!(message instanceof RaftMessage)) {
-      if (core.introductions().isNew()) {
+      if (identity.origin().groupId() == 0 || core.introductions().isNew()) {
         boolean founded = message instanceof IntroductionRequest request && request.founded();
         long now = parts.scheduler().nanoTime();
         parts.host().step(raft -> raft.bootstrap().heard(from, sender, founded, now));
@@ -439,28 +427,17 @@ public final class StartupHandshake {
     }
   }
 
-  /**
-   * The leader of another group counts this node among its members. That never stops a member of a
-   * working group, unless the claim shows that group to be a second one.
-   */
   private void considerClaim(long claimant, IntroductionRequest request) {
-    MembershipEntry claim = request.claim();
     long own = identity.origin().groupId();
-    if (claim.ancestry().leftBehind(own)) {
-      leftBehind(claim.ancestry());
-      return;
-    }
-    if (core.eligibility().isFenced()
-        || !parts.shared().fate().canBeClaimed()
-        || identity.ancestry().leftBehind(claimant)
-        || !SecondGroup.isClaimed(claim, CurrentMembers.self(parts.options()))) {
-      return;
-    }
-    boolean isSecond = SecondGroup.isProvenBy(request, core.log().memberships().inForce());
-    if (isSecond && (hasHadLeader || own == 0)) {
-      claimed.accept(claimant);
-    } else if (isAlone() && SecondGroup.coversOptions(claim, parts.options().getMembers())) {
-      endSoon(() -> foreignGroups.wrongDirectory(claimant), this::isAlone);
+    switch (SecondGroup.judge(parts, own, claimant, request, hasHadLeader)) {
+      case LEFT_BEHIND -> leftBehind(request.claim().ancestry());
+      case SECOND_GROUP -> claimed.accept(claimant);
+      case WRONG_DIRECTORY -> {
+        if (isAlone()) {
+          endSoon(() -> foreignGroups.wrongDirectory(claimant), this::isAlone);
+        }
+      }
+      case UNFOUNDED -> {}
     }
   }
 
@@ -484,11 +461,11 @@ public final class StartupHandshake {
   private void leftBehind(MembershipEntry.Ancestry ancestry) {
     String remedy =
         parts.shared().isHosted()
-            ? "stop this replica and add the node to the group, which deletes that data"
-            : "empty this directory, and start with bootstrap set to never";
+            ? "copy what is still needed, then stop this replica and add the node to the group, which deletes it"
+            : "move it away, and start with bootstrap set to never";
     leftBehind =
         format(
-            "the storage directory of '%s' has obsolete data of group '%s': %s: %s",
+            "the storage directory of '%s' has obsolete data of group '%s': %s; it may hold the only copy of writes that the recovery lost: %s",
             core.nodeId(), parts.options().getGroupId(), ancestry.words(), remedy);
     endSoon(() -> leftBehind, () -> !isLed && core.leaderId() == null);
   }
@@ -523,7 +500,9 @@ public final class StartupHandshake {
    */
   private void stranger(String member, boolean leads, String there, String here) {
     boolean isNews =
-        strangers.put(member, there + ": restart it with the correct directory or an empty one")
+        strangers.put(
+                member,
+                there + ": check which directory is the wrong one, and " + ForeignGroups.MOVE_AWAY)
             == null;
     Configuration own = core.configuration();
     if (!own.isMember(member)) {
@@ -536,9 +515,8 @@ public final class StartupHandshake {
       endSoon(
           () ->
               format(
-                  "the storage directory of '%s' %s: start this member with the right directory, or with"
-                      + " an empty one; nothing was changed in this one",
-                  core.nodeId(), String.format(Locale.ROOT, here, others)),
+                  "the storage directory of '%s' %s, and is unchanged: %s",
+                  core.nodeId(), String.format(Locale.ROOT, here, others), ForeignGroups.MOVE_AWAY),
           () -> true);
     }
   }

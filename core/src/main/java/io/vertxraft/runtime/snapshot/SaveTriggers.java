@@ -103,14 +103,14 @@ final class SaveTriggers {
   /**
    * Returns why a snapshot is due at {@code appliedIndex}, or null if none is or a backoff applies.
    *
-   * @param forRepair whether the repair of another member waits for one
+   * @param owed why one is needed regardless of the options, or null
    */
-  String reason(long appliedIndex, boolean forRepair) {
+  String reason(long appliedIndex, String owed) {
     if (stopped || retry != null) {
       return null;
     }
-    if (forRepair) {
-      return "a repair needs one";
+    if (owed != null) {
+      return owed;
     }
     if (wanted) {
       return "a follower needs one";

@@ -14,6 +14,7 @@ import io.vertxraft.SnapshotResult;
 import io.vertxraft.SnapshotStatus;
 import io.vertxraft.SnapshotsUnsupportedException;
 import io.vertxraft.consensus.Effects;
+import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.protocol.SnapshotReply;
 import io.vertxraft.protocol.SnapshotRequest;
 import io.vertxraft.runtime.apply.Applier;
@@ -114,7 +115,22 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     offerNewest();
     if (unsupported == null) {
       triggers.start();
+    } else {
+      continueWithoutSnapshots();
     }
+  }
+
+  private void continueWithoutSnapshots() {
+    if (parts.core().snapshots().gapEnd() > 0) {
+      report.failed(
+          null,
+          format(
+              "the group continues at index %d after its forced recovery, and may issue indexes of the"
+                  + " former group again, because skipping them needs a snapshot: %s",
+              parts.core().log().lastIndex() + 1, unsupported));
+    }
+    // Also without a gap ahead: the gap of a forced recovery returns if the group shrinks to one.
+    parts.host().step(raft -> raft.snapshots().unsupported());
   }
 
   /** Applies snapshot options that have changed at runtime. */
@@ -209,7 +225,7 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     if (stopped || save != null || unsupported != null) {
       return;
     }
-    String why = triggers.reason(applier.appliedIndex(), isOwed());
+    String why = triggers.reason(applier.appliedIndex(), owed());
     if (why == null) {
       return;
     }
@@ -221,8 +237,13 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     }
   }
 
-  private boolean isOwed() {
-    return catalog.newestIndex() < borrowedIndex;
+  /** Returns why a snapshot is needed regardless of the options, or null. */
+  private String owed() {
+    RaftCore core = parts.core();
+    if (core.snapshots().gapEnd() > 0 && applier.appliedIndex() >= core.log().lastIndex()) {
+      return "the group continues after a forced recovery";
+    }
+    return catalog.newestIndex() < borrowedIndex ? "a repair needs one" : null;
   }
 
   private void begin(String why, boolean byItself) {
@@ -251,7 +272,7 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     }
     // A snapshot that the log does not continue from is useless to a follower.
     boolean none = catalog.newestIndex() + 1 < parts.core().log().firstIndex();
-    long needed = (wanted && none) || isOwed() ? 1 : options.getEntriesMin();
+    long needed = (wanted && none) || owed() != null ? 1 : options.getEntriesMin();
     boolean enough = entriesSinceNewest() >= needed;
     return enough && parts.core().log().contains(applier.appliedIndex())
         ? null
@@ -313,6 +334,7 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     if (cause instanceof SnapshotsUnsupportedException) {
       unsupported = cause.getMessage();
       triggers.stop();
+      continueWithoutSnapshots();
       requests.answer(skipped(SnapshotOutcome.SKIPPED_UNSUPPORTED));
       return;
     }
@@ -337,6 +359,10 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
   // --- the catalog ------------------------------------------------------------------------------
 
   private void added(SnapshotManifest manifest) {
+    if (manifest.lastIndex() == parts.core().snapshots().gapEnd()) {
+      installer.install(manifest);
+      return;
+    }
     catalog.published(manifest.lastIndex());
     offerNewest();
     tidy();

@@ -297,6 +297,11 @@ final class SnapshotInstaller implements SnapshotDownload.Listener {
   public void done(SnapshotManifest manifest) {
     closeDownload();
     wait = 0;
+    install(manifest);
+  }
+
+  /** Continues the log after a snapshot that is stored here, and loads it if it is ahead. */
+  void install(SnapshotManifest manifest) {
     long index = manifest.lastIndex();
     long now = parts.scheduler().nanoTime();
     parts

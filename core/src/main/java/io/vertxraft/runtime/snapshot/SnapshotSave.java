@@ -202,18 +202,22 @@ final class SnapshotSave implements Applier.StateCall, DraftWriter.Sink {
         membership.isKnown()
             ? membership.configuration()
             : Configuration.of(parts.core().configuration().members());
+    long forcedAt = parts.core().log().memberships().index();
+    // Commands follow the forced entry if an earlier run could not skip. The gap replaces the log.
+    long gapEnd = index >= parts.core().log().lastIndex() ? parts.core().snapshots().gapEnd() : 0;
     head =
         new SnapshotManifest(
             options.getClusterId(),
             options.getGroupId(),
-            index,
+            Math.max(index, gapEnd),
             parts.core().log().termAt(index),
             parts.core().term(),
             configuration,
             applier.sessions().encode(),
             parts.scheduler().wallMillis(),
             List.of(),
-            membership);
+            membership,
+            gapEnd == 0 ? 0 : gapEnd - forcedAt);
     guard =
         new CallbackGuard(
             parts.stateMachineContext(), cause -> parts.scheduler().execute(() -> giveUp(cause)));

@@ -71,6 +71,11 @@ final class StoredReader implements SnapshotReader {
   }
 
   @Override
+  public long skippedIndexes() {
+    return manifest.skippedIndexes();
+  }
+
+  @Override
   public List<String> files() {
     return manifest.files().stream().map(SnapshotFile::name).toList();
   }

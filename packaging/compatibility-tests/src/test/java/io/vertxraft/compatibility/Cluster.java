@@ -18,13 +18,20 @@ import io.vertxraft.ReplicaVerdict;
 import io.vertxraft.SnapshotOutcome;
 import io.vertxraft.examples.harness.FreePorts;
 import io.vertxraft.grpc.GrpcTransportOptions;
+import io.vertxraft.leveldb.SnapshotImport;
+import io.vertxraft.leveldb.SnapshotInspector;
+import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.PeerAddress;
+import io.vertxraft.spi.SnapshotManifest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -148,6 +155,27 @@ abstract class Cluster {
     }
   }
 
+  /** Starts a new group from the newest snapshot of n1 in an archive. */
+  final void restore(Path archive, Path newDirectory) throws Exception {
+    Path old = newDirectory.resolve("old");
+    Path backup = newDirectory.resolve("backup.zip");
+    unzip(archive, old);
+    SnapshotManifest manifest;
+    try (SnapshotInspector inspector = SnapshotInspector.open(old.resolve("n1"))) {
+      SnapshotInspector.Snapshot newest =
+          Collections.max(
+              inspector.snapshots(),
+              Comparator.comparingLong(SnapshotInspector.Snapshot::lastIndex));
+      inspector.export(newest, backup);
+      manifest = newest.manifest();
+    }
+    for (String id : INITIAL_MEMBERS) {
+      GroupIdentity owner = new GroupIdentity(manifest.clusterId(), manifest.groupId(), id);
+      SnapshotImport.run(backup, newDirectory.resolve(id), owner, Set.copyOf(INITIAL_MEMBERS));
+    }
+    start(newDirectory, INITIAL_MEMBERS);
+  }
+
   private static void unzip(Path archive, Path into) throws IOException {
     try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(archive))) {
       for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
@@ -201,7 +229,7 @@ abstract class Cluster {
   }
 
   /** Asserts that all replicas of a group have the same state, and returns its checksum. */
-  private static String check(RaftNode node) {
+  static String check(RaftNode node) {
     List<ReplicaResult> results =
         retried(
             () -> {

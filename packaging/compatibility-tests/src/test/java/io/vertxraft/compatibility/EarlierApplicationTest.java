@@ -7,10 +7,13 @@ import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.ApplyOptions;
 import io.vertxraft.app.Event;
+import io.vertxraft.app.EventsLostException;
 import io.vertxraft.app.RaftApp;
+import io.vertxraft.app.Revised;
 import io.vertxraft.compatibility.Orders.Cancel;
 import io.vertxraft.compatibility.Orders.Describe;
 import io.vertxraft.compatibility.Orders.Ended;
+import io.vertxraft.protocol.IndexGap;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -51,5 +54,24 @@ class EarlierApplicationTest {
     HttpSurface.objects(recorded, "sessions").forEach(open -> Sessions.close(app.node(), open));
     assertThat(Calls.retried(() -> result(app.read(new Describe()))))
         .contains("history snapshot-session abandoned", "history log-session abandoned");
+  }
+
+  @ParameterizedTest
+  @MethodSource("io.vertxraft.compatibility.EarlierRelease#sinceHosts")
+  void a_restored_snapshot_continues_above_every_revision(EarlierRelease release) throws Exception {
+    cluster.restore(release.file(cluster.file("members.zip")), directory);
+    long issued = release.json(cluster.file("members.json")).getLong("revision");
+
+    for (RaftApp<Orders> app : cluster.apps.values()) {
+      Revised<List<String>> read =
+          Calls.retried(() -> result(app.readWithRevision(new Describe())));
+      assertThat(read.value()).anyMatch(line -> line.contains("snapshot-later"));
+      assertThat(read.revision()).isGreaterThan(issued + IndexGap.INDEXES_MIN / 2);
+      Promise<Void> resumed = Promise.promise();
+      app.events(Ended.class, issued).exceptionHandler(resumed::fail).handler(event -> {});
+      assertThat(result(resumed.future().<Throwable>mapEmpty().otherwise(cause -> cause)))
+          .isInstanceOf(EventsLostException.class);
+    }
+    Cluster.check(cluster.apps.get("n1").node());
   }
 }

@@ -11,6 +11,7 @@ import io.vertxraft.coordination.Coordination;
 import io.vertxraft.coordination.CoordinationOptions;
 import io.vertxraft.coordination.impl.client.Administration;
 import io.vertxraft.coordination.impl.codec.Query;
+import io.vertxraft.protocol.IndexGap;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -49,6 +50,22 @@ class EarlierCoordinationTest {
           });
     }
     assertEmbeddedVoterContinues(revision);
+  }
+
+  @ParameterizedTest
+  @MethodSource("io.vertxraft.compatibility.EarlierRelease#sinceHosts")
+  void a_restored_snapshot_continues_above_every_token(EarlierRelease release) throws Exception {
+    cluster.restore(release.file(cluster.file("members.zip")), directory);
+    long issued = release.json(cluster.file("members.json")).getLong("revision");
+
+    Coordination client = cluster.connect(cluster.options("later"));
+    try {
+      long token = result(client.lock("snapshot-released", 120_000)).fencingToken();
+      assertThat(token).isGreaterThan(issued + IndexGap.INDEXES_MIN / 2);
+      assertThat(result(client.counter("snapshot").get())).isEqualTo(-40);
+    } finally {
+      result(client.close());
+    }
   }
 
   private void assertEmbeddedVoterContinues(long revision) throws Exception {

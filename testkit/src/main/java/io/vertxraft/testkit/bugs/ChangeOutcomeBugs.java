@@ -95,8 +95,8 @@ final class ChangeOutcomeBugs {
           List.of(
               SourceEdits.runtime(
                   "command.ProposalRouter",
-                  "stopped || CurrentMembers.isRemoved(options, core)",
-                  "stopped")),
+                  "!stopped && !CurrentMembers.isRemoved(options, core)",
+                  "!stopped")),
           ChangeOutcomeBugs::aRemovedNodeIsGivenACommand,
           CHANGES);
 

@@ -26,7 +26,10 @@ final class DirectoryBugs {
           "return true;");
 
   private static final SourceEdit IGNORES_EXISTING_GROUP =
-      consensus("BootstrapGuard", "state.settings().mayBootstrap() && !knowsOfGroup();", "true;");
+      consensus(
+          "BootstrapGuard",
+          "(state.settings().mayBootstrap() || startIndex() > 0) && !knowsOfGroup();",
+          "true;");
 
   private static final SourceEdit NOTHING_COMPARED =
       SourceEdits.runtime(

@@ -175,9 +175,8 @@ final class MembershipBugs {
           List.of(
               consensus(
                   "MembershipDriver",
-                  "return state.commitIndex() >= Math.max(firstOwnIndex,"
-                      + " state.log().memberships().index());",
-                  "return true;")),
+                  "state.commitIndex() >= Math.max(firstOwnIndex, state.log().memberships().index())",
+                  "true")),
           MembershipBugs::theLeaderStaysAndBothOthersAreCutOff,
           "I5");
 

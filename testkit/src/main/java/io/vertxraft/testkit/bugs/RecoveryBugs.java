@@ -37,8 +37,8 @@ final class RecoveryBugs {
           List.of(
               consensus(
                   "Voters",
-                  "return inForce.isKnown() ?",
-                  "return inForce.isKnown() && !id.equals(state.nodeId()) ?")),
+                  "if (inForce.isKnown()) {\n      return inForce.counts(",
+                  "if (inForce.isKnown() && !id.equals(state.nodeId())) {\n      return inForce.counts(")),
           RecoveryBugs::theLeaderIsCutOffDuringARefill,
           "I5");
 

@@ -27,6 +27,11 @@ record PacedReader(
   }
 
   @Override
+  public long skippedIndexes() {
+    return whole.skippedIndexes();
+  }
+
+  @Override
   public List<String> files() {
     return whole.files();
   }

@@ -19,6 +19,11 @@ record PartialReader(SnapshotReader whole, String directory) implements Snapshot
   }
 
   @Override
+  public long skippedIndexes() {
+    return whole.skippedIndexes();
+  }
+
+  @Override
   public List<String> files() {
     return whole.files().stream()
         .filter(name -> name.startsWith(directory))

@@ -21,8 +21,8 @@ class BrokenGroupTest {
         MutantCore.of(
             directory,
             "Voters.java",
-            "return inForce.isKnown() ?",
-            "return inForce.isKnown() && !id.equals(state.nodeId()) ?");
+            "if (inForce.isKnown()) {",
+            "if (inForce.isKnown() && !id.equals(state.nodeId())) {");
 
     assertThat(mutant.explore("refill-restart", "restarts=0"))
         .contains("leader completeness", "restart with an empty disk");

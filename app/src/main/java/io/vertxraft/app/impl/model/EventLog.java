@@ -54,6 +54,13 @@ public final class EventLog {
     }
   }
 
+  void dropAll(Lost upTo) {
+    entries.clear();
+    first = 0;
+    bytes = 0;
+    lost = upTo;
+  }
+
   List<Entry> retained() {
     return entries.subList(first, entries.size());
   }

@@ -257,6 +257,7 @@ public final class ModelStateMachine<S> implements StateMachine {
                     .compose(state -> worker.run(() -> SnapshotFiles.restore(model, head, state))))
         .map(
             loaded -> {
+              loaded.skipRevisions(reader.skippedIndexes(), reader.lastIndex());
               replica = loaded;
               return null;
             });

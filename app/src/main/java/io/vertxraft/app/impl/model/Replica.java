@@ -133,6 +133,17 @@ final class Replica<S> {
     return ++revision;
   }
 
+  /**
+   * Leaves out revisions that a former group may have issued. Its readers may have seen events that
+   * no longer exist, so none can resume.
+   */
+  void skipRevisions(long count, long index) {
+    if (count > 0) {
+      revision += count;
+      events.dropAll(new EventLog.Lost(revision, index));
+    }
+  }
+
   long revision() {
     return revision;
   }

@@ -173,12 +173,12 @@ public final class CoordinationCommand implements Runnable {
 
   @Command(
       name = "bump-revision",
-      description = "Raises the revision after a restore, so that fencing tokens do not repeat.",
+      description = "Raises the revision above fencing tokens that another group has issued.",
       mixinStandardHelpOptions = true)
   static final class BumpRevision extends Change {
     @Parameters(
         paramLabel = "AMOUNT",
-        description = "More than the number of changes that were lost.")
+        description = "At least the distance to the highest of those tokens.")
     private String amount;
 
     @Override

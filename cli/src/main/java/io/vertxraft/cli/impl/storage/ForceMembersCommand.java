@@ -178,7 +178,8 @@ final class ForceMembersCommand extends DirectoryCommand {
             + "1. Set --bootstrap never (RaftOptions: bootstrap NEVER) on every node. Without it,"
             + " empty nodes can create a second group.%n"
             + "2. Start %1$s.%n"
-            + "3. Start the other nodes with empty directories.%n"
+            + "3. Start the other nodes with empty directories. Keep their old ones, which may"
+            + " hold the only copy of later writes.%n"
             + "4. Add each of them: raftctl members add ID=HOST:PORT%n"
             + "On hosts, skip steps 1 and 3, because their directories hold other groups too:"
             + " stop each remaining replica of this group before you add its node.%n",

@@ -116,19 +116,21 @@ public class SnapshotImportCommand implements Callable<Integer> {
                   .encodePrettily()
               : format(
                   "initialized %s from the snapshot at index %d, term %d: %d bytes in"
-                      + " %d files, members %s",
+                      + " %d files, members %s; the log continues after index %d",
                   owner,
-                  manifest.lastIndex(),
+                  manifest.lastIndex() - manifest.skippedIndexes(),
                   manifest.lastTerm(),
                   manifest.bytes(),
                   manifest.files().size(),
-                  manifest.configuration()));
+                  manifest.configuration(),
+                  manifest.lastIndex()));
       if (!json) {
         out.printf(
             Locale.ROOT,
             "Import the same file for every member. Then start them with --cluster-id %s and"
                 + " --bootstrap never (RaftOptions: bootstrap NEVER), so that nodes with empty"
-                + " directories cannot create a second group.%n",
+                + " directories cannot create a second group.%n"
+                + "Take a new backup once the group runs: a second restore of this file may not continue above its indexes.%n",
             clusterId);
       }
       return ExitCodes.OK;

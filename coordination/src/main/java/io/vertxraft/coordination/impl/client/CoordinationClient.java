@@ -193,10 +193,6 @@ public final class CoordinationClient {
     listeners.add(listener);
   }
 
-  public void removeListener(ClientListener listener) {
-    listeners.remove(listener);
-  }
-
   /**
    * Submits an operation after all earlier ones. An {@link Op.Data} operation waits for a session
    * and times out after {@code callTimeoutMs}. Any other is retried until the current session ends,

@@ -118,7 +118,7 @@ final class StateActions {
       new Action(
           "bump-revision",
           "Raise revision",
-          "After a restore, raises the revision so that fencing tokens do not repeat.",
+          "Raises the revision above fencing tokens that another group has issued.",
           List.of(
               new ActionParameter(
                   "amount",
@@ -127,7 +127,7 @@ final class StateActions {
                   true,
                   List.of(),
                   null,
-                  "More than the number of changes that were lost.")),
+                  "At least the distance to the highest of those tokens.")),
           call -> group(call).summary().map(totals -> previewBump(call, totals.revision())),
           call ->
               group(call)

@@ -137,6 +137,7 @@ public final class CoordinationStateMachine implements StateMachine {
     return SnapshotFormat.load(reader)
         .map(
             loaded -> {
+              loaded.revision += reader.skippedIndexes();
               use(loaded);
               events.reset(reader.lastIndex());
               return null;

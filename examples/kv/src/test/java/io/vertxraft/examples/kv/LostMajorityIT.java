@@ -4,15 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
-import io.vertxraft.examples.harness.Launcher;
+import io.vertxraft.protocol.IndexGap;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -20,23 +18,6 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class LostMajorityIT extends ProcessStory {
   private static final int KEYS = 200;
-  private static final long SECONDS_MAX = 60;
-
-  /** What a command has printed, and how it ended. */
-  private record Done(int code, String text) {}
-
-  @BeforeEach
-  void requireCommand() {
-    assertThat(Path.of(System.getProperty("raftctl.jar"))).isRegularFile();
-  }
-
-  private Done raftctl(String... arguments) throws Exception {
-    Launcher.Result result =
-        Launcher.jar(Path.of(System.getProperty("raftctl.jar")), Launcher.LIGHT_JVM)
-            .arguments(arguments)
-            .run(Duration.ofSeconds(SECONDS_MAX));
-    return new Done(result.exitCode(), result.output());
-  }
 
   private Done force(String id, String... more) throws Exception {
     List<String> arguments = new ArrayList<>(List.of("storage", "force-members", data(id)));
@@ -105,6 +86,7 @@ class LostMajorityIT extends ProcessStory {
     start("n1");
     running.get("n1").awaitHealthy();
     holds("n1", KEYS);
+    assertThat(status("n1").getCommitIndex()).isGreaterThan(IndexGap.INDEXES_MIN);
     add("n2");
     add("n3");
     write("n2", KEYS);
@@ -120,7 +102,7 @@ class LostMajorityIT extends ProcessStory {
     running
         .get("n3")
         .awaitOutput(
-            "this group was re-created from the data of n1 (epoch 1): empty this directory");
+            "this group was re-created from the data of n1 (epoch 1); it may hold the only copy");
     running.remove("n3").kill();
     running.get("n2").awaitHealthy();
     write("n2", 0);

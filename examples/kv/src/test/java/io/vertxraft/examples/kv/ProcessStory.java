@@ -8,6 +8,7 @@ import io.vertxraft.NodeState;
 import io.vertxraft.RaftRole;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.examples.harness.Await;
+import io.vertxraft.examples.harness.Launcher;
 import io.vertxraft.examples.kv.Http.Answer;
 import io.vertxraft.testkit.FreePorts;
 import java.io.IOException;
@@ -78,6 +79,17 @@ abstract class ProcessStory {
   final void addArguments(String... more) {
     arguments.replaceAll(
         (id, all) -> Stream.concat(Arrays.stream(all), Arrays.stream(more)).toArray(String[]::new));
+  }
+
+  /** What a command has printed, and how it ended. */
+  record Done(int code, String text) {}
+
+  static Done raftctl(String... arguments) throws Exception {
+    Launcher.Result result =
+        Launcher.jar(Path.of(System.getProperty("raftctl.jar")), Launcher.LIGHT_JVM)
+            .arguments(arguments)
+            .run(Await.TIMEOUT);
+    return new Done(result.exitCode(), result.output());
   }
 
   /** A request that may be made again. */

@@ -91,10 +91,12 @@ public record IdentityFile(
   /** Reads the file of a directory, or creates it. */
   static IdentityFile open(Path home) throws IOException {
     IdentityFile known = read(home);
-    if (known != null) {
-      return known;
-    }
-    IdentityFile made = new IdentityFile(draw(), new TreeMap<>(), new TreeMap<>());
+    return known == null ? create(home, draw()) : known;
+  }
+
+  /** Gives a closed directory without group identities or metadata the given incarnation. */
+  public static IdentityFile create(Path home, long incarnation) throws IOException {
+    IdentityFile made = new IdentityFile(incarnation, new TreeMap<>(), new TreeMap<>());
     new PaddedJson(home, home.resolve(NAME)).replace(made.toJson());
     return made;
   }

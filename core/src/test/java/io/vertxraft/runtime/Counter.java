@@ -1,0 +1,86 @@
+package io.vertxraft.runtime;
+
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Command;
+import io.vertxraft.SnapshotReader;
+import io.vertxraft.SnapshotWriter;
+import io.vertxraft.StateMachine;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Counts commands like a revision, and replies with the new count. */
+final class Counter implements StateMachine {
+  long count;
+
+  /** The index of the last command or snapshot in the state. */
+  long index;
+
+  final List<String> applied = new ArrayList<>();
+
+  /** Whether the state outlives a crash. */
+  boolean isDurable;
+
+  boolean hasSnapshots = true;
+  int version;
+
+  /** The message with which every batch fails; null if they succeed. */
+  String failure;
+
+  /** Completes when the next batch may be applied. */
+  Supplier<Future<Void>> delay = Future::succeededFuture;
+
+  @Override
+  public Future<List<Buffer>> apply(List<Command> batch) {
+    if (failure != null) {
+      throw new IllegalStateException(failure);
+    }
+    return delay.get().map(due -> batch.stream().map(this::apply).toList());
+  }
+
+  private Buffer apply(Command command) {
+    applied.add(command.payload().toString());
+    index = command.index();
+    count++;
+    return state();
+  }
+
+  private Buffer state() {
+    return Buffer.buffer().appendLong(count);
+  }
+
+  @Override
+  public Future<Buffer> query(Buffer query) {
+    return Future.succeededFuture(state());
+  }
+
+  @Override
+  public Future<Long> durableAppliedIndex() {
+    return isDurable ? Future.succeededFuture(index) : NOTHING_DURABLE;
+  }
+
+  @Override
+  public Future<Void> saveSnapshot(SnapshotWriter writer) {
+    return hasSnapshots ? writer.write(state()) : StateMachine.super.saveSnapshot(writer);
+  }
+
+  @Override
+  public Future<Void> loadSnapshot(SnapshotReader reader) {
+    return reader.load(
+        bytes -> {
+          count = bytes.getLong(0) + reader.skippedIndexes();
+          index = reader.lastIndex();
+        });
+  }
+
+  @Override
+  public int applicationVersion() {
+    return version;
+  }
+
+  @Override
+  public Future<Long> stateChecksum() {
+    return Future.succeededFuture(count);
+  }
+}
