@@ -232,6 +232,8 @@ final class Exchange {
     trace = new StringBuilder(scope.nodes().get(move.node()) + ": " + event.text());
     if (event == NodeEvent.CHANGE) {
       trace.append(' ').append(scope.change(NodeEvent.argument(move.event())));
+    } else if (event == NodeEvent.RESTART_APPLIED && NodeEvent.argument(move.event()) > 0) {
+      trace.append(" that lacks the last committed entry");
     } else if (event == NodeEvent.TOGGLE || event == NodeEvent.SUSPECT_RESTART) {
       trace.append(' ').append(scope.nodes().get(NodeEvent.argument(move.event())));
     }

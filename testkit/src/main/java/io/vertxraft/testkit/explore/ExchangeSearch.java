@@ -11,8 +11,8 @@ import java.util.Set;
 
 /**
  * Searches all sequences of {@link Exchange}s within a {@link Scope}, breadth first, and checks the
- * {@link GroupRules} after every message. It covers bootstrap, disk loss, membership changes, and
- * the quiescence and deletion of replicas.
+ * {@link GroupRules} after every message. It covers bootstrap, restore, disk loss, membership
+ * changes, and the quiescence and deletion of replicas.
  *
  * <p>These take too many messages to try every order of them, as {@link Explorer} does for fixed
  * voters. This search instead bounds how often the network departs from orderly delivery within a
@@ -49,8 +49,11 @@ final class ExchangeSearch {
   }
 
   Result run() {
-    if (scope.established()) {
-      establish();
+    switch (scope.start()) {
+      case EMPTY -> {}
+      case IMPORTED -> startAllButTheLast();
+      case IDLE -> establish();
+      case DIVERGENT -> diverge();
     }
     exchange.setBudgets(start, scope.budgets());
     exchange.milestones().clear();
@@ -110,9 +113,40 @@ final class ExchangeSearch {
     }
   }
 
+  /** Completes the handshakes among all nodes except the last. */
+  private void startAllButTheLast() {
+    for (int node = 0; node < scope.nodes().size() - 1; node++) {
+      prepare(Move.of(node, NodeEvent.HANDSHAKE.code(), everybody >> 1, 0));
+      prepare(Move.of(node, NodeEvent.AGE.code(), 1 << node, 0));
+    }
+  }
+
+  /** The leader a appends a command alone. Then b is elected by c, and restarts at once. */
+  private void diverge() {
+    establish();
+    prepare(Move.of(0, NodeEvent.PROPOSE.code(), 1, 0));
+    Move election = Move.of(1, NodeEvent.TIME_OUT.code(), everybody - 1, 0);
+    exchange.run(start, election);
+    int messages = exchange.messages();
+    for (int position = 1; position < messages; position++) {
+      Move cut = election.with(Fault.CUT, position);
+      exchange.run(start, cut);
+      if (exchange.nodes().state(exchange.next()[1]).isLeader()) {
+        prepare(cut);
+        prepare(Move.of(1, NodeEvent.RESTART.code(), 2, 0));
+        return;
+      }
+    }
+    throw new IllegalStateException("the setup elected no second leader in " + scope);
+  }
+
   private void prepare(int node, int event) {
     int heard = exchange.nodes().state(start[node]).isLeader() && !mayQuiesce() ? everybody : 0;
-    Outcome outcome = exchange.run(start, Move.of(node, event, everybody, heard));
+    prepare(Move.of(node, event, everybody, heard));
+  }
+
+  private void prepare(Move move) {
+    Outcome outcome = exchange.run(start, move);
     if (outcome == Outcome.VIOLATION) {
       throw new IllegalStateException("the setup failed: " + exchange.violation());
     }
@@ -142,6 +176,10 @@ final class ExchangeSearch {
     inEveryPartition(node, NodeEvent.HANDSHAKE.code(), 0);
     alone(node, NodeEvent.RESTART);
     alone(node, NodeEvent.RESTART_APPLIED);
+    if (allows(Limit.RESTARTS) && allows(Limit.HANDSHAKES)) {
+      // Only a handshake reveals a commit index that ends before the entry that has committed it.
+      follow(Move.of(node, NodeEvent.RESTART_APPLIED.code(1), 1 << node, 0));
+    }
     alone(node, NodeEvent.LOSE_DISK);
     for (int slot = 0; slot < Exchange.HELD_MAX; slot++) {
       int message = exchange.held(current, slot);

@@ -23,7 +23,7 @@ import java.util.Set;
  *
  * <ul>
  *   <li>instants count from the member's present (a number of {@link #INSTANTS} or more is taken
- *       for an instant: no other number in a small scope comes near);
+ *       for an instant: only the indexes of a restored group are as large, and are exempt);
  *   <li>write sequence numbers (fields named {@code seq} or {@code ...Seq}) count from the newest;
  *   <li>the order in maps and sets, which the core iterates in a fixed order anyway;
  *   <li>what is fixed for the whole exploration, and what is only reported ({@link #REPORTED}).
@@ -43,7 +43,8 @@ final class Fingerprint {
   static final Set<String> REPORTED =
       Set.of(
           "MemberState.electionsStarted",
-          "MemberState.recovered",
+          "MemberState.recoveryIndex",
+          "MemberState.catchUpIndex",
           "MemberState.commitTold",
           "MemberState.introductions",
           "MemberState.heldEntries",
@@ -158,7 +159,7 @@ final class Fingerprint {
 
   private void number(Digest digest, long number) {
     long distance = Math.max(-horizon, Math.min(horizon, number - now));
-    digest.add(number >= INSTANTS ? OPEN + distance : number);
+    digest.add(number >= INSTANTS && !NodeDisk.isRestoredIndex(number) ? OPEN + distance : number);
   }
 
   private void text(Digest digest, String text) {

@@ -29,6 +29,13 @@ enum GroupPreset {
   /** A node loses its disk, and a message of its handshake or any other message may be late. */
   LATE_HANDSHAKE(established(), "diskLosses=1 handshakes=1 timeouts=1 delays=1"),
 
+  /** Three nodes start from a backup; the third is late, and any loses its disk. */
+  RESTORE(Scope.empty("abc", "abc").from(Start.IMPORTED), "diskLosses=1 timeouts=2 never=1"),
+
+  /** Members whose logs differ as in figure 8 of the Raft paper restart and compare them. */
+  DIVERGENT_LOGS(
+      Scope.empty("abc", "abc").from(Start.DIVERGENT), "restarts=1 handshakes=1 timeouts=1"),
+
   /** A single initial member bootstraps and adds two voters, and any node loses its disk. */
   GROWTH(Scope.empty("abc", "a").requesting("+b+c"), "changes=1 diskLosses=1 timeouts=3"),
 

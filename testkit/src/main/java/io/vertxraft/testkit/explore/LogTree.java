@@ -49,7 +49,7 @@ final class LogTree {
         entry.type() == EntryType.COMMAND
             ? "v" + (command - 1)
             : configuration == null ? "-" : text(configuration);
-    nodes.add(new Node(parent, (int) entry.index(), entry.term(), value, command, configuration));
+    nodes.add(new Node(parent, length(parent) + 1, entry.term(), value, command, configuration));
     return nodes.size() - 1;
   }
 
@@ -73,7 +73,7 @@ final class LogTree {
     return nodes.get(log).configuration;
   }
 
-  /** Returns the index of the last entry. */
+  /** Returns the number of entries. */
   int length(int log) {
     return nodes.get(log).index;
   }

@@ -18,6 +18,7 @@ import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.Heartbeat;
 import io.vertxraft.protocol.HeartbeatReply;
+import io.vertxraft.protocol.InstallSnapshot;
 import io.vertxraft.protocol.IntroductionReply;
 import io.vertxraft.protocol.IntroductionRequest;
 import io.vertxraft.protocol.LogEntry;
@@ -39,8 +40,8 @@ import java.util.TreeSet;
 /**
  * One node of an {@link ExchangeSearch}: the real {@link RaftCore}, its disk, and the parts of the
  * runtime on which safety depends. These are the origin of each message, the filter for messages of
- * other groups, the startup handshake and the stored group identity. Writes and reads complete
- * within the event that issues them.
+ * other groups, the startup handshake and the stored group identity. Writes, reads and the download
+ * of the imported snapshot complete within the event that issues them.
  *
  * <p>The clock is paused except for jumps that outlast every timeout, so an instant is either
  * recent or long ago. The random part of the election timeout is negative: the timer is always due,
@@ -89,19 +90,22 @@ final class Node implements Probe {
   private boolean isInRound;
   private boolean isUndetectable;
 
-  /** Starts a node from a disk, with the commit index that its state machine has kept. */
-  Node(Scope scope, String id, NodeDisk disk, long commitIndex, Set<Mark> marks) {
+  /** Starts a node from a disk, with the number of entries that its state machine has kept. */
+  Node(Scope scope, String id, NodeDisk disk, int applied, Set<Mark> marks) {
     this.scope = scope;
     this.id = id;
     this.marks = marks;
-    boot(disk, commitIndex);
+    boot(disk, disk.start() + applied);
   }
 
-  static NodeDisk firstDisk(int position) {
-    return NodeDisk.empty(INCARNATIONS * (position + 1));
+  static NodeDisk firstDisk(Scope scope, int position) {
+    return scope.start() == Start.IMPORTED
+        ? NodeDisk.imported(position)
+        : NodeDisk.empty(INCARNATIONS * (position + 1));
   }
 
-  private void boot(NodeDisk from, long commitIndex) {
+  private void boot(NodeDisk from, long appliedIndex) {
+    long commitIndex = Math.max(from.start(), appliedIndex);
     disk = from;
     now = START;
     newestSeq = 0;
@@ -118,6 +122,7 @@ final class Node implements Probe {
             0,
             new DurableFacts(disk.existingGroup(), 0, false));
     core = new RaftCore(settings(), recovery, this::random, now);
+    offerSnapshot();
     if (scope.hosting() == Hosting.QUIESCENCE) {
       host = new IdleHost();
       core.quiescence().enable(host, 1, () -> true);
@@ -128,7 +133,14 @@ final class Node implements Probe {
     }
   }
 
+  private void offerSnapshot() {
+    if (disk.start() > 0) {
+      core.snapshots().available(disk.start(), NodeDisk.IMPORT_TERM);
+    }
+  }
+
   private CoreSettings settings() {
+    boolean isNewDeployment = disk.incarnation() % INCARNATIONS == 0 && disk.start() == 0;
     boolean isJoiner = disk.tenancy().isJoiner();
     List<String> initial =
         scope.initial().stream().filter(member -> !isJoiner || !member.equals(id)).toList();
@@ -137,7 +149,7 @@ final class Node implements Probe {
         id,
         Configuration.of(new TreeSet<>(initial)),
         initial.stream().map(m -> MembershipEntry.Member.voter(m, 0, m, 1, 1)).toList(),
-        !isJoiner && (!scope.never() || disk.incarnation() % INCARNATIONS == 0),
+        !isJoiner && (!scope.never() || isNewDeployment),
         Map.of(),
         new ElectionTimeout(ELECTION_TIMEOUT),
         0,
@@ -153,7 +165,7 @@ final class Node implements Probe {
 
   /** Returns a group identity that no other bootstrap draws, or a wait that is already over. */
   private long random(long bound) {
-    return bound > LONG_TIME ? disk.incarnation() * 100 + core.term() - 1 : -LONG_TIME;
+    return bound > LONG_TIME ? disk.incarnation() % 1_000 * 100 + core.term() - 1 : -LONG_TIME;
   }
 
   @Override
@@ -239,7 +251,7 @@ final class Node implements Probe {
         return askPeers();
       }
       case RESTART -> boot(disk, 0);
-      case RESTART_APPLIED -> boot(disk, core.commitIndex());
+      case RESTART_APPLIED -> boot(disk, core.commitIndex() - NodeEvent.argument(code));
       case LOSE_DISK ->
           boot(scope.hosting() == Hosting.REPLICAS ? disk.vacated(Tenancy.EMPTY) : disk.lost(), 0);
       case CHANGE -> {
@@ -328,7 +340,7 @@ final class Node implements Probe {
     boolean isEmpty = disk.entries().isEmpty();
     for (String peer : core.configuration().members()) {
       if (!peer.equals(id) && (isEmpty || !core.introductions().hasAnswered(peer))) {
-        send(peer, new IntroductionRequest(1, core.isFounded(), disk.entries().size(), false));
+        send(peer, new IntroductionRequest(1, core.isFounded(), disk.lastIndex(), false));
       }
     }
     return !sent.isEmpty();
@@ -364,6 +376,7 @@ final class Node implements Probe {
     }
     Origin sender = arrival.origin();
     if (origin().isForeignTo(sender) || core.isForeign(from, sender)) {
+      ForeignRules.requireRival(core, disk, from, sender);
       return;
     }
     if (message instanceof RaftMessage raftMessage) {
@@ -376,6 +389,7 @@ final class Node implements Probe {
       return;
     }
     if (message instanceof IntroductionReply reply) {
+      ForeignRules.requireSameHistory(core, from, sender, reply);
       core.introductions().answered(from, sender, reply, now);
     } else {
       send(from, core.introduce(1, from, sender.incarnation()));
@@ -383,7 +397,9 @@ final class Node implements Probe {
   }
 
   private void deliver(Transmission arrival, RaftMessage message) {
-    if (message instanceof Heartbeat || message instanceof AppendEntries) {
+    if (message instanceof Heartbeat
+        || message instanceof AppendEntries
+        || message instanceof InstallSnapshot) {
       groupOfLeader = arrival.origin().groupId();
     } else if (message instanceof PreVoteRequest || message instanceof VoteRequest) {
       // An earlier request would be refused, which has the effect of a lost one.
@@ -413,8 +429,12 @@ final class Node implements Probe {
       rememberGroup();
       again = persist(effects.persist()) || !effects.loads().isEmpty();
       for (Effects.Load load : effects.loads()) {
-        core.loaded(
-            load, disk.entries().subList((int) load.fromIndex() - 1, (int) load.toIndex()), now);
+        core.loaded(load, disk.read(load.fromIndex(), load.toIndex()), now);
+      }
+      if (effects.install() != null) {
+        InstallSnapshot offer = effects.install().offer();
+        again |=
+            core.snapshots().installed(offer.lastIndex(), offer.lastTerm(), offer.lastTerm(), now);
       }
     }
   }
@@ -428,6 +448,7 @@ final class Node implements Probe {
       return false;
     }
     disk = disk.with(write);
+    offerSnapshot();
     newestSeq = write.seq();
     core.persisted(write.seq(), now);
     return true;
@@ -464,6 +485,7 @@ final class Node implements Probe {
             log,
             disk.incarnation(),
             disk.hardState(),
+            disk.start(),
             disk.groupId(),
             disk.existingGroup(),
             disk.aware(),

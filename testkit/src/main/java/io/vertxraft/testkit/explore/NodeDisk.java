@@ -5,6 +5,7 @@ import io.vertxraft.consensus.LogView;
 import io.vertxraft.consensus.MembershipLog;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.HardState;
+import io.vertxraft.protocol.IndexGap;
 import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.protocol.MembershipCodec;
 import io.vertxraft.protocol.MembershipEntry;
@@ -16,6 +17,7 @@ import java.util.TreeMap;
 /**
  * The durable state of a {@link Node}.
  *
+ * @param start the index before the first entry: 0, or the last of the imported snapshot
  * @param groupId the stored group identity, or 0
  * @param existingGroup the group that the core has recorded as existing, or 0
  * @param aware whether a message has proved to this incarnation, while its log was empty, that a
@@ -27,6 +29,7 @@ import java.util.TreeMap;
 record NodeDisk(
     long incarnation,
     HardState hardState,
+    long start,
     List<LogEntry> entries,
     long groupId,
     long existingGroup,
@@ -34,9 +37,15 @@ record NodeDisk(
     boolean forgot,
     Tenancy tenancy) {
 
+  /** The last index of the imported snapshot. No duration or instant of a node comes near it. */
+  static final long IMPORT_INDEX = IndexGap.INDEXES_MIN * 3 / 2;
+
+  /** The term of the imported snapshot and of its last entry. */
+  static final long IMPORT_TERM = 1;
+
   /** What a node can know about a group when it votes. */
   enum Awareness {
-    /** It has entries, or evidence that a group exists. */
+    /** It has entries or a snapshot, or evidence that a group exists. */
     AWARE,
     /** It has neither, and has never lost anything. */
     NEW,
@@ -46,69 +55,104 @@ record NodeDisk(
 
   static NodeDisk empty(long incarnation) {
     return new NodeDisk(
-        incarnation, HardState.INITIAL, List.of(), 0, 0, false, false, Tenancy.FOUNDER);
+        incarnation, HardState.INITIAL, 0, List.of(), 0, 0, false, false, Tenancy.FOUNDER);
+  }
+
+  /** Returns a disk into which the backup has been imported. */
+  static NodeDisk imported(int position) {
+    long incarnation = MembershipEntry.Member.imported(IMPORT_INDEX, (position + 1L) << 32);
+    HardState hardState = new HardState(IMPORT_TERM, null);
+    return new NodeDisk(
+        incarnation, hardState, IMPORT_INDEX, List.of(), 0, 0, false, false, Tenancy.FOUNDER);
+  }
+
+  /** Returns whether a number is a log index of a restored group. */
+  static boolean isRestoredIndex(long number) {
+    return Math.abs(number - IMPORT_INDEX) < Short.MAX_VALUE;
   }
 
   /** Returns the empty disk that replaces this one. */
   NodeDisk lost() {
     boolean tookPart = forgot || hardState.term() > 0;
     return new NodeDisk(
-        incarnation + 1, HardState.INITIAL, List.of(), 0, 0, false, tookPart, tenancy);
+        incarnation + 1, HardState.INITIAL, 0, List.of(), 0, 0, false, tookPart, tenancy);
   }
 
   /** Returns the disk after the deletion of the replica. */
   NodeDisk vacated(Tenancy rest) {
-    return new NodeDisk(incarnation, HardState.INITIAL, List.of(), 0, 0, false, false, rest);
+    return new NodeDisk(incarnation, HardState.INITIAL, 0, List.of(), 0, 0, false, false, rest);
   }
 
   /** Returns the disk with a new, empty replica of a group. */
   NodeDisk joined(long identity, long admission) {
     long drawn = incarnation + 1;
     return new NodeDisk(
-        drawn, HardState.INITIAL, List.of(), identity, 0, false, false, tenancy.joined(admission));
+        drawn,
+        HardState.INITIAL,
+        0,
+        List.of(),
+        identity,
+        0,
+        false,
+        false,
+        tenancy.joined(admission));
   }
 
   NodeDisk with(Effects.Persist write) {
-    List<LogEntry> log = new ArrayList<>(entries);
+    long newStart = write.newStart() == null ? start : write.newStart().firstIndex() - 1;
+    List<LogEntry> log = new ArrayList<>(write.newStart() == null ? entries : List.of());
     if (write.truncateFrom() > 0) {
-      log.subList((int) write.truncateFrom() - 1, log.size()).clear();
+      log.subList((int) (write.truncateFrom() - start) - 1, log.size()).clear();
     }
     log.addAll(write.entries());
     HardState state = write.hardState() == null ? hardState : write.hardState();
+    boolean isEmpty = newStart == 0 && log.isEmpty();
     return new NodeDisk(
         incarnation,
         state,
+        newStart,
         log,
         groupId,
         existingGroup,
-        aware && log.isEmpty(),
-        forgot && log.isEmpty(),
+        aware && isEmpty,
+        forgot && isEmpty,
         tenancy);
   }
 
   NodeDisk withGroup(long identity) {
     return new NodeDisk(
-        incarnation, hardState, entries, identity, existingGroup, aware, forgot, tenancy);
+        incarnation, hardState, start, entries, identity, existingGroup, aware, forgot, tenancy);
   }
 
   NodeDisk withExistingGroup(long identity) {
-    return new NodeDisk(incarnation, hardState, entries, groupId, identity, aware, forgot, tenancy);
+    return new NodeDisk(
+        incarnation, hardState, start, entries, groupId, identity, aware, forgot, tenancy);
   }
 
   NodeDisk withEvidence() {
     return new NodeDisk(
         incarnation,
         hardState,
+        start,
         entries,
         groupId,
         existingGroup,
-        entries.isEmpty(),
+        lastIndex() == 0,
         forgot,
         tenancy);
   }
 
+  long lastIndex() {
+    return start + entries.size();
+  }
+
+  /** Returns the entries of a range, both ends included. */
+  List<LogEntry> read(long fromIndex, long toIndex) {
+    return entries.subList((int) (fromIndex - start) - 1, (int) (toIndex - start));
+  }
+
   Awareness awareness() {
-    if (aware || !entries.isEmpty()) {
+    if (aware || lastIndex() > 0) {
       return Awareness.AWARE;
     }
     return forgot ? Awareness.FORGOT : Awareness.NEW;
@@ -125,9 +169,9 @@ record NodeDisk(
       }
     }
     return new LogView(
-        1,
-        entries.size(),
-        0,
+        start + 1,
+        lastIndex(),
+        start == 0 ? 0 : IMPORT_TERM,
         termStarts.values().stream().mapToLong(Long::longValue).toArray(),
         termStarts.keySet().stream().mapToLong(Long::longValue).toArray(),
         cacheBytesMax,

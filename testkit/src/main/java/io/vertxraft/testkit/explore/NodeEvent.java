@@ -9,6 +9,7 @@ enum NodeEvent {
   PROPOSE("client command", Limit.VALUES),
   HANDSHAKE("startup handshake", Limit.HANDSHAKES),
   RESTART("restart", Limit.RESTARTS),
+  /** The argument is the number of committed entries that the state machine lacks. */
   RESTART_APPLIED("restart with a durable state machine", Limit.RESTARTS),
   LOSE_DISK("restart with an empty disk", Limit.DISK_LOSSES),
   /** The argument is the position of the request in the scope, counting its setup first. */

@@ -42,10 +42,7 @@ final class NodeFingerprints {
           "Progress.features",
           // Only leases read this.
           "Progress.promiseNanos",
-          // These only let a leader forget a removed member earlier than its silence does.
-          "Progress.toldAt",
-          "Progress.toldCommit",
-          "Progress.knownCommit",
+
           // Second references to the same object.
           "LeaderQuiescence.followers",
           "MembershipDriver.followers",
@@ -63,7 +60,14 @@ final class NodeFingerprints {
   /** Fields that are only read while a member joins, leaves or recovers. */
   static final Set<String> OF_CHANGES = Set.of("Progress.rounds", "MembershipDriver.clock");
 
-  /** Fields that are only read while the log is empty. */
+  /**
+   * Fields that decide when a new member gets its seat. Otherwise they only let a leader forget a
+   * removed member earlier than its silence does.
+   */
+  static final Set<String> OF_JOINS =
+      Set.of("Progress.toldAt", "Progress.toldCommit", "Progress.knownCommit");
+
+  /** Fields that are only read before the group's first entry. */
   static final Set<String> OF_BOOTSTRAP = Set.of("BootstrapGuard.present");
 
   /** Fields that only decide whether a member that does not count may campaign. */
@@ -76,6 +80,9 @@ final class NodeFingerprints {
 
   /** Fields that are only read while they are recent, which is during a round of heartbeats. */
   static final Set<String> OF_ROUNDS = Set.of("Progress.other");
+
+  /** Fields that are only read in a startup handshake. */
+  static final Set<String> OF_HANDSHAKES = Set.of("MemberState.heldEntries");
 
   /** Fields that only count if members may quiesce. */
   static final Set<String> OF_QUIESCENCE =
@@ -92,28 +99,34 @@ final class NodeFingerprints {
   /** Exceeds the time that all rounds of a term take. */
   private static final long ROUNDS_HORIZON = 1L << 30;
 
-  private final Fingerprint[] fingerprints = new Fingerprint[16];
+  private final Fingerprint[] fingerprints = new Fingerprint[32];
   private final boolean mayQuiesce;
+  private final boolean hasHandshakes;
 
-  NodeFingerprints(Hosting hosting) {
-    this.mayQuiesce = hosting == Hosting.QUIESCENCE;
+  NodeFingerprints(Scope scope) {
+    this.mayQuiesce = scope.hosting() == Hosting.QUIESCENCE;
+    this.hasHandshakes = Limit.HANDSHAKES.left(scope.budgets()) > 0;
   }
 
   /** Returns the fingerprint that omits the fields without effect in the state of {@code core}. */
   Fingerprint of(RaftCore core, boolean isInRound) {
     MembershipEntry inForce = core.log().memberships().inForce();
-    boolean isEmpty = core.log().lastIndex() == 0;
+    boolean isEmpty = core.bootstrap().awaitsFirstEntry();
+    boolean joins = inForce.members().stream().anyMatch(MembershipEntry.Member::mustCatchUp);
     boolean isStable = inForce.members().stream().allMatch(NodeFingerprints::isSettled);
     boolean counts = inForce.counts(core.nodeId(), core.introductions().incarnation());
     int kind = (isEmpty ? 1 : 0) | (isStable ? 2 : 0) | (counts ? 4 : 0) | (isInRound ? 8 : 0);
+    kind |= joins ? 16 : 0;
     if (fingerprints[kind] == null) {
       Set<String> omitted = new HashSet<>(Fingerprint.REPORTED);
       omitted.removeAll(INCLUDED);
       omitted.addAll(OMITTED);
       omitted.addAll(isEmpty ? Set.of() : OF_BOOTSTRAP);
       omitted.addAll(isStable ? OF_CHANGES : Set.of());
+      omitted.addAll(joins ? Set.of() : OF_JOINS);
       omitted.addAll(counts ? OF_LEARNERS : Set.of());
       omitted.addAll(isInRound ? Set.of() : OF_ROUNDS);
+      omitted.removeAll(hasHandshakes ? OF_HANDSHAKES : Set.of());
       omitted.removeAll(mayQuiesce ? OF_QUIESCENCE : Set.of());
       fingerprints[kind] =
           mayQuiesce

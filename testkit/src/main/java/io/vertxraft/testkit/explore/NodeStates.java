@@ -82,14 +82,14 @@ final class NodeStates {
   NodeStates(Scope scope, LogTree logs) {
     this.scope = scope;
     this.logs = logs;
-    this.fingerprints = new NodeFingerprints(scope.hosting());
+    this.fingerprints = new NodeFingerprints(scope);
     this.newest = new Node[scope.nodes().size()];
     this.newestState = new int[newest.length];
   }
 
   /** Returns the state of a node that has never run. */
   int first(int node) {
-    return number(start(node, Node.firstDisk(node), 0), node, -1, 0);
+    return number(start(node, Node.firstDisk(scope, node), 0), node, -1, 0);
   }
 
   Step step(int state, int event) {
@@ -111,7 +111,7 @@ final class NodeStates {
       if (!node.take(event, arrival(event))) {
         return new Step(-1, NOTHING, false, false, null);
       }
-    } catch (IdleHost.UnconfirmedRead e) {
+    } catch (IdleHost.UnconfirmedRead | ForeignRules.FalseReport e) {
       return new Step(number, NOTHING, false, false, e.getMessage());
     } catch (RuntimeException | AssertionError e) {
       return new Step(number, NOTHING, false, false, "the core failed: " + e);
@@ -130,8 +130,8 @@ final class NodeStates {
     return NodeEvent.of(event) == NodeEvent.RECEIVE ? message(NodeEvent.argument(event)) : null;
   }
 
-  private Node start(int node, NodeDisk disk, long commitIndex) {
-    return new Node(scope, scope.nodes().get(node), disk, commitIndex, marks);
+  private Node start(int node, NodeDisk disk, int applied) {
+    return new Node(scope, scope.nodes().get(node), disk, applied, marks);
   }
 
   private Node restore(int number) {
@@ -173,7 +173,7 @@ final class NodeStates {
             core.term(),
             log,
             logs.prefix(log, 1),
-            logs.prefix(log, core.commitIndex()),
+            logs.prefix(log, core.commitIndex() - node.disk().start()),
             core.quiescence().isQuiescent(),
             node.seesAllUp()));
     return states.size() - 1;
@@ -220,13 +220,14 @@ final class NodeStates {
       return scope.nodes().get(state.node()) + " has no replica";
     }
     return format(
-        "%s:%d is %s%s of term %d, commit %d, log %s",
+        "%s:%d is %s%s of term %d, commit %d, log %s%s",
         scope.nodes().get(state.node()),
         state.disk().incarnation(),
         state.isQuiescent() ? "quiescent " : "",
         state.role().name().toLowerCase(Locale.ROOT),
         state.term(),
         logs.length(state.committed()),
+        state.disk().start() > 0 ? "after the import " : "",
         logs.text(state.log()));
   }
 }

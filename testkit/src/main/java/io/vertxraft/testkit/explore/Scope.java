@@ -12,8 +12,7 @@ import java.util.stream.Collectors;
  * @param nodes the ids of all nodes
  * @param initial the initial members, which every node has in its options
  * @param hosting the part of a host that is modelled
- * @param established whether the search starts with a group that has bootstrapped and is idle;
- *     otherwise all disks are empty
+ * @param start the state in which the search starts
  * @param setup membership requests that an established group completes before the search
  * @param requests membership requests that the search may submit to any leader
  * @param never whether a node that has lost its disk restarts with bootstrap mode NEVER
@@ -25,7 +24,7 @@ record Scope(
     List<String> nodes,
     List<String> initial,
     Hosting hosting,
-    boolean established,
+    Start start,
     List<Change> setup,
     List<Change> requests,
     boolean never,
@@ -40,7 +39,7 @@ record Scope(
         ids(nodes),
         ids(initial),
         Hosting.NONE,
-        false,
+        Start.EMPTY,
         List.of(),
         List.of(),
         false,
@@ -55,18 +54,22 @@ record Scope(
   /** Returns this scope with a group that has bootstrapped and completed the given requests. */
   Scope establishedWith(String... changes) {
     return new Scope(
-        nodes, initial, hosting, true, parse(changes), requests, never, budgets, states);
+        nodes, initial, hosting, Start.IDLE, parse(changes), requests, never, budgets, states);
+  }
+
+  /** Returns this scope with another start state. */
+  Scope from(Start other) {
+    return new Scope(nodes, initial, hosting, other, setup, requests, never, budgets, states);
   }
 
   /** Returns this scope with the requests that the search may submit. */
   Scope requesting(String... changes) {
-    return new Scope(
-        nodes, initial, hosting, established, setup, parse(changes), never, budgets, states);
+    return new Scope(nodes, initial, hosting, start, setup, parse(changes), never, budgets, states);
   }
 
   /** Returns this scope with members that are replicas of hosts. */
   Scope hosted(Hosting part) {
-    return new Scope(nodes, initial, part, established, setup, requests, true, budgets, states);
+    return new Scope(nodes, initial, part, start, setup, requests, true, budgets, states);
   }
 
   private static List<Change> parse(String... changes) {
@@ -90,19 +93,17 @@ record Scope(
   private Scope with(String name, int value) {
     if (name.equals("never")) {
       return new Scope(
-          nodes, initial, hosting, established, setup, requests, value != 0, budgets, states);
+          nodes, initial, hosting, start, setup, requests, value != 0, budgets, states);
     }
     if (name.equals("states")) {
       Bounds.check(name, value, 1, VisitedStates.MAX);
-      return new Scope(
-          nodes, initial, hosting, established, setup, requests, never, budgets, value);
+      return new Scope(nodes, initial, hosting, start, setup, requests, never, budgets, value);
     }
     for (Limit limit : limits()) {
       if (limit.key().equals(name)) {
         Bounds.check(name, value, 0, max(limit));
         long changed = limit.add(budgets, value - limit.left(budgets));
-        return new Scope(
-            nodes, initial, hosting, established, setup, requests, never, changed, states);
+        return new Scope(nodes, initial, hosting, start, setup, requests, never, changed, states);
       }
     }
     throw new IllegalArgumentException(
@@ -140,7 +141,7 @@ record Scope(
         "nodes %s, initial members %s, %s, requests %s, %s never=%d states=%d",
         nodes,
         initial,
-        established ? "established " + setup : "empty disks",
+        start == Start.IDLE ? start.text() + " " + setup : start.text(),
         requests,
         limits().stream()
             .map(limit -> limit.key() + "=" + limit.left(budgets))

@@ -78,6 +78,54 @@ class BrokenGroupTest {
   }
 
   @Test
+  void a_restored_group_that_starts_without_an_identity_counts_the_vote_of_an_emptied_member() {
+    MutantCore mutant =
+        MutantCore.of(
+            directory,
+            "BootstrapGuard.java",
+            "log.lastIndex() < IndexGap.INDEXES_MIN ||",
+            "true ||");
+
+    assertThat(mutant.explore("restore"))
+        .contains("election safety: c is the second leader", "restart with an empty disk");
+  }
+
+  @Test
+  void a_handshake_that_takes_figure_8_for_another_history_is_found() {
+    MutantCore mutant =
+        MutantCore.of(
+            directory,
+            Path.of("../core/src/main/java/io/vertxraft/runtime/identity/CommonHistory.java"),
+            "&& log.lastTerm() >= answer.term()",
+            "");
+
+    assertThat(mutant.explore("divergent-logs"))
+        .contains("b: healthy member reported as foreign", "lacks the last committed entry");
+  }
+
+  @Test
+  void a_late_member_that_takes_a_later_commit_index_for_another_backup_is_found() {
+    MutantCore mutant =
+        MutantCore.of(directory, "BootstrapGuard.java", "hasOnlySnapshot && theirs", "theirs");
+
+    assertThat(mutant.explore("restore", "diskLosses=0", "handshakes=1", "timeouts=1"))
+        .contains("healthy member reported as foreign", "another backup");
+  }
+
+  @Test
+  void a_member_that_takes_the_group_of_its_own_first_entry_for_another_is_found() {
+    MutantCore mutant =
+        MutantCore.of(
+            directory,
+            "BootstrapGuard.java",
+            "isOfOtherGroup(origin) && origin.groupId() != winningRival && !isRival(from, origin);",
+            "firstEntry().isKnown();");
+
+    assertThat(mutant.explore("bootstrap"))
+        .contains("healthy member reported as foreign", "another group");
+  }
+
+  @Test
   void a_leader_that_commits_without_the_outgoing_voters_is_found() {
     MutantCore mutant =
         MutantCore.of(

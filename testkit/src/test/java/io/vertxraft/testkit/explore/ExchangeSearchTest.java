@@ -31,6 +31,9 @@ class ExchangeSearchTest {
   @CsvSource({
     "REFILL_RESTART, timeouts=0, DIRECTORY_TAKEN_IN",
     "BOOTSTRAP, values=0 cuts=0, LEADER_DEPOSED",
+    "RESTORE, timeouts=1, SNAPSHOT_REPLACED_LOG",
+    "RESTORE, timeouts=1 handshakes=1 diskLosses=0, LATE_VOTE_IGNORED",
+    "DIVERGENT_LOGS, timeouts=1, OLD_TERM_NOT_COMMITTED",
     "GROWTH, timeouts=1, MEMBERSHIP_CHANGED",
     "PROMOTION, timeouts=0, MEMBERSHIP_CHANGE_CANCELLED",
     "JOINT_DISK_LOSS, timeouts=0, REMOVED_LEADER_HANDED_OVER"

@@ -98,9 +98,11 @@ class FingerprintTest {
     named.addAll(NodeFingerprints.OMITTED);
     named.addAll(NodeFingerprints.INCLUDED);
     named.addAll(NodeFingerprints.OF_CHANGES);
+    named.addAll(NodeFingerprints.OF_JOINS);
     named.addAll(NodeFingerprints.OF_BOOTSTRAP);
     named.addAll(NodeFingerprints.OF_LEARNERS);
     named.addAll(NodeFingerprints.OF_ROUNDS);
+    named.addAll(NodeFingerprints.OF_HANDSHAKES);
     named.addAll(NodeFingerprints.OF_QUIESCENCE);
     for (String name : named) {
       String[] parts = name.split("\\.", -1);
