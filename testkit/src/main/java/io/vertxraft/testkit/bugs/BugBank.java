@@ -36,6 +36,7 @@ public final class BugBank {
     all.addAll(MembershipBugs.all());
     all.addAll(ChangeOutcomeBugs.all());
     all.addAll(RecoveryBugs.all());
+    all.addAll(OperationBugs.all());
     all.addAll(PendingBugs.all());
     return List.copyOf(all);
   }

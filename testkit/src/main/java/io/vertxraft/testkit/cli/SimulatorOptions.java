@@ -67,7 +67,7 @@ final class SimulatorOptions {
       defaultValue = "default",
       description =
           "fault profile: default, snapshots, network, disk, members, directories,"
-              + " recovery, replicas, clock, calm")
+              + " recovery, replicas, operations, clock, calm")
   private String profileName;
 
   @Option(
@@ -322,7 +322,8 @@ final class SimulatorOptions {
       throw invalid(
           "--profile",
           profileName,
-          "default, snapshots, network, disk, members, directories, recovery, replicas, clock or calm");
+          "default, snapshots, network, disk, members, directories, recovery, replicas,"
+              + " operations, clock or calm");
     }
   }
 

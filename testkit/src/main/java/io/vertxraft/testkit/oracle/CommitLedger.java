@@ -1,59 +1,97 @@
 package io.vertxraft.testkit.oracle;
 
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.Envelope;
 import io.vertxraft.protocol.LogEntry;
+import io.vertxraft.protocol.MembershipCodec;
 import io.vertxraft.testkit.ChainHash;
 import io.vertxraft.testkit.LogChain;
-import java.util.Arrays;
-import java.util.BitSet;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * The group's committed log, as first observed. It only grows, and every node and later observation
  * is checked against it.
+ *
+ * <p>The log of a restored or force-recovered group begins with entries of the former group, and
+ * has an {@link io.vertxraft.protocol.IndexGap}. The last index of a gap counts as an entry without
+ * effect. Iterate with {@link #next}.
  */
 public final class CommitLedger {
-  private final LogChain committed = new LogChain();
-  private long[] commitTerms = new long[64];
+  /** What is known of one committed entry. */
+  private static final class Slot {
+    private final LogEntry entry;
+    private final long chain;
+    private final long commitTerm;
+    private final long payloadHash;
+
+    /** Whether the entry reaches the state machine. */
+    private boolean takesEffect;
+
+    private boolean isSkipped;
+    private long stateHash;
+
+    private Slot(LogEntry entry, long chain, long commitTerm) {
+      this.entry = entry;
+      this.chain = chain;
+      this.commitTerm = commitTerm;
+      this.payloadHash = ChainHash.command(entry);
+    }
+  }
+
+  private final List<Slot> slots = new ArrayList<>();
   private final SessionReference sessions = new SessionReference();
-
-  /** The entries that reach the state machine. */
-  private final BitSet effects = new BitSet();
-
-  /** The entries that the group has decided to skip. */
-  private final BitSet skipped = new BitSet();
-
-  private long[] payloadHashes = new long[64];
-  private long[] stateHashes = new long[64];
+  private long lastIndex;
+  private long startIndex;
+  private long gapAhead;
 
   /** Returns the index of the last entry known to be committed. */
   public long lastIndex() {
-    return committed.lastIndex();
+    return lastIndex;
+  }
+
+  /** Returns the index before the group's own first entry; 0 unless it succeeds another group. */
+  public long startIndex() {
+    return startIndex;
+  }
+
+  /** Returns the first committed index after {@code index}, or one that is beyond the end. */
+  public long next(long index) {
+    return index >= lastIndex ? index + 1 : slots.get(countUpTo(index)).entry.index();
+  }
+
+  /** Returns the index up to which a committed forced recovery has yet to skip; 0 if none has. */
+  public long gapAhead() {
+    return gapAhead;
   }
 
   /** Chain hash of the committed log up to {@code index}. */
   public long chainHashAt(long index) {
-    return committed.chainHashAt(index);
+    return index == 0 ? ChainHash.EMPTY : slotAt(index).chain;
   }
 
   /** Returns the committed entry at {@code index}. */
   public LogEntry entryAt(long index) {
-    return committed.entryAt(index);
+    return slotAt(index).entry;
   }
 
   /** Returns the term of the committed entry at {@code index}. */
   public long termAt(long index) {
-    return committed.termAt(index);
+    return index == 0 ? 0 : entryAt(index).term();
   }
 
   /** Returns whether the committed entry at {@code index} is a command, and takes effect. */
   public boolean isCommand(long index) {
-    return effects.get((int) index - 1);
+    return index <= lastIndex && slotAt(index).takesEffect;
   }
 
   /** Returns the hash of the command of the committed entry at {@code index}. */
   public long payloadHashAt(long index) {
-    return payloadHashes[(int) index - 1];
+    return slotAt(index).payloadHash;
   }
 
   /**
@@ -61,30 +99,26 @@ public final class CommitLedger {
    * committed log, or a distinct one if the entry is not committed.
    */
   public long chainOfSnapshot(long index, long term) {
-    boolean known = index <= committed.lastIndex() && committed.termAt(index) == term;
-    return known ? committed.chainHashAt(index) : LogChain.unknownChain(index, term);
+    boolean known = index <= lastIndex && termAt(index) == term;
+    return known ? chainHashAt(index) : LogChain.unknownChain(index, term);
   }
 
   /**
    * Returns the index of the last committed command at or before {@code index}; 0 if there is none.
    */
   public long lastCommandUpTo(long index) {
-    long at = index;
-    while (at > 0 && !isCommand(at)) {
-      at--;
-    }
-    return at;
+    return lastIndexOf(countUpTo(index), slot -> slot.takesEffect);
   }
 
   /**
    * Returns the hash of the state after {@code index}, as first reported; 0 if not reported yet.
    */
   public long stateHashAt(long index) {
-    return stateHashes[(int) index - 1];
+    return slotAt(index).stateHash;
   }
 
   void setStateHash(long index, long stateHash) {
-    stateHashes[(int) index - 1] = stateHash;
+    slotAt(index).stateHash = stateHash;
   }
 
   /**
@@ -92,46 +126,95 @@ public final class CommitLedger {
    * of {@code term} must have (§5.4).
    */
   public long lastIndexCommittedBefore(long term) {
-    long index = committed.lastIndex();
-    while (index > 0 && commitTerms[(int) index - 1] >= term) {
-      index--;
-    }
-    return index;
-  }
-
-  /** Appends the entries of {@code log} up to {@code upTo}, committed in {@code commitTerm}. */
-  void extend(LogChain log, long upTo, long commitTerm) {
-    while (committed.lastIndex() < upTo) {
-      LogEntry entry = log.entryAt(committed.lastIndex() + 1);
-      int slot = (int) committed.lastIndex();
-      if (slot == commitTerms.length) {
-        commitTerms = Arrays.copyOf(commitTerms, slot * 2);
-        payloadHashes = Arrays.copyOf(payloadHashes, slot * 2);
-        stateHashes = Arrays.copyOf(stateHashes, slot * 2);
-      }
-      committed.append(entry);
-      commitTerms[slot] = commitTerm;
-      payloadHashes[slot] = ChainHash.command(entry);
-      effects.set(slot, isCommand(entry) || isEffectiveEnvelope(entry));
-      if (SkippedEntries.isSkip(entry)) {
-        long index = Envelope.of(entry).sequence();
-        effects.clear((int) index - 1);
-        skipped.set((int) index - 1);
-      }
-    }
+    return lastIndexOf(slots.size(), slot -> slot.commitTerm < term);
   }
 
   /** Returns whether a decision to skip the entry at {@code index} is committed. */
   public boolean isSkipped(long index) {
-    return skipped.get((int) index - 1);
+    return index <= lastIndex && slotAt(index).isSkipped;
   }
 
-  /** A newer version applies an entry of unknown type as a command. */
-  private static boolean isCommand(LogEntry entry) {
-    return entry.type() == EntryType.COMMAND || entry.type() == EntryType.UNKNOWN;
+  /** Begins an empty ledger with the entries of a former group up to {@code upTo}. */
+  public void inherit(CommitLedger former, long upTo) {
+    for (Slot slot : former.slots.subList(0, former.countUpTo(upTo))) {
+      add(slot.entry, slot.chain, slot.commitTerm).stateHash = slot.stateHash;
+    }
   }
 
-  private boolean isEffectiveEnvelope(LogEntry entry) {
-    return entry.type() == EntryType.ENVELOPE && sessions.takesEffect(entry);
+  /** Records that the entries after {@code index} are those of a new group. */
+  public void startAfter(long index) {
+    startIndex = index;
+  }
+
+  /** Continues after a gap that ends at {@code index}, as a log with such a snapshot does. */
+  public void skipTo(long index, long term) {
+    LogEntry end = new EntryCodec("gap").encode(index, term, EntryType.NO_OP, new byte[0]);
+    add(end, LogChain.unknownChain(index, term), term);
+  }
+
+  /** Appends the entries of {@code log} up to {@code upTo}, committed in {@code commitTerm}. */
+  void extend(LogChain log, long upTo, long commitTerm) {
+    while (lastIndex < upTo) {
+      LogEntry entry = log.entryAt(lastIndex + 1);
+      add(entry, ChainHash.link(chainHashAt(lastIndex), ChainHash.entry(entry)), commitTerm);
+    }
+  }
+
+  private Slot add(LogEntry entry, long chain, long commitTerm) {
+    Slot slot = new Slot(entry, chain, commitTerm);
+    slots.add(slot);
+    lastIndex = entry.index();
+    // A newer version applies an entry of unknown type as a command.
+    slot.takesEffect =
+        switch (entry.type()) {
+          case COMMAND, UNKNOWN -> true;
+          case ENVELOPE -> sessions.takesEffect(entry);
+          case NO_OP, CONFIGURATION -> false;
+        };
+    if (SkippedEntries.isSkip(entry)) {
+      Slot skipped = slotAt(Envelope.of(entry).sequence());
+      skipped.takesEffect = false;
+      skipped.isSkipped = true;
+    } else if (entry.type() == EntryType.CONFIGURATION) {
+      gapAhead = MembershipCodec.decode(entry).ancestry().continuesAfter();
+    }
+    gapAhead = gapAhead > lastIndex ? gapAhead : 0;
+    return slot;
+  }
+
+  /** Returns the index of the last match among the first {@code count} entries, or 0. */
+  private long lastIndexOf(int count, Predicate<Slot> matches) {
+    for (int i = count - 1; i >= 0; i--) {
+      if (matches.test(slots.get(i))) {
+        return slots.get(i).entry.index();
+      }
+    }
+    return 0;
+  }
+
+  /** An index within a gap stands for the entry before the gap. */
+  private Slot slotAt(long index) {
+    if (index < 1 || index > lastIndex) {
+      throw new IndexOutOfBoundsException(
+          format("index %d is not in the committed log 1..%d", index, lastIndex));
+    }
+    return slots.get(countUpTo(index) - 1);
+  }
+
+  private int countUpTo(long index) {
+    if (lastIndex == slots.size()) {
+      return (int) Math.min(index, lastIndex);
+    }
+    int low = 0;
+    int high = slots.size();
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (slots.get(middle).entry.index() <= index) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return low;
   }
 }

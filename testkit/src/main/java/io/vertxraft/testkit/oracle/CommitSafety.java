@@ -28,6 +28,15 @@ public final class CommitSafety implements Oracle {
     return "I7";
   }
 
+  /** A gap is final once the survivor's log durably continues after it. */
+  @Override
+  public void afterStep(NodeProbe node) {
+    long gapEnd = context.ledger().gapAhead();
+    if (gapEnd > 0 && node.disk().log().firstIndex() == gapEnd + 1) {
+      context.ledger().skipTo(gapEnd, node.disk().log().termAt(gapEnd));
+    }
+  }
+
   @Override
   public void afterTurn(NodeProbe node) {
     Mark mark = marks.of(node);
@@ -60,6 +69,9 @@ public final class CommitSafety implements Oracle {
   private void compareWithLedger(NodeProbe node, long commit) {
     CommitLedger ledger = context.ledger();
     LogChain log = node.log();
+    if (commit == ledger.gapAhead()) {
+      return;
+    }
     long common = Math.min(commit, ledger.lastIndex());
     if (common < log.firstIndex() - 1) {
       throw failed(

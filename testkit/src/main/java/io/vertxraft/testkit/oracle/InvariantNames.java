@@ -33,11 +33,17 @@ final class InvariantNames {
       case "I19" -> "Permanent Destruction";
       case "I20" -> "Safe Deletion";
       case "I21" -> "Unique Incarnation";
+      case "I22" -> "Successor Group";
+      case "I23" -> "Command Admission";
+      case "I24" -> "No False Conflict";
+      case "I25" -> "Healthy Promotion";
+      case "I26" -> "Backup Completeness";
       case "L1" -> "Linearizability";
       case "L2" -> "Liveness";
       case "L3" -> "Membership Progress";
       case "L4" -> "Progress of Hosted Groups";
       case "L5" -> "Quiescence";
+      case "L6" -> "Service under Load";
       case "D1" -> "Determinism";
       case "R-01" -> "Command Ordering";
       case "R-06" -> "Single Outcome";

@@ -10,6 +10,9 @@ import java.util.Map;
  * same up to it. Every entry that enters a log is checked once, in constant time.
  */
 public final class LogMatching implements Oracle {
+  /** Larger indexes follow a gap, and are not kept in the arrays. */
+  private static final long DENSE_INDEX_MAX = 1 << 24;
+
   private final OracleContext context;
   private final Map<Position, Long> others = new HashMap<>();
   private long[] firstTerms = new long[64];
@@ -48,6 +51,9 @@ public final class LogMatching implements Oracle {
 
   /** Returns the chain first seen at a position; remembers {@code chain} if there is none. */
   private long knownChain(long index, long term, long chain) {
+    if (index > DENSE_INDEX_MAX) {
+      return otherChain(index, term, chain);
+    }
     int slot = (int) index - 1;
     if (slot >= firstTerms.length) {
       int length = Math.max(slot + 1, firstTerms.length * 2);
@@ -62,6 +68,10 @@ public final class LogMatching implements Oracle {
     if (firstTerms[slot] == term) {
       return firstChains[slot];
     }
+    return otherChain(index, term, chain);
+  }
+
+  private long otherChain(long index, long term, long chain) {
     Long known = others.putIfAbsent(new Position(index, term), chain);
     return known == null ? chain : known;
   }

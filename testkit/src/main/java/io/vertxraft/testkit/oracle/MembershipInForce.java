@@ -4,6 +4,7 @@ import io.vertxraft.protocol.Configuration;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.protocol.MembershipCodec;
+import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.testkit.LogChain;
 import java.util.Map;
 import java.util.Set;
@@ -23,6 +24,9 @@ public final class MembershipInForce implements Oracle {
   private final TreeMap<Long, Configuration> committed = new TreeMap<>();
 
   private long committedUpTo;
+
+  /** The entries of forced recoveries, which may follow any configuration. */
+  private final Set<Long> forced = new TreeSet<>();
 
   /** Creates the oracle for a run. */
   public MembershipInForce(OracleContext context) {
@@ -51,7 +55,11 @@ public final class MembershipInForce implements Oracle {
     for (long index = Math.max(fromIndex, log.firstIndex()); index <= log.lastIndex(); index++) {
       LogEntry entry = log.entryAt(index);
       if (entry.type() == EntryType.CONFIGURATION) {
-        entries.put(index, MembershipCodec.decode(entry).configuration());
+        MembershipEntry membership = MembershipCodec.decode(entry);
+        entries.put(index, membership.configuration());
+        if (membership.ancestry().continuesAfter() > index) {
+          forced.add(index);
+        }
       }
     }
   }
@@ -96,7 +104,7 @@ public final class MembershipInForce implements Oracle {
 
   private void commit(long index, Configuration next) {
     Map.Entry<Long, Configuration> before = committed.lastEntry();
-    if (before != null && !follows(before.getValue(), next)) {
+    if (before != null && !forced.contains(index) && !follows(before.getValue(), next)) {
       throw context.violation(id(), "%s at %d cannot follow %s", next, index, before.getValue());
     }
     committed.put(index, next);

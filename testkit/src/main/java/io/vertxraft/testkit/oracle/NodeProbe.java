@@ -52,6 +52,11 @@ public interface NodeProbe {
     return false;
   }
 
+  /** Returns whether the node is a stranger that may bootstrap and lead a second group. */
+  default boolean isOfSecondGroup() {
+    return false;
+  }
+
   /**
    * Returns the index of the last entry in the node's log, even if it is not submitted to storage
    * yet.

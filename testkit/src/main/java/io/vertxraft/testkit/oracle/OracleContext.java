@@ -52,7 +52,8 @@ public interface OracleContext {
   default boolean isDurable(NodeProbe node, long index, long chainHash) {
     return !node.isStranger()
         && (node.disk().contains(index, chainHash)
-            || (index <= node.snapshots().newestIndex() && isCommitted(index, chainHash)));
+            || (index <= node.snapshots().newestIndex()
+                && (index == ledger().gapAhead() || isCommitted(index, chainHash))));
   }
 
   /** Returns whether the log up to {@code index} is known to be committed. */

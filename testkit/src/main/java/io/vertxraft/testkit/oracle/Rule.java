@@ -67,7 +67,21 @@ public enum Rule {
   /** Outcomes of membership changes. */
   I18("the reported outcome of a membership change is true", null),
   /** Progress of membership changes. */
-  L3("every membership change ends in bounded time under load, and writes continue", null);
+  L3("every membership change ends in bounded time under load, and writes continue", null),
+  /** Restores and forced recoveries. */
+  I22("a successor group is bound from its first entry, and repeats no index or term", null),
+  /** Admission of commands. */
+  I23(
+      "no command takes effect in read-only mode, if invalid, or outside its term or version",
+      null),
+  /** The startup handshake. */
+  I24("no member reports an intact member of its group as foreign", null),
+  /** Promotions. */
+  I25("no member gets a vote after it has failed to apply the log", null),
+  /** Backups. */
+  I26("an online backup is a valid archive with every write acknowledged before it", null),
+  /** Liveness under load. */
+  L6("under load, every healthy member becomes ready, and no request times out", null);
 
   private final String statement;
   private final String pendingFor;

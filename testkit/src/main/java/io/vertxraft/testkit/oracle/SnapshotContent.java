@@ -59,10 +59,11 @@ public final class SnapshotContent implements DiskOracle {
 
   private void check(NodeProbe node, String does, long index, long term, long stateHash) {
     CommitLedger ledger = context.ledger();
-    if (index < 1 || index > ledger.lastIndex()) {
+    boolean endsGap = index > 0 && index == ledger.gapAhead();
+    if (!endsGap && (index < 1 || index > ledger.lastIndex())) {
       throw failed(node, does, index, "ahead of the commit index " + ledger.lastIndex());
     }
-    if (ledger.termAt(index) != term) {
+    if (!endsGap && ledger.termAt(index) != term) {
       throw failed(
           node,
           does,

@@ -37,7 +37,7 @@ public final class StateMachineSafety implements Oracle {
     if (index <= at.index) {
       throw failed(node, index, "after " + at.index);
     }
-    for (long skipped = at.index + 1; skipped < index; skipped++) {
+    for (long skipped = ledger.next(at.index); skipped < index; skipped = ledger.next(skipped)) {
       if (ledger.isCommand(skipped)) {
         throw failed(node, index, "but skipped the command at " + skipped);
       }

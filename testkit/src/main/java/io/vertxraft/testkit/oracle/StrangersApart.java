@@ -22,7 +22,7 @@ final class StrangersApart implements Oracle {
 
   @Override
   public void afterStep(NodeProbe stranger) {
-    if (stranger.isRunning() && stranger.isLeader()) {
+    if (stranger.isRunning() && stranger.isLeader() && !stranger.isOfSecondGroup()) {
       throw context.violation(
           id(), "%s leads with a directory that is not its own", stranger.nodeId());
     }
@@ -33,7 +33,7 @@ final class StrangersApart implements Oracle {
     boolean takesPart =
         (message instanceof VoteReply vote && vote.granted())
             || (message instanceof AppendEntriesReply reply && reply.accepted());
-    if (takesPart) {
+    if (takesPart && !stranger.isOfSecondGroup()) {
       throw context.violation(
           id(),
           "%s participates with a directory that is not its own, and replies to %s: %s",

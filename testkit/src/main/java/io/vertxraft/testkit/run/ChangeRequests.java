@@ -38,7 +38,9 @@ final class ChangeRequests {
 
   /** Asks a node that is up for a change. */
   Future<MembershipReport> submit(SimNode node, MembershipChange change) {
-    change.setRequestId(Long.MAX_VALUE - 1 - requests.size());
+    // A force-recovered group remembers the last request to the former one.
+    change.setRequestId(
+        Long.MAX_VALUE - 1 - requests.size() - 1_000 * cluster.ledger().startIndex());
     Future<MembershipReport> outcome = node.runtime().changeMembership(change);
     requests.add(new Request(node, node.life(), change, outcome));
     return outcome;

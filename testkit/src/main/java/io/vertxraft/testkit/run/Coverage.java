@@ -1,15 +1,27 @@
 package io.vertxraft.testkit.run;
 
 import io.vertxraft.consensus.Mark;
+import io.vertxraft.protocol.EntryType;
+import io.vertxraft.protocol.Envelope;
 import io.vertxraft.testkit.sim.WorldMark;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Counts how often runs have reached each coverage mark. Not thread-safe. */
 public final class Coverage {
+  /** A new kind of entry becomes a required mark by itself. Only hosts destroy groups. */
+  private static final List<String> ENTRY_MARKS =
+      Stream.<Enum<?>>concat(
+              Arrays.stream(EntryType.values()), Arrays.stream(Envelope.Kind.values()))
+          .filter(kind -> kind != Envelope.Kind.DESTROY)
+          .map(Coverage::entryMark)
+          .toList();
+
   private final Map<String, Long> counts = new TreeMap<>();
 
   /** Creates a coverage in which every mark has the count 0. */
@@ -20,6 +32,12 @@ public final class Coverage {
     for (WorldMark mark : WorldMark.values()) {
       counts.put(mark.name(), 0L);
     }
+    ENTRY_MARKS.forEach(mark -> counts.put(mark, 0L));
+  }
+
+  /** Returns the mark for committed entries of an {@link EntryType} or an {@link Envelope.Kind}. */
+  static String entryMark(Enum<?> kind) {
+    return (kind instanceof EntryType ? "COMMITTED_" : "COMMITTED_ENVELOPE_") + kind.name();
   }
 
   /** Adds {@code times} to the count of a mark. */
@@ -64,7 +82,11 @@ public final class Coverage {
                   && (profile != Profile.DEFAULT
                       || !mark.equals(Mark.SNAPSHOT_TOO_OLD_WHEN_INSTALLED.name()))
                   && (profile.usesSessions() || !mark.equals(WorldMark.STREAM_ANSWERED.name()));
-          if (count == 0 && reachable && !isTooRare(mark)) {
+          boolean isRequired =
+              profile == Profile.OPERATIONS
+                  ? isAboutOperations(mark)
+                  : reachable && !isAboutOperations(mark);
+          if (count == 0 && isRequired && !isTooRare(mark)) {
             missed.add(mark);
           }
         });
@@ -111,6 +133,12 @@ public final class Coverage {
     return EnumSet.range(WorldMark.FAULT_AT_FIRST_CONTACT, WorldMark.CHANGED_WITH_WRONG_NODE)
         .stream()
         .anyMatch(each -> each.name().equals(mark));
+  }
+
+  private static boolean isAboutOperations(String mark) {
+    return ENTRY_MARKS.contains(mark)
+        || EnumSet.range(WorldMark.BACKUP_COMPLETED, WorldMark.SERVED_UNDER_LOAD).stream()
+            .anyMatch(each -> each.name().equals(mark));
   }
 
   private static boolean isAboutSnapshots(String mark) {

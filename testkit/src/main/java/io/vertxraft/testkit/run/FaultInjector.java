@@ -25,7 +25,10 @@ final class FaultInjector {
   private final OptionFaults options;
   private final ForeignTraffic foreign;
   private final TriggeredFaults triggered;
+  private final OperationFaults operations;
   private final String groupId;
+  private final long startMs;
+  private Succession succession;
 
   /** Members that were targeted as leader and may need a restart. */
   private final Set<SimNode> felled = new LinkedHashSet<>();
@@ -41,6 +44,8 @@ final class FaultInjector {
     this.members = new MembershipTraffic(cluster, run.changes(), plan);
     this.directories = new DirectoryFaults(cluster, run.history(), plan);
     this.options = new OptionFaults(cluster);
+    this.operations = new OperationFaults(run);
+    this.startMs = run.origin() == null ? 0 : run.origin().atMs();
     BootstrapWatch bootstraps = new BootstrapWatch(cluster, run.history(), plan.members());
     this.triggered =
         new TriggeredFaults(cluster, bootstraps, plan.options().getElectionTimeoutMs());
@@ -49,14 +54,16 @@ final class FaultInjector {
   /**
    * Starts the cluster and its clients, runs them for {@code plan.ms()} of virtual time, and
    * injects the faults at the planned times and states.
+   *
+   * @return the passage to a new group if a fault has ended this one, else null
    */
-  void run() {
+  Succession run() {
     plan.faults().stream()
         .filter(fault -> fault.atMs() == 0 && OptionFaults.isAboutOptions(fault))
         .forEach(this::strike);
     cluster.bootAll();
     workload.start(plan.load().commandsPerSecond());
-    long now = 0;
+    long now = startMs;
     for (Fault fault : plan.faults()) {
       if (fault.atMs() > plan.ms()) {
         break;
@@ -69,12 +76,25 @@ final class FaultInjector {
       } else {
         triggered.arm(fault);
       }
+      if (succession != null) {
+        foreign.stop();
+        return succession;
+      }
     }
     triggered.run(plan.ms() - now, this::strike);
     foreign.stop();
+    return succession;
   }
 
   private void strike(Fault fault) {
+    if (!fault.kind().isOperation()) {
+      strikeEnvironment(fault);
+    } else if (succession == null) {
+      succession = operations.strike(fault, target(fault.node()));
+    }
+  }
+
+  private void strikeEnvironment(Fault fault) {
     switch (fault.kind()) {
       case HEAL -> cluster.network().healAll();
       case PARTITION -> {
@@ -198,7 +218,8 @@ final class FaultInjector {
       case SET_WALL_CLOCK -> machine.clock().jumpWall(fault.value());
       case CLOCK_RATE -> machine.clock().setRate(fault.value() / 1_000.0);
       default -> {
-        if (machine.isUp()) {
+        // Requests to a second group would be taken for those of the first.
+        if (machine.isUp() && (fault.kind().family() != null || !node.isOfSecondGroup())) {
           strikeProcess(fault, node);
         }
       }
@@ -228,7 +249,7 @@ final class FaultInjector {
       case PART_MEMBERS -> members.part(node, fault.value());
       case CLOSE -> node.runtime().close();
       case TAKE_SNAPSHOT -> node.runtime().snapshot();
-      case REPAIR_REPLICA -> node.runtime().repairReplica(fault.nodes().get(1));
+      case REPAIR_REPLICA -> operations.repair(fault, node);
       default -> throw new IllegalStateException(fault + " is not about one node");
     }
   }

@@ -145,8 +145,61 @@ public enum FaultKind {
   CHANGE_WITH_FULL_DISK(null),
   /** The same for a change that adds a node that never starts, or replaces an unknown id. */
   CHANGE_WITH_WRONG_NODE(null),
-  /** The node replaces its state with a snapshot of the second node. */
-  REPAIR_REPLICA(null);
+  /** The node replaces its state with a snapshot of the second node, or of one that it chooses. */
+  REPAIR_REPLICA(null),
+  /** The node streams an online backup; value: 1 for a local one, which needs no quorum. */
+  BACKUP(null),
+  /**
+   * All nodes are lost. The initial members import the newest complete backup, and the later faults
+   * strike that new group.
+   */
+  RESTORE_BACKUP(null),
+  /**
+   * All other nodes lose their disks. The node is forced to continue alone, and the later faults
+   * strike that new group.
+   */
+  FORCE_RECOVERY(null),
+  /** The node is asked to turn read-only mode on (value 1) or off (value 0). */
+  SET_READ_ONLY(null),
+  /**
+   * The node changes the election timeout and the snapshot trigger of the second node, which may be
+   * itself; value: milliseconds.
+   */
+  RECONFIGURE(null),
+  /** The node makes the second node, which may be itself, start an election. */
+  TRIGGER_ELECTION(null),
+  /** The node restarts with a state machine of a higher application version. */
+  RAISE_VERSION(null),
+  /** The node receives a command that the validator rejects. */
+  SEND_INVALID(null),
+  /** The node receives a command that needs the higher application version. */
+  SEND_VERSIONED(null),
+  /** The node receives commands that expect its current term; value: milliseconds between them. */
+  SEND_IN_TERM(null),
+  /** The node receives more bytes of commands at once than the append window holds. */
+  FILL_WINDOW(null),
+  /**
+   * The checksum of the node's state differs from now on, until it loads a snapshot or restarts.
+   */
+  DIVERGE(null),
+  /** The node is asked for a replica check. */
+  CHECK_REPLICAS(null),
+  /**
+   * The node's state machine fails at its next batch or snapshot load, in this life or a later one.
+   */
+  BREAK_STATE_MACHINE(null),
+  /** The only initial member is partitioned, loses its disk and may bootstrap a second group. */
+  FORM_SECOND_GROUP(null),
+  /**
+   * Three members play figure 8 of the Raft paper, and the two leaders restart while the third
+   * member is partitioned.
+   */
+  FIGURE_EIGHT(null),
+  /**
+   * After the faults, and under load, the members restart with slow state machines and disks, and
+   * transfer the leadership; value: milliseconds per batch.
+   */
+  SERVE_UNDER_LOAD(null);
 
   private final FaultFamily family;
 
@@ -157,5 +210,10 @@ public enum FaultKind {
   /** Returns the fault's family, or null if it is not generated as part of one. */
   public FaultFamily family() {
     return family;
+  }
+
+  /** Returns whether the fault is one that only {@link Profile#OPERATIONS} draws. */
+  boolean isOperation() {
+    return compareTo(BACKUP) >= 0;
   }
 }

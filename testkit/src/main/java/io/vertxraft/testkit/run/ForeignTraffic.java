@@ -211,7 +211,7 @@ final class ForeignTraffic {
   private void checkCommitted() {
     CommitLedger ledger = cluster.ledger();
     while (!forwardedCommands.isEmpty() && checkedUpTo < ledger.lastIndex()) {
-      checkedUpTo++;
+      checkedUpTo = ledger.next(checkedUpTo);
       if (forwardedCommands.contains(ledger.payloadHashAt(checkedUpTo))) {
         throw cluster.violation(
             "I17", "the command of a non-member is committed at " + checkedUpTo);

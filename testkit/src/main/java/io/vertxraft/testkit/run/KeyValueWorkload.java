@@ -11,6 +11,7 @@ import io.vertxraft.testkit.sim.Linearizability;
 import io.vertxraft.testkit.sim.SimLoop;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -59,6 +60,11 @@ final class KeyValueWorkload implements Workload {
   }
 
   @Override
+  public String timedOutSince(long nanos) {
+    return Objects.toString(cluster.clients().timedOutSince(nanos), null);
+  }
+
+  @Override
   public void finish() {
     List<ClientOperation> history = cluster.clients().history();
     checkOutcomes(history);
@@ -79,7 +85,9 @@ final class KeyValueWorkload implements Workload {
   private void checkOutcomes(List<ClientOperation> history) {
     Map<Long, Long> indexByPayload = new TreeMap<>();
     CommitLedger ledger = cluster.ledger();
-    for (long index = 1; index <= ledger.lastIndex(); index++) {
+    for (long index = ledger.next(ledger.startIndex());
+        index <= ledger.lastIndex();
+        index = ledger.next(index)) {
       if (ledger.isCommand(index)) {
         Long earlier = indexByPayload.put(ledger.payloadHashAt(index), index);
         if (earlier != null) {

@@ -30,7 +30,7 @@ final class LivenessClock {
   private static final int STALLS = 6;
 
   /** Progress credited for an operator's step; more than the step can set members back. */
-  private static final long OPERATOR_STEP = 1L << 40;
+  private static final long OPERATOR_STEP = 1L << 52;
 
   private final SimCluster cluster;
   private final Operator operator;
@@ -88,8 +88,7 @@ final class LivenessClock {
 
   private long highestTerm() {
     return cluster.nodes().stream()
-        .filter(SimNode::isRunning)
-        .mapToLong(SimNode::term)
+        .mapToLong(node -> node.isRunning() ? node.term() : node.disk().hardState().term())
         .max()
         .orElse(0);
   }

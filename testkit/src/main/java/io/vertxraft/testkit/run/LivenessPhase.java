@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertxraft.Bootstrap;
+import io.vertxraft.DivergenceAction;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.SnapshotOptions;
 import io.vertxraft.testkit.oracle.Violation;
@@ -61,11 +62,12 @@ final class LivenessPhase {
   /**
    * Repairs the core, breaks the other members, and checks that the core works.
    *
-   * @throws Violation L2 if it does not, L3 if a membership change does not end, I14 if work stays
-   *     in flight permanently
+   * @throws Violation L2 if it does not, L3 if a membership change does not end, L6 if it fails
+   *     under load, I14 if work stays in flight permanently
    */
   void run() {
-    if ((plan.changesMembers() || !coreSuffices()) && !reunite()) {
+    cluster.nodes().forEach(this::finishOperations);
+    if ((plan.changesMembers() || run.origin() != null || !coreSuffices()) && !reunite()) {
       cluster.world().loop().reached(WorldMark.QUORUM_LOST_FOR_GOOD);
       workload.stop();
       return;
@@ -74,11 +76,43 @@ final class LivenessPhase {
     plan.ending().core().forEach(id -> core.add(cluster.node(id)));
     mend();
     serve();
+    becomesReady();
     converge();
+    long healthySince = cluster.world().loop().nowNanos();
+    for (Fault fault : plan.faults()) {
+      if (fault.kind() == FaultKind.SERVE_UNDER_LOAD) {
+        healthySince = new LoadTrial(run, clock, core).play(fault.value());
+        converge();
+      }
+    }
     staysStable();
     comesToRest();
+    String late = workload.timedOutSince(healthySince);
+    // A forwarded command that a later one overtakes is dropped. Real transports keep the order.
+    if (late != null && (plan.links().connections() || plan.has(FaultKind.SERVE_UNDER_LOAD))) {
+      throw clock.violation("L6", "a request to a healthy group timed out: " + late);
+    }
     bearsALostLink();
     strangersStayOut();
+  }
+
+  /** Restarts a node to complete a rolling upgrade, or to end an isolation or a hanging save. */
+  private void finishOperations(SimNode node) {
+    Deployment deployment = node.deployment();
+    int version =
+        cluster.nodes().stream().mapToInt(each -> each.deployment().version()).max().orElse(0);
+    deployment.repair();
+    boolean hangs = run.origin() != null && run.origin().mayHangInGap(node);
+    if (hangs) {
+      node.saving(0, 0);
+    }
+    if (hangs || deployment.version() < version || deployment.mayDiverge()) {
+      deployment.version(version);
+      node.nextOptions().setDivergenceAction(DivergenceAction.ALARM);
+      if (node.machine().isUp()) {
+        node.machine().kill();
+      }
+    }
   }
 
   /**
@@ -148,6 +182,10 @@ final class LivenessPhase {
 
   /** A voter whose disk has lost entries abstains until it has them again. */
   private boolean hasCountingQuorum() {
+    if (run.origin() != null && !run.history().newest().isKnown()) {
+      // Only the directories that the operator has prepared count in the first election.
+      return cluster.nodes().stream().limit(plan.members()).noneMatch(run.origin()::hasLostItsDisk);
+    }
     Set<String> fragile = plan.fragile();
     long mayBootstrap =
         cluster.nodes().stream()
@@ -276,6 +314,15 @@ final class LivenessPhase {
       cluster.restart(node);
     }
     return true;
+  }
+
+  private void becomesReady() {
+    BooleanSupplier areReady =
+        () ->
+            core.stream().allMatch(node -> node.isRunning() && node.runtime().core().isRecovered());
+    if (followersCanCatchUpUnderLoad() && !clock.happens(areReady, CONVERGES_WITHIN)) {
+      throw clock.violation("L6", "a healthy member did not become ready under load");
+    }
   }
 
   private void converge() {

@@ -29,8 +29,10 @@ final class MembershipHistory {
   /** Returns the committed configuration entries, oldest first. */
   List<MembershipEntry> committed() {
     CommitLedger ledger = cluster.ledger();
+    readUpTo = Math.max(readUpTo, ledger.startIndex());
     while (readUpTo < ledger.lastIndex()) {
-      addIfConfiguration(committed, ledger.entryAt(++readUpTo));
+      readUpTo = ledger.next(readUpTo);
+      addIfConfiguration(committed, ledger.entryAt(readUpTo));
     }
     return committed;
   }
@@ -56,7 +58,9 @@ final class MembershipHistory {
               && log.firstIndex() - 1 <= last
               && last <= log.lastIndex()
               && log.chainHashAt(last) == cluster.ledger().chainHashAt(last);
-      for (long index = last + 1; extendsLedger && index <= log.lastIndex(); index++) {
+      for (long index = Math.max(last, cluster.ledger().startIndex()) + 1;
+          extendsLedger && index <= log.lastIndex();
+          index++) {
         addIfConfiguration(possible, log.entryAt(index));
       }
     }
@@ -80,9 +84,9 @@ final class MembershipHistory {
   /** Returns whether a node is a member and has the disk that the entry records, if any. */
   static boolean isOnRecordedDisk(MembershipEntry entry, SimNode node) {
     MembershipEntry.Member member = entry.member(node.nodeId());
+    long directory = node.machine().disk().incarnation();
     return member != null
-        && (member.incarnation() == 0
-            || member.incarnation() == node.machine().disk().incarnation());
+        && (member.incarnation() == 0 || (directory != 0 && member.matches(directory)));
   }
 
   private static boolean isMajority(Set<String> voters, Set<String> counting) {

@@ -98,7 +98,7 @@ final class Operator {
       return;
     }
     long index = status.getStuckIndex();
-    if (index == 0) {
+    if (index == 0 || Deployment.explains(node.failure())) {
       return;
     }
     cluster.world().loop().reached(WorldMark.STATE_MACHINE_FAILED);

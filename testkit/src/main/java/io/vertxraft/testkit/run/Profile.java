@@ -48,7 +48,12 @@ public enum Profile {
    * As {@link #SNAPSHOTS}, with frequent replica checks, none of which may raise the alarm, and
    * repairs.
    */
-  REPLICAS(EnumSet.allOf(FaultFamily.class));
+  REPLICAS(EnumSet.allOf(FaultFamily.class)),
+  /**
+   * Administrative operations in every run, such as restores, forced recoveries and read-only mode,
+   * with a few other faults.
+   */
+  OPERATIONS(EnumSet.complementOf(EnumSet.of(FaultFamily.DAMAGE)));
 
   private final Set<FaultFamily> families;
 
@@ -63,7 +68,7 @@ public enum Profile {
 
   /** Returns whether clients use sessions in some runs. */
   public boolean usesSessions() {
-    return this == SNAPSHOTS || this == REPLICAS;
+    return this == SNAPSHOTS || this == REPLICAS || this == OPERATIONS;
   }
 
   /**
@@ -71,7 +76,7 @@ public enum Profile {
    * durable state machines.
    */
   public boolean isBroad() {
-    return this == DEFAULT || this == SNAPSHOTS || this == REPLICAS;
+    return this == DEFAULT || usesSessions();
   }
 
   /** Returns whether runs change the membership. */

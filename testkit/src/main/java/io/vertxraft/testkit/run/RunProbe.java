@@ -65,14 +65,16 @@ final class RunProbe implements Probe {
 
   /**
    * Reports every failure as unexpected, except those that runs inject: disk failures, unreadable
-   * commands, entries of a newer version, and the skipping of a command that a durable state
-   * machine has applied, which a member cannot foresee once the end of its log is lost.
+   * commands, broken or outdated state machines, entries of a newer version, and the skipping of a
+   * command that a durable state machine has applied, which a member cannot foresee once the end of
+   * its log is lost.
    */
   @Override
   public boolean failed(Throwable cause) {
     if (!(cause instanceof StorageException)
         && !(cause.getCause() instanceof SimCommand.UnreadableException)
-        && !(cause instanceof IncompatibleEntryException)) {
+        && !(cause instanceof IncompatibleEntryException)
+        && !Deployment.explains(cause)) {
       unexpected.accept(cause);
     }
     return true;

@@ -14,6 +14,7 @@ import io.vertxraft.protocol.Message;
 import io.vertxraft.testkit.LogChain;
 import io.vertxraft.testkit.oracle.CommitLedger;
 import io.vertxraft.testkit.oracle.NodeProbe;
+import io.vertxraft.testkit.oracle.Oracle;
 import io.vertxraft.testkit.oracle.OracleSuite;
 import io.vertxraft.testkit.oracle.Violation;
 import io.vertxraft.testkit.sim.SimClients;
@@ -48,6 +49,7 @@ public final class SimCluster {
   private Function<SimNode, Probe> probes = node -> Probe.NONE;
   private Function<String, StateMachine> stateMachines = nodeId -> new SimStateMachine();
   private Set<String> servedNodes;
+  private long acknowledgedIndex;
   private SimNetwork.SendListener sendListener = (from, to, message) -> {};
   private Consumer<SimNode> stepListener = node -> {};
   private Consumer<SimNode> bootListener = node -> {};
@@ -119,7 +121,22 @@ public final class SimCluster {
     world.machines().forEach(m -> m.disk().chains(oracles.ledger()::chainOfSnapshot));
     world.loop().onStep(this::afterStep);
     world.network().onSend(this::sent);
-    clients = new SimClients(world, CLIENTS, this::target).onAcknowledged(oracles::acknowledged);
+    clients = new SimClients(world, CLIENTS, this::target).onAcknowledged(this::acknowledged);
+  }
+
+  private void acknowledged(long index, long payloadHash) {
+    acknowledgedIndex = Math.max(acknowledgedIndex, index);
+    oracles.acknowledged(index, payloadHash);
+  }
+
+  /** Returns the highest index of a command that was acknowledged to a client. */
+  long acknowledgedIndex() {
+    return acknowledgedIndex;
+  }
+
+  /** Adds an oracle after the standard ones. */
+  void check(Oracle oracle) {
+    oracles.add(oracle);
   }
 
   private void afterStep(int owner) {
@@ -314,7 +331,8 @@ public final class SimCluster {
   public SimNode leaderAmong(List<SimNode> members) {
     SimNode leader = null;
     for (SimNode node : members) {
-      if (node.isRunning() && node.isLeader() && (leader == null || node.term() > leader.term())) {
+      boolean leads = node.isRunning() && node.isLeader() && !node.isOfSecondGroup();
+      if (leads && (leader == null || node.term() > leader.term())) {
         leader = node;
       }
     }

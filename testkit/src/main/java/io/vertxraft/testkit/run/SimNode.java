@@ -58,6 +58,7 @@ public final class SimNode implements NodeProbe {
   private long databaseNanos;
   private boolean keepsState;
   private boolean newer;
+  private final Deployment deployment = new Deployment();
   private NodeRuntime runtime;
   private Throwable failure;
 
@@ -162,6 +163,10 @@ public final class SimNode implements NodeProbe {
     return new GroupIdentity(options.getClusterId(), options.getGroupId(), nodeId());
   }
 
+  Deployment deployment() {
+    return deployment;
+  }
+
   /** The node's next lives run in a newer version. */
   void upgrade() {
     newer = true;
@@ -185,7 +190,12 @@ public final class SimNode implements NodeProbe {
     failure = null;
     SimMachine.Life life = machine.boot();
     StateMachine paced =
-        new PacedStateMachine(application, life.scheduler(), pace, savePauseNanos, savingHangs);
+        new PacedStateMachine(
+            deployment.start(application, life.scheduler()),
+            life.scheduler(),
+            pace,
+            savePauseNanos,
+            savingHangs);
     RecordingStateMachine recording = new RecordingStateMachine(paced, new Reporter(oracles));
     StateMachine stateMachine = recording;
     keepsState = false;
@@ -205,7 +215,7 @@ public final class SimNode implements NodeProbe {
             life.scheduler(),
             Probes.all(new FailureRecorder(), probes.apply(this)));
     runtime.start().onFailure(this::notStarted);
-    if (options.getReplicaCheckIntervalMs() > 0) {
+    if (options.getReplicaCheckIntervalMs() > 0 && !deployment.mayDiverge()) {
       forbidDivergence(runtime);
     }
   }
@@ -273,6 +283,17 @@ public final class SimNode implements NodeProbe {
     return strangeDisk == machine.disk().directories();
   }
 
+  /** Exempts the node's current disk from the group's invariants, or ends that. */
+  void ofSecondGroup(boolean isSo) {
+    strangeDisk = isSo ? machine.disk().directories() : 0;
+    strangeness = null;
+  }
+
+  @Override
+  public boolean isOfSecondGroup() {
+    return isStranger() && strangeness == null;
+  }
+
   /** Returns the text that the failure message for the foreign disk must contain. */
   String strangeness() {
     return strangeness;
@@ -280,7 +301,7 @@ public final class SimNode implements NodeProbe {
 
   /** Only a disk fault may keep a member from starting. */
   private void notStarted(Throwable cause) {
-    if (cause instanceof IllegalStateException) {
+    if (cause instanceof IllegalStateException && !Deployment.explains(cause)) {
       machine.fail("SELF", nodeId() + " cannot start: " + cause.getMessage(), cause);
     }
   }
@@ -345,7 +366,7 @@ public final class SimNode implements NodeProbe {
   @Override
   public long validLeaseTerm() {
     LeaderLease lease = runtime.lease();
-    return lease.valid() ? lease.getEpoch() : 0;
+    return lease.valid() && !isOfSecondGroup() ? lease.getEpoch() : 0;
   }
 
   /** Returns the configurations in the node's log. */

@@ -29,10 +29,17 @@ public final class Simulation {
   private final Recording recording;
   private final MembershipHistory history;
   private final ForeignTraffic foreign;
+  private final Succession origin;
+  private final Coverage coverage = new Coverage();
 
   private Simulation(
-      SimulationPlan plan, Application<?> application, boolean usesSessions, Recording recording) {
+      SimulationPlan plan,
+      Application<?> application,
+      boolean usesSessions,
+      Recording recording,
+      Succession origin) {
     this.plan = plan;
+    this.origin = origin;
     this.recording = recording;
     this.cluster =
         new SimCluster(
@@ -54,7 +61,10 @@ public final class Simulation {
     }
     cluster.probes(this::probeOf);
     cluster.afterEachStep(this::checkNoError);
-    cluster.clients().keys(plan.load().keys()).paddingMax(plan.load().paddingMax());
+    cluster
+        .clients()
+        .keys(plan.load().keys(), origin == null ? 0 : origin.generation())
+        .paddingMax(plan.load().paddingMax());
     // These clients send key-value commands, which an application's state machine does not know.
     if (application == null && plan.load().sessions()) {
       cluster.useSessions();
@@ -70,6 +80,7 @@ public final class Simulation {
       Saving saving = plan.machines().get(i).saving();
       nodes.get(i).machine().disk().nanosPerSnapshotByte(saving.nanosPerByte());
       nodes.get(i).saving(saving.pauseNanos(), saving.hangs());
+      nodes.get(i).deployment().prepareFor(plan);
       nodes.get(i).database(plan.machines().get(i).databaseNanos());
     }
     configure(plan.links());
@@ -133,7 +144,7 @@ public final class Simulation {
 
   /** Runs a plan. */
   public static SimulationResult run(SimulationPlan plan) {
-    return new Simulation(plan, null, false, null).run();
+    return new Simulation(plan, null, false, null, null).run();
   }
 
   /** Runs a plan with an application's state machine and commands instead of the built-in ones. */
@@ -146,7 +157,10 @@ public final class Simulation {
    */
   static SimulationResult run(
       SimulationPlan plan, Application<?> application, boolean usesSessions) {
-    return new Simulation(plan, application, usesSessions, null).run();
+    // Operations send key-value commands, which an application's state machine does not know.
+    List<Fault> faults =
+        plan.faults().stream().filter(fault -> !fault.kind().isOperation()).toList();
+    return new Simulation(plan.withFaults(faults), application, usesSessions, null, null).run();
   }
 
   /**
@@ -154,7 +168,7 @@ public final class Simulation {
    * omits the faults that the specification does not model.
    */
   public static SimulationResult run(SimulationPlan plan, Recording recording) {
-    return new Simulation(recording.playable(plan), null, false, recording).run();
+    return new Simulation(recording.playable(plan), null, false, recording, null).run();
   }
 
   /**
@@ -173,13 +187,28 @@ public final class Simulation {
 
   private SimulationResult run() {
     Violation violation = null;
+    Succession succession = null;
     try {
       ChangeRequests changes = new ChangeRequests(cluster, history);
       RunContext run =
-          new RunContext(plan, cluster, workload, new Operator(cluster), history, changes);
-      new FaultInjector(run, foreign).run();
-      probe.stopChoosing();
-      new LivenessPhase(run).run();
+          new RunContext(
+              plan,
+              cluster,
+              workload,
+              new Operator(cluster),
+              history,
+              changes,
+              new GuardedCommands(cluster, coverage),
+              origin);
+      HealthyMembers.watch(cluster, plan);
+      if (origin != null) {
+        origin.prepare(cluster, run.operator());
+      }
+      succession = new FaultInjector(run, foreign).run();
+      if (succession == null) {
+        probe.stopChoosing();
+        new LivenessPhase(run).run();
+      }
       changes.check();
       cluster.finish();
       workload.finish();
@@ -189,8 +218,15 @@ public final class Simulation {
     } catch (Violation e) {
       violation = e;
     }
+    SimulationResult result = result(violation);
+    return succession == null || violation != null
+        ? result
+        : result.followedBy(
+            new Simulation(succession.plan(), null, false, recording, succession).run());
+  }
+
+  private SimulationResult result(Violation violation) {
     SimLoop loop = cluster.world().loop();
-    Coverage coverage = new Coverage();
     probe.addTo(coverage);
     for (WorldMark mark : WorldMark.values()) {
       coverage.add(mark.name(), loop.count(mark));

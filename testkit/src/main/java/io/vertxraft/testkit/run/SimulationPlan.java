@@ -201,6 +201,11 @@ public record SimulationPlan(
         seed, ms, members, options, links, machines, load, choices, newFaults, ending);
   }
 
+  /** Returns whether the plan has a fault of this kind. */
+  boolean has(FaultKind kind) {
+    return faults.stream().anyMatch(fault -> fault.kind() == kind);
+  }
+
   /** Returns whether the membership may change. */
   boolean changesMembers() {
     return spares() > 0
@@ -213,7 +218,10 @@ public record SimulationPlan(
   /** Returns the longest election timeout that any node has at any time, in milliseconds. */
   long electionTimeoutMsMax() {
     return faults.stream()
-        .filter(fault -> fault.kind() == FaultKind.SET_ELECTION_TIMEOUT)
+        .filter(
+            fault ->
+                fault.kind() == FaultKind.SET_ELECTION_TIMEOUT
+                    || fault.kind() == FaultKind.RECONFIGURE)
         .mapToLong(Fault::value)
         .reduce(options.getElectionTimeoutMs(), Math::max);
   }
@@ -229,7 +237,7 @@ public record SimulationPlan(
   private static boolean isSpecified(Fault fault) {
     return switch (fault.kind()) {
       case TAKE_SNAPSHOT, REPAIR_REPLICA, LOSE_DISK, MISDIRECT, CHANGE_WITH_DISTANT_MEMBER -> false;
-      default -> !isAboutDirectories(fault);
+      default -> !isAboutDirectories(fault) && !fault.kind().isOperation();
     };
   }
 

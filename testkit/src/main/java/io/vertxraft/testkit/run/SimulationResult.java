@@ -32,6 +32,22 @@ public record SimulationResult(
     return violation == null;
   }
 
+  /** Returns the result of the whole run, given that of the group that succeeded this one. */
+  SimulationResult followedBy(SimulationResult successor) {
+    successor.coverage.addAll(coverage);
+    return new SimulationResult(
+        plan,
+        successor.rule,
+        successor.violation,
+        successor.traceHash,
+        successor.virtualMs,
+        events + successor.events,
+        applied + successor.applied,
+        rejected + successor.rejected,
+        unknown + successor.unknown,
+        successor.coverage);
+  }
+
   /** Returns a one-line summary of the violation, or an empty string. */
   public String headline() {
     return ok() ? "" : violation.lines().findFirst().orElse("");

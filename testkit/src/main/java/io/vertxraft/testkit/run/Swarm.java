@@ -66,7 +66,7 @@ final class Swarm {
   private final SimRandom recovery;
   private final boolean recovers;
 
-  /** Whether the run is about a rolling change of options, and has few other faults. */
+  /** Whether the run is about a rolling change of options or other operations, with few faults. */
   private final boolean rolls;
 
   private final boolean takesSnapshots;
@@ -87,9 +87,10 @@ final class Swarm {
         profile == Profile.RECOVERY
             || (profile.hasRecoveries() && recovery.chance(RECOVERY_PROBABILITY));
     this.rolls =
-        profile.hasRecoveries()
-            && !recovers
-            && new SimRandom(seed, "rolling change").chance(ROLLING_PROBABILITY);
+        profile == Profile.OPERATIONS
+            || (profile.hasRecoveries()
+                && !recovers
+                && new SimRandom(seed, "rolling change").chance(ROLLING_PROBABILITY));
     this.takesSnapshots =
         profile == Profile.SNAPSHOTS
             || profile == Profile.MEMBERS
@@ -139,6 +140,10 @@ final class Swarm {
 
   /** Returns the plan for a seed, with a fixed number of members. */
   static SimulationPlan draw(long seed, Profile profile, long ms, int members) {
+    if (profile == Profile.OPERATIONS) {
+      int size = members > 0 ? members : OperationDraw.members(seed);
+      return OperationDraw.addTo(new Swarm(seed, profile).plan(ms, size));
+    }
     return profile == Profile.REPLICAS
         ? ReplicaDraw.addTo(new Swarm(seed, Profile.SNAPSHOTS).plan(ms, members))
         : new Swarm(seed, profile).plan(ms, members);

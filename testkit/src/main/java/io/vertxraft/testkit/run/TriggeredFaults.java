@@ -143,7 +143,7 @@ final class TriggeredFaults {
   }
 
   private boolean hasVotedInBootstrap(SimNode node) {
-    return cluster.ledger().lastIndex() == 0
+    return cluster.ledger().lastIndex() == cluster.ledger().startIndex()
         && node.votedFor() != null
         && !node.votedFor().equals(node.nodeId());
   }

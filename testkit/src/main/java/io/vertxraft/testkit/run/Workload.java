@@ -22,6 +22,11 @@ interface Workload {
   /** Stops sending, but still accepts replies. */
   void stop();
 
+  /** Describes a request since the given time that has timed out; null if none is known. */
+  default String timedOutSince(long nanos) {
+    return null;
+  }
+
   /** Returns the number of commands with this outcome so far. */
   long count(Outcome outcome);
 

@@ -104,7 +104,9 @@ public final class Linearizability {
   /** Indexes of the committed commands, by what is in them. */
   private static Map<Long, Long> positions(CommitLedger ledger) {
     Map<Long, Long> positions = new HashMap<>();
-    for (long index = 1; index <= ledger.lastIndex(); index++) {
+    for (long index = ledger.next(ledger.startIndex());
+        index <= ledger.lastIndex();
+        index = ledger.next(index)) {
       if (ledger.isCommand(index)) {
         positions.put(ledger.payloadHashAt(index), index);
       }

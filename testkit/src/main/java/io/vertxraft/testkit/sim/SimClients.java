@@ -58,6 +58,7 @@ public final class SimClients {
   private static final int KEYS_MIN = 50;
   private static final int KEYS_PER_CLIENT = 5;
   private static final int COMMANDS_PER_KEY = 100;
+  private static final int KEYS_PER_SLOT_MAX = 10_000;
   private static final long ADDEND_MAX = 1_000_000;
 
   private final SimWorld world;
@@ -128,9 +129,14 @@ public final class SimClients {
    * client at first.
    */
   public SimClients keys(int count) {
+    return keys(count, 0);
+  }
+
+  /** Like {@link #keys(int)}, with keys that the clients of earlier generations have not used. */
+  public SimClients keys(int count, int generation) {
     slots = new Slot[count];
     for (int key = 0; key < count; key++) {
-      slots[key] = new Slot(key);
+      slots[key] = new Slot(key + generation * count * KEYS_PER_SLOT_MAX);
     }
     return this;
   }
@@ -416,6 +422,23 @@ public final class SimClients {
   /** All commands sent so far, in order. */
   public List<ClientOperation> history() {
     return Collections.unmodifiableList(history);
+  }
+
+  /**
+   * Returns an operation that was sent since the given time and has timed out, or null. Commands of
+   * sessions are exempt, because their network always loses messages.
+   */
+  public ClientOperation timedOutSince(long nanos) {
+    return history.stream()
+        .filter(
+            each ->
+                each.invokedNanos() >= nanos && (sessions.isEmpty() || each.consistency() != null))
+        .filter(
+            each ->
+                each.reason().equals(RaftException.Rejected.Reason.TIMEOUT.name())
+                    || each.reason().equals(RaftException.Unknown.Reason.DEADLINE.name()))
+        .findFirst()
+        .orElse(null);
   }
 
   /** Commands with this outcome so far. */

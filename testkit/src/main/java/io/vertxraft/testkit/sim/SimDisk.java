@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertxraft.protocol.CorruptEntryException;
+import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.spi.EventStore;
 import io.vertxraft.spi.GroupCatalog;
 import io.vertxraft.spi.GroupIdentity;
@@ -121,6 +122,11 @@ public final class SimDisk {
    */
   public void incarnations(boolean known) {
     incarnation = known ? newIncarnation() : 0;
+  }
+
+  /** Gives the directory the incarnation of an import of a snapshot. The node must be down. */
+  public void imported(long startIndex) {
+    incarnation = MembershipEntry.Member.imported(startIndex, incarnation);
   }
 
   /** Replaces the disk with an empty one. The node must be down. */

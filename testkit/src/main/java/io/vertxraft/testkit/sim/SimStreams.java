@@ -131,7 +131,9 @@ final class SimStreams {
    */
   String disorder(CommitLedger ledger) {
     Map<Integer, Long> last = new HashMap<>();
-    for (long index = 1; index <= ledger.lastIndex(); index++) {
+    for (long index = ledger.next(ledger.startIndex());
+        index <= ledger.lastIndex();
+        index = ledger.next(index)) {
       Place place = ledger.isCommand(index) ? places.get(ledger.payloadHashAt(index)) : null;
       if (place != null) {
         long before = last.getOrDefault(place.stream(), 0L);

@@ -124,7 +124,57 @@ public enum WorldMark {
   /** A membership change ended under load while a voter's disk was full. */
   CHANGED_WITH_FULL_DISK,
   /** A membership change that named a node that never started, or an unknown id, ended. */
-  CHANGED_WITH_WRONG_NODE;
+  CHANGED_WITH_WRONG_NODE,
+  /** An online backup was read to its end. */
+  BACKUP_COMPLETED,
+  /** A group that was restored from a backup committed its first entry. */
+  RESTORED,
+  /** That entry marked a member as absent. */
+  RESTORED_WITH_LATE_MEMBER,
+  /** A member of a restored group started with an empty disk. */
+  DISK_LOST_AFTER_RESTORE,
+  /** The survivor of a forced recovery skipped its indexes. */
+  FORCED_RECOVERY_SKIPPED,
+  /** Such a survivor restarted before it had begun to save the snapshot of its gap. */
+  RESTARTED_BEFORE_GAP,
+  /** Such a survivor restarted after it had begun that snapshot, and before its log was reset. */
+  RESTARTED_IN_GAP,
+  /** A restored or force-recovered group was itself restored or force-recovered. */
+  SUCCESSOR_SUCCEEDED,
+  /** A command was rejected in read-only mode. */
+  REJECTED_READ_ONLY,
+  /** A malformed command was rejected. */
+  REJECTED_INVALID,
+  /** A command was rejected because the group's application version was too low. */
+  REJECTED_FOR_VERSION,
+  /** A command was rejected because its expected term had ended. */
+  REJECTED_FOR_TERM,
+  /** A command that needs the raised application version was applied. */
+  APPLIED_IN_NEW_VERSION,
+  /** A command with an expected term was applied. */
+  APPLIED_IN_EXPECTED_TERM,
+  /** A running member changed its options. */
+  RECONFIGURED,
+  /** An election that an operator had triggered succeeded. */
+  ELECTION_TRIGGERED,
+  /** A replica check on demand was answered. */
+  REPLICAS_CHECKED,
+  /** A member with a diverged state isolated itself. */
+  ISOLATED,
+  /** An isolated member was repaired. */
+  ISOLATED_MEMBER_REPAIRED,
+  /** A member of a second group was fenced. */
+  FENCED,
+  /** A fenced member discarded its log and returned to its group. */
+  FENCED_MEMBER_REJOINED,
+  /** A leader's append window was full. */
+  APPEND_WINDOW_FULL,
+  /** The state machine of a member failed while that member waited for its vote. */
+  NEWCOMER_FAILED,
+  /** A member restarted from a snapshot that a member with a later last term lacks. */
+  FIGURE_EIGHT,
+  /** Slow members were restarted, and their leadership was transferred, under load. */
+  SERVED_UNDER_LOAD;
 
   static final WorldMark[] ALL = values();
 }

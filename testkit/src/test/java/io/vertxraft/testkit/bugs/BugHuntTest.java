@@ -67,7 +67,13 @@ class BugHuntTest {
     "leaving-full-member-awaited-forever, 3, L3",
     "change-accepted-although-writes-stop, 22, L3",
     "learner-removed-before-its-replacement, 207, I18",
-    "unknown-id-accepted, 25, I18"
+    "unknown-id-accepted, 25, I18",
+    "restored-group-unbound, 8, I22",
+    "readiness-chases-commit-index, 4, L6",
+    "figure-eight-taken-for-restore, 3, I24",
+    "waiting-reads-forgotten, 4, L6",
+    "failed-member-promoted, 8, I25",
+    "session-limit-after-the-log, 2, I6"
   })
   void oneOfTheFirst2000SeedsFindsIt(String name, long knownSeed, String rule) {
     assertThat(search(name, knownSeed, 2_000, 0)).map(Finding::rule).contains(rule);

@@ -284,11 +284,11 @@ class ApplicationUpgradeTest {
 
     List<Future<Buffer>> replies = List.of(send("n1", "1"), send("n1", "10 a"), send("n1", "100"));
     group.run(200);
-    assertThat(replies).noneMatch(Future::isComplete);
+    assertThat(replies).extracting(Future::isComplete).containsExactly(true, false, false);
     unreported.stop();
 
     assertThat(replies.stream().map(reply -> group.await(reply).toString()))
-        .containsExactly("2", "22", "222");
+        .containsExactly("1", "21", "221");
   }
 
   @Test

@@ -125,7 +125,8 @@ class LostMajorityStoriesTest {
     assertThat(status(node).getFailure())
         .contains(
             format("'%s'", node.nodeId()),
-            "this group was re-created from the data of n1 (epoch 1): empty this directory");
+            "this group was re-created from the data of n1 (epoch 1)",
+            "move it away");
   }
 
   @Test
@@ -227,7 +228,7 @@ class LostMajorityStoriesTest {
     assertThat(change.cause())
         .hasMessageContaining(
             "n2 has data of another group of this name (identity 000000000000004e)")
-        .hasMessageContaining("give it an empty directory");
+        .hasMessageContaining("move its directory away and keep it");
     assertThat(n2.isLeader()).isTrue();
     put(n1);
     put(n2);

@@ -99,7 +99,8 @@ final class GroupHistory {
   private void scan() {
     CommitLedger ledger = oracles.ledger();
     while (scanned < ledger.lastIndex()) {
-      LogEntry entry = ledger.entryAt(++scanned);
+      scanned = ledger.next(scanned);
+      LogEntry entry = ledger.entryAt(scanned);
       if (entry.type() == EntryType.CONFIGURATION) {
         membership = MembershipCodec.decode(entry);
       } else if (destroyedAt == 0 && isDestruction(entry)) {

@@ -1,0 +1,147 @@
+package io.vertxraft.testkit.bugs;
+
+import static io.vertxraft.testkit.bugs.SourceEdits.consensus;
+import static io.vertxraft.testkit.bugs.SourceEdits.runtime;
+
+import io.vertxraft.testkit.run.Fault;
+import io.vertxraft.testkit.run.FaultKind;
+import io.vertxraft.testkit.run.Profile;
+import io.vertxraft.testkit.run.Simulation;
+import io.vertxraft.testkit.run.SimulationPlan;
+import io.vertxraft.testkit.run.SimulationPlan.Ending;
+import io.vertxraft.testkit.run.SimulationPlan.Links;
+import io.vertxraft.testkit.run.SimulationPlan.Load;
+import io.vertxraft.testkit.run.SimulationPlan.Machine;
+import io.vertxraft.testkit.run.SimulationPlan.Saving;
+import io.vertxraft.testkit.run.SimulationResult;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Bugs that show only during administrative operations, or under steady load. */
+@SuppressWarnings("deprecation")
+final class OperationBugs {
+  private static final String SOURCE = "an earlier version";
+
+  /** No run could fill a session table of the real size. By itself, this edit is harmless. */
+  static final SourceEdit SMALL_SESSION_TABLE =
+      runtime("apply.SessionTable", "SLOTS_MAX = 500_000;", "SLOTS_MAX = 12;");
+
+  private static final PlantedBug RESTORED_GROUP_UNBOUND =
+      new PlantedBug(
+          "restored-group-unbound",
+          SOURCE,
+          "A restored group starts without an identity, so an emptied member still counts.",
+          List.of(
+              consensus(
+                  "BootstrapGuard",
+                  "return first == 0 ? log.lastIndex() : first - 1;",
+                  "return 0;")),
+          () ->
+              play(
+                  false,
+                  at(1_500, FaultKind.BACKUP, 0, "n1"),
+                  at(2_500, FaultKind.RESTORE_BACKUP, 0, "n1")),
+          "I22");
+
+  private static final PlantedBug READINESS_CHASES_COMMIT_INDEX =
+      new PlantedBug(
+          "readiness-chases-commit-index",
+          SOURCE,
+          "A restarted member is ready only when it has applied the newest commit index.",
+          List.of(
+              consensus(
+                  "MemberState",
+                  "if (recoveryIndex == 0 && hasCommitted()) {",
+                  "if ((recoveryIndex == 0 || appliedIndex < recoveryIndex) && hasCommitted()) {")),
+          () -> play(false, at(0, FaultKind.SERVE_UNDER_LOAD, 200, "n1")),
+          "L6");
+
+  private static final PlantedBug FIGURE_EIGHT_TAKEN_FOR_RESTORE =
+      new PlantedBug(
+          "figure-eight-taken-for-restore",
+          SOURCE,
+          "The startup handshake requires a committed entry of every log with a later last term.",
+          List.of(runtime("identity.CommonHistory", "&& log.lastTerm() >= answer.term()", "")),
+          () -> play(false, at(1_500, FaultKind.FIGURE_EIGHT, 0, "n1")),
+          "I24");
+
+  private static final PlantedBug WAITING_READS_FORGOTTEN =
+      new PlantedBug(
+          "waiting-reads-forgotten",
+          SOURCE,
+          "Reads that wait for a follower's ReadIndex request are forgotten when the leader changes.",
+          List.of(
+              runtime(
+                  "apply.ReadRouter",
+                  "if (underWay || waiting.isEmpty()) {",
+                  "if (underWay || waiting.isEmpty() || core.leaderId() == null || core.isLeader()) {")),
+          () -> play(false, at(0, FaultKind.SERVE_UNDER_LOAD, 0, "n1")),
+          "L6");
+
+  private static final PlantedBug FAILED_MEMBER_PROMOTED =
+      new PlantedBug(
+          "failed-member-promoted",
+          SOURCE,
+          "A new member gets its vote although its state machine has failed.",
+          List.of(
+              consensus(
+                  "MembershipDriver", " && follower.isServing() && !follower.isApplying()", ""),
+              consensus("MembershipDriver", "state.troubles().failure(id)", "null")),
+          () ->
+              play(
+                  false,
+                  at(1_500, FaultKind.BREAK_STATE_MACHINE, 0, "n4"),
+                  at(1_500, FaultKind.RESIZE, 4, Fault.LEADER)),
+          "I25");
+
+  private static final PlantedBug SESSION_LIMIT_AFTER_THE_LOG =
+      new PlantedBug(
+          "session-limit-after-the-log",
+          SOURCE,
+          "A full session table refuses a command that is in the log, so its successor overtakes it.",
+          List.of(
+              SMALL_SESSION_TABLE,
+              runtime("apply.SessionTable", "slots + entriesBefore + 1 - SLOTS_MAX;", "0;")),
+          () -> play(true),
+          "I6");
+
+  private OperationBugs() {}
+
+  static List<PlantedBug> all() {
+    return Stream.of(
+            RESTORED_GROUP_UNBOUND,
+            READINESS_CHASES_COMMIT_INDEX,
+            FIGURE_EIGHT_TAKEN_FOR_RESTORE,
+            WAITING_READS_FORGOTTEN,
+            FAILED_MEMBER_PROMOTED,
+            SESSION_LIMIT_AFTER_THE_LOG)
+        .map(bug -> bug.among(Profile.OPERATIONS))
+        .toList();
+  }
+
+  private static Fault at(long ms, FaultKind kind, long value, String node) {
+    return new Fault(ms, kind, List.of(node), value);
+  }
+
+  /** Runs faults on three members and a spare node. */
+  private static void play(boolean withStreams, Fault... faults) {
+    SimulationResult result =
+        Simulation.run(
+            new SimulationPlan(
+                1,
+                4_000,
+                3,
+                Stories.options()
+                    .setApplyEntriesMax(2)
+                    .setApplyTimeoutMs(2_000)
+                    .setReadTimeoutMs(2_000),
+                new Links(500_000, 100_000, true, 0, 0, 0, 1, 0),
+                Collections.nCopies(4, new Machine(1, 100_000, 1, Saving.QUICK)),
+                new Load(20, 64, 0, withStreams, withStreams),
+                List.of(),
+                List.of(faults),
+                new Ending(List.of("n1", "n2", "n3"), List.of(), List.of())));
+    Stories.require(result.ok(), result.rule(), result.violation());
+  }
+}

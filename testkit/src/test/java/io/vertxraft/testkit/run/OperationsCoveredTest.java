@@ -1,0 +1,122 @@
+package io.vertxraft.testkit.run;
+
+import static java.util.Map.entry;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.MemberAdmin;
+import io.vertxraft.RaftNode;
+import io.vertxraft.protocol.EntryType;
+import io.vertxraft.protocol.Envelope;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Every administrative operation and every kind of log entry is part of some profile. */
+class OperationsCoveredTest {
+  /** The fault through which random runs call each administrative method. */
+  private static final Map<String, FaultKind> FAULTS =
+      Map.ofEntries(
+          entry("admin", FaultKind.TRIGGER_ELECTION),
+          entry("backup", FaultKind.BACKUP),
+          entry("cancelMembershipChange", FaultKind.CHANGE_MEMBERS),
+          entry("changeMembership", FaultKind.CHANGE_MEMBERS),
+          entry("checkReplicas", FaultKind.CHECK_REPLICAS),
+          entry("close", FaultKind.CLOSE),
+          entry("reconfigure", FaultKind.RECONFIGURE),
+          entry("repairReplica", FaultKind.REPAIR_REPLICA),
+          entry("setReadOnly", FaultKind.SET_READ_ONLY),
+          entry("skipEntry", FaultKind.SEND_UNREADABLE),
+          entry("snapshot", FaultKind.TAKE_SNAPSHOT),
+          entry("start", FaultKind.RESTART),
+          entry("transferLeadership", FaultKind.TRANSFER),
+          entry("triggerElection", FaultKind.TRIGGER_ELECTION));
+
+  /** The methods that serve clients or only report, and so administer nothing. */
+  private static final Set<String> OTHERS =
+      Set.of(
+          "advertise",
+          "client",
+          "committed",
+          "events",
+          "follow",
+          "history",
+          "leaderLease",
+          "memberStatus",
+          "membership",
+          "nodeId",
+          "options",
+          "readLog",
+          "resolve",
+          "serve",
+          "session",
+          "settings",
+          "status",
+          "watch",
+          "whileLeader");
+
+  @Test
+  void everyMethodOfANodeIsClassified() {
+    Stream<String> methods =
+        Stream.of(RaftNode.class, MemberAdmin.class)
+            .flatMap(type -> Arrays.stream(type.getDeclaredMethods()))
+            .filter(method -> !Modifier.isStatic(method.getModifiers()) && !method.isSynthetic())
+            .map(Method::getName)
+            .distinct()
+            .filter(name -> !OTHERS.contains(name));
+
+    assertThat(methods)
+        .as("a new administrative operation needs a fault that a profile draws")
+        .containsExactlyInAnyOrderElementsOf(FAULTS.keySet());
+  }
+
+  @Test
+  void aProfileDrawsEveryOperation() {
+    Stream<FaultKind> drawn =
+        LongStream.rangeClosed(1, 100)
+            .mapToObj(seed -> Simulation.plan(seed, Profile.OPERATIONS, 0))
+            .flatMap(plan -> plan.faults().stream())
+            .map(Fault::kind)
+            .distinct();
+
+    assertThat(drawn).containsAll(FAULTS.values());
+  }
+
+  @Test
+  void everyKindOfEntryIsARequiredMark() {
+    Stream<String> marks =
+        Stream.<Enum<?>>concat(
+                Arrays.stream(EntryType.values()), Arrays.stream(Envelope.Kind.values()))
+            // The simulation of hosts destroys groups.
+            .filter(kind -> kind != Envelope.Kind.DESTROY)
+            .map(Coverage::entryMark);
+
+    assertThat(new Coverage().missed(Profile.OPERATIONS)).containsAll(marks.toList());
+  }
+
+  @Test
+  void aSavedPlanRepeatsARunThroughARestoreAndAForcedRecovery() {
+    SimulationPlan plan =
+        Simulation.plan(3, Profile.CALM, 12_000, 3)
+            .withChoices(List.of())
+            .withFaults(
+                List.of(
+                    new Fault(3_000, FaultKind.BACKUP, List.of("n1"), 0),
+                    new Fault(6_000, FaultKind.RESTORE_BACKUP, List.of("n1"), 0),
+                    new Fault(10_000, FaultKind.FORCE_RECOVERY, List.of("n2"), 0)));
+
+    SimulationResult result = Simulation.run(plan);
+
+    assertThat(result.ok()).as("%s", result.violation()).isTrue();
+    assertThat(result.coverage().missed(Profile.OPERATIONS))
+        .doesNotContain("RESTORED", "FORCED_RECOVERY_SKIPPED");
+    SimulationPlan saved = SimulationPlan.fromJson(new JsonObject(plan.toJson().encode()));
+    assertThat(Simulation.run(saved).traceHash()).isEqualTo(result.traceHash());
+  }
+}
