@@ -64,7 +64,9 @@ final class ClientRequests {
   Future<Buffer> execute(ClientRequest request) {
     try {
       return switch (request.kind()) {
-        case READ -> reads.offer(Consistency.parse(request.consistency()), request.body());
+        case READ ->
+            reads.offerAttempt(
+                Consistency.parse(request.consistency()), request.body(), request.timeoutMs());
         case RESOLVE -> reads.offer(new Read.Place(request.sequence(), request.acknowledged()));
         case FEED, WATCH -> CallerFutures.bind(scheduler, feeds.serve(request));
         case MEMBERS -> CallerFutures.bind(scheduler, memberPolls.serve(request));

@@ -19,7 +19,9 @@ final class LocalSender implements RequestSender {
 
   @Override
   public Future<Buffer> execute(ClientRequest request) {
-    return requests.execute(request);
+    // No connection can be lost here, so only the node's own timeout limits a read.
+    boolean isRead = request.kind() == ClientRequest.Kind.READ;
+    return requests.execute(isRead ? request.within(Integer.MAX_VALUE) : request);
   }
 
   @Override

@@ -19,6 +19,8 @@ import io.vertxraft.protocol.HardState;
 import io.vertxraft.protocol.Heartbeat;
 import io.vertxraft.protocol.ReadIndexReply;
 import io.vertxraft.protocol.ReadIndexRequest;
+import io.vertxraft.spi.ClientReply;
+import io.vertxraft.spi.ClientRequest;
 import io.vertxraft.spi.RecoveredLog;
 import io.vertxraft.spi.Room;
 import java.util.ArrayList;
@@ -106,6 +108,24 @@ class PendingReadsTest {
           }
         });
     return questions.get(questions.size() - 1);
+  }
+
+  @Test
+  void aQueryThatOutlastsTheAttemptOfAClientFailsInTimeAndForGood() {
+    NodeRuntime node = fixture.lead(NodeFixture.options(1));
+    Future<ClientReply> attempt =
+        node.serve(ClientRequest.read("linearizable", 1_000, Buffer.buffer("slow")));
+    Future<Buffer> local = fixture.read(node, Consistency.LINEARIZABLE, "slow");
+
+    fixture.scheduler.advance(800 * MS);
+    assertThat(attempt.isComplete()).isFalse();
+    fixture.scheduler.advance(150 * MS);
+
+    assertThat(attempt.result().outcome()).isEqualTo(ClientReply.Outcome.FAILED);
+    assertThat(attempt.result().message()).contains("within 1000 ms", "attemptTimeoutMs");
+    journal.slow.forEach(query -> query.complete(Buffer.buffer("late")));
+    fixture.scheduler.run();
+    assertThat(local.result()).hasToString("late");
   }
 
   @Test

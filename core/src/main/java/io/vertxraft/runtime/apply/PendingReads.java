@@ -73,6 +73,18 @@ public final class PendingReads {
     return offer(read(consistency, query, null));
   }
 
+  /**
+   * Submits the read of a client that retries after {@code timeoutMs}. If the state machine is
+   * still working on the query just before that, the read fails for good, because every other
+   * member would take as long.
+   */
+  public Future<Buffer> offerAttempt(Consistency consistency, Buffer query, long timeoutMs) {
+    Read read = read(consistency, query, null);
+    read.attemptNanos = Math.min(timeoutNanos, TimeUnit.MILLISECONDS.toNanos(timeoutMs));
+    read.askedAt = scheduler.nanoTime();
+    return offer(read);
+  }
+
   /** Queries the state together with its index; may be called on any thread. */
   Future<StateUpdate> state(Consistency consistency, Buffer query) {
     Read read = read(consistency, query, null);

@@ -16,6 +16,12 @@ public final class Read extends PendingCall {
   /** The state machine's applied index when the query ran. */
   long stateIndex;
 
+  /** How long a caller that would retry waits for the read; 0 if the caller does not retry. */
+  long attemptNanos;
+
+  /** When that wait began. */
+  long askedAt;
+
   /** The position of the command whose fate is requested, or null for a state machine query. */
   final Place place;
 

@@ -1,6 +1,9 @@
 package io.vertxraft.runtime.apply;
 
+import static io.vertxraft.impl.text.Text.format;
+
 import io.vertx.core.Future;
+import io.vertx.core.VertxException;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.StateMachine;
 import io.vertxraft.runtime.context.CallContext;
@@ -10,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.PriorityQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 /**
@@ -98,11 +102,35 @@ final class WaitingQueries {
         answers.add(new Answer(read, result));
       } else {
         result.onComplete(done -> handBack(List.of(new Answer(read, result))));
+        if (read.attemptNanos > 0) {
+          scheduler.execute(() -> limit(read, result));
+        }
       }
     }
     if (!answers.isEmpty()) {
       handBack(answers);
     }
+  }
+
+  /** Fails a query that has had most of its attempt, early enough for the failure to arrive. */
+  private void limit(Read read, Future<Buffer> result) {
+    long waitedNanos = scheduler.nanoTime() - read.askedAt;
+    if (waitedNanos > read.attemptNanos / 2 || result.isComplete()) {
+      return;
+    }
+    String message =
+        format(
+            "the query did not finish within %d ms, and is not retried: return less data, or raise"
+                + " the client's attemptTimeoutMs and the member's readTimeoutMs",
+            TimeUnit.NANOSECONDS.toMillis(read.attemptNanos));
+    RaftScheduler.Timer timer =
+        scheduler.schedule(
+            read.attemptNanos / 10 * 9 - waitedNanos,
+            () ->
+                handBack(
+                    List.of(
+                        new Answer(read, Future.failedFuture(new VertxException(message, true))))));
+    result.onComplete(done -> scheduler.execute(timer::cancel));
   }
 
   private Future<Buffer> query(Read read) {
