@@ -46,7 +46,7 @@ public sealed class CommandRefusedException extends VertxException permits Batch
    * Creates a refusal without detail.
    *
    * @param kind an application-defined error code
-   * @param message a human-readable reason
+   * @param message a human-readable reason; if null, the kind is used
    */
   public CommandRefusedException(String kind, String message) {
     this(kind, message, NO_BYTES);
@@ -56,11 +56,11 @@ public sealed class CommandRefusedException extends VertxException permits Batch
    * Creates a refusal with additional data for the caller.
    *
    * @param kind an application-defined error code
-   * @param message a human-readable reason
+   * @param message a human-readable reason; if null, the kind is used
    * @param detail application-defined bytes; must not be modified afterwards
    */
   public CommandRefusedException(String kind, String message, Buffer detail) {
-    super(Objects.requireNonNull(message, "message"), true);
+    super(message == null ? kind : message, true);
     this.kind = Objects.requireNonNull(kind, "kind");
     this.detail = Objects.requireNonNull(detail, "detail");
   }

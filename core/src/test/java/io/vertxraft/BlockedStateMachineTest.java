@@ -47,6 +47,6 @@ class BlockedStateMachineTest {
     Future<List<Buffer>> replies = calls.apply(BATCH);
 
     assertThat(replies.isComplete()).isFalse();
-    assertThat(words(calls)).contains("from index 7 on; check what blocks it");
+    assertThat(words(calls)).contains("from index 7 on: its future is incomplete");
   }
 }

@@ -55,6 +55,17 @@ class HealthLogTest {
   }
 
   @Test
+  void aNewGroupThatAwaitsItsFirstElectionIsNoWarning() {
+    Views views =
+        Views.of(
+            Reports.lost("n1", RaftRole.FOLLOWER, 0),
+            Reports.lost("n2", RaftRole.FOLLOWER, 0),
+            Reports.lost("n3", RaftRole.FOLLOWER, 0));
+    see(views, views, views);
+    assertThat(lines).singleElement().asString().startsWith("INFO ");
+  }
+
+  @Test
   void whatDoesNotLastIsNotTold() {
     stepMs = 400;
     see(well(), leaderless(), leaderless(), leaderless(), well(), leaderless(), failing(), well());

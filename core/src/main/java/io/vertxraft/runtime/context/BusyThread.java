@@ -23,8 +23,11 @@ final class BusyThread {
    * @param busy the thread that runs the call, or null if the call has returned
    */
   static String describe(BusyThread busy) {
-    StackTraceElement[] stack =
-        busy == null ? new StackTraceElement[0] : busy.thread.getStackTrace();
+    if (busy == null) {
+      return ": its future is incomplete; check what it waits for, such as a database, or the snapshot"
+          + " or checksum of a large state";
+    }
+    StackTraceElement[] stack = busy.thread.getStackTrace();
     String place =
         Stream.of(stack)
             .filter(

@@ -33,6 +33,9 @@ public final class HealthLog {
   /** Whether the node has already logged the current problem as an alarm. */
   private boolean toldBefore;
 
+  /** Whether the group is new and waits for its first election, which is no reason to warn. */
+  private boolean isStarting = true;
+
   public HealthLog() {
     this(LOG::log);
   }
@@ -48,12 +51,13 @@ public final class HealthLog {
       seen = health;
       seenSinceMs = nowMs;
     }
+    isStarting &= health != ClusterHealth.HEALTHY && frame.term() == 0;
     if (health == told || nowMs - seenSinceMs < LASTS_MS) {
       return;
     }
     boolean worsens = health.compareTo(told) > 0;
     toldBefore = worsens ? hasAlarm(frame) : toldBefore;
-    Level level = toldBefore ? Level.DEBUG : worsens ? Level.WARNING : Level.INFO;
+    Level level = toldBefore ? Level.DEBUG : worsens && !isStarting ? Level.WARNING : Level.INFO;
     told = health;
     sink.log(
         level,
