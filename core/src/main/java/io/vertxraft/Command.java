@@ -41,12 +41,13 @@ public final class Command {
   private final Part part;
 
   private final char applicationVersion;
+  private final byte formatVersion;
   private final boolean knownValid;
   private final long timeMs;
 
   /** Wraps a committed entry of type {@code COMMAND}. */
   public Command(LogEntry entry) {
-    this(Objects.requireNonNull(entry, "entry"), null, 0, false, 0);
+    this(Objects.requireNonNull(entry, "entry"), null, 0, 0, false, 0);
   }
 
   /**
@@ -59,11 +60,16 @@ public final class Command {
    * @param sessionId the command's session, or 0 for none
    */
   public Command(LogEntry entry, byte[] bytes, int from, int length, long sessionId) {
-    this(entry, new Part(bytes, from, length, sessionId, Notice.NONE), 0, false, 0);
+    this(entry, new Part(bytes, from, length, sessionId, Notice.NONE), 0, 0, false, 0);
   }
 
   private Command(
-      LogEntry entry, Part part, int applicationVersion, boolean knownValid, long timeMs) {
+      LogEntry entry,
+      Part part,
+      int applicationVersion,
+      int formatVersion,
+      boolean knownValid,
+      long timeMs) {
     if (applicationVersion < 0 || applicationVersion > StateMachine.APPLICATION_VERSION_MAX) {
       throw new IllegalArgumentException(
           format(
@@ -72,6 +78,7 @@ public final class Command {
     }
     this.timeMs = timeMs;
     this.applicationVersion = (char) applicationVersion;
+    this.formatVersion = (byte) formatVersion;
     this.knownValid = knownValid;
     this.entry = entry;
     this.part = part;
@@ -91,12 +98,12 @@ public final class Command {
   /** Creates the notification that a session has ended just before {@code entry} is applied. */
   public static Command sessionEnded(LogEntry entry, long sessionId) {
     return new Command(
-        entry, new Part(new byte[0], 0, 0, sessionId, Notice.SESSION_END), 0, false, 0);
+        entry, new Part(new byte[0], 0, 0, sessionId, Notice.SESSION_END), 0, 0, false, 0);
   }
 
   /** Creates the {@linkplain #isWakeUp() wake-up} that {@code entry} delivers. */
   public static Command wakeUp(LogEntry entry) {
-    return new Command(entry, new Part(new byte[0], 0, 0, 0, Notice.WAKE_UP), 0, false, 0);
+    return new Command(entry, new Part(new byte[0], 0, 0, 0, Notice.WAKE_UP), 0, 0, false, 0);
   }
 
   /**
@@ -113,19 +120,40 @@ public final class Command {
   public Command withTimeMs(long newTimeMs) {
     return newTimeMs == timeMs
         ? this
-        : new Command(entry, part, applicationVersion, knownValid, newTimeMs);
+        : new Command(entry, part, applicationVersion, formatVersion, knownValid, newTimeMs);
   }
 
   /** Returns this command under another {@linkplain #applicationVersion() application version}. */
   public Command withApplicationVersion(int version) {
     return version == applicationVersion
         ? this
-        : new Command(entry, part, version, knownValid, timeMs);
+        : new Command(entry, part, version, formatVersion, knownValid, timeMs);
+  }
+
+  /** Returns this command under another {@linkplain #formatVersion() format version}. */
+  public Command withFormatVersion(int version) {
+    if (version == formatVersion) {
+      return this;
+    }
+    if (version < 0 || version > StateMachine.FORMAT_VERSION_MAX) {
+      throw new IllegalArgumentException(
+          format(
+              "format version is %d; expected 0 to %d", version, StateMachine.FORMAT_VERSION_MAX));
+    }
+    return new Command(entry, part, applicationVersion, version, knownValid, timeMs);
+  }
+
+  /**
+   * Returns the group's effective {@linkplain StateMachine#formatVersion() format version} at this
+   * command's log index. The commands of change feeds report 0.
+   */
+  public int formatVersion() {
+    return formatVersion;
   }
 
   /** Returns this command marked as {@linkplain #isValidated() validated}. */
   public Command validated() {
-    return new Command(entry, part, applicationVersion, true, timeMs);
+    return new Command(entry, part, applicationVersion, formatVersion, true, timeMs);
   }
 
   /**

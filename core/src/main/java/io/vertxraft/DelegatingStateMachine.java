@@ -86,6 +86,16 @@ public abstract class DelegatingStateMachine implements StateMachine {
   }
 
   @Override
+  public int formatVersion() {
+    return delegate.formatVersion();
+  }
+
+  @Override
+  public long replyEncoding(int applicationVersion) {
+    return delegate.replyEncoding(applicationVersion);
+  }
+
+  @Override
   public CommandValidator commandValidator() {
     return delegate.commandValidator();
   }

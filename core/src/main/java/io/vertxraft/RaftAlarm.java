@@ -49,6 +49,9 @@ public class RaftAlarm {
    */
   public static final String MEMBERS_UNBOUND = "MEMBERS_UNBOUND";
 
+  /** The state machine's latest snapshot has failed, so the log is not compacted. */
+  public static final String SNAPSHOT_FAILING = "SNAPSHOT_FAILING";
+
   /** A peer certificate expires within weeks, has expired, or is unusable. */
   public static final String CERTIFICATE_EXPIRES = "CERTIFICATE_EXPIRES";
 

@@ -46,6 +46,9 @@ public interface StateMachine {
   /** The highest {@linkplain #applicationVersion() application version}. */
   int APPLICATION_VERSION_MAX = 65_535;
 
+  /** The highest {@linkplain #formatVersion() format version}. */
+  int FORMAT_VERSION_MAX = 15;
+
   /**
    * Applies committed commands in order.
    *
@@ -134,9 +137,10 @@ public interface StateMachine {
    * }</pre>
    *
    * @param writer receives the snapshot's files
-   * @return completes when everything is written. On failure the snapshot is discarded and the log
-   *     is kept. The default reports that snapshots are unsupported: no more are requested, and the
-   *     log grows without bound
+   * @return completes when everything is written. On failure the snapshot is discarded, the log is
+   *     kept, and an alarm is raised unless the cause is a {@link SnapshotPostponedException}. The
+   *     default reports that snapshots are unsupported: no more are requested, and the log grows
+   *     without bound
    */
   default Future<Void> saveSnapshot(SnapshotWriter writer) {
     return Future.failedFuture(SnapshotsUnsupportedException.of(getClass(), "saveSnapshot"));
@@ -203,6 +207,33 @@ public interface StateMachine {
    * @return 0 by default, at most {@link #APPLICATION_VERSION_MAX}
    */
   default int applicationVersion() {
+    return 0;
+  }
+
+  /**
+   * Returns the newest version of the encodings that a framework, such as {@code RaftModel}, uses
+   * beneath its application. It rises through the log like {@link #applicationVersion()}, but
+   * independently of it; see {@link Command#formatVersion()}. A new group applies its first command
+   * under the highest version that its running members support. An existing group switches once
+   * every member has saved a snapshot with this release.
+   *
+   * @return a constant; 0 by default, at most {@link #FORMAT_VERSION_MAX}
+   */
+  default int formatVersion() {
+    return 0;
+  }
+
+  /**
+   * Identifies the encoding of the replies under an application version, so that a replay can be
+   * checked. A member records a checksum of its replies since its newest snapshot. If a replay
+   * after a restart gives another one under the same encoding, the member stops applying before it
+   * serves. Any thread may call this method.
+   *
+   * @return a number that changes whenever equal replies get other bytes; 0, the default, for no
+   *     check
+   * @see RaftOptions#getDivergenceAction()
+   */
+  default long replyEncoding(int applicationVersion) {
     return 0;
   }
 

@@ -23,6 +23,8 @@ public final class Eligibility {
   private boolean withoutState;
   private boolean isolated;
   private int applicationVersion;
+  private int formatVersion;
+  private boolean unsaved;
   private BooleanSupplier draining = () -> false;
   private boolean asked;
   private long askedUntil;
@@ -74,8 +76,18 @@ public final class Eligibility {
     isolated = isIsolated;
   }
 
-  void applicationVersion(int supported) {
-    applicationVersion = supported;
+  void versions(int application, int format) {
+    applicationVersion = application;
+    formatVersion = format;
+  }
+
+  /** Returns whether this member has yet to show that this release can save its state. */
+  public boolean isUnsaved() {
+    return unsaved;
+  }
+
+  void unsaved(boolean isUnsaved) {
+    unsaved = isUnsaved;
   }
 
   /** Returns the {@link HeartbeatReply#features()} that describe this member. */
@@ -84,6 +96,8 @@ public final class Eligibility {
         | HeartbeatReply.READ_ONLY_MODE
         | (shortOfRoom ? HeartbeatReply.DISK_FULL : 0)
         | (withoutState || isolated ? HeartbeatReply.NOT_SERVING : 0)
+        | (unsaved ? HeartbeatReply.UNSAVED : 0)
+        | (formatVersion << HeartbeatReply.FORMAT_VERSION_SHIFT)
         | (applicationVersion << HeartbeatReply.APPLICATION_VERSION_SHIFT);
   }
 

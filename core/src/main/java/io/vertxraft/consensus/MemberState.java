@@ -421,7 +421,8 @@ final class MemberState {
     boolean isApplying = appliedIndex < log.memberships().committedIndex(commitIndex);
     return eligibility.features()
         | quiescence.features()
-        | (isApplying ? HeartbeatReply.APPLYING : 0);
+        | (isApplying ? HeartbeatReply.APPLYING : 0)
+        | (isRecovered() ? 0 : HeartbeatReply.RECOVERING);
   }
 
   void vote(String candidate) {

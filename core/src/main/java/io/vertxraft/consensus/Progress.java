@@ -174,6 +174,21 @@ public final class Progress {
     return applicationVersion;
   }
 
+  /** Returns the newest format version that the follower has reported; 0 before it reports. */
+  public int formatVersion() {
+    return (features >>> HeartbeatReply.FORMAT_VERSION_SHIFT) & 0xf;
+  }
+
+  /** Returns whether the follower has yet to show that its release can save its state. */
+  public boolean isUnsaved() {
+    return (features & HeartbeatReply.UNSAVED) != 0;
+  }
+
+  /** Returns whether the follower reports that it has not replayed its log yet. */
+  public boolean isRecovering() {
+    return (features & HeartbeatReply.RECOVERING) != 0;
+  }
+
   /** Returns whether the follower's state machine has neither failed nor diverged. */
   boolean isServing() {
     return (features & HeartbeatReply.NOT_SERVING) == 0;

@@ -377,9 +377,14 @@ public final class RaftCore {
     return state.appliedIndex();
   }
 
-  /** Sets the newest application version that this member supports, which it reports to leaders. */
-  public void applicationVersion(int supported) {
-    state.eligibility().applicationVersion(supported);
+  /** Sets the newest versions that this member's state machine supports; leaders learn them. */
+  public void versions(int application, int format) {
+    state.eligibility().versions(application, format);
+  }
+
+  /** Sets {@link Eligibility#isUnsaved}, which leaders learn. */
+  public void unsaved(boolean isUnsaved) {
+    state.eligibility().unsaved(isUnsaved);
   }
 
   /** Sets the source of peer problems that are detected outside the algorithm. */

@@ -48,6 +48,9 @@ public record Envelope(
     long acknowledged,
     byte[] bytes,
     int bodyAt) {
+  /** Position of the format version in the sequence of an {@link Kind#APPLICATION_VERSION}. */
+  public static final int FORMAT_VERSION_SHIFT = 16;
+
   /** Bytes that precede the body. */
   public static final int HEADER_BYTES = 36;
 
@@ -79,8 +82,10 @@ public record Envelope(
      */
     SKIP,
     /**
-     * The group's effective application version rises to {@code sequence}. Releases that do not
-     * know this kind support only version 0, so the leader never appends it while one is a member.
+     * The group's effective application version rises to the low 16 bits of {@code sequence}, and
+     * its format version to the bits above, which earlier releases take for a version that they do
+     * not support. Releases that do not know this kind support only version 0, so the leader never
+     * appends it while one is a member.
      */
     APPLICATION_VERSION,
     /**

@@ -51,6 +51,15 @@ public record HeartbeatReply(
    */
   public static final int APPLYING = 1 << 11;
 
+  /** The follower has not yet replayed its log. Earlier versions never set this bit. */
+  public static final int RECOVERING = 1 << 12;
+
+  /** The follower has not shown that this release can save its state. */
+  public static final int UNSAVED = 1 << 13;
+
+  /** Position of the four bits of the format version in the features. */
+  public static final int FORMAT_VERSION_SHIFT = 3;
+
   /** Position of the application version in the features. */
   public static final int APPLICATION_VERSION_SHIFT = 16;
 

@@ -152,7 +152,7 @@ final class GroupMember {
     this.host = new ConsensusHost(scheduler, core, failureSink);
     this.history = new EventHistory(options.getNodeId(), opened.storage().events());
     this.events = new MemberEvents(options, scheduler, core, calls.events(), history);
-    core.applicationVersion(stateMachine.applicationVersion());
+    core.versions(stateMachine.applicationVersion(), stateMachine.formatVersion());
     this.unvalidated =
         new UnvalidatedCommands(
             stateMachine,
@@ -169,10 +169,11 @@ final class GroupMember {
     SnapshotLoader loader = new SnapshotLoader(parts, opened.toLoad());
     this.applier = new Applier(parts, opened.state(), loader);
     calls.feeds().attach(parts, applier, this::storageFailed);
-    this.snapshots = new SnapshotExecutor(parts, applier, loader, opened.unreadable());
+    this.snapshots =
+        new SnapshotExecutor(parts, applier, loader, opened.unreadable(), health::snapshotFailing);
     this.transfers = new TransferCalls(scheduler, options, host, core);
     this.logTime = new LogTime(parts, new AppliedView(applier));
-    this.versions = new VersionGate(parts, this::effectiveVersion, logTime::nowMs);
+    this.versions = new VersionGate(parts, new AppliedView(applier), logTime::nowMs);
     this.replicas =
         new ReplicaChecks(
             parts, applier, snapshots, proposals, health::diverged, this::storageFailed);
@@ -382,6 +383,9 @@ final class GroupMember {
     }
     if (promiseTimer != null) {
       promiseTimer.cancel();
+    }
+    if (why == RaftEventType.STOPPED && stuck == null) {
+      replicas.recordReplies();
     }
     host.stop();
     hosted.stop();

@@ -170,6 +170,13 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
               "the state machine's applicationVersion is %d: return 0 to %d",
               version, StateMachine.APPLICATION_VERSION_MAX));
     }
+    int formatVersion = stateMachine.formatVersion();
+    if (formatVersion < 0 || formatVersion > StateMachine.FORMAT_VERSION_MAX) {
+      throw new IllegalArgumentException(
+          format(
+              "the state machine's formatVersion is %d: return 0 to %d",
+              formatVersion, StateMachine.FORMAT_VERSION_MAX));
+    }
   }
 
   private GroupMember member() {

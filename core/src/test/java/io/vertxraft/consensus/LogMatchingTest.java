@@ -90,6 +90,7 @@ class LogMatchingTest {
             HeartbeatReply.CONFIGURATIONS
                 | HeartbeatReply.APPLYING
                 | HeartbeatReply.READ_ONLY_MODE
+                | HeartbeatReply.RECOVERING
                 | HeartbeatReply.DISK_FULL);
   }
 

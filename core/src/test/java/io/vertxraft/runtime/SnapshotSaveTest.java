@@ -6,11 +6,13 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Command;
+import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftEventType;
 import io.vertxraft.RaftException;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.SnapshotActivity;
 import io.vertxraft.SnapshotOutcome;
+import io.vertxraft.SnapshotPostponedException;
 import io.vertxraft.SnapshotResult;
 import io.vertxraft.SnapshotWriter;
 import io.vertxraft.StateMachine;
@@ -260,7 +262,27 @@ class SnapshotSaveTest {
     assertThat(fixture.snapshotStatus().getLastFailure()).contains(why);
     assertThat(fixture.snapshotStatus().getActivity()).isEqualTo(SnapshotActivity.IDLE);
     assertThat(fixture.base.snapshots.published).isEmpty();
+    assertThat(alarms()).singleElement().asString().contains(why);
     theNextOneSucceeds();
+  }
+
+  @Test
+  void aPostponedSnapshotRaisesNoAlarm() {
+    fixture.ledger.saving =
+        writer -> Future.failedFuture(new SnapshotPostponedException("until the upgrade ends"));
+    fixture.start().commands(1, 3);
+
+    assertThat(fixture.save().cause()).hasMessageContaining("until the upgrade ends");
+
+    assertThat(alarms()).isEmpty();
+    theNextOneSucceeds();
+  }
+
+  private List<String> alarms() {
+    return fixture.status().getAlarms().stream()
+        .filter(alarm -> alarm.getCode().equals(RaftAlarm.SNAPSHOT_FAILING))
+        .map(RaftAlarm::getText)
+        .toList();
   }
 
   private void theNextOneSucceeds() {
@@ -268,6 +290,7 @@ class SnapshotSaveTest {
     fixture.commands(4, 4);
     assertThat(fixture.save().result().getOutcome()).isEqualTo(SnapshotOutcome.TAKEN);
     assertThat(fixture.snapshotStatus().getLastFailure()).isNull();
+    assertThat(alarms()).isEmpty();
     assertThat(fixture.base.snapshots.published).containsKey(4L);
     assertThat(fixture.node.hasFailed()).isFalse();
   }

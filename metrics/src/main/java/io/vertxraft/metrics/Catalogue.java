@@ -243,6 +243,7 @@ final class Catalogue {
           RaftAlarm.OTHER_GROUP,
           RaftAlarm.SECOND_GROUP,
           RaftAlarm.MEMBERS_UNBOUND,
+          RaftAlarm.SNAPSHOT_FAILING,
           RaftAlarm.STATE_DIVERGED);
 
   /** The published latency quantiles, by tag value. */

@@ -11,8 +11,10 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.jackson.DatabindCodec;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.lang.reflect.Type;
 import java.util.Collection;
+import java.util.List;
 import java.util.function.Supplier;
 
 /**
@@ -56,6 +58,11 @@ public final class JsonMapping<T> {
   /** Returns the mapper with {@code java.time}, sealed types and a stable order; do not modify. */
   public ObjectMapper extendedMapper() {
     return mappers.get().extended();
+  }
+
+  /** Returns the fields that hold the state of a class, without those that it excludes. */
+  public List<Field> fieldsOf(Class<?> owner) {
+    return new RoundTrip(mappers.get()).fieldsOf(owner);
   }
 
   /**

@@ -162,7 +162,7 @@ final class RoundTrip {
       }
     }
     try {
-      for (Field field : mappers.comparedFields().computeIfAbsent(sent.getClass(), this::find)) {
+      for (Field field : fieldsOf(sent.getClass())) {
         String difference = difference(field.getType(), field.get(sent), field.get(received));
         if (difference != null) {
           return "." + field.getName() + difference;
@@ -179,6 +179,10 @@ final class RoundTrip {
         open.remove(sent);
       }
     }
+  }
+
+  List<Field> fieldsOf(Class<?> type) {
+    return mappers.comparedFields().computeIfAbsent(type, this::find);
   }
 
   /** Lists the fields that hold state, except those that the application excludes on purpose. */

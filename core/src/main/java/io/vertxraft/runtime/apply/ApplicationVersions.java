@@ -3,13 +3,15 @@ package io.vertxraft.runtime.apply;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.StateMachine;
+import io.vertxraft.protocol.Envelope;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The group's effective application version at each log index. Part of the replicated state, and of
- * every snapshot. Confined to the node's context.
+ * The group's effective application and format versions at each log index. Part of the replicated
+ * state, and of every snapshot. Confined to the node's context.
  */
 public final class ApplicationVersions {
   /** The state machine is too old for the group. */
@@ -21,10 +23,21 @@ public final class ApplicationVersions {
     }
   }
 
-  /** Versions by the index of the entry that made them effective. */
+  /** The {@linkplain #pair pairs} by the index of the entry that made them effective. */
   private final TreeMap<Long, Integer> raises = new TreeMap<>();
 
   private int effective;
+  private int effectiveFormat;
+
+  /** Returns the number that stands for two versions in entries and snapshots. */
+  private static int pair(int application, int formatVersion) {
+    return application | (formatVersion << Envelope.FORMAT_VERSION_SHIFT);
+  }
+
+  /** Returns the effective format version after the last entry that was admitted. */
+  public int effectiveFormat() {
+    return effectiveFormat;
+  }
 
   /** Returns the effective version after the last entry that was admitted. */
   public int effective() {
@@ -34,14 +47,16 @@ public final class ApplicationVersions {
   /** Returns the effective version at an index that has been admitted. */
   int at(long index) {
     Map.Entry<Long, Integer> raise = effective == 0 ? null : raises.floorEntry(index);
-    return raise == null ? 0 : raise.getValue();
+    return raise == null ? 0 : raise.getValue() & StateMachine.APPLICATION_VERSION_MAX;
   }
 
-  /** Admits an entry; the version never falls. */
-  void raise(long index, int version) {
-    if (version > effective) {
-      effective = version;
-      raises.put(index, version);
+  /** Admits an entry; neither version ever falls. */
+  void raise(long index, int pair) {
+    int before = pair(effective, effectiveFormat);
+    effective = Math.max(effective, pair & StateMachine.APPLICATION_VERSION_MAX);
+    effectiveFormat = Math.max(effectiveFormat, pair >>> Envelope.FORMAT_VERSION_SHIFT);
+    if (pair(effective, effectiveFormat) != before) {
+      raises.put(index, pair(effective, effectiveFormat));
     }
   }
 
@@ -50,7 +65,15 @@ public final class ApplicationVersions {
    *
    * @throws IllegalStateException if it is too old
    */
-  public void requireSupported(int supported) {
+  public void requireSupported(StateMachine stateMachine) {
+    if (effectiveFormat > stateMachine.formatVersion()) {
+      throw new Unsupported(
+          format(
+              "the group uses format version %d, but this member's state machine supports only %d:"
+                  + " run the release of vertx-raft that the other members run; its data is unchanged",
+              effectiveFormat, stateMachine.formatVersion()));
+    }
+    int supported = stateMachine.applicationVersion();
     if (effective > supported) {
       throw new Unsupported(
           format(

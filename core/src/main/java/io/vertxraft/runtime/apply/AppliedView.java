@@ -60,4 +60,19 @@ public record AppliedView(Applier applier) implements AppliedState {
   public boolean isDestroyed() {
     return applier.isDestroyed();
   }
+
+  @Override
+  public int applicationVersion() {
+    return applier.sessions().versions().effective();
+  }
+
+  @Override
+  public int formatVersion() {
+    return applier.sessions().versions().effectiveFormat();
+  }
+
+  @Override
+  public boolean hasCommands() {
+    return applier.commandsApplied() > 0;
+  }
 }

@@ -141,6 +141,7 @@ public final class Applier {
   private boolean reading;
 
   private ReplyChecksum replyChecksum;
+  private final ReplayCheck replay;
 
   /** The last result of {@link StateMachine#wakeAtMs}; written by the thread that asks. */
   private volatile long wakeAtMs = Long.MAX_VALUE;
@@ -170,6 +171,7 @@ public final class Applier {
     this.pacer = new CommitPacer(scheduler, this::committed);
     this.commitIndex = appliedIndex;
     this.replyChecksum = new ReplyChecksum(Math.max(appliedIndex, stateIndex));
+    this.replay = new ReplayCheck(parts, Math.max(appliedIndex, stateIndex));
     requireSupportedVersion();
   }
 
@@ -201,12 +203,16 @@ public final class Applier {
   }
 
   private void requireSupportedVersion() {
-    sessions.versions().requireSupported(stateMachine.applicationVersion());
+    sessions.versions().requireSupported(stateMachine);
   }
 
   /** Returns the checksum of the replies since the last replica check. */
   public ReplyChecksum replyChecksum() {
     return replyChecksum;
+  }
+
+  public ReplayCheck replay() {
+    return replay;
   }
 
   /** Suspends or resumes applying entries. A batch in flight still completes. */
@@ -441,6 +447,7 @@ public final class Applier {
           stateIndex = Math.max(stateIndex, index);
           sessions = table;
           replyChecksum = new ReplyChecksum(stateIndex);
+          replay.loaded(stateIndex);
           table.ineffective().seenFrom(index + 1);
           sizes.restart(index);
           askWakeTime();
@@ -454,6 +461,7 @@ public final class Applier {
   private void callState(StateCall due) {
     waitingCall = null;
     busy = true;
+    replay.saving(appliedIndex);
     due.begin(appliedIndex);
     stateMachineContext.call(
         () -> {
@@ -597,6 +605,12 @@ public final class Applier {
               format(
                   "StateMachine.apply returned %s replies for %d commands",
                   replies == null ? "no" : replies.size(), commands)));
+      return;
+    }
+    String difference = replay.add(batch.commands(), replies, batch.lastIndex());
+    if (difference != null) {
+      stopped = true;
+      listener.stuck(new StuckEntry(0, 0, 0, difference), new IllegalStateException(difference));
       return;
     }
     appliedIndex = batch.lastIndex();

@@ -110,6 +110,7 @@ final class CommittedBatch {
     commands.add(
         command
             .withApplicationVersion(sessions.versions().effective())
+            .withFormatVersion(sessions.versions().effectiveFormat())
             .withTimeMs(sessions.logTimeMs()));
   }
 

@@ -47,7 +47,7 @@ public final class ReplyChecksum {
     value = sum;
   }
 
-  private static long add(long before, Buffer reply) {
+  static long add(long before, Buffer reply) {
     int length = reply == null ? 0 : reply.length();
     long sum = mix(before, length + 1L);
     int at = 0;
@@ -60,7 +60,7 @@ public final class ReplyChecksum {
     return sum;
   }
 
-  private static long mix(long sum, long word) {
+  static long mix(long sum, long word) {
     return Long.rotateLeft((sum ^ word) * MULTIPLIER, 29);
   }
 }

@@ -431,7 +431,7 @@ public final class SessionTable {
 
   /** Encodes the table, identically on every member at the same index. Call between batches. */
   public Buffer encode() {
-    boolean versioned = versions.effective() > 0 || readOnly;
+    boolean versioned = versions.effective() > 0 || versions.effectiveFormat() > 0 || readOnly;
     if (sessions.isEmpty() && logTimeMs == 0 && ineffective.isTrivial() && !versioned) {
       return NO_BYTES;
     }

@@ -36,4 +36,13 @@ public interface AppliedState {
 
   /** Returns whether the entry that destroys the group has been reached. */
   boolean isDestroyed();
+
+  /** Returns the effective application version. */
+  int applicationVersion();
+
+  /** Returns the effective format version. */
+  int formatVersion();
+
+  /** Returns whether the state machine has received a command since this member has started. */
+  boolean hasCommands();
 }

@@ -198,6 +198,7 @@ public final class ProposalRouter {
   private boolean mustWait(Proposal proposal) {
     int version = proposal.requiredVersion;
     return policy.isUndecided(proposal.kind())
+        || versions.awaitsFormat()
         || (!versions.admits(version) && versions.isUndecided(version));
   }
 

@@ -12,52 +12,87 @@ import io.vertxraft.runtime.context.MemberContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Raises the group's effective application version on the leader, and keeps out the commands and
- * members that do not fit it. Confined to the node's context.
+ * Raises the group's effective application and format versions on the leader, and keeps out the
+ * commands and members that do not fit it. Confined to the node's context.
  *
  * <p>Invariant: a command enters the log only behind an entry that has raised the version as far as
  * the command requires. The versions that members report decide only when to raise it. A member
- * that is downgraded after its report stops at that entry.
+ * that is downgraded after its report stops at that entry. A raise ends the possibility of a
+ * rollback, so it also waits until every member has replayed its log with its new code, and a raise
+ * of the format until every member has saved its state.
  */
 public final class VersionGate {
   private final MemberContext parts;
   private final RaftCore core;
   private final int supported;
-  private final IntSupplier applied;
+  private final int supportedFormat;
+  private final AppliedState applied;
   private final LongSupplier logTimeMs;
 
-  /** This member's last term as leader, its start time, and the version appended in it. */
+  /** This member's last term as leader, its start time, and the versions appended in it. */
   private long term;
 
   private long leadingSince;
   private int appended;
+  private int appendedFormat;
 
   /**
    * Creates the gate of one member.
    *
-   * @param applied the effective version as far as this member has applied the log
+   * @param applied the state as far as this member has applied the log
    * @param logTimeMs the leader's log time
    */
-  public VersionGate(MemberContext parts, IntSupplier applied, LongSupplier logTimeMs) {
+  public VersionGate(MemberContext parts, AppliedState applied, LongSupplier logTimeMs) {
     this.parts = parts;
     this.core = parts.core();
     this.supported = parts.stateMachine().applicationVersion();
+    this.supportedFormat = parts.stateMachine().formatVersion();
     this.applied = applied;
     this.logTimeMs = logTimeMs;
   }
 
   /** Returns the version that holds, at least, at the end of this leader's log. */
   private int effective() {
-    return Math.max(applied.getAsInt(), term == core.term() ? appended : 0);
+    return Math.max(applied.applicationVersion(), term == core.term() ? appended : 0);
+  }
+
+  private int effectiveFormat() {
+    return Math.max(applied.formatVersion(), term == core.term() ? appendedFormat : 0);
+  }
+
+  /** Returns whether the group has applied no command, as far as this member knows. */
+  private boolean isUnused() {
+    return core.log().firstIndex() == 1 && !applied.hasCommands();
+  }
+
+  /** An initial member that has never run keeps no new group on an older format. */
+  private boolean isAbsent(Progress follower) {
+    MembershipEntry.Member member = core.log().memberships().inForce().member(follower.nodeId());
+    return member != null && member.isAbsent() && follower.applicationVersion() < 0;
+  }
+
+  /** Returns whether the first commands of a group should wait for its format version. */
+  boolean awaitsFormat() {
+    if (supportedFormat <= effectiveFormat() || !isUnused()) {
+      return false;
+    }
+    raiseIfSupported();
+    return supportedFormat > effectiveFormat()
+        && isNew()
+        && core.followers().stream()
+            .allMatch(f -> f.applicationVersion() < 0 || f.formatVersion() >= supportedFormat);
+  }
+
+  private boolean isNew() {
+    return parts.scheduler().nanoTime() - leadingSince < electionTimeoutNanos();
   }
 
   /** Appends a raise if this member leads and all members, learners included, support one. */
   void raiseIfSupported() {
-    if (supported <= effective() || !core.isLeader()) {
+    if ((supported <= effective() && supportedFormat <= effectiveFormat()) || !core.isLeader()) {
       return;
     }
     long now = parts.scheduler().nanoTime();
@@ -65,17 +100,31 @@ public final class VersionGate {
       term = core.term();
       leadingSince = now;
       appended = 0;
+      appendedFormat = 0;
     }
     int common = supported;
+    int commonFormat = core.eligibility().isUnsaved() && !isUnused() ? 0 : supportedFormat;
     for (Progress follower : core.followers()) {
-      common = Math.min(common, answers(follower, now) ? follower.applicationVersion() : 0);
+      boolean counts = answers(follower, now) && !replays(follower);
+      common = Math.min(common, counts ? follower.applicationVersion() : 0);
+      if (!isAbsent(follower)) {
+        boolean isSaved = !follower.isUnsaved() || isUnused();
+        commonFormat = Math.min(commonFormat, counts && isSaved ? follower.formatVersion() : 0);
+      }
     }
-    if (common > effective() && core.leadership().mayAppend()) {
-      appended = common;
-      byte[] entry = Envelope.applicationVersion(common);
+    boolean rises = common > effective() || commonFormat > effectiveFormat();
+    if (rises && core.isRecovered() && core.leadership().mayAppend()) {
+      appended = Math.max(common, effective());
+      appendedFormat = Math.max(commonFormat, effectiveFormat());
+      byte[] entry =
+          Envelope.applicationVersion(appended | (appendedFormat << Envelope.FORMAT_VERSION_SHIFT));
       Envelope.stamp(entry, logTimeMs.getAsLong());
       parts.host().step(raft -> raft.propose(List.of(entry)));
     }
+  }
+
+  private boolean replays(Progress follower) {
+    return follower.isRecovering() && !(isUnused() && isNew());
   }
 
   private boolean answers(Progress follower, long now) {
@@ -99,9 +148,9 @@ public final class VersionGate {
     if (required > supported) {
       return false;
     }
-    boolean isNew = parts.scheduler().nanoTime() - leadingSince < electionTimeoutNanos();
     return !core.isReady()
-        || (isNew && core.followers().stream().anyMatch(f -> f.applicationVersion() < 0));
+        || (isNew()
+            && core.followers().stream().anyMatch(f -> f.applicationVersion() < 0 || replays(f)));
   }
 
   /** Returns the rejection of a command that is not admitted. */
@@ -118,6 +167,8 @@ public final class VersionGate {
         lagging.add(
             format(
                 "%s supports only version %d", follower.nodeId(), follower.applicationVersion()));
+      } else if (replays(follower)) {
+        lagging.add(follower.nodeId() + " has not replayed its log yet");
       }
     }
     return new Rejected(
@@ -134,7 +185,7 @@ public final class VersionGate {
    * decode it, so only this member knows that the cause is the version.
    */
   RaftException explained(RaftException failure, int required, String leaderId) {
-    if (required > applied.getAsInt()
+    if (required > applied.applicationVersion()
         && failure instanceof Rejected rejected
         && rejected.reason() == Rejected.Reason.INVALID_COMMAND) {
       return new Rejected(
@@ -142,7 +193,7 @@ public final class VersionGate {
           format(
               "the command needs application version %d, but the group is at version %d (the leader"
                   + " %s cannot decode it): run version %1$d on all members, or remove those that cannot",
-              required, applied.getAsInt(), leaderId),
+              required, applied.applicationVersion(), leaderId),
           null);
     }
     return failure;
@@ -161,6 +212,12 @@ public final class VersionGate {
             "%s supports only application version %d, but the group is at version %d: upgrade it"
                 + " first",
             nodeId, version, effective());
+      }
+      if (follower.nodeId().equals(nodeId)
+          && version >= 0
+          && follower.formatVersion() < effectiveFormat()) {
+        return nodeId
+            + " runs an earlier release of vertx-raft than the group needs: upgrade it first";
       }
     }
     return null;

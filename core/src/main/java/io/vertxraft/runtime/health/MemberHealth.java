@@ -159,6 +159,11 @@ public final class MemberHealth {
     monitor.diverged(text);
   }
 
+  /** Raises the alarm of a failed snapshot, or clears it if the text is null. */
+  public void snapshotFailing(String text) {
+    monitor.snapshotFailing(text);
+  }
+
   /** Adds the peer contacts, alarms and process figures to a status. */
   public void describe(RaftStatus target, Room room, long now) {
     monitor.describe(target, now);

@@ -38,6 +38,7 @@ import java.util.function.UnaryOperator;
  * that an ordinary restart raises none. Confined to the node's context.
  */
 final class MemberMonitor {
+  private static final int LOOKS_WHILE_EMPTY = 4;
   private static final int LEADERLESS_TIMEOUTS = 10;
 
   /** Longer, because the members of a group may be started one at a time. */
@@ -63,7 +64,7 @@ final class MemberMonitor {
 
   private boolean led;
   private long lookedAt;
-  private boolean hadForgotten;
+  private int looksWhileForgotten;
   private boolean hasEnded;
   private Supplier<Map<String, String>> strangers = Map::of;
   private Set<String> reportedStrangers = Set.of();
@@ -462,6 +463,11 @@ final class MemberMonitor {
     alarms.raise(RaftAlarm.SECOND_GROUP, null, now, advice, now);
   }
 
+  /** Raises the alarm of a failed snapshot, or clears it if the text is null. */
+  void snapshotFailing(String text) {
+    report(RaftAlarm.SNAPSHOT_FAILING, text, "a snapshot has been saved", scheduler.nanoTime());
+  }
+
   /**
    * Raises the alarm of a state that differs from the others', or clears it if the text is null.
    */
@@ -501,8 +507,9 @@ final class MemberMonitor {
   private void lookAtDirectory(long now) {
     boolean hasForgotten = core.introductions().hasForgotten();
     // On its first start, a member may learn of its group just before it receives an entry.
-    boolean isSure = hasForgotten && (hadForgotten || !core.introductions().isNew());
-    hadForgotten = hasForgotten;
+    looksWhileForgotten = hasForgotten ? Math.min(looksWhileForgotten + 1, LOOKS_WHILE_EMPTY) : 0;
+    boolean isSure =
+        hasForgotten && (looksWhileForgotten == LOOKS_WHILE_EMPTY || !core.introductions().isNew());
     if (isSure) {
       alarms.raise(
           RaftAlarm.DISK_FORGOT,

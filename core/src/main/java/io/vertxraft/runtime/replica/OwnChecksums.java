@@ -34,6 +34,11 @@ final class OwnChecksums {
   private boolean changed = true;
   private boolean coversState;
 
+  /** When the latest state checksum was asked for, and how long it has taken. */
+  private long askedAt;
+
+  private long tookNanos;
+
   /**
    * Creates the checksums of one member.
    *
@@ -52,6 +57,11 @@ final class OwnChecksums {
   /** Returns whether the state machine has given a state checksum since the start. */
   boolean coversState() {
     return coversState;
+  }
+
+  /** Returns whether the latest state checksum began at least so many of its durations ago. */
+  boolean hasIdledFor(int factor) {
+    return tookNanos == 0 || parts.scheduler().nanoTime() - askedAt >= factor * tookNanos;
   }
 
   /** Forgets the checksums of the state before a snapshot was loaded. */
@@ -90,6 +100,7 @@ final class OwnChecksums {
   /** Completes on the node's context, with null if there is no checksum. */
   private Future<Long> compute(long index) {
     Promise<Long> computed = Promise.promise();
+    askedAt = parts.scheduler().nanoTime();
     parts
         .stateMachineContext()
         .call(
@@ -115,6 +126,7 @@ final class OwnChecksums {
           computed.cause());
     }
     coversState |= computed.result() != null;
+    tookNanos = computed.result() == null ? 0 : parts.scheduler().nanoTime() - askedAt;
     return computed.result();
   }
 

@@ -5,6 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.Future;
 import io.vertxraft.NodeState;
 import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.ReplicaChecksum;
 import io.vertxraft.ReplicaResult;
@@ -35,7 +36,11 @@ public final class ReplicaChecks {
   /** How often a check is compared that stays unverified; late checksums may still arrive. */
   private static final int ROUNDS_MAX = 3;
 
+  /** With the default interval, the time between checks is at least so many state checksums. */
+  private static final int IDLE_FACTOR = 200;
+
   private final MemberContext parts;
+  private final Consumer<Throwable> storageFailed;
   private final RaftCore core;
   private final Applier applier;
   private final SnapshotExecutor snapshots;
@@ -74,6 +79,7 @@ public final class ReplicaChecks {
       Consumer<String> alarm,
       Consumer<Throwable> storageFailed) {
     this.parts = parts;
+    this.storageFailed = storageFailed;
     this.core = parts.core();
     this.applier = applier;
     this.snapshots = snapshots;
@@ -139,6 +145,7 @@ public final class ReplicaChecks {
 
   /** A group that applies no commands appends no checks. */
   private void tick() {
+    recordReplies().onFailure(storageFailed::accept);
     if (core.quiescence().isQuiescent() && open.isEmpty() && applier.replyChecksum().isEmpty()) {
       timer = null;
       return;
@@ -151,13 +158,30 @@ public final class ReplicaChecks {
     compare();
     boolean isDue = unchecked || !applier.replyChecksum().isEmpty();
     if (core.isLeader()) {
-      if (isDue && !core.leadership().holdsProposals() && !core.eligibility().isShortOfRoom()) {
+      if (isDue
+          && isAffordable()
+          && !core.leadership().holdsProposals()
+          && !core.eligibility().isShortOfRoom()) {
         // Past the limits on proposals, so that an overloaded group is checked too.
         parts.host().step(raft -> raft.propose(List.of(ReplicaCheckEntry.PLAIN.toEntry())));
       }
     } else if (unchecked && core.isRecovered() && core.leaderId() != null) {
       append(ReplicaCheckEntry.PLAIN);
     }
+  }
+
+  /** All members compute their state checksums at once, which may stop all writes. */
+  private boolean isAffordable() {
+    return parts.options().getReplicaCheckIntervalMs()
+            != RaftOptions.DEFAULT_REPLICA_CHECK_INTERVAL_MS
+        || own.hasIdledFor(IDLE_FACTOR);
+  }
+
+  /** Records the replies so far, with which the replay after a restart is compared. */
+  public Future<Void> recordReplies() {
+    return Comparison.differs(divergence.verdict())
+        ? applier.replay().discard()
+        : applier.replay().record(snapshots.newestIndex());
   }
 
   /** Has the leader append a check, and returns its index. */

@@ -10,6 +10,7 @@ import io.vertxraft.RaftException;
 import io.vertxraft.SnapshotActivity;
 import io.vertxraft.SnapshotOptions;
 import io.vertxraft.SnapshotOutcome;
+import io.vertxraft.SnapshotPostponedException;
 import io.vertxraft.SnapshotResult;
 import io.vertxraft.SnapshotStatus;
 import io.vertxraft.SnapshotsUnsupportedException;
@@ -23,12 +24,14 @@ import io.vertxraft.runtime.context.HostBudgets;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.spi.SnapshotManifest;
 import io.vertxraft.spi.SnapshotStorage;
+import io.vertxraft.spi.StorageException;
 import io.vertxraft.spi.Transport;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 
 /**
  * Coordinates a member's snapshot operations, one at a time: saving its own state, downloading a
@@ -50,6 +53,11 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
   private final Backups backups;
   private final HostBudgets budgets;
   private final CacheLimit cacheLimit;
+  private final Consumer<String> alarm;
+
+  /** The end of the log when this member started. */
+  private final long startIndex;
+
   private SnapshotServer server;
   private SnapshotSave save;
   private long loadingSince;
@@ -71,10 +79,17 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
    * Creates an executor that has not started.
    *
    * @param unreadable the reason why each unusable snapshot was rejected, by its last index
+   * @param alarm takes the text of the alarm about failing snapshots, or null when it is over
    */
   public SnapshotExecutor(
-      MemberContext parts, Applier applier, SnapshotLoader loader, Map<Long, String> unreadable) {
+      MemberContext parts,
+      Applier applier,
+      SnapshotLoader loader,
+      Map<Long, String> unreadable,
+      Consumer<String> alarm) {
     this.parts = parts;
+    this.alarm = alarm;
+    this.startIndex = parts.core().log().lastIndex();
     this.options = parts.options().getSnapshots();
     this.applier = applier;
     this.loader = loader;
@@ -102,6 +117,7 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
    */
   public void start(Transport.Endpoint endpoint) {
     started = true;
+    parts.core().unsaved(awaitsFormat() && startIndex > catalog.newestIndex());
     installer.start(endpoint);
     server =
         new SnapshotServer(
@@ -121,6 +137,7 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
   }
 
   private void continueWithoutSnapshots() {
+    parts.core().unsaved(false);
     if (parts.core().snapshots().gapEnd() > 0) {
       report.failed(
           null,
@@ -215,6 +232,11 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     return result;
   }
 
+  /** Returns the last index of the newest readable snapshot, or 0. */
+  public long newestIndex() {
+    return catalog.newestIndex();
+  }
+
   /** Requests a snapshot for a follower, because there is none to offer. */
   public void wanted() {
     triggers.want();
@@ -224,6 +246,9 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
   public void saveIfDue() {
     if (stopped || save != null || unsupported != null) {
       return;
+    }
+    if (isUnsavedAfterReplay() && (applier.commandsApplied() == 0 || !awaitsFormat())) {
+      parts.core().unsaved(false);
     }
     String why = triggers.reason(applier.appliedIndex(), owed());
     if (why == null) {
@@ -243,7 +268,18 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     if (core.snapshots().gapEnd() > 0 && applier.appliedIndex() >= core.log().lastIndex()) {
       return "the group continues after a forced recovery";
     }
+    if (isUnsavedAfterReplay()) {
+      return "the group switches to a new format only if the state can be saved";
+    }
     return catalog.newestIndex() < borrowedIndex ? "a repair needs one" : null;
+  }
+
+  private boolean isUnsavedAfterReplay() {
+    return parts.core().eligibility().isUnsaved() && applier.appliedIndex() >= startIndex;
+  }
+
+  private boolean awaitsFormat() {
+    return applier.sessions().versions().effectiveFormat() < parts.stateMachine().formatVersion();
   }
 
   private void begin(String why, boolean byItself) {
@@ -308,6 +344,10 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
   @Override
   public void saved(SnapshotSave ended, SnapshotManifest manifest) {
     save = null;
+    alarm.accept(null);
+    if (manifest.lastIndex() >= startIndex) {
+      parts.core().unsaved(false);
+    }
     SnapshotResult result = report.saved(ended, manifest);
     triggers.taken(manifest.lastIndex(), ended.sum());
     added(manifest);
@@ -340,6 +380,12 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     }
     String what = "no snapshot was saved: " + cause.getMessage();
     report.failed(null, what);
+    if (!(cause instanceof Preempted
+        || cause instanceof SnapshotPostponedException
+        || cause instanceof StorageException)) {
+      alarm.accept(
+          "the state cannot be saved, so the log grows and backups fail: " + cause.getMessage());
+    }
     if (ended.isByItself() && !(cause instanceof Preempted)) {
       triggers.failed();
     }

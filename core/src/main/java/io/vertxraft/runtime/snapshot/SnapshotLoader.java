@@ -126,7 +126,7 @@ public final class SnapshotLoader implements Applier.Loader {
       }
       try {
         sessions = SessionTable.decode(snapshot.manifest().sessions());
-        sessions.versions().requireSupported(stateMachine.applicationVersion());
+        sessions.versions().requireSupported(stateMachine);
       } catch (IllegalArgumentException | IllegalStateException e) {
         end(e);
         return;

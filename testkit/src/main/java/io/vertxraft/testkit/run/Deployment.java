@@ -148,6 +148,18 @@ final class Deployment {
       return Math.max(ownVersion, super.applicationVersion());
     }
 
+    /** Only raised nodes have a format, so a group mixes both during the upgrade. */
+    @Override
+    public int formatVersion() {
+      return Math.max(ownVersion, super.formatVersion());
+    }
+
+    /** Raised nodes also compare their replays, none of which may differ. */
+    @Override
+    public long replyEncoding(int applicationVersion) {
+      return ownVersion > 0 ? 1 : super.replyEncoding(applicationVersion);
+    }
+
     @Override
     public CommandValidator commandValidator() {
       return validates ? Deployment::validate : super.commandValidator();

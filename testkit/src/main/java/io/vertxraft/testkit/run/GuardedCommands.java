@@ -6,6 +6,7 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.ApplyOptions;
 import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.StateMachine;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.Envelope;
 import io.vertxraft.protocol.LogEntry;
@@ -181,7 +182,7 @@ final class GuardedCommands {
     if (envelope.kind() == Envelope.Kind.READ_ONLY) {
       isReadOnly = envelope.sequence() != 0;
     } else if (envelope.kind() == Envelope.Kind.APPLICATION_VERSION) {
-      version = envelope.sequence();
+      version = envelope.sequence() & StateMachine.APPLICATION_VERSION_MAX;
     }
   }
 }

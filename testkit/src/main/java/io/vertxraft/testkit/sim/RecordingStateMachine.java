@@ -106,7 +106,8 @@ public final class RecordingStateMachine extends DelegatingStateMachine {
       }
       Buffer reply = Objects.requireNonNullElseGet(replies.get(i), Buffer::buffer);
       long payloadHash = ChainHash.bytes(command.payload().getBytes());
-      stateHash = ChainHash.link(stateHash, command.index() ^ payloadHash);
+      stateHash =
+          ChainHash.link(stateHash, command.index() ^ payloadHash ^ command.formatVersion());
       stateHash = ChainHash.link(stateHash, ChainHash.bytes(reply.getBytes()));
       boolean begins =
           i == 0

@@ -45,6 +45,7 @@ class DivergenceTest {
     private int version;
     private boolean checksumThrows;
     private long checksumNanos;
+    private int checksums;
 
     Sum(String id, boolean offersChecksum) {
       this.id = id;
@@ -84,6 +85,7 @@ class DivergenceTest {
       if (checksumThrows) {
         throw new IllegalStateException("no checksum today");
       }
+      checksums++;
       Long checksum = offersChecksum ? total : null;
       Promise<Long> computed = Promise.promise();
       group
@@ -146,6 +148,24 @@ class DivergenceTest {
     assertThat(group.status("n1").getLastIndex()).isEqualTo(last);
     assertThat(IDS).allMatch(id -> group.status(id).getReplicaVerdict() == AGREES);
     assertThat(check("n2")).containsExactly(AGREES, AGREES, AGREES);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void slowChecksumsTakeAtMostOnePercentOfTheTimeUnlessAnIntervalIsSet(boolean isDefault) {
+    if (!isDefault) {
+      group.options.setReplicaCheckIntervalMs(30_000);
+    }
+    start(true);
+    sums.values().forEach(sum -> sum.checksumNanos = TimeUnit.SECONDS.toNanos(1));
+    int before = sums.get("n1").checksums;
+
+    for (int second = 0; second < 600; second += 10) {
+      group.apply("n1", "1");
+      group.run(10_000);
+    }
+
+    assertThat(sums.get("n1").checksums - before).isBetween(isDefault ? 2 : 19, isDefault ? 6 : 21);
   }
 
   @Test

@@ -1,0 +1,282 @@
+package io.vertxraft.testkit.run;
+
+import static io.vertxraft.testkit.run.ApplicationGroup.IDS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Command;
+import io.vertxraft.DivergenceAction;
+import io.vertxraft.MembershipChange;
+import io.vertxraft.RaftAlarm;
+import io.vertxraft.SnapshotReader;
+import io.vertxraft.SnapshotWriter;
+import io.vertxraft.StateMachine;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Releases that replay their logs differently, or support another format version. */
+class ReplayAndFormatTest {
+  private final ApplicationGroup group = new ApplicationGroup();
+
+  /** Adds numbers, and replies with the total and the command's format version. */
+  private static final class Release implements StateMachine {
+    private int version;
+    private int formatVersion;
+    private long encoding = 1;
+    private long factor = 1;
+    private Future<Void> gate = Future.succeededFuture();
+    private boolean canSave = true;
+    private long total;
+
+    Release version(int newVersion) {
+      version = newVersion;
+      return this;
+    }
+
+    Release format(int newFormat) {
+      formatVersion = newFormat;
+      return this;
+    }
+
+    Release doubling() {
+      factor = 2;
+      return this;
+    }
+
+    @Override
+    public Future<List<Buffer>> apply(List<Command> batch) {
+      return gate.map(open -> batch.stream().map(this::apply).toList());
+    }
+
+    private Buffer apply(Command command) {
+      total += factor * Long.parseLong(command.payload().toString());
+      return Buffer.buffer(total + " in format " + command.formatVersion());
+    }
+
+    @Override
+    public Future<Buffer> query(Buffer query) {
+      return Future.succeededFuture(Buffer.buffer(Long.toString(total)));
+    }
+
+    @Override
+    public int applicationVersion() {
+      return version;
+    }
+
+    @Override
+    public int formatVersion() {
+      return formatVersion;
+    }
+
+    @Override
+    public long replyEncoding(int applicationVersion) {
+      return encoding;
+    }
+
+    @Override
+    public Future<Void> saveSnapshot(SnapshotWriter writer) {
+      return canSave
+          ? writer.write(Buffer.buffer().appendLong(total))
+          : Future.failedFuture("a shared object");
+    }
+
+    @Override
+    public Future<Void> loadSnapshot(SnapshotReader reader) {
+      return reader.read().map(state -> total = state.getLong(0)).mapEmpty();
+    }
+  }
+
+  private void startWithRecordedReplies(boolean afterSnapshot) {
+    group.startAll(id -> new Release());
+    group.apply("n1", "5");
+    if (afterSnapshot) {
+      group.run(500);
+      group.await(group.node("n3").snapshot());
+    }
+    group.apply("n1", "2");
+    group.run(25_000);
+  }
+
+  private void assertStoppedByReplay(String id) {
+    assertThat(group.failure(group.read(id)))
+        .hasMessageContainingAll("gives other replies", "run the previous code");
+  }
+
+  // --- replays ----------------------------------------------------------------------------------
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aChangedHandlerStopsItsMemberUntilItIsRolledBack(boolean afterSnapshot) {
+    startWithRecordedReplies(afterSnapshot);
+
+    for (int start = 0; start < 2; start++) {
+      group.restart("n3", new Release().doubling());
+      group.run(25_000);
+      assertStoppedByReplay("n3");
+    }
+    assertThat(group.apply("n1", "1")).startsWith("8 ");
+
+    group.restart("n3", new Release());
+    assertThat(group.states()).containsOnly("8");
+  }
+
+  @Test
+  void aStopRecordsTheLatestReplies() {
+    group.startAll(id -> new Release());
+    group.apply("n3", "5");
+    group.run(500);
+    group.await(group.node("n3").close());
+
+    group.restart("n3", new Release().doubling());
+
+    assertStoppedByReplay("n3");
+  }
+
+  @Test
+  void aSnapshotAfterTheRecordRaisesNoFalseAlarm() {
+    startWithRecordedReplies(true);
+    group.apply("n3", "1");
+    group.run(500);
+    group.await(group.node("n3").snapshot());
+    group.apply("n3", "1");
+    group.run(500);
+
+    group.restart("n3", new Release());
+
+    assertThat(group.states()).containsOnly("9");
+  }
+
+  @Test
+  void repliesOfAnotherEncodingAreNotCompared() {
+    startWithRecordedReplies(false);
+    Release next = new Release().doubling();
+    next.encoding = 2;
+
+    group.restart("n3", next);
+
+    assertThat(group.await(group.read("n3"))).hasToString("14");
+  }
+
+  @Test
+  void oneStartThatOnlyRaisesAlarmsAcceptsTheNewReplies() {
+    startWithRecordedReplies(false);
+    DivergenceAction usual = group.options.getDivergenceAction();
+
+    group.options.setDivergenceAction(DivergenceAction.ALARM);
+    IDS.forEach(id -> group.start(id, new Release().doubling()));
+    group.run(25_000);
+    group.options.setDivergenceAction(usual);
+    IDS.forEach(id -> group.restart(id, new Release().doubling()));
+
+    assertThat(group.states()).containsOnly("14");
+  }
+
+  @Test
+  void theVersionRisesOnlyAfterEveryMemberHasReplayedItsLog() {
+    startWithRecordedReplies(false);
+    group.restart("n1", new Release().version(1));
+    group.restart("n2", new Release().version(1));
+    group.lead("n1");
+    Promise<Void> replayed = Promise.promise();
+    Release slow = new Release().version(1);
+    slow.gate = replayed.future();
+
+    group.restart("n3", slow);
+    assertThat(group.status("n1").getEffectiveApplicationVersion()).isZero();
+
+    replayed.complete();
+    group.run(5_000);
+    assertThat(group.status("n1").getEffectiveApplicationVersion()).isOne();
+  }
+
+  @Test
+  void aMemberThatItsReplayHasStoppedKeepsARollbackPossible() {
+    startWithRecordedReplies(false);
+    group.restart("n1", new Release().version(1));
+    group.restart("n2", new Release().version(1));
+
+    group.restart("n3", new Release().version(1).doubling());
+    group.run(25_000);
+
+    assertThat(group.status("n1").getEffectiveApplicationVersion()).isZero();
+  }
+
+  // --- format versions --------------------------------------------------------------------------
+
+  @Test
+  void aNewGroupAppliesItsFirstCommandInItsNewestFormat() {
+    IDS.forEach(id -> group.start(id, new Release().format(1)));
+    group.until(() -> group.leader() != null);
+
+    assertThat(group.apply(group.leader(), "5")).isEqualTo("5 in format 1");
+  }
+
+  @Test
+  void theFormatRisesWithTheLastUpgrade() {
+    startWithRecordedReplies(false);
+    group.restart("n1", new Release().format(1));
+    group.restart("n2", new Release().format(1));
+    assertThat(group.apply("n1", "1")).isEqualTo("8 in format 0");
+
+    group.restart("n3", new Release().format(1));
+    assertThat(group.apply("n3", "1")).isEqualTo("9 in format 1");
+
+    group.restart("n3", new Release().format(1));
+    assertThat(group.states()).containsOnly("9");
+    assertThat(group.status("n1").getEffectiveApplicationVersion()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"n1", "n3"})
+  void theFormatDoesNotRiseWhileAMemberCannotSaveItsState(String failing) {
+    startWithRecordedReplies(false);
+    Release refusing = new Release().format(1);
+    refusing.canSave = false;
+    IDS.forEach(id -> group.restart(id, id.equals(failing) ? refusing : new Release().format(1)));
+    group.lead("n1");
+
+    assertThat(group.apply("n1", "1")).isEqualTo("8 in format 0");
+    assertThat(group.status(failing).getAlarms())
+        .anyMatch(alarm -> alarm.getCode().equals(RaftAlarm.SNAPSHOT_FAILING));
+
+    refusing.canSave = true;
+    group.run(120_000);
+    assertThat(group.apply("n1", "1")).isEqualTo("9 in format 1");
+  }
+
+  @Test
+  void theRepliesOfAnOlderFormatAreNotCompared() {
+    group.startAll(id -> new Release().format(id.equals("n3") ? 1 : 0));
+    group.apply("n1", "5");
+    group.run(25_000);
+
+    group.restart("n3", new Release().format(1).doubling());
+
+    assertThat(group.await(group.read("n3"))).hasToString("10");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aReleaseWithoutTheGroupsFormatNeitherServesNorJoins(boolean afterSnapshot) {
+    group.startAll(id -> new Release().format(1));
+    group.apply("n3", "5");
+    group.run(500);
+    if (afterSnapshot) {
+      group.await(group.node("n3").snapshot());
+    }
+
+    group.restart("n3", new Release());
+    assertThat(group.failure(group.read("n3"))).hasMessageContaining("uses format version 1");
+
+    group.restart("n3", new Release().format(1));
+    assertThat(group.apply("n3", "1")).isEqualTo("6 in format 1");
+    group.start("n4", new Release());
+    MembershipChange add = new MembershipChange().add(ApplicationGroup.member("n4"));
+    assertThat(group.failure(group.node("n1").changeMembership(add)))
+        .hasMessageContaining("upgrade it first");
+  }
+}
