@@ -51,7 +51,8 @@ public interface RaftModel<S> {
   }
 
   /**
-   * Like {@link #json(Class, Supplier)}, with the modules and settings of a mapper.
+   * Like {@link #json(Class, Supplier)}, with the modules and settings of a mapper, except those
+   * that would drop unknown data.
    *
    * @param mapper is copied and not modified; it must write JSON
    */
@@ -127,7 +128,7 @@ public interface RaftModel<S> {
 
   /**
    * Sets how the state of a model from {@link #of} is saved and loaded. Timers, events and the
-   * revision are saved automatically, in the file {@code raft-app.json}.
+   * revision are saved automatically, in files whose names begin with {@code raft-app}.
    *
    * @param save has the contract of {@link StateMachine#saveSnapshot}: it captures the state before
    *     it returns, and writes it while later writes are applied
@@ -137,8 +138,8 @@ public interface RaftModel<S> {
       BiFunction<S, SnapshotWriter, Future<Void>> save, Function<SnapshotReader, Future<S>> load);
 
   /**
-   * Sets the checksum by which members detect divergence, instead of a hash of the state's JSON. It
-   * runs on a worker thread while writes wait. Equal states must give equal checksums.
+   * Sets the checksum by which members detect divergence, instead of a hash of the state's values.
+   * It runs on a worker thread while writes wait. Equal states must give equal checksums.
    */
   RaftModel<S> checksum(ToLongFunction<S> checksum);
 

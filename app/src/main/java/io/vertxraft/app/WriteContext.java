@@ -16,7 +16,8 @@ public interface WriteContext {
 
   /**
    * Returns a number that is unique to this call of the handler and higher than all earlier ones.
-   * Use it as an id or a fencing token. Revisions have gaps.
+   * Use it as an id or a fencing token. Revisions have gaps, and do not depend on the events that
+   * handlers emit.
    */
   long revision();
 

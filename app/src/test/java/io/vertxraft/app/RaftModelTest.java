@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertxraft.Codec;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -38,9 +39,9 @@ class RaftModelTest {
 
   record Price() implements Query<Map<String, Money>> {}
 
-  record Cell(int x, int y) {}
+  record Flags(BitSet bits) {}
 
-  record Grid(Map<Cell, String> cells) {}
+  record Grid(Map<Money, String> cells) {}
 
   record Untyped(Map<String, Object> values) {}
 
@@ -52,9 +53,7 @@ class RaftModelTest {
 
   record Plan(Step first) {}
 
-  static class Ranked {
-    final Set<String> names = new TreeSet<>(Comparator.reverseOrder());
-  }
+  record Ranked(Set<String> names) {}
 
   private static final RaftModel<State> EMPTY = RaftModel.json(State.class, State::new);
   private static final RaftModel<State> MODEL =
@@ -90,15 +89,20 @@ class RaftModelTest {
   @Test
   void aStateThatCannotBeReadBackIsNamedWithItsProperty() {
     assertThatThrownBy(() -> RaftModel.json(Grid.class, () -> new Grid(Map.of())))
-        .hasMessageContainingAll("Grid.cells", "JSON keys are text");
+        .hasMessageContainingAll("Grid.cells", "cannot be written as text");
     assertThatThrownBy(() -> RaftModel.json(Untyped.class, () -> new Untyped(Map.of())))
         .hasMessageContainingAll("Untyped.values[*]", "declare the exact type");
     assertThatThrownBy(() -> RaftModel.json(Maybe.class, () -> new Maybe(Optional.empty())))
         .hasMessageContainingAll("Maybe.name", "use null");
     assertThatThrownBy(() -> RaftModel.json(Plan.class, () -> new Plan(null)))
         .hasMessageContaining("Plan.first(Nested).shape");
-    assertThatThrownBy(() -> RaftModel.json(Ranked.class, Ranked::new))
+    assertThatThrownBy(
+            () ->
+                RaftModel.json(
+                    Ranked.class, () -> new Ranked(new TreeSet<>(Comparator.reverseOrder()))))
         .hasMessageContainingAll("Ranked.names has a comparator", "Comparable");
+    assertThatThrownBy(() -> RaftModel.json(Flags.class, () -> new Flags(null)))
+        .hasMessageContainingAll("Flags.bits", "use a long[]");
   }
 
   @Test

@@ -4,16 +4,10 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
-import io.vertxraft.Change;
-import io.vertxraft.Changes;
-import io.vertxraft.Command;
 import io.vertxraft.CommandRefusedException;
-import io.vertxraft.app.Event;
 import io.vertxraft.app.Query;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.Write;
-import io.vertxraft.app.impl.model.EventLog;
-import io.vertxraft.app.impl.model.EventQuery;
 import io.vertxraft.app.impl.model.Frame;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.ModelStateMachine;
@@ -21,17 +15,16 @@ import io.vertxraft.app.impl.model.Registered;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Replies;
 import io.vertxraft.app.impl.model.Worker;
-import io.vertxraft.protocol.EntryCodec;
-import io.vertxraft.protocol.EntryType;
-import io.vertxraft.protocol.LogEntry;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * Runs a model's handlers on the calling thread, with virtual time and without Vert.x. Values pass
- * through their codecs, as they do in a group. Not thread-safe.
+ * through their codecs, as they do in a group. After a write, it checks that a snapshot would load
+ * as the same state; the larger the state, the more writes pass between these checks. Not
+ * thread-safe.
  *
  * <pre>{@code
  * var seats = TestModel.of(SEATS);
@@ -43,14 +36,20 @@ import java.util.Objects;
  * @param <S> the type of the state
  */
 public final class TestModel<S> {
+  /** Each write pays for the check of so much JSON, which keeps long tests linear. */
+  private static final long CHECKED_BYTES_PER_WRITE = 8 * 1024;
+
   private final Model<S> model;
-  private final EntryCodec entries = new EntryCodec("test");
   private final List<Object> events = new ArrayList<>();
   private ModelStateMachine<S> stateMachine;
   private long index;
   private long timeMs;
   private long sessionId = 1;
   private int version;
+  private long bytesUntilCheck;
+
+  /** Everything that was applied; null if the model has begun with another one's snapshot. */
+  private List<RecordedCall> log = new ArrayList<>();
 
   private TestModel(Model<S> model) {
     this.model = model;
@@ -67,8 +66,8 @@ public final class TestModel<S> {
    * Applies a write and returns its reply.
    *
    * @throws CommandRefusedException if the handler refuses it
-   * @throws AssertionError if the handler throws anything else, which would stop a member, or if
-   *     the write needs a higher version
+   * @throws AssertionError if the handler throws anything else, which would stop a member, if the
+   *     write needs a higher version, or if the state can no longer be saved
    */
   public <R> R apply(Write<R> write) {
     Registered<S> registered = model.registered(Kind.WRITE, write);
@@ -78,9 +77,7 @@ public final class TestModel<S> {
               "%s needs version %d, but the group is at version %d",
               registered, registered.since(), version));
     }
-    byte[] bytes = Frame.of(registered, write).toBuffer().getBytes();
-    return Replies.decode(
-        registered, execute(new Command(nextEntry(), bytes, 0, bytes.length, sessionId)));
+    return Replies.decode(registered, execute(Frame.of(registered, write), sessionId));
   }
 
   /**
@@ -90,9 +87,9 @@ public final class TestModel<S> {
    */
   public <R> R read(Query<R> query) {
     Registered<S> registered = model.registered(Kind.QUERY, query);
-    Long before = stateMachine.stateChecksum().result();
+    long before = stateMachine.fullHash();
     Buffer reply = stateMachine.query(Frame.of(registered, query).toBuffer()).result();
-    if (!Objects.equals(before, stateMachine.stateChecksum().result())) {
+    if (before != stateMachine.fullHash()) {
       throw new AssertionError(
           format(
               "the handler of %s changed the state, but it runs on only one member: make it a write",
@@ -108,7 +105,7 @@ public final class TestModel<S> {
           format("duration is %s, but log time never decreases", duration));
     }
     timeMs += duration.toMillis();
-    execute(Command.wakeUp(nextEntry()));
+    execute(null, 0);
     return this;
   }
 
@@ -120,7 +117,7 @@ public final class TestModel<S> {
 
   /** Ends a session, which calls the model's {@code onSessionEnd}. */
   public TestModel<S> endSession(long endedSessionId) {
-    execute(Command.sessionEnded(nextEntry(), endedSessionId));
+    execute(null, endedSessionId);
     return this;
   }
 
@@ -160,42 +157,70 @@ public final class TestModel<S> {
   public <T> TestModel<T> upgradeTo(RaftModel<T> newer) {
     TestModel<T> upgraded = of(newer);
     upgraded.stateMachine = loaded(upgraded.model);
+    upgraded.log = null;
     upgraded.index = index;
     upgraded.timeMs = timeMs;
     return upgraded;
   }
 
-  private <T> ModelStateMachine<T> loaded(Model<T> loader) {
+  /**
+   * Returns the model's types, the calls so far and a snapshot, against which the next release can
+   * be checked.
+   *
+   * @throws IllegalStateException if this instance comes from {@link #upgradeTo}
+   * @throws AssertionError if the snapshot cannot be saved
+   */
+  public ModelRelease release() {
+    if (log == null) {
+      throw new IllegalStateException(
+          "a release needs the log from its start: record it with TestModel.of(model)");
+    }
+    return ModelRelease.of(model, List.copyOf(log), save());
+  }
+
+  private MemorySnapshot save() {
     MemorySnapshot snapshot = new MemorySnapshot(index, version);
     require(stateMachine.saveSnapshot(snapshot.writer()), "the snapshot cannot be saved");
+    return snapshot;
+  }
+
+  private <T> ModelStateMachine<T> loaded(Model<T> loader) {
     ModelStateMachine<T> fresh = new ModelStateMachine<>(loader, Worker.INLINE);
-    require(fresh.loadSnapshot(snapshot.reader()), "the snapshot cannot be loaded");
+    require(fresh.loadSnapshot(save().reader()), "the snapshot cannot be loaded");
     return fresh;
   }
 
-  private LogEntry nextEntry() {
-    return entries.encode(++index, 1, EntryType.COMMAND, new byte[0]);
-  }
-
-  private Buffer execute(Command command) {
-    Command stamped = command.withTimeMs(timeMs).withApplicationVersion(version);
-    Buffer reply = require(stateMachine.apply(List.of(stamped)), "a member would stop").get(0);
-    if (model.hasEvents()) {
-      Buffer query = new EventQuery(0, model.eventTags(Object.class)).toBuffer();
-      Changes changes = stateMachine.changes(query, index, Integer.MAX_VALUE);
-      if (changes.isGone()) {
-        throw new AssertionError(
-            "one entry emitted more events than are retained: raise retainEventBytes");
-      }
-      for (Change change : changes.events()) {
-        Event<Object> event = EventLog.decode(model, Object.class, change.data());
-        events.add(event.value());
+  /** Applies a write; without one, the end of a session, or a wake-up for session 0. */
+  private Buffer execute(Frame write, long session) {
+    RecordedCall call =
+        new RecordedCall(
+                ++index,
+                timeMs,
+                session,
+                version,
+                stateMachine.formatVersion(),
+                write,
+                null,
+                List.of())
+            .applyTo(model, stateMachine);
+    call.events()
+        .forEach(
+            event -> events.add(model.tagged(Kind.EVENT, event.tag()).decode(event.payload())));
+    if (log != null) {
+      log.add(call);
+    }
+    bytesUntilCheck -= CHECKED_BYTES_PER_WRITE;
+    if (bytesUntilCheck <= 0) {
+      try {
+        bytesUntilCheck = stateMachine.verifyState();
+      } catch (IOException e) {
+        throw new AssertionError("the state cannot be saved: " + e.getMessage(), e);
       }
     }
-    return reply;
+    return call.reply();
   }
 
-  private static <T> T require(Future<T> future, String what) {
+  static <T> T require(Future<T> future, String what) {
     if (!future.isComplete()) {
       throw new AssertionError(what + " here, because it is asynchronous: use a TestCluster");
     }

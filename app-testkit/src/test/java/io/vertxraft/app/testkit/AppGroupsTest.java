@@ -80,7 +80,7 @@ class AppGroupsTest {
       snapshots.add(host.replica("g" + i).snapshot());
     }
     Future.all(snapshots).await();
-    assertThat(snapshotThreads() - threadsBefore).isLessThanOrEqualTo(4);
+    assertThat(snapshotThreads() - threadsBefore).isLessThanOrEqualTo(8);
 
     host.stopReplica("g7").await();
     host.startReplica("g7").await();

@@ -16,6 +16,7 @@ import io.vertxraft.app.testkit.Shop.Seats;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Time, timers, revisions, randomness and events, in virtual time. */
@@ -72,6 +73,64 @@ class HandlerContextTest {
     assertThat(atOnce.subList(2, 12)).extracting(Seen::sessionId).containsOnly(0L);
     assertThat(ticksInSteps(1, false)).isEqualTo(atOnce);
     assertThat(ticksInSteps(20, true)).isEqualTo(atOnce);
+  }
+
+  private static List<Long> idsWith(int events, int timers) {
+    record Submit() implements Write<List<Long>> {}
+    TestModel<Shop> model =
+        TestModel.of(
+            Shop.MODEL.write(
+                "submit",
+                Submit.class,
+                (state, write, ctx) -> {
+                  IntStream.range(0, events).forEach(i -> ctx.emit(new Held("x")));
+                  long timer = ctx.schedule(Duration.ofMillis(1), new Release("x"));
+                  IntStream.range(0, timers)
+                      .forEach(i -> ctx.schedule(Duration.ofMillis(1), new Release("x")));
+                  return List.of(ctx.revision(), timer);
+                }));
+    List<Long> ids = new ArrayList<>();
+    for (int i = 0; i < 3; i++) {
+      ids.addAll(model.apply(new Submit()));
+      model.advance(Duration.ofSeconds(1)).restart();
+    }
+    return ids;
+  }
+
+  @Test
+  void idsDoNotDependOnTheNumberOfEventsOrTimers() {
+    assertThat(idsWith(5_000, 100)).isEqualTo(idsWith(0, 0)).isSorted().doesNotHaveDuplicates();
+  }
+
+  private static List<Long> idsOfScheduledWrites(boolean reminds) {
+    record Plan() implements Write<Void> {}
+    record Start() implements Write<Void> {}
+    List<Long> ids = new ArrayList<>();
+    TestModel<Shop> model =
+        TestModel.of(
+            Shop.MODEL
+                .writeVoid("start", Start.class, (state, write, ctx) -> ids.add(ctx.revision()))
+                .writeVoid(
+                    "plan",
+                    Plan.class,
+                    (state, write, ctx) -> {
+                      ctx.schedule(Duration.ofSeconds(10), new Start());
+                      if (reminds) {
+                        ctx.schedule(Duration.ofSeconds(5), new Release("x"));
+                      }
+                    }));
+    model.apply(new Plan());
+    model.apply(new Plan());
+    model.advance(Duration.ofSeconds(11));
+    return ids;
+  }
+
+  @Test
+  void theIdsOfScheduledWritesDoNotDependOnTimersThatTakeNone() {
+    assertThat(idsOfScheduledWrites(true))
+        .isEqualTo(idsOfScheduledWrites(false))
+        .hasSize(2)
+        .doesNotHaveDuplicates();
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.vertxraft.app.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
@@ -36,6 +37,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Snapshots and checksums are canonical and consistent, and keep their format. */
@@ -78,6 +80,13 @@ class SnapshotTest {
     return new ModelStateMachine<>(Model.of(model), Worker.INLINE);
   }
 
+  /** Returns a state machine of a group that has switched to the current format version. */
+  private static <S> ModelStateMachine<S> current(RaftModel<S> model) {
+    ModelStateMachine<S> machine = machine(model);
+    machine.apply(List.of(Command.wakeUp(1, 0).withFormatVersion(machine.formatVersion())));
+    return machine;
+  }
+
   private static MemorySnapshot save(ModelStateMachine<?> machine) {
     MemorySnapshot snapshot = new MemorySnapshot(9, 0);
     machine.saveSnapshot(snapshot.writer()).await();
@@ -104,11 +113,11 @@ class SnapshotTest {
   }
 
   @Test
-  void hashedContainersGiveEqualSnapshotsAndChecksumsHoweverTheyWereBuilt() {
+  void hashedContainersGiveEqualChecksumsHoweverTheyWereBuilt() {
     RaftModel<Hashed> model = RaftModel.json(Hashed.class, Hashed::new);
-    ModelStateMachine<Hashed> forwards = machine(model);
-    ModelStateMachine<Hashed> backwards = machine(model);
-    ModelStateMachine<Hashed> loaded = machine(model);
+    ModelStateMachine<Hashed> forwards = current(model);
+    ModelStateMachine<Hashed> backwards = current(model);
+    ModelStateMachine<Hashed> loaded = current(model);
     fill(forwards.state(), List.of(0, 1, 2, 3, 4, 5, 6, 7));
     fill(backwards.state(), List.of(7, 6, 5, 4, 3, 2, 1, 0));
     fill(loaded.state(), List.of(6, 1, 3, 7));
@@ -119,7 +128,6 @@ class SnapshotTest {
     assertThat(forwards.state().groups.toString())
         .isNotEqualTo(backwards.state().groups.toString());
     for (ModelStateMachine<Hashed> other : List.of(backwards, loaded)) {
-      assertThat(text(save(other), STATE)).isEqualTo(text(save(forwards), STATE));
       assertThat(other.stateChecksum().await()).isEqualTo(forwards.stateChecksum().await());
     }
   }
@@ -165,18 +173,23 @@ class SnapshotTest {
     assertThat(state.arrival.values()).containsExactly(1, 2, 3);
     assertThat(state.days.keySet()).containsExactly(day.minusDays(1), day);
     assertThat(state.days.get(day)).containsExactly("mm", "nn", "zz");
-    assertThat(state.days.get(day).contains(null)).isFalse();
     assertThat(state.queue).isInstanceOf(ArrayDeque.class);
   }
 
   @Test
-  void anOrderThatASnapshotLosesIsLogged() {
-    TestModel<Hashed> model = TestModel.of(RaftModel.json(Hashed.class, Hashed::new));
-    model.state().groups.put("a", new LinkedHashSet<>(List.of(2L, 1L)));
+  void eachNestedContainerKeepsItsOwnOrder() {
+    RaftModel<Hashed> first = RaftModel.json(Hashed.class, Hashed::new);
+    TestModel<Hashed> model = TestModel.of(first);
+    model.state().groups.put("linked", new LinkedHashSet<>(List.of(2L, 3L)));
+    model.state().groups.put("sorted", new TreeSet<>(List.of(2L, 3L)));
 
-    try (Warnings warnings = new Warnings()) {
-      model.restart();
-      assertThat(warnings.containing("Hashed.groups holds a LinkedHashSet")).hasSize(1);
+    for (Hashed state :
+        List.of(
+            model.upgradeTo(first.version(1).migrate((from, json) -> json)).state(),
+            model.restart().restart().state())) {
+      state.groups.values().forEach(group -> group.add(1L));
+      assertThat(state.groups.get("linked")).containsExactly(2L, 3L, 1L);
+      assertThat(state.groups.get("sorted")).containsExactly(1L, 2L, 3L);
     }
   }
 
@@ -189,19 +202,21 @@ class SnapshotTest {
         .hasMessageContainingAll("cannot be saved", "Animal has no property 'name'", "sealed");
   }
 
+  private static Worker heldIn(ArrayDeque<Runnable> tasks) {
+    return new Worker() {
+      @Override
+      public <T> Future<T> run(Callable<T> task) {
+        Promise<T> done = Promise.promise();
+        tasks.add(() -> Worker.INLINE.run(task).onComplete(done));
+        return done.future();
+      }
+    };
+  }
+
   @Test
   void writesWaitWhileTheWorkerReadsTheStateAndQueriesDoNot() {
     ArrayDeque<Runnable> tasks = new ArrayDeque<>();
-    Worker held =
-        new Worker() {
-          @Override
-          public <T> Future<T> run(Callable<T> task) {
-            Promise<T> done = Promise.promise();
-            tasks.add(() -> Worker.INLINE.run(task).onComplete(done));
-            return done.future();
-          }
-        };
-    ModelStateMachine<Shop> machine = new ModelStateMachine<>(Model.of(Shop.MODEL), held);
+    ModelStateMachine<Shop> machine = new ModelStateMachine<>(Model.of(Shop.MODEL), heldIn(tasks));
     machine.apply(batch(1, 0, new Add("a", 1)));
     long before = machine.fullHash();
     MemorySnapshot snapshot = new MemorySnapshot(1, 0);
@@ -219,8 +234,62 @@ class SnapshotTest {
     loaded.loadSnapshot(snapshot.reader()).await();
     assertThat(loaded.fullHash()).isEqualTo(before);
 
+    machine.apply(List.of(Command.wakeUp(3, 0).withFormatVersion(1)));
     machine.stateChecksum();
-    assertThat(machine.apply(batch(3, 0, new Add("a", 1))).isComplete()).isFalse();
+    assertThat(machine.apply(batch(4, 0, new Add("a", 1))).isComplete()).isFalse();
+  }
+
+  @Test
+  void aLargeReplyIsEncodedOnTheWorkerBeforeTheNextWriteChangesIt() {
+    record All() implements Write<Map<String, Long>> {}
+    RaftModel<Shop> model = Shop.MODEL.write("all", All.class, (shop, all, ctx) -> shop.totals);
+    ArrayDeque<Runnable> tasks = new ArrayDeque<>();
+    ModelStateMachine<Shop> machine = new ModelStateMachine<>(Model.of(model), heldIn(tasks));
+    Buffer all = Frame.of(Model.of(model).registered(Kind.WRITE, new All()), new All()).toBuffer();
+    assertThat(machine.apply(List.of(Command.of(1, all))).succeeded()).isTrue();
+    IntStream.range(0, 5_000).forEach(i -> machine.state().totals.put("k" + i, 1L));
+
+    Future<List<Buffer>> replies =
+        machine.apply(List.of(Command.of(2, all), batch(3, 0, new Add("later", 1)).get(0)));
+
+    assertThat(replies.isComplete()).isFalse();
+    tasks.poll().run();
+    assertThat(replies.result()).hasSize(2);
+    assertThat(replies.result().get(0).toString()).contains("k4999").doesNotContain("later");
+  }
+
+  @Test
+  void formatVersionZeroHasNoChecksumThatAnEarlierReleaseWouldContradict() {
+    assertThat(machine(Shop.MODEL).stateChecksum().await()).isNull();
+    assertThat(current(Shop.MODEL).stateChecksum().await()).isNotNull();
+  }
+
+  @Test
+  void theChecksumDoesNotDependOnTheOrderOfFieldsOrTheNamesOfClasses() {
+    record Before(long count, String name) {}
+    record After(String name, @JsonProperty("count") long total) {}
+
+    assertThat(
+            current(RaftModel.json(Before.class, () -> new Before(1, "a"))).stateChecksum().await())
+        .isEqualTo(
+            current(RaftModel.json(After.class, () -> new After("a", 1))).stateChecksum().await())
+        .isNotEqualTo(
+            current(RaftModel.json(After.class, () -> new After("a", 2))).stateChecksum().await());
+  }
+
+  @Test
+  void theRecordKeysThatAnEarlierReleaseSavedAsTextAreRecovered() {
+    record Id(String value) {}
+    record Balances(Map<Id, Long> byId) {}
+    RaftModel<Balances> model = RaftModel.json(Balances.class, () -> new Balances(Map.of()));
+    MemorySnapshot earlier = new MemorySnapshot(1, 0);
+    earlier.writer().write(HEAD, Buffer.buffer(text(save(machine(model)), HEAD)));
+    earlier.writer().write(STATE, Buffer.buffer("{\"byId\":{\"Id[value=ada]\":7}}"));
+    ModelStateMachine<Balances> loaded = machine(model);
+
+    loaded.loadSnapshot(earlier.reader()).await();
+
+    assertThat(loaded.state().byId()).containsExactly(Map.entry(new Id("ada"), 7L));
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.Codec;
 import io.vertxraft.CodecException;
+import io.vertxraft.CommandRefusedException;
 import io.vertxraft.app.Query;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.Write;
@@ -18,11 +19,13 @@ import java.math.BigDecimal;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
@@ -108,6 +111,50 @@ class ValuesTest {
 
     assertThat(planner.apply(new Plan(days, Map.of(DayOfWeek.MONDAY, "m", DayOfWeek.FRIDAY, "f"))))
         .isEqualTo("[FRIDAY, MONDAY, SUNDAY] {FRIDAY=f, MONDAY=m}");
+  }
+
+  @Test
+  void theOrderOfAMapOrSetInAWriteArrives() {
+    record Rules(Map<String, Integer> ranks, Set<String> names) implements Write<String> {}
+    TestModel<Last> rules =
+        TestModel.of(MODEL.write("rules", Rules.class, (s, write, ctx) -> write.toString()));
+
+    assertThat(rules.apply(new Rules(ranking(), ranking().keySet())))
+        .isEqualTo("Rules[ranks={z=0, a=1, m=2}, names=[z, a, m]]");
+  }
+
+  static class Ranks implements Write<String> {
+    Map<String, Integer> hashed = new HashMap<>();
+    Map<String, Integer> sorted = new TreeMap<>();
+  }
+
+  @Test
+  void theInitializerOfAWriteLosesNoOrder() {
+    TestModel<Last> rules =
+        TestModel.of(MODEL.write("ranks", Ranks.class, (s, write, ctx) -> write.hashed.toString()));
+    Ranks ranks = new Ranks();
+
+    ranks.hashed = ranking();
+    assertThat(rules.apply(ranks)).isEqualTo("{z=0, a=1, m=2}");
+    ranks.sorted = ranking();
+    assertThatThrownBy(() -> rules.apply(ranks)).hasMessageContaining("sorted would arrive in");
+  }
+
+  @Test
+  void aRefusalNeedsNoMessage() {
+    record Fail() implements Write<Void> {}
+    TestModel<Last> failing =
+        TestModel.of(
+            MODEL.writeVoid(
+                "fail",
+                Fail.class,
+                (s, write, ctx) -> {
+                  throw new CommandRefusedException("INVALID", null);
+                }));
+
+    assertThatThrownBy(() -> failing.apply(new Fail()))
+        .isInstanceOf(CommandRefusedException.class)
+        .hasMessage("INVALID");
   }
 
   @Test

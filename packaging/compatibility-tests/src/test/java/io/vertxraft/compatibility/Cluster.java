@@ -79,6 +79,11 @@ abstract class Cluster {
   /** Returns all application data that a member serves, once the short timers have fired. */
   abstract JsonObject readData(String id) throws Exception;
 
+  /** Returns the recorded parts that the upgrade from a release changes on purpose. */
+  Set<String> changedByUpgrade(EarlierRelease release) {
+    return Set.of();
+  }
+
   /** Returns whether the checksum of the state is independent of the time. */
   boolean hasStableChecksum() {
     return true;
@@ -237,11 +242,11 @@ abstract class Cluster {
               assertThat(all)
                   .hasSameSizeAs(result(node.status()).getMembers())
                   .allMatch(replica -> replica.getVerdict() == ReplicaVerdict.AGREES);
+              // A model has none until its group has switched to the current format.
+              assertThat(all.get(0).getChecksum().getState()).isNotNull();
               return all;
             });
-    String checksum = results.get(0).getChecksum().getState();
-    assertThat(checksum).isNotNull();
-    return checksum;
+    return results.get(0).getChecksum().getState();
   }
 
   /** Returns the content of the directories, on which all members must agree. */
@@ -285,7 +290,7 @@ abstract class Cluster {
             });
     JsonObject content = read();
     for (String part : recorded.fieldNames()) {
-      if (!part.equals("sessions")) {
+      if (!part.equals("sessions") && !changedByUpgrade(release).contains(part)) {
         assertThat(content.getValue(part)).as(part).isEqualTo(recorded.getValue(part));
       }
     }

@@ -47,9 +47,9 @@ class EarlierApplicationTest {
     for (String order : List.of("snapshot-later", "log-later")) {
       assertThat(result(app.apply(new Cancel(order), patient))).as("timer of %s", order).isTrue();
     }
-    // The write and its event take one revision each.
-    assertThat(result(next.future()))
-        .isEqualTo(new Event<>(revision + 2, new Ended("snapshot-later", "cancelled")));
+    Event<Object> event = result(next.future());
+    assertThat(event.value()).isEqualTo(new Ended("snapshot-later", "cancelled"));
+    assertThat(event.revision()).isGreaterThan(revision);
 
     HttpSurface.objects(recorded, "sessions").forEach(open -> Sessions.close(app.node(), open));
     assertThat(Calls.retried(() -> result(app.read(new Describe()))))

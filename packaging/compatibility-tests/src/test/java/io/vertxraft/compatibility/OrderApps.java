@@ -30,6 +30,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Members of {@link Orders}. Snapshot and log each have timers, events and a session. */
@@ -38,6 +39,12 @@ final class OrderApps extends Cluster {
 
   OrderApps() {
     super("app/");
+  }
+
+  /** Each member saves a snapshot, and the group switches to a format with another checksum. */
+  @Override
+  Set<String> changedByUpgrade(EarlierRelease release) {
+    return release == EarlierRelease.COMMIT_9BDDCFF8 ? Set.of("snapshots", "checksums") : Set.of();
   }
 
   @Override

@@ -33,6 +33,9 @@ import java.util.function.Supplier;
 public final class ModelClient implements RemoteApp {
   private static final ApplyOptions DEFAULTS = new ApplyOptions();
 
+  /** Such a reply is decoded on a worker thread. */
+  private static final int LARGE_REPLY_BYTES = 128 * 1024;
+
   private final Vertx vertx;
   private final Model<?> model;
   private final RaftClient client;
@@ -82,7 +85,7 @@ public final class ModelClient implements RemoteApp {
       return failed(e);
     }
     return afterSubscriptions(() -> writer.apply(command, options))
-        .map(reply -> Replies.<R>decode(registered, reply));
+        .compose(reply -> decoded(reply, () -> Replies.<R>decode(registered, reply)));
   }
 
   @Override
@@ -118,6 +121,12 @@ public final class ModelClient implements RemoteApp {
     return results;
   }
 
+  private <T> Future<T> decoded(Buffer reply, Supplier<T> decoder) {
+    return reply.length() < LARGE_REPLY_BYTES
+        ? Future.succeededFuture(decoder.get())
+        : vertx.executeBlocking(decoder::get, false);
+  }
+
   private <T> Future<T> afterSubscriptions(Supplier<Future<T>> call) {
     Future<?> pending = subscriptions.pending();
     return pending == null
@@ -140,7 +149,7 @@ public final class ModelClient implements RemoteApp {
       Registered<?> registered = model.registered(Kind.QUERY, query);
       return client
           .read(consistency, Frame.of(registered, query).toBuffer())
-          .map(reply -> Replies.<R>decodeRevised(registered, reply));
+          .compose(reply -> decoded(reply, () -> Replies.<R>decodeRevised(registered, reply)));
     } catch (RuntimeException e) {
       return failed(e);
     }

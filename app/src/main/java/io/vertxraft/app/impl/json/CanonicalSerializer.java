@@ -10,33 +10,29 @@ import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
+import io.vertxraft.app.impl.json.Containers.Use;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 
 /**
- * Writes a map or collection in an order that is the same on every member. The order depends on the
- * type that it will be loaded as, because a member that has loaded it no longer knows the original.
+ * Writes a map or collection in its own order if it has one that a load restores. Others are
+ * sorted, in a state only if that is cheap.
  */
 final class CanonicalSerializer extends JsonSerializer<Object> {
-  private static final JsonFactory TEXT = new JsonFactory();
+  private static final JsonFactory TEXT = JsonFormat.textFactory();
+  private static final JsonFactory LEGACY_TEXT = new JsonFactory();
 
-  /** An attribute of the serialization: receives the properties whose order is not preserved. */
-  interface LostOrder {
-    void report(String property, Class<?> actual);
-  }
+  /** A larger container of a state is not sorted, because writes wait meanwhile. */
+  private static final int SMALL_MAX = 10_000;
 
   /** Writes one item of a container. */
   private interface ItemWriter<T> {
@@ -48,7 +44,12 @@ final class CanonicalSerializer extends JsonSerializer<Object> {
   /** The serializers for one class of values. */
   private record Resolved(Class<?> type, JsonSerializer<Object> values, TypeSerializer tags) {}
 
+  private final Use use;
   private final JavaType type;
+
+  /** The kind of container that a load creates without a mark. */
+  private final ContainerKind loaded;
+
   private final BeanProperty property;
 
   /** Null unless the values are containers themselves. */
@@ -56,12 +57,17 @@ final class CanonicalSerializer extends JsonSerializer<Object> {
 
   private volatile Resolved last;
 
-  CanonicalSerializer(JavaType type, BeanProperty property) {
+  CanonicalSerializer(Use use, JavaType type, ContainerKind loaded, BeanProperty property) {
+    this.use = use;
     this.type = type;
+    this.loaded = loaded;
     this.property = property;
     JavaType content = type.getContentType();
     this.nested =
-        Containers.isContainer(content) ? new CanonicalSerializer(content, property) : null;
+        Containers.isContainer(content)
+            ? new CanonicalSerializer(
+                use, content, ContainerKind.ofClass(content.getRawClass()), property)
+            : null;
   }
 
   @Override
@@ -87,6 +93,7 @@ final class CanonicalSerializer extends JsonSerializer<Object> {
       elements = sorted;
     }
     out.writeStartArray();
+    mark(value, out);
     for (Object element : elements) {
       writeValue(element, out, provider);
     }
@@ -114,6 +121,7 @@ final class CanonicalSerializer extends JsonSerializer<Object> {
       entries = sorted;
     }
     out.writeStartObject();
+    mark(map, out);
     for (Map.Entry<?, ?> entry : entries) {
       keys.serialize(keyOf(entry, provider), out, provider);
       writeValue(entry.getValue(), out, provider);
@@ -130,40 +138,47 @@ final class CanonicalSerializer extends JsonSerializer<Object> {
 
   private boolean mustSort(Object container, int size, SerializerProvider provider)
       throws IOException {
-    boolean keepsClass = type.getRawClass().isInstance(container) && definesOrder();
-    Comparator<?> comparator = comparatorOf(container);
-    boolean isNatural = comparator == null || comparator == Containers.KEY_ORDER;
-    if (!isNatural) {
+    Comparator<?> comparator = ContainerKind.comparatorOf(container);
+    if (use == Use.STATE) {
+      requirePlainPolicy(container, provider);
+    } else if (comparator != null && comparator != Containers.KEY_ORDER) {
       throw problem(
           provider, "has a comparator, which JSON cannot hold: make the keys Comparable instead");
     }
     if (container instanceof Set && !type.isTypeOrSubTypeOf(Set.class)) {
       throw problem(provider, "holds a set, which would be loaded as a list: declare it as Set");
     }
-    if (provider.getAttribute(LostOrder.class) != null) {
-      requireSameBehaviourAfterLoad(container, provider);
-    }
-    if (keepsClass || size < 2 || !(container instanceof Set || container instanceof Map)) {
+    if (size < 2 || !(container instanceof Set || container instanceof Map)) {
       return false;
     }
-    boolean isSorted = container instanceof SortedMap || container instanceof SortedSet;
-    if (isSorted && Containers.loadsSorted(type)) {
-      return false;
+    if (use == Use.LEGACY_INPUT) {
+      boolean isSorted = container instanceof SortedMap || container instanceof SortedSet;
+      return !(type.getRawClass().isInstance(container) && loaded.isOrdered())
+          && !(isSorted && Containers.loadsSorted(type));
     }
-    if (hasOrder(container.getClass())
-        && provider.getAttribute(LostOrder.class) instanceof LostOrder lost) {
-      lost.report(name(), container.getClass());
+    ContainerKind kind = ContainerKind.of(container);
+    if (use == Use.INPUT
+        && kind == ContainerKind.LINKED
+        && loaded != ContainerKind.PLAIN
+        && loaded != kind) {
+      throw problem(
+          provider,
+          "would arrive in another order: give the field no initializer, or a linked one");
     }
-    return true;
+    return comparator == null
+        && !kind.isOrdered()
+        && (use == Use.INPUT || (size <= SMALL_MAX && Containers.hasSimpleKeys(type)));
   }
 
-  /** Rejects containers of a state that would return or evict other entries after a load. */
-  private void requireSameBehaviourAfterLoad(Object container, SerializerProvider provider)
-      throws IOException {
-    if (container instanceof PriorityQueue && !type.hasRawClass(PriorityQueue.class)) {
-      throw problem(
-          provider, "holds a heap, which would be loaded as a list: declare it as PriorityQueue");
+  private void mark(Object container, JsonGenerator out) {
+    if (out instanceof Marks.Output marks && ContainerKind.of(container) != loaded) {
+      marks.mark(ContainerKind.of(container));
     }
+  }
+
+  /** Rejects a map of a state that would return or evict other entries after a load. */
+  private void requirePlainPolicy(Object container, SerializerProvider provider)
+      throws IOException {
     if (!(container instanceof LinkedHashMap<?, ?> map)) {
       return;
     }
@@ -173,7 +188,7 @@ final class CanonicalSerializer extends JsonSerializer<Object> {
           "holds a subclass of LinkedHashMap, whose methods a snapshot loses: use a plain"
               + " LinkedHashMap, and evict entries in the handler");
     }
-    if (map.isEmpty() && isInAccessOrder(map.clone())) {
+    if (isInAccessOrder(map.clone())) {
       throw problem(
           provider,
           "is in access order, so a query would change it: use insertion order, and remove and put"
@@ -181,45 +196,24 @@ final class CanonicalSerializer extends JsonSerializer<Object> {
     }
   }
 
-  /** Probes the clone of an empty {@link LinkedHashMap}, which has no accessor for its order. */
-  @SuppressWarnings("unchecked") // the clone is private and empty
+  /** Probes the clone of a {@link LinkedHashMap}, which has no accessor for its order. */
+  @SuppressWarnings("unchecked") // the clone is private
   private static boolean isInAccessOrder(Object clone) {
     Map<Object, Object> probe = (Map<Object, Object>) clone;
+    probe.clear();
     probe.put(1, "first");
     probe.put(2, "second");
     probe.put(1, "accessed");
     return probe.keySet().iterator().next().equals(2);
   }
 
-  private boolean definesOrder() {
-    return hasOrder(type.getRawClass());
-  }
-
-  private static boolean hasOrder(Class<?> container) {
-    return LinkedHashMap.class.isAssignableFrom(container)
-        || LinkedHashSet.class.isAssignableFrom(container)
-        || SortedMap.class.isAssignableFrom(container)
-        || SortedSet.class.isAssignableFrom(container)
-        || EnumMap.class.isAssignableFrom(container)
-        || EnumSet.class.isAssignableFrom(container);
-  }
-
-  private static Comparator<?> comparatorOf(Object container) {
-    if (container instanceof SortedMap<?, ?> map) {
-      return map.comparator();
-    }
-    if (container instanceof SortedSet<?> set) {
-      return set.comparator();
-    }
-    return container instanceof PriorityQueue<?> queue ? queue.comparator() : null;
-  }
-
-  private static <T> void sortByText(List<T> items, JsonGenerator target, ItemWriter<T> writer)
+  private <T> void sortByText(List<T> items, JsonGenerator target, ItemWriter<T> writer)
       throws IOException {
     List<Keyed<T>> keyed = new ArrayList<>(items.size());
     for (T item : items) {
       StringWriter text = new StringWriter();
-      try (JsonGenerator out = TEXT.createGenerator(text)) {
+      try (JsonGenerator out =
+          (use == Use.LEGACY_INPUT ? LEGACY_TEXT : TEXT).createGenerator(text)) {
         writer.write(item, out.setCodec(target.getCodec()));
       }
       keyed.add(new Keyed<>(text.toString(), item));

@@ -13,12 +13,12 @@ import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
 import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,8 +30,9 @@ import java.util.TreeSet;
  * {@code Map} as a {@code LinkedHashMap} and every {@code Set} as a {@code HashSet}, so a member
  * that has loaded a snapshot would iterate in another order than one that has not.
  *
- * <p>A field keeps the class that its initializer gives it. Any other {@code Map} or {@code Set} of
- * strings or whole numbers is loaded sorted, which suits both hashed and sorted originals.
+ * <p>A field keeps the class that its initializer gives it. In a state, {@link Marks} record the
+ * kind of the other ordered containers. What remains is loaded sorted if it is a {@code Map} or
+ * {@code Set} of strings or whole numbers, which suits both hashed and sorted originals.
  */
 @SuppressWarnings("serial")
 final class Containers extends SimpleModule {
@@ -58,13 +59,36 @@ final class Containers extends SimpleModule {
     }
   }
 
-  Containers() {
+  /** What a mapper is used for. */
+  enum Use {
+    STATE,
+    /** Writes and queries, whose maps and sets arrive in the order of the sender's. */
+    INPUT,
+    /** Writes under format version 0, which arrive sorted. */
+    LEGACY_INPUT
+  }
+
+  private final Use use;
+
+  Containers(Use use) {
     super("vertx-raft-containers");
+    this.use = use;
+  }
+
+  /** Returns whether a class is one that stands in for {@code Map} or {@code Set}. */
+  static boolean isDefault(Class<?> type) {
+    return type == SortedKeys.class
+        || type == SortedElements.class
+        || type.getEnclosingClass() == Unordered.class;
   }
 
   @Override
   public void setupModule(SetupContext context) {
-    context.appendAnnotationIntrospector(new Initializers());
+    if (use == Use.STATE) {
+      context.addBeanDeserializerModifier(new StateContainers());
+    } else {
+      context.appendAnnotationIntrospector(new InitialClasses());
+    }
     context.addAbstractTypeResolver(new Defaults());
     context.addBeanSerializerModifier(new CanonicalProperties());
   }
@@ -87,7 +111,7 @@ final class Containers extends SimpleModule {
     return (type.hasRawClass(Map.class) || type.hasRawClass(Set.class)) && hasSimpleKeys(type);
   }
 
-  private static boolean isOfJdk(Class<?> type) {
+  static boolean isOfJdk(Class<?> type) {
     return type.getName().startsWith("java.");
   }
 
@@ -96,32 +120,19 @@ final class Containers extends SimpleModule {
     if (!(member instanceof AnnotatedField field) || !isContainer(type) || !type.isAbstract()) {
       return type;
     }
-    Object initial = initialValue(field.getAnnotated());
+    Object initial =
+        Initializers.valueOf(
+            field.getAnnotated(), Initializers.instanceOf(field.getDeclaringClass()));
     if (initial == null) {
       return type;
     }
     Class<?> actual = initial instanceof EnumSet ? EnumSet.class : initial.getClass();
-    boolean canBeCreated =
-        isOfJdk(actual)
-            && Modifier.isPublic(actual.getModifiers())
-            && actual.getEnclosingClass() == null;
-    return canBeCreated ? config.getTypeFactory().constructSpecializedType(type, actual) : type;
+    return Initializers.canCreate(actual)
+        ? config.getTypeFactory().constructSpecializedType(type, actual)
+        : type;
   }
 
-  private static Object initialValue(Field field) {
-    try {
-      Constructor<?> constructor = field.getDeclaringClass().getDeclaredConstructor();
-      return !field.getDeclaringClass().isRecord()
-              && constructor.trySetAccessible()
-              && field.trySetAccessible()
-          ? field.get(constructor.newInstance())
-          : null;
-    } catch (ReflectiveOperationException noDefaultInstance) {
-      return null;
-    }
-  }
-
-  private static final class Initializers extends NopAnnotationIntrospector {
+  private static final class InitialClasses extends NopAnnotationIntrospector {
     @Override
     public JavaType refineDeserializationType(
         MapperConfig<?> config, Annotated member, JavaType type) {
@@ -129,13 +140,18 @@ final class Containers extends SimpleModule {
     }
   }
 
-  private static final class Defaults extends AbstractTypeResolver {
+  private final class Defaults extends AbstractTypeResolver {
     @Override
     public JavaType findTypeMapping(DeserializationConfig config, JavaType type) {
       Class<?> loaded;
-      if (type.hasRawClass(Map.class) && type.getContentType().isJavaLangObject()) {
-        // The content of a JsonObject, which keeps the order of its keys.
+      if (use == Use.INPUT && (type.hasRawClass(Map.class) || type.hasRawClass(HashMap.class))) {
         loaded = LinkedHashMap.class;
+      } else if (type.hasRawClass(Map.class) && type.getContentType().isJavaLangObject()) {
+        // Untyped values are the content of a JsonObject, which keeps the order of its keys.
+        loaded = LinkedHashMap.class;
+      } else if (use == Use.INPUT
+          && (type.hasRawClass(Set.class) || type.hasRawClass(HashSet.class))) {
+        loaded = LinkedHashSet.class;
       } else if (type.hasRawClass(Map.class)) {
         loaded = hasSimpleKeys(type) ? SortedKeys.class : Unordered.Entries.class;
       } else if (type.hasRawClass(Set.class)) {
@@ -147,7 +163,7 @@ final class Containers extends SimpleModule {
     }
   }
 
-  private static final class CanonicalProperties extends BeanSerializerModifier {
+  private final class CanonicalProperties extends BeanSerializerModifier {
     @Override
     public List<BeanPropertyWriter> changeProperties(
         SerializationConfig config, BeanDescription bean, List<BeanPropertyWriter> properties) {
@@ -155,12 +171,24 @@ final class Containers extends SimpleModule {
         if (isContainer(property.getType())
             && !property.hasSerializer()
             && property.getAnnotation(JsonSerialize.class) == null) {
+          JavaType type =
+              use == Use.STATE
+                  ? property.getType()
+                  : asInitialized(config, property.getMember(), property.getType());
           property.assignSerializer(
-              new CanonicalSerializer(
-                  asInitialized(config, property.getMember(), property.getType()), property));
+              new CanonicalSerializer(use, type, loadedKind(bean, property, type), property));
         }
       }
       return properties;
+    }
+
+    private ContainerKind loadedKind(
+        BeanDescription bean, BeanPropertyWriter property, JavaType type) {
+      return bean.findProperties().stream()
+          .filter(each -> use == Use.STATE && each.getName().equals(property.getName()))
+          .map(each -> Initializers.kindOf(each, Initializers.instanceOf(bean.getBeanClass())))
+          .findFirst()
+          .orElse(ContainerKind.ofClass(type.getRawClass()));
     }
   }
 }

@@ -4,23 +4,45 @@ import static io.vertxraft.impl.text.Text.format;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.JsonFormat.Shape;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.StreamWriteConstraints;
+import com.fasterxml.jackson.core.StreamWriteFeature;
+import com.fasterxml.jackson.core.io.NumberOutput;
+import com.fasterxml.jackson.databind.AnnotationIntrospector;
+import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
+import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.jackson.VertxModule;
 import io.vertxraft.Codec;
+import io.vertxraft.app.impl.json.Containers.Use;
 import io.vertxraft.impl.json.JsonMapping;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** The JSON mappers of a model. Immutable and thread-safe. */
@@ -30,16 +52,22 @@ public final class JsonFormat {
       Set.of(Long.class, Integer.class, Boolean.class, String.class, Void.class);
 
   /** A value that one member has accepted must be readable by all, whatever its size. */
-  static final StreamReadConstraints UNLIMITED =
+  private static final StreamReadConstraints UNLIMITED =
       StreamReadConstraints.builder()
           .maxStringLength(Integer.MAX_VALUE)
           .maxNameLength(Integer.MAX_VALUE)
+          .maxNumberLength(Integer.MAX_VALUE)
           .build();
+
+  /** A larger reply is encoded on a worker thread. */
+  private static final int SMALL_OBJECTS_MAX = 2_000;
 
   private static final class Standard {
     static final JsonFormat INSTANCE =
         new JsonFormat(new ObjectMapper().registerModule(new VertxModule()));
   }
+
+  private final ObjectMapper base;
 
   /** For values that may become part of the state, whose containers must survive a snapshot. */
   private final JsonMapping<Object> inputs;
@@ -47,12 +75,17 @@ public final class JsonFormat {
   /** For values that leave the state, whose containers keep the order that a handler gave them. */
   private final JsonMapping<Object> outputs;
 
+  private final Shapes outputShapes;
+
+  /** The mappings that few models need, or that need not delay the first one. */
+  private final Map<String, JsonMapping<Object>> others = new ConcurrentHashMap<>();
+
   /** Derives the mappers from one that is not modified. */
-  public JsonFormat(ObjectMapper base) {
-    this.inputs = JsonMapping.of(byFields(base).registerModule(new Containers()), Object.class);
-    SimpleModule orderedSets =
-        new SimpleModule("vertx-raft-sets").addAbstractTypeMapping(Set.class, LinkedHashSet.class);
-    this.outputs = JsonMapping.of(byFields(base).registerModule(orderedSets), Object.class);
+  public JsonFormat(ObjectMapper mapper) {
+    this.base = byFields(mapper);
+    this.inputs = mapping(strict(current(base.copy())), new Containers(Use.INPUT));
+    this.outputs = mapping(current(base.copy()).registerModule(sortedProperties()), orderedSets());
+    this.outputShapes = new Shapes(outputs);
   }
 
   /** Returns the format that knows the types of the JDK and Vert.x. */
@@ -60,10 +93,29 @@ public final class JsonFormat {
     return Standard.INSTANCE;
   }
 
+  /** Returns a factory without limits, whose numbers are the same on every JDK. */
+  static JsonFactory textFactory() {
+    return JsonFactory.builder()
+        .streamReadConstraints(UNLIMITED.rebuild().maxNestingDepth(Integer.MAX_VALUE).build())
+        .streamWriteConstraints(anyDepth())
+        .enable(StreamReadFeature.USE_FAST_BIG_NUMBER_PARSER)
+        .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
+        .build();
+  }
+
+  private static StreamWriteConstraints anyDepth() {
+    return StreamWriteConstraints.builder().maxNestingDepth(Integer.MAX_VALUE).build();
+  }
+
+  private static JsonMapping<Object> mapping(ObjectMapper mapper, SimpleModule containers) {
+    return JsonMapping.of(mapper.registerModule(containers), Object.class);
+  }
+
   @SuppressWarnings("deprecation") // the builder cannot change the factory of an existing mapper
-  private static ObjectMapper byFields(ObjectMapper base) {
+  private static ObjectMapper byFields(ObjectMapper application) {
     ObjectMapper mapper =
-        base.copy()
+        application
+            .copy()
             .setVisibility(PropertyAccessor.FIELD, Visibility.ANY)
             .setVisibility(PropertyAccessor.GETTER, Visibility.NONE)
             .setVisibility(PropertyAccessor.IS_GETTER, Visibility.NONE)
@@ -72,10 +124,79 @@ public final class JsonFormat {
     mapper
         .getFactory()
         .setStreamReadConstraints(UNLIMITED)
+        .enable(StreamReadFeature.USE_FAST_BIG_NUMBER_PARSER.mappedFeature())
         // The symbol table's seed differs between members, and so would this failure.
         .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
         .disable(JsonFactory.Feature.INTERN_FIELD_NAMES);
-    return mapper;
+    mapper.setAnnotationIntrospectors(
+        AnnotationIntrospector.pair(
+            mapper.getSerializationConfig().getAnnotationIntrospector(), new KotlinData()),
+        AnnotationIntrospector.pair(
+            mapper.getDeserializationConfig().getAnnotationIntrospector(), new KotlinData()));
+    return mapper.registerModule(new ValueKeys(mapper.copy()));
+  }
+
+  /**
+   * Adds what format version 0 lacks: singletons, and floating-point numbers that are written alike
+   * on every JDK, although their {@code toString} changed in JDK 19.
+   */
+  private static ObjectMapper current(ObjectMapper mapper) {
+    mapper.getFactory().enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER.mappedFeature());
+    JsonSerializer<Number> keys =
+        new JsonSerializer<>() {
+          @Override
+          public void serialize(Number key, JsonGenerator out, SerializerProvider provider)
+              throws IOException {
+            out.writeFieldName(
+                key instanceof Float
+                    ? NumberOutput.toString(key.floatValue(), true)
+                    : NumberOutput.toString(key.doubleValue(), true));
+          }
+        };
+    return mapper.registerModules(
+        new Singletons(),
+        new SimpleModule("vertx-raft-numbers")
+            .addKeySerializer(Float.class, keys)
+            .addKeySerializer(Double.class, keys));
+  }
+
+  /** Turns off the settings with which an application's mapper would drop or replace data. */
+  private static ObjectMapper strict(ObjectMapper mapper) {
+    return mapper
+        .enable(
+            DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
+            DeserializationFeature.FAIL_ON_INVALID_SUBTYPE)
+        .disable(
+            DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL,
+            DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_USING_DEFAULT_VALUE,
+            DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+        .clearProblemHandlers();
+  }
+
+  private static SimpleModule orderedSets() {
+    return new SimpleModule("vertx-raft-sets")
+        .addAbstractTypeMapping(Set.class, LinkedHashSet.class);
+  }
+
+  /** Members compare the bytes of replies, which must not depend on the order of fields. */
+  @SuppressWarnings("serial")
+  private static SimpleModule sortedProperties() {
+    return new SimpleModule("vertx-raft-sorted-properties")
+        .setSerializerModifier(
+            new BeanSerializerModifier() {
+              @Override
+              public List<BeanPropertyWriter> orderProperties(
+                  SerializationConfig config,
+                  BeanDescription bean,
+                  List<BeanPropertyWriter> properties) {
+                List<BeanPropertyWriter> sorted = new ArrayList<>(properties);
+                // The order of a class that is written as an array identifies its properties.
+                if (bean.findExpectedFormat().getShape() != Shape.ARRAY) {
+                  sorted.sort(Comparator.comparing(BeanPropertyWriter::getName));
+                }
+                return sorted;
+              }
+            });
   }
 
   /** Resolves a class. */
@@ -112,13 +233,57 @@ public final class JsonFormat {
   }
 
   /**
+   * Returns the codec with which format version 0 has encoded and decoded a value. Members of that
+   * version may be running, and its log entries must replay as they did.
+   */
+  public Codec<Object> legacyCodec(JavaType type, boolean isInput, String what) {
+    Map<JavaType, Codec<Object>> once = new ConcurrentHashMap<>(1);
+    Supplier<Codec<Object>> codec =
+        () ->
+            once.computeIfAbsent(
+                type,
+                first ->
+                    codec(
+                        isInput
+                            ? others.computeIfAbsent(
+                                "inputs",
+                                name -> mapping(base.copy(), new Containers(Use.LEGACY_INPUT)))
+                            : others.computeIfAbsent(
+                                "outputs", name -> mapping(base.copy(), orderedSets())),
+                        type,
+                        what,
+                        UnaryOperator.identity()));
+    return Codec.of(value -> codec.get().encode(value), bytes -> codec.get().decode(bytes));
+  }
+
+  /** Describes the JSON of a write, query, reply or event. */
+  public Description describe(JavaType type) {
+    return new Description.Builder(inputs.extendedMapper(), type).description();
+  }
+
+  /** Returns whether encoding a reply would keep an event loop busy for long. Takes little time. */
+  public boolean isLarge(Object reply) {
+    return !(reply instanceof Number || reply instanceof Boolean)
+        && Fingerprint.exceeds(outputShapes, reply, SMALL_OBJECTS_MAX);
+  }
+
+  /**
    * Returns the JSON form of a state.
    *
-   * @throws IllegalArgumentException if the type cannot be read back
+   * @throws IllegalArgumentException if the type or the initial state cannot be read back
    */
-  public <S> StateJson<S> state(Class<S> type) {
-    require(inputs.extendedMapper(), typeOf(type), "the state", true);
-    return new StateJson<>(inputs.extendedMapper(), type);
+  public <S> StateJson<S> state(Class<S> type, S initial) {
+    JsonMapping<Object> states = others.computeIfAbsent("states", name -> stateMapping());
+    require(states.extendedMapper(), typeOf(type), "the state", true);
+    return new StateJson<>(states, typeOf(type), initial);
+  }
+
+  private JsonMapping<Object> stateMapping() {
+    ObjectMapper mapper = strict(current(base.copy()));
+    // An omitted null or empty value would be loaded as its field's initial value.
+    mapper.setDefaultPropertyInclusion(JsonInclude.Include.ALWAYS);
+    mapper.getFactory().setStreamWriteConstraints(anyDepth());
+    return mapping(mapper, new Containers(Use.STATE));
   }
 
   private static Codec<Object> codec(

@@ -1,98 +1,316 @@
 package io.vertxraft.app.impl.json;
 
+import static io.vertxraft.impl.text.Text.format;
+
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.deser.DefaultDeserializationContext;
+import com.fasterxml.jackson.databind.deser.DeserializationProblemHandler;
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import io.vertx.core.json.JsonObject;
-import io.vertxraft.app.impl.json.CanonicalSerializer.LostOrder;
-import io.vertxraft.logging.Logs;
+import io.vertxraft.app.impl.json.Fingerprint.Mode;
+import io.vertxraft.impl.json.JsonMapping;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.lang.System.Logger;
-import java.util.LinkedHashMap;
+import java.io.Reader;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
- * Streams a state to and from canonical JSON: equal states have equal bytes. Thread-safe.
+ * Saves a state as JSON, verifies that it loads as the same objects, and loads it. Thread-safe. The
+ * methods block for a time that is proportional to the state.
  *
  * @param <S> the type of the state
  */
 public final class StateJson<S> {
-  private static final Logger LOG = Logs.of(StateJson.class);
+  private static final Description UNKNOWN = new Description(new TreeMap<>(), new TreeMap<>());
+  private static final int PATH_CHARS_MAX = 200;
 
   /** The keys of a large map would flood Jackson's table of property names. */
   private static final JsonFactory PARSERS =
-      JsonFactory.builder()
+      JsonFormat.textFactory()
+          .rebuild()
           .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
-          .streamReadConstraints(JsonFormat.UNLIMITED)
           .build();
 
-  private final ObjectMapper mapper;
-  private final ObjectWriter writer;
-  private final ObjectReader reader;
-  private final Set<String> warned = ConcurrentHashMap.newKeySet();
+  /** A state that has been written, and no longer refers to the live objects. */
+  public static final class Saved {
+    private final Chunks json = new Chunks();
+    private final Fingerprint original;
+    private byte[] marks;
 
-  StateJson(ObjectMapper mapper, Class<S> type) {
-    this.mapper = mapper;
-    this.writer = mapper.writerFor(type).withAttribute(LostOrder.class, (LostOrder) this::warn);
-    this.reader = mapper.readerFor(type);
-  }
+    private Saved(Fingerprint original) {
+      this.original = original;
+    }
 
-  private void warn(String property, Class<?> actual) {
-    if (warned.add(property)) {
-      LOG.log(
-          Logger.Level.WARNING,
-          "{0} holds a {1}, whose order a snapshot does not preserve; if a handler depends on the"
-              + " order, the members diverge: declare it as {1}",
-          property,
-          actual.getSimpleName());
+    /** Returns the JSON. */
+    public Chunks json() {
+      return json;
+    }
+
+    /** Returns the kinds of the containers, which {@link StateJson#read} needs with the JSON. */
+    public byte[] marks() {
+      return marks;
     }
   }
 
-  /** Writes a state and closes the stream. */
-  public void write(S state, OutputStream out) throws IOException {
-    writer.writeValue(out, state);
+  private final ObjectMapper mapper;
+  private final JavaType type;
+  private final Shapes shapes;
+  private final Description description;
+  private final boolean hasAliases;
+
+  /** Checks the initial state, and a new instance of every class that it can reach. */
+  StateJson(JsonMapping<Object> mapping, JavaType type, S initial) {
+    this.mapper = mapping.extendedMapper();
+    this.type = type;
+    this.shapes = new Shapes(mapping);
+    Description.Builder builder = new Description.Builder(mapper, type);
+    try {
+      // On this thread, which may be initializing the classes that another would wait for.
+      builder.addInitial(text(verify(save(initial, type, ""), type, "").json));
+      for (Map.Entry<JavaType, String> bean : builder.beans().entrySet()) {
+        if (!bean.getKey().equals(type)) {
+          addNewInstance(builder, bean.getKey(), bean.getValue());
+        }
+      }
+    } catch (IOException e) {
+      throw new IllegalArgumentException(
+          format(
+              "the state %s cannot be saved as JSON: %s",
+              type.getRawClass().getName(), e.getMessage()),
+          e);
+    }
+    this.description = builder.description();
+    this.hasAliases = builder.hasAliases();
   }
 
-  /** Reads a state, and rejects properties that the class lacks. */
-  public S read(InputStream in) throws IOException {
-    return read(reader, in);
+  /** Checks an object as a load creates it from no properties, unless that needs some. */
+  private void addNewInstance(Description.Builder builder, JavaType bean, String path)
+      throws IOException {
+    Object instance;
+    try (JsonParser empty = mapper.createParser("{}")) {
+      empty.nextToken();
+      DeserializationContext context =
+          ((DefaultDeserializationContext) mapper.getDeserializationContext())
+              .createInstance(mapper.getDeserializationConfig(), empty, null);
+      instance = context.findContextualValueDeserializer(bean, null).deserialize(empty, context);
+    } catch (JsonMappingException needsProperties) {
+      return;
+    }
+    boolean isComplete =
+        shapes.of(instance.getClass()).properties().stream()
+            .allMatch(each -> Initializers.valueOf(each.field(), instance) != null);
+    try {
+      Saved saved = save(instance, bean, path);
+      builder.addInitial(text((isComplete ? verify(saved, bean, path) : saved).json));
+    } catch (IOException e) {
+      // The application's code may fail on nulls that no real instance has.
+      if (isComplete || e.getCause() == null || e.getCause().getCause() == null) {
+        throw e;
+      }
+    }
   }
 
-  /** Reads a state that a newer class has written, without the properties that it has added. */
-  public S readNewer(InputStream in) throws IOException {
-    return read(reader.without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES), in);
+  private static Reader text(Chunks json) {
+    return new SurrogateReader(json.drain());
+  }
+
+  /** Returns the structure of the JSON. */
+  public Description description() {
+    return description;
+  }
+
+  /** Returns whether a property is also read under an earlier name. */
+  public boolean hasAliases() {
+    return hasAliases;
+  }
+
+  /**
+   * Returns a checksum of the values, which is the same in every JVM and for any order of fields.
+   */
+  public long checksum(S state) throws IOException {
+    return DeepStack.call(() -> fingerprint(Mode.VALUES).of(state));
+  }
+
+  /** Returns the path at which two states differ in anything that a snapshot keeps, or null. */
+  public String difference(S one, S other) throws IOException {
+    return DeepStack.call(
+        () -> {
+          Fingerprint first = fingerprint(Mode.LOADED);
+          Fingerprint second = fingerprint(Mode.LOADED);
+          return first.of(one) == second.of(other) ? null : name(first.pathOfDifference(second));
+        });
+  }
+
+  private Fingerprint fingerprint(Mode mode) {
+    return new Fingerprint(shapes, mode);
+  }
+
+  /** Writes a state, which must not change meanwhile. */
+  public Saved save(S state) throws IOException {
+    return DeepStack.call(() -> save(state, type, ""));
+  }
+
+  private Saved save(Object value, JavaType declared, String path) throws IOException {
+    Saved saved = new Saved(fingerprint(Mode.ORIGINAL));
+    try {
+      saved.original.of(value);
+      try (Marks.Output out = output(saved.json)) {
+        mapper.writerFor(declared).writeValue(out, value);
+        saved.marks = out.marks();
+      }
+      return saved;
+    } catch (Fingerprint.Rejection e) {
+      throw new IOException(name(path) + e.getMessage(), e);
+    } catch (JsonMappingException e) {
+      throw new IOException(describe(e, path), e);
+    }
+  }
+
+  private Marks.Output output(Chunks file) throws IOException {
+    return new Marks.Output(mapper.createGenerator(file));
+  }
+
+  /**
+   * Loads a saved state piece by piece, and compares it with the original.
+   *
+   * @throws IOException if a member could not load it, or would get another state
+   */
+  public void verify(Saved saved) throws IOException {
+    DeepStack.call(() -> verify(saved, type, ""));
+  }
+
+  private Saved verify(Saved saved, JavaType declared, String path) throws IOException {
+    Fingerprint pieces = fingerprint(Mode.LOADED);
+    String problem =
+        compare(
+            saved,
+            mapper.readerFor(declared).withAttribute(Fingerprint.class, pieces),
+            pieces,
+            path);
+    if (problem != null && pieces.mayNeedDropped(saved.original)) {
+      problem = compare(saved, mapper.readerFor(declared), fingerprint(Mode.LOADED), path);
+    }
+    if (problem != null) {
+      throw new IOException(problem);
+    }
+    return saved;
+  }
+
+  private String compare(Saved saved, ObjectReader reader, Fingerprint loaded, String path)
+      throws IOException {
+    try {
+      loaded.of(parse(reader, saved.json.copy(), saved.marks));
+    } catch (UnrecognizedPropertyException e) {
+      return describe(e, path)
+          + "; if it holds a subclass of the declared class, declare a sealed interface instead";
+    } catch (JsonMappingException e) {
+      String lost = saved.original.lostComparator();
+      return lost != null && e.getCause() instanceof ClassCastException
+          ? name(path) + lost
+          : "the state cannot be read back from its JSON: " + describe(e, path);
+    }
+    String difference = saved.original.differenceFrom(loaded);
+    return difference == null ? null : name(path) + difference;
+  }
+
+  /**
+   * Reads a state, and rejects properties that the classes lack.
+   *
+   * @param marks null for the snapshot of a release that has written none
+   */
+  public S read(Chunks json, byte[] marks) throws IOException {
+    return read(mapper.readerFor(type), json, marks);
+  }
+
+  /**
+   * Reads a state that newer classes have written. A property that they have added is dropped only
+   * if it still has its initial value.
+   *
+   * @param newer their description; null if it is not known
+   */
+  public S readNewer(Chunks json, byte[] marks, Description newer) throws IOException {
+    DeserializationProblemHandler dropsInitial =
+        new DeserializationProblemHandler() {
+          @Override
+          public boolean handleUnknownProperty(
+              DeserializationContext context,
+              JsonParser parser,
+              JsonDeserializer<?> deserializer,
+              Object owner,
+              String name)
+              throws IOException {
+            return (newer == null ? UNKNOWN : newer).isInitial(name, parser);
+          }
+        };
+    return read(mapper.readerFor(type).withHandler(dropsInitial), json, marks);
   }
 
   /** Reads a state after converting its JSON. */
-  public S readConverted(InputStream in, UnaryOperator<JsonObject> conversion) throws IOException {
-    Map<String, Object> tree =
-        read(
-            mapper
-                .readerFor(LinkedHashMap.class)
-                .with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS),
-            in);
+  public S readConverted(Chunks json, byte[] marks, UnaryOperator<JsonObject> conversion)
+      throws IOException {
     Chunks converted = new Chunks();
-    JsonObject json = conversion.apply(new JsonObject(tree));
-    if (json == null) {
-      throw new IOException("the migration returned null instead of the state");
-    }
-    mapper.writeValue(converted, json);
-    return read(converted.drain());
+    byte[] newMarks =
+        DeepStack.call(
+            () -> {
+              MarkedTree tree = new MarkedTree();
+              JsonObject result;
+              try (Marks.Input in = input(json, marks)) {
+                in.nextToken();
+                result = conversion.apply(new JsonObject(tree.readObject(in, 0)));
+              }
+              if (result == null) {
+                throw new IOException("the migration returned null instead of the state");
+              }
+              try (Marks.Output out = output(converted)) {
+                tree.write(result, out, 0);
+                return out.marks();
+              }
+            });
+    return read(converted, marks == null ? null : newMarks);
+  }
+
+  private S read(ObjectReader reader, Chunks json, byte[] marks) throws IOException {
+    return DeepStack.call(() -> this.<S>parse(reader, json, marks));
   }
 
   @SuppressWarnings("TypeParameterUnusedInFormals") // the reader has the type
-  private static <T> T read(ObjectReader reader, InputStream in) throws IOException {
-    try (JsonParser parser = PARSERS.createParser(in)) {
-      parser.setCodec(reader);
-      return reader.readValue(parser);
+  private <T> T parse(ObjectReader reader, Chunks json, byte[] marks) throws IOException {
+    try (Marks.Input in = input(json, marks)) {
+      in.setCodec(reader);
+      return reader.readValue(in);
     }
+  }
+
+  private static Marks.Input input(Chunks json, byte[] marks) throws IOException {
+    return new Marks.Input(PARSERS.createParser(text(json)), marks);
+  }
+
+  /** Returns a path that begins with the name of the state's class. */
+  public String name(String path) {
+    return type.getRawClass().getSimpleName() + path;
+  }
+
+  /** Describes a failure with its path, but without the keys of maps, which are data. */
+  public String describe(JsonMappingException failure, String base) {
+    StringBuilder path = new StringBuilder(name(base));
+    for (JsonMappingException.Reference step : failure.getPath()) {
+      boolean isElement = step.getFieldName() == null || step.getFrom() instanceof Map;
+      if (path.length() < PATH_CHARS_MAX) {
+        path.append(isElement ? "[*]" : "." + step.getFieldName());
+      }
+    }
+    return failure instanceof UnrecognizedPropertyException unknown
+        ? format(
+            "%s has no property '%s' (at %s)",
+            unknown.getReferringClass().getName(), unknown.getPropertyName(), path)
+        : format("%s (at %s)", failure.getOriginalMessage(), path);
   }
 }

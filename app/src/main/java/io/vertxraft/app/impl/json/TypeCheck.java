@@ -2,11 +2,13 @@ package io.vertxraft.app.impl.json;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.KeyDeserializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
@@ -15,18 +17,40 @@ import com.fasterxml.jackson.databind.deser.BeanDeserializerBase;
 import com.fasterxml.jackson.databind.deser.DefaultDeserializationContext;
 import com.fasterxml.jackson.databind.deser.ValueInstantiator;
 import com.fasterxml.jackson.databind.deser.impl.UnsupportedTypeDeserializer;
+import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
+import com.fasterxml.jackson.databind.jsontype.NamedType;
 import com.fasterxml.jackson.databind.ser.std.BeanSerializerBase;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.DoubleAdder;
+import java.util.concurrent.atomic.LongAdder;
 
 /** Finds the property that keeps a type from being read back, before any value is written. */
 final class TypeCheck {
   /** Stops the descent into generic types that contain ever larger instances of themselves. */
   private static final int TYPES_MAX = 10_000;
+
+  /** Classes of the JDK whose fields are closed, with what to use instead. */
+  private static final Map<Class<?>, String> SUBSTITUTES =
+      Map.of(
+          BitSet.class, "a long[] or a Set<Integer>",
+          Random.class, "WriteContext.random()",
+          SplittableRandom.class, "WriteContext.random()",
+          LongAdder.class, "a long, because handlers run one at a time",
+          DoubleAdder.class, "a double, because handlers run one at a time");
 
   private final DeserializationConfig config;
   private final DeserializationContext context;
@@ -38,7 +62,7 @@ final class TypeCheck {
    * Creates a check.
    *
    * @param isState whether to reject untyped values too. Other values are compared with their
-   *     decoded form when they are sent, which a large state is not
+   *     decoded form when they are sent, but a state only when it is saved
    */
   TypeCheck(ObjectMapper mapper, boolean isState) {
     this.config = mapper.getDeserializationConfig();
@@ -59,11 +83,15 @@ final class TypeCheck {
           ? describe(path, type, "so its class is lost in JSON: declare the exact type")
           : null;
     }
-    if (type.isMapLikeType() && !isKey(type.getKeyType())) {
+    String ofKey = type.isMapLikeType() ? ofKey(type, path) : null;
+    if (ofKey != null) {
+      return ofKey;
+    }
+    if (SUBSTITUTES.containsKey(type.getRawClass()) && isWrittenAsObject(type)) {
       return describe(
           path,
           type,
-          "but JSON keys are text: use strings, numbers or enums as keys, or a list of records");
+          "whose content Jackson cannot read: use " + SUBSTITUTES.get(type.getRawClass()));
     }
     if (type.getContentType() != null) {
       return problem(type.getContentType(), path + "[*]");
@@ -76,7 +104,10 @@ final class TypeCheck {
     try {
       JsonDeserializer<?> deserializer = context.findNonContextualValueDeserializer(type);
       if (deserializer instanceof BeanDeserializerBase bean) {
-        return canCreate(bean.getValueInstantiator(), type) ? ofProperty : noCreator(type, path);
+        if (!canCreate(bean.getValueInstantiator(), type)) {
+          return noCreator(type, path);
+        }
+        return ofProperty != null ? ofProperty : ofSubtypes(type, path);
       }
       if (deserializer instanceof UnsupportedTypeDeserializer) {
         return describe(path, type, "which Jackson does not support: use another type");
@@ -89,11 +120,22 @@ final class TypeCheck {
     }
   }
 
-  private boolean isKey(JavaType key) {
+  private String ofKey(JavaType map, String path) {
+    KeyDeserializer reader = keyReader(map.getKeyType());
+    if (reader == null) {
+      return describe(
+          path,
+          map,
+          "but its keys cannot be written as text: use strings, numbers, enums or records as keys");
+    }
+    return ValueKeys.isOwn(reader) ? problem(map.getKeyType(), path + "[key]") : null;
+  }
+
+  private KeyDeserializer keyReader(JavaType key) {
     try {
-      return !(isState && key.isJavaLangObject()) && context.findKeyDeserializer(key, null) != null;
+      return isState && key.isJavaLangObject() ? null : context.findKeyDeserializer(key, null);
     } catch (JsonMappingException none) {
-      return false;
+      return null;
     }
   }
 
@@ -114,7 +156,7 @@ final class TypeCheck {
     }
   }
 
-  private static boolean isApplicationClass(JavaType type) {
+  static boolean isApplicationClass(JavaType type) {
     String name = type.getRawClass().getName();
     return !type.isPrimitive()
         && !type.isEnumType()
@@ -137,6 +179,13 @@ final class TypeCheck {
 
   private static String noCreator(JavaType type, String path) {
     Class<?> raw = type.getRawClass();
+    if (KotlinData.isKotlin(raw)) {
+      return describe(
+          path,
+          type,
+          "which has no constructor for Jackson: make it a data class, or pass"
+              + " jacksonObjectMapper() to RaftModel.json");
+    }
     boolean isInner = raw.isMemberClass() && !Modifier.isStatic(raw.getModifiers());
     return describe(
         path,
@@ -152,16 +201,50 @@ final class TypeCheck {
       return describe(
           path, type, "which is abstract: make it a sealed interface, or declare a concrete class");
     }
-    if (type.getRawClass().isSealed()) {
-      for (Class<?> permitted : type.getRawClass().getPermittedSubclasses()) {
-        JavaType subtype = config.getTypeFactory().constructSpecializedType(type, permitted);
-        String problem = problem(subtype, path + "(" + permitted.getSimpleName() + ")");
-        if (problem != null) {
-          return problem;
-        }
+    return ofSubtypes(type, path);
+  }
+
+  private String ofSubtypes(JavaType type, String path) {
+    for (Map.Entry<String, JavaType> subtype : subtypesOf(config, type).entrySet()) {
+      String problem = problem(subtype.getValue(), path + "(" + subtype.getKey() + ")");
+      if (problem != null) {
+        return problem;
       }
     }
     return null;
+  }
+
+  /** Returns the permitted and the registered subtypes of a type, by their names in JSON. */
+  static Map<String, JavaType> subtypesOf(DeserializationConfig config, JavaType type) {
+    AnnotatedClass annotated = config.introspectClassAnnotations(type).getClassInfo();
+    List<NamedType> found = new ArrayList<>();
+    if (annotated.hasAnnotation(JsonTypeInfo.class)) {
+      found.addAll(config.getSubtypeResolver().collectAndResolveSubtypesByClass(config, annotated));
+    }
+    if (type.getRawClass().isSealed() && !type.isEnumType()) {
+      Arrays.stream(type.getRawClass().getPermittedSubclasses())
+          .map(NamedType::new)
+          .forEach(found::add);
+    }
+    Map<Class<?>, String> names = new HashMap<>();
+    for (NamedType each : found) {
+      String own =
+          each.hasName()
+              ? each.getName()
+              : config
+                  .getAnnotationIntrospector()
+                  .findTypeName(config.introspectClassAnnotations(each.getType()).getClassInfo());
+      if (each.getType() != type.getRawClass()
+          && type.getRawClass().isAssignableFrom(each.getType())) {
+        names.putIfAbsent(
+            each.getType(), own == null || own.isEmpty() ? each.getType().getSimpleName() : own);
+      }
+    }
+    Map<String, JavaType> subtypes = new TreeMap<>();
+    names.forEach(
+        (subtype, name) ->
+            subtypes.put(name, config.getTypeFactory().constructSpecializedType(type, subtype)));
+    return subtypes;
   }
 
   private static String describe(String path, JavaType type, String rest) {

@@ -9,9 +9,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Decoded containers that promise no order, so that they are sorted when they are encoded, like the
- * hash tables that they stand for. They still iterate alike on every member, which a hash table of
- * enums does not.
+ * Decoded containers that promise no order, like the hash tables that they stand for. They still
+ * iterate alike on every member, which a hash table of enums does not.
  */
 final class Unordered {
   private Unordered() {}

@@ -33,7 +33,6 @@ import java.lang.System.Logger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -43,9 +42,6 @@ import java.util.function.Supplier;
 public final class AppMember {
   private static final Logger LOG = Logs.of(RaftApp.class);
   private static final AtomicLong WORKERS = new AtomicLong();
-
-  /** A task of the worker that takes longer is reported as a blocked thread. */
-  static final long TASK_MINUTES_MAX = 10;
 
   private final Vertx vertx;
   private final Context context;
@@ -140,22 +136,15 @@ public final class AppMember {
   }
 
   /**
-   * Has its own thread, because writes would otherwise wait for the application's blocking work.
+   * Has its own threads, because writes would otherwise wait for the application's blocking work.
    */
   private Worker openWorker() {
-    WorkerExecutor executor =
-        vertx.createSharedWorkerExecutor(
-            "vertx-raft-snapshots-" + WORKERS.incrementAndGet(),
-            1,
-            TASK_MINUTES_MAX,
-            TimeUnit.MINUTES);
-    closers.push(executor::close);
-    return new Worker() {
-      @Override
-      public <T> Future<T> run(Callable<T> task) {
-        return executor.executeBlocking(task, false);
-      }
-    };
+    String name = "vertx-raft-snapshots-" + WORKERS.incrementAndGet();
+    WorkerExecutor ordered = SerialWorker.executor(vertx, name, 1);
+    WorkerExecutor aside = SerialWorker.executor(vertx, name + "-verify", 1);
+    closers.push(ordered::close);
+    closers.push(aside::close);
+    return new SerialWorker(ordered, aside);
   }
 
   /** Publishes in the registry of Vert.x. Only a registry that the options name must exist. */

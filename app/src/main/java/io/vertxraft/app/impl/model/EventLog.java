@@ -109,9 +109,14 @@ public final class EventLog {
     return low;
   }
 
+  /** Returns the tag and the payload in the data of a change. */
+  public static Frame frameOf(Buffer data) {
+    return Frame.parse(data.slice(Long.BYTES, data.length()));
+  }
+
   /** Decodes the data of a change. */
   public static <E> Event<E> decode(Model<?> model, Class<E> type, Buffer data) {
-    Frame frame = Frame.parse(data.slice(Long.BYTES, data.length()));
+    Frame frame = frameOf(data);
     Object value = model.tagged(Kind.EVENT, frame.tag()).decode(frame.payload());
     return new Event<>(data.getLong(0), type.cast(value));
   }

@@ -19,20 +19,26 @@ final class HandlerCall implements WriteContext {
   private final long index;
   private final long timeMs;
   private final long sessionId;
-  private final long revision;
 
+  private long revision;
   private Random random;
   private List<Runnable> undo;
   private List<EventLog.Entry> emitted;
   private boolean ended;
 
-  HandlerCall(Replica<?> replica, Replica.Position at, long index, long timeMs, long sessionId) {
+  HandlerCall(
+      Replica<?> replica,
+      Replica.Position at,
+      long index,
+      long timeMs,
+      long sessionId,
+      boolean isTimer) {
     this.replica = replica;
     this.at = at;
     this.index = index;
     this.timeMs = timeMs;
     this.sessionId = sessionId;
-    this.revision = replica.nextRevision();
+    this.revision = replica.revisions().nextCall(isTimer);
   }
 
   @Override
@@ -42,6 +48,10 @@ final class HandlerCall implements WriteContext {
 
   @Override
   public long revision() {
+    if (revision == 0) {
+      requireOpen();
+      revision = replica.revisions().nextTimerCall();
+    }
     return revision;
   }
 
@@ -66,7 +76,7 @@ final class HandlerCall implements WriteContext {
     requireOpen();
     if (random == null) {
       // The SplitMix64 finalizer: similar seeds would give similar first values.
-      long seed = revision * 0x9e3779b97f4a7c15L;
+      long seed = revision() * 0x9e3779b97f4a7c15L;
       seed = (seed ^ (seed >>> 30)) * 0xbf58476d1ce4e5b9L;
       seed = (seed ^ (seed >>> 27)) * 0x94d049bb133111ebL;
       random = new Random(seed ^ (seed >>> 31));
@@ -78,13 +88,13 @@ final class HandlerCall implements WriteContext {
   public long schedule(Duration delay, Write<?> write) {
     requireOpen();
     Registered<?> registered = replica.model().registered(Kind.WRITE, write);
-    byte[] payload = registered.encode(write).getBytes();
+    byte[] payload = registered.encode(write, at.formatVersion()).getBytes();
     // A timer that reschedules itself without a delay would never let the member continue.
     long delayMs =
         delay.isNegative()
             ? 1
             : Math.max(1, (delay.compareTo(DELAY_MAX) > 0 ? DELAY_MAX : delay).toMillis());
-    long id = replica.nextRevision();
+    long id = replica.revisions().nextTimer();
     replica.timers().add(new Timer(id, timeMs + delayMs, index, registered.tag(), payload));
     onRefusal(() -> replica.timers().remove(id));
     return id;
@@ -104,11 +114,12 @@ final class HandlerCall implements WriteContext {
   public void emit(Object event) {
     requireOpen();
     Registered<?> registered = replica.model().registered(Kind.EVENT, event);
-    byte[] payload = registered.encode(event).getBytes();
+    byte[] payload = registered.encode(event, at.formatVersion()).getBytes();
     if (emitted == null) {
       emitted = new ArrayList<>();
     }
-    emitted.add(new EventLog.Entry(replica.nextRevision(), at.index(), registered.tag(), payload));
+    emitted.add(
+        new EventLog.Entry(replica.revisions().nextEvent(), at.index(), registered.tag(), payload));
   }
 
   private void onRefusal(Runnable step) {

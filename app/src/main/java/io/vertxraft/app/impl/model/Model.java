@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JavaType;
 import io.vertx.core.Future;
-import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Codec;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.SnapshotWriter;
@@ -15,11 +14,13 @@ import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.WriteContext;
 import io.vertxraft.app.WriteHandler;
+import io.vertxraft.app.impl.json.Description;
 import io.vertxraft.app.impl.json.JsonFormat;
 import io.vertxraft.app.impl.json.StateJson;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -74,9 +75,7 @@ public final class Model<S> implements RaftModel<S> {
 
   /** See {@link RaftModel#json(Class, Supplier)}. */
   public static <S> Model<S> json(JsonFormat json, Class<S> type, Supplier<S> initial) {
-    Model<S> model = new Model<>(json, initial, json.state(requireNonNull(type, "type")));
-    SnapshotFiles.requireLoadable(model.stateJson, model.newState());
-    return model;
+    return new Model<>(json, initial, json.state(requireNonNull(type, "type"), newState(initial)));
   }
 
   /** See {@link RaftModel#of}. */
@@ -170,12 +169,12 @@ public final class Model<S> implements RaftModel<S> {
     JavaType resolved = json.typeOf(type);
     return with(
         copy -> {
-          Codec<Object> codec = copy.codecOf(resolved, kind != Kind.EVENT, what);
-          Codec<Object> replyCodec =
+          Encoding encoding = copy.encodingOf(resolved, kind != Kind.EVENT, what);
+          Encoding reply =
               kind == Kind.EVENT
                   ? null
-                  : copy.codecOf(replyType(kind, resolved, what), false, "the reply of " + what);
-          copy.put(new Registered<>(kind, tag, type, 0, codec, replyCodec, handler));
+                  : copy.encodingOf(replyType(kind, resolved, what), false, "the reply of " + what);
+          copy.put(new Registered<>(kind, tag, type, 0, encoding, reply, handler));
         });
   }
 
@@ -215,29 +214,15 @@ public final class Model<S> implements RaftModel<S> {
     return reply;
   }
 
-  private Codec<Object> codecOf(JavaType type, boolean isInput, String what) {
+  private Encoding encodingOf(JavaType type, boolean isInput, String what) {
     encoded.add(type.getRawClass());
     Codec<Object> own = codecs.get(type.getRawClass());
     if (own != null) {
-      return own;
+      return Encoding.of(own);
     }
-    if (type.hasRawClass(Optional.class)) {
-      return optional(codecOf(type.containedTypeOrUnknown(0), isInput, what));
-    }
-    return isInput ? json.inputCodec(type, what) : json.outputCodec(type, what);
-  }
-
-  /** Encodes an empty value as no bytes, and marks a present one, whose bytes may be empty too. */
-  private static Codec<Object> optional(Codec<Object> present) {
-    return Codec.of(
-        value ->
-            ((Optional<?>) value).isEmpty()
-                ? Buffer.buffer()
-                : Buffer.buffer(" ").appendBuffer(present.encode(((Optional<?>) value).get())),
-        bytes ->
-            bytes.length() == 0
-                ? Optional.empty()
-                : Optional.of(present.decode(bytes.slice(1, bytes.length()))));
+    return type.hasRawClass(Optional.class)
+        ? encodingOf(type.containedTypeOrUnknown(0), isInput, what).optional()
+        : Encoding.json(json, type, isInput, what);
   }
 
   @Override
@@ -379,8 +364,29 @@ public final class Model<S> implements RaftModel<S> {
     return tags;
   }
 
+  /** Returns the writes, queries and events. */
+  public Collection<Registered<S>> all() {
+    return byTag.values();
+  }
+
+  /** Returns the structure of the state's JSON; null if the model saves the state itself. */
+  public Description stateDescription() {
+    return save == null ? stateJson.description() : null;
+  }
+
+  /** Returns whether older members may be unable to load this model's snapshots. */
+  public boolean convertsState() {
+    return migration != null || (save == null && stateJson.hasAliases());
+  }
+
   S newState() {
-    return requireNonNull(initial.get(), "the supplier of the initial state returned null");
+    return newState(initial);
+  }
+
+  private static <S> S newState(Supplier<S> initial) {
+    return requireNonNull(
+        requireNonNull(initial, "initial").get(),
+        "the supplier of the initial state returned null");
   }
 
   /** Returns whether any event is registered. */

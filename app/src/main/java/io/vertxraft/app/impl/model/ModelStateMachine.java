@@ -1,22 +1,25 @@
 package io.vertxraft.app.impl.model;
 
 import static io.vertxraft.impl.text.Text.format;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.VertxException;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.streams.WriteStream;
 import io.vertxraft.Changes;
 import io.vertxraft.Command;
 import io.vertxraft.CommandFailedException;
 import io.vertxraft.CommandValidator;
+import io.vertxraft.SnapshotPostponedException;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.SnapshotWriter;
 import io.vertxraft.StateMachine;
 import io.vertxraft.app.impl.json.Checksum;
 import io.vertxraft.app.impl.json.Chunks;
+import io.vertxraft.app.impl.json.StateJson;
 import io.vertxraft.app.impl.model.Registered.Kind;
+import io.vertxraft.app.impl.model.SnapshotFiles.Details;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -27,16 +30,14 @@ import java.util.concurrent.Callable;
 /**
  * Runs a model as a state machine.
  *
- * <p>Snapshots and checksums read the whole state, so they run on the worker. The next batch waits
- * for them, which keeps the state consistent without a copy. Queries only read, and continue.
+ * <p>Snapshots, checksums and large replies read much of the state, so they run on the worker. The
+ * next batch waits for them, which keeps the state consistent without a copy. Queries only read,
+ * and continue.
  *
  * @param <S> the type of the state
  */
 public final class ModelStateMachine<S> implements StateMachine {
-  /** Up to this size, a state is loaded again before its snapshot is accepted. */
-  private static final long VERIFIED_BYTES_MAX = 8L * 1024 * 1024;
-
-  private static final Buffer NO_REPLY = Buffer.buffer(0);
+  private static final Reply NO_REPLY = Reply.encoded(Buffer.buffer(0));
 
   private final Model<S> model;
   private final Worker worker;
@@ -49,7 +50,8 @@ public final class ModelStateMachine<S> implements StateMachine {
   public ModelStateMachine(Model<S> model, Worker worker) {
     this.model = model;
     this.worker = worker;
-    this.replica = new Replica<>(model, model.newState(), 0, new EventLog.Lost(0, 0));
+    this.replica =
+        new Replica<>(model, model.newState(), new Revisions(0, 0, 0, 0), new EventLog.Lost(0, 0));
   }
 
   /** Returns the live state; only for use on the state machine's context. */
@@ -63,10 +65,23 @@ public final class ModelStateMachine<S> implements StateMachine {
   }
 
   private Future<List<Buffer>> applyNow(List<Command> batch) {
-    List<Buffer> replies = new ArrayList<>(batch.size());
-    for (Command command : batch) {
+    return applyRest(batch, new ArrayList<>(batch.size()));
+  }
+
+  /** Applies the commands that have no reply yet. */
+  private Future<List<Buffer>> applyRest(List<Command> batch, List<Buffer> replies) {
+    for (Command command : batch.subList(replies.size(), batch.size())) {
       try {
-        replies.add(apply(command));
+        Reply reply = apply(command);
+        if (reply.isLarge()) {
+          return read(reply::encode)
+              .compose(
+                  bytes -> {
+                    replies.add(bytes);
+                    return applyRest(batch, replies);
+                  });
+        }
+        replies.add(reply.encode());
       } catch (RuntimeException e) {
         return Future.failedFuture(new CommandFailedException(command, e));
       }
@@ -74,9 +89,13 @@ public final class ModelStateMachine<S> implements StateMachine {
     return Future.succeededFuture(replies);
   }
 
-  private Buffer apply(Command command) {
+  private Reply apply(Command command) {
     Replica.Position at =
-        new Replica.Position(command.index(), command.timeMs(), command.applicationVersion());
+        new Replica.Position(
+            command.index(),
+            command.timeMs(),
+            command.applicationVersion(),
+            command.formatVersion());
     replica.advance(at);
     if (command.isSessionEnd()) {
       replica.sessionEnded(at, command.sessionId());
@@ -88,7 +107,8 @@ public final class ModelStateMachine<S> implements StateMachine {
 
   @Override
   public Future<Buffer> query(Buffer query) {
-    return Future.succeededFuture(replica.query(query));
+    Reply reply = replica.query(query);
+    return reply.isLarge() ? read(reply::encode) : Future.succeededFuture(reply.encode());
   }
 
   @Override
@@ -113,6 +133,24 @@ public final class ModelStateMachine<S> implements StateMachine {
   }
 
   @Override
+  public int formatVersion() {
+    return Replica.FORMAT_VERSION;
+  }
+
+  /** Omits later writes, so that a release which only adds some is compared with the one before. */
+  @Override
+  public long replyEncoding(int applicationVersion) {
+    Checksum checksum = new Checksum();
+    model.all().stream()
+        .filter(each -> each.kind() == Kind.WRITE && each.since() <= applicationVersion)
+        .map(each -> each.tag() + each.reply().description().types())
+        .sorted()
+        .map(text -> text.getBytes(UTF_8))
+        .forEach(bytes -> checksum.write(bytes, 0, bytes.length));
+    return checksum.value() | 1;
+  }
+
+  @Override
   public CommandValidator commandValidator() {
     return command -> {
       Frame frame = Frame.parse(command);
@@ -128,7 +166,8 @@ public final class ModelStateMachine<S> implements StateMachine {
 
   private <T> Future<T> read(Callable<T> task) {
     Future<T> result = worker.run(task);
-    reading = result;
+    // The result may be large, and must not stay reachable.
+    reading = result.transform(done -> Future.succeededFuture());
     return result;
   }
 
@@ -136,19 +175,21 @@ public final class ModelStateMachine<S> implements StateMachine {
 
   /**
    * Omits the payloads of timers and events. They keep the encoding of the release that produced
-   * them, which differs between members that were upgraded at different log indexes.
+   * them, which differs between members that were upgraded at different log indexes. Under format
+   * version 0 there is none for JSON, because earlier releases compute another.
    */
   @Override
   public Future<Long> stateChecksum() {
-    if (model.checksum() == null && model.stateJson() == null) {
+    Replica<S> current = replica;
+    if (model.checksum() == null
+        && (model.stateJson() == null || current.revisions().formatVersion() == 0)) {
       return Future.succeededFuture();
     }
-    Replica<S> current = replica;
     S state = current.state();
     return read(
         () -> {
           Checksum checksum = new Checksum();
-          checksum.add(current.revision());
+          checksum.add(current.revisions().lastCall());
           for (Timers.Timer timer : current.timers().all()) {
             checksum.add(timer.id());
             checksum.add(timer.dueMs());
@@ -163,6 +204,8 @@ public final class ModelStateMachine<S> implements StateMachine {
     try {
       Checksum checksum = new Checksum();
       SnapshotFiles.writeHead(replica, checksum);
+      checksum.add(replica.revisions().lastCall());
+      checksum.add(replica.revisions().lastTimer());
       addState(replica.state(), checksum);
       return checksum.value();
     } catch (IOException e) {
@@ -170,33 +213,74 @@ public final class ModelStateMachine<S> implements StateMachine {
     }
   }
 
+  /**
+   * Names what differs from another state machine of the same model: the timers, or a property of a
+   * JSON state. Returns null if nothing does.
+   */
+  public String differenceFrom(ModelStateMachine<S> other) throws IOException {
+    if (!pendingWrites().equals(other.pendingWrites())) {
+      return "the pending timers";
+    }
+    if (replica.revisions().lastCall() != other.replica.revisions().lastCall()) {
+      return "the revisions";
+    }
+    return model.save() == null ? model.stateJson().difference(state(), other.state()) : null;
+  }
+
+  /** Encodes the writes again, because a timer keeps the bytes of the release that created it. */
+  private List<List<Object>> pendingWrites() {
+    List<List<Object>> writes = new ArrayList<>();
+    for (Timers.Timer timer : replica.timers().all()) {
+      Registered<S> write = model.tagged(Kind.WRITE, timer.tag());
+      Buffer payload = write.encode(write.decode(Buffer.buffer(timer.payload())));
+      writes.add(List.of(timer.id(), timer.dueMs(), timer.tag(), payload));
+    }
+    return writes;
+  }
+
   private void addState(S state, Checksum checksum) throws IOException {
     if (model.checksum() != null) {
       checksum.add(model.checksum().applyAsLong(state));
     } else if (model.stateJson() != null) {
-      model.stateJson().write(state, checksum);
+      checksum.add(model.stateJson().checksum(state));
     }
   }
 
   // --- snapshots --------------------------------------------------------------------------------
 
+  /**
+   * Checks on the calling thread that a JSON state would load as it is.
+   *
+   * @return the size of its JSON; 0 if the model has its own snapshots
+   * @throws IOException if it would not
+   */
+  public long verifyState() throws IOException {
+    if (model.save() != null) {
+      return 0;
+    }
+    StateJson.Saved saved = model.stateJson().save(replica.state());
+    model.stateJson().verify(saved);
+    return saved.json().bytes();
+  }
+
   @Override
   public Future<Void> saveSnapshot(SnapshotWriter writer) {
-    if (model.migration() != null && writer.applicationVersion() < model.version()) {
+    if (model.convertsState() && writer.applicationVersion() < model.version()) {
       return Future.failedFuture(
-          new VertxException(
+          new SnapshotPostponedException(
               format(
                   "the snapshot is postponed, because the group is at version %d and such members"
-                      + " cannot read the migrated state: run version %d on all members",
-                  writer.applicationVersion(), model.version()),
-              true));
+                      + " cannot read the converted state: run version %d on all members",
+                  writer.applicationVersion(), model.version())));
     }
     Replica<S> current = replica;
     S state = current.state();
-    Future<Void> stateSaved =
+    Details details = Details.of(current);
+    Future<Details> stateSaved =
         model.save() == null
-            ? saveJson(state, writer)
-            : Objects.requireNonNull(model.save().apply(state, writer), "save returned null");
+            ? saveJson(state, writer).map(details::withContainers)
+            : Objects.requireNonNull(model.save().apply(state, writer), "save returned null")
+                .map(details);
     Chunks head = new Chunks();
     Future<?> headCaptured =
         read(
@@ -206,26 +290,31 @@ public final class ModelStateMachine<S> implements StateMachine {
             });
     return headCaptured
         .compose(captured -> stateSaved)
+        .compose(complete -> saveDetails(complete, writer))
         .compose(saved -> write(head, writer.file(SnapshotFiles.HEAD_FILE)));
   }
 
-  private Future<Void> saveJson(S state, SnapshotWriter writer) {
-    Chunks file = new Chunks();
-    return read(() -> capture(state, file))
-        .compose(bytes -> worker.run(() -> verify(file)))
-        .compose(verified -> write(file, writer.file(SnapshotFiles.STATE_FILE)));
+  /** The load function of an earlier release may not expect another file. */
+  private Future<Void> saveDetails(Details details, SnapshotWriter writer) {
+    return details.state() == null && details.formatVersion() == 0
+        ? Future.succeededFuture()
+        : worker
+            .runAside(details::toFile)
+            .compose(file -> write(file, writer.file(SnapshotFiles.MODEL_FILE)));
   }
 
-  private long capture(S state, Chunks file) throws IOException {
-    model.stateJson().write(state, file);
-    return file.bytes();
-  }
-
-  private Void verify(Chunks file) throws IOException {
-    if (file.bytes() <= VERIFIED_BYTES_MAX) {
-      SnapshotFiles.verify(model.stateJson(), file);
-    }
-    return null;
+  /** Returns the marks of the containers. Writes wait only until the state is captured. */
+  private Future<byte[]> saveJson(S state, SnapshotWriter writer) {
+    return read(() -> model.stateJson().save(state))
+        .compose(
+            saved ->
+                worker.runAside(
+                    () -> {
+                      model.stateJson().verify(saved);
+                      return saved;
+                    }))
+        .compose(
+            saved -> write(saved.json(), writer.file(SnapshotFiles.STATE_FILE)).map(saved.marks()));
   }
 
   /**
@@ -249,12 +338,25 @@ public final class ModelStateMachine<S> implements StateMachine {
                   SnapshotFiles.HEAD_FILE)));
     }
     replica.dropState();
+    Future<Details> details =
+        reader.files().contains(SnapshotFiles.MODEL_FILE)
+            ? collect(reader, SnapshotFiles.MODEL_FILE)
+                .compose(file -> worker.run(() -> Details.read(file)))
+            : Future.succeededFuture(Details.NONE);
+    return details.compose(read -> load(reader, read));
+  }
+
+  private Future<Void> load(SnapshotReader reader, Details details) {
     return collect(reader, SnapshotFiles.HEAD_FILE)
-        .compose(file -> worker.run(() -> SnapshotFiles.readHead(file)))
+        .compose(
+            file ->
+                worker.run(() -> SnapshotFiles.requireTimers(model, SnapshotFiles.readHead(file))))
         .compose(
             head ->
-                loadState(reader, head.version())
-                    .compose(state -> worker.run(() -> SnapshotFiles.restore(model, head, state))))
+                loadState(reader, head.version(), details)
+                    .compose(
+                        state ->
+                            worker.run(() -> SnapshotFiles.restore(model, head, details, state))))
         .map(
             loaded -> {
               loaded.skipRevisions(reader.skippedIndexes(), reader.lastIndex());
@@ -264,10 +366,11 @@ public final class ModelStateMachine<S> implements StateMachine {
   }
 
   /** Chooses by the files, so that a model can move from JSON to its own snapshots. */
-  private Future<S> loadState(SnapshotReader reader, int writtenBy) {
+  private Future<S> loadState(SnapshotReader reader, int writtenBy, Details details) {
     if (reader.files().contains(SnapshotFiles.STATE_FILE)) {
       return collect(reader, SnapshotFiles.STATE_FILE)
-          .compose(file -> worker.run(() -> SnapshotFiles.readState(model, writtenBy, file)));
+          .compose(
+              file -> worker.run(() -> SnapshotFiles.readState(model, writtenBy, details, file)));
     }
     if (model.load() == null) {
       return Future.failedFuture(

@@ -3,7 +3,6 @@ package io.vertxraft.app.impl.model;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.buffer.Buffer;
-import io.vertxraft.Codec;
 import io.vertxraft.CodecException;
 import io.vertxraft.app.WriteHandler;
 import io.vertxraft.app.impl.json.JsonFormat;
@@ -14,7 +13,7 @@ import java.util.Objects;
  * A class that a model knows.
  *
  * @param since the version that a write needs
- * @param replyCodec null for an event
+ * @param reply null for an event
  * @param handler null for an event; that of a query gets no context
  * @param <S> the type of the state
  */
@@ -23,8 +22,8 @@ public record Registered<S>(
     String tag,
     Class<?> type,
     int since,
-    Codec<Object> codec,
-    Codec<Object> replyCodec,
+    Encoding encoding,
+    Encoding reply,
     WriteHandler<S, Object, Object> handler) {
 
   /** What a class is used for; also the name of the method that registers it. */
@@ -40,7 +39,7 @@ public record Registered<S>(
   }
 
   Registered<S> withSince(int version) {
-    return new Registered<>(kind, tag, type, version, codec, replyCodec, handler);
+    return new Registered<>(kind, tag, type, version, encoding, reply, handler);
   }
 
   /**
@@ -49,8 +48,13 @@ public record Registered<S>(
    * @throws CodecException naming the class and the property
    */
   public Buffer encode(Object value) {
+    return encode(value, Replica.FORMAT_VERSION);
+  }
+
+  Buffer encode(Object value, int formatVersion) {
     try {
-      return Objects.requireNonNull(codec.encode(value), "the codec returned null");
+      return Objects.requireNonNull(
+          encoding.at(formatVersion).encode(value), "the codec returned null");
     } catch (Exception e) {
       throw failure("encoded", e);
     }
@@ -62,8 +66,12 @@ public record Registered<S>(
    * @throws CodecException naming the class and the property
    */
   public Object decode(Buffer bytes) {
+    return decode(bytes, Replica.FORMAT_VERSION);
+  }
+
+  Object decode(Buffer bytes, int formatVersion) {
     try {
-      return Objects.requireNonNull(codec.decode(bytes), "it is null");
+      return Objects.requireNonNull(encoding.at(formatVersion).decode(bytes), "it is null");
     } catch (Exception e) {
       throw failure("decoded", e);
     }

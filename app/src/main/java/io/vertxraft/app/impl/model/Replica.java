@@ -14,26 +14,30 @@ import java.lang.System.Logger;
  * One member's copy of the application's state, with its revision, timers and events. Synchronous
  * and deterministic; not thread-safe.
  *
- * <p>Handler calls, timers and events all take their numbers from one counter, the revision.
- *
  * @param <S> the type of the state
  */
 final class Replica<S> {
+  /**
+   * The newest format version. Version 1 has changed the {@link Revisions}, the order of maps and
+   * sets in writes, the bytes of replies, and the state checksum.
+   */
+  static final int FORMAT_VERSION = 1;
+
   private static final Logger LOG = Logs.of(Replica.class);
 
   /** The log entry that is being applied. */
-  record Position(long index, long timeMs, int version) {}
+  record Position(long index, long timeMs, int version, int formatVersion) {}
 
   private final Model<S> model;
   private final Timers timers = new Timers();
   private final EventLog events;
+  private final Revisions revisions;
   private S state;
-  private long revision;
 
-  Replica(Model<S> model, S state, long revision, EventLog.Lost lost) {
+  Replica(Model<S> model, S state, Revisions revisions, EventLog.Lost lost) {
     this.model = model;
     this.state = state;
-    this.revision = revision;
+    this.revisions = revisions;
     this.events = new EventLog(model.retainEventBytes(), lost);
   }
 
@@ -42,10 +46,11 @@ final class Replica<S> {
    * the entries that have carried the time.
    */
   void advance(Position at) {
+    revisions.formatVersion(at.formatVersion());
     for (Timer timer; (timer = timers.pollDue(at.timeMs())) != null; ) {
       Registered<S> registered = model.tagged(Kind.WRITE, timer.tag());
-      Object write = registered.decode(Buffer.buffer(timer.payload()));
-      HandlerCall call = new HandlerCall(this, at, timer.index(), timer.dueMs(), 0);
+      Object write = registered.decode(Buffer.buffer(timer.payload()), at.formatVersion());
+      HandlerCall call = new HandlerCall(this, at, timer.index(), timer.dueMs(), 0, true);
       try {
         registered.handler().handle(state, write, call);
         call.commit();
@@ -63,18 +68,18 @@ final class Replica<S> {
     }
   }
 
-  /** Applies a write and returns its encoded reply. */
-  Buffer write(Position at, long sessionId, Buffer command) {
+  /** Applies a write and returns its reply. */
+  Reply write(Position at, long sessionId, Buffer command) {
     Frame frame = Frame.parse(command);
     Registered<S> registered = model.tagged(Kind.WRITE, frame.tag());
-    Object write = registered.decode(frame.payload());
-    HandlerCall call = new HandlerCall(this, at, at.index(), at.timeMs(), sessionId);
+    Object write = registered.decode(frame.payload(), at.formatVersion());
+    HandlerCall call = new HandlerCall(this, at, at.index(), at.timeMs(), sessionId, false);
     Object reply;
     try {
       reply = registered.handler().handle(state, write, call);
     } catch (CommandRefusedException refused) {
       call.rollBack();
-      return refused.toReply();
+      return Reply.encoded(refused.toReply());
     } catch (RuntimeException | AssertionError | StackOverflowError e) {
       throw new VertxException(
           format(
@@ -84,12 +89,12 @@ final class Replica<S> {
           true);
     }
     call.commit();
-    return Replies.encode(registered, reply);
+    return Reply.of(registered, reply, at.formatVersion());
   }
 
   /** Takes a revision even without a handler, so that a later version can add one. */
   void sessionEnded(Position at, long sessionId) {
-    HandlerCall call = new HandlerCall(this, at, at.index(), at.timeMs(), sessionId);
+    HandlerCall call = new HandlerCall(this, at, at.index(), at.timeMs(), sessionId, false);
     try {
       model.sessionEnd().accept(state, call);
       call.commit();
@@ -101,36 +106,34 @@ final class Replica<S> {
   }
 
   /** Answers a query; its failure is part of the reply. */
-  Buffer query(Buffer query) {
+  Reply query(Buffer query) {
+    long revision = revisions.revision();
     Registered<S> registered;
     Object decoded;
     try {
       Frame frame = Frame.parse(query);
       if (frame.tag().equals(EventQuery.TAG)) {
-        return new EventQuery.Position(revision, events.lost().revision()).toBuffer();
+        return Reply.encoded(
+            new EventQuery.Position(revision, events.lost().revision()).toBuffer());
       }
       registered = model.tagged(Kind.QUERY, frame.tag());
       decoded = registered.decode(frame.payload());
     } catch (RuntimeException e) {
-      return Replies.atRevision(revision, Replies.queryFailed(e.getMessage()));
+      return Reply.encoded(Replies.queryFailed(e.getMessage())).atRevision(revision);
     }
-    return Replies.atRevision(revision, answer(registered, decoded));
+    return answer(registered, decoded).atRevision(revision);
   }
 
-  private Buffer answer(Registered<S> registered, Object query) {
+  private Reply answer(Registered<S> registered, Object query) {
     try {
-      return Replies.encode(registered, registered.handler().handle(state, query, null));
+      return Reply.of(registered, registered.handler().handle(state, query, null), FORMAT_VERSION);
     } catch (CommandRefusedException refused) {
-      return refused.toReply();
+      return Reply.encoded(refused.toReply());
     } catch (RuntimeException e) {
       String message = format("the handler of %s threw %s", registered, e);
       LOG.log(Logger.Level.WARNING, message, e);
-      return Replies.queryFailed(message);
+      return Reply.encoded(Replies.queryFailed(message));
     }
-  }
-
-  long nextRevision() {
-    return ++revision;
   }
 
   /**
@@ -139,13 +142,13 @@ final class Replica<S> {
    */
   void skipRevisions(long count, long index) {
     if (count > 0) {
-      revision += count;
-      events.dropAll(new EventLog.Lost(revision, index));
+      revisions.skip(count);
+      events.dropAll(new EventLog.Lost(revisions.revision(), index));
     }
   }
 
-  long revision() {
-    return revision;
+  Revisions revisions() {
+    return revisions;
   }
 
   Model<S> model() {

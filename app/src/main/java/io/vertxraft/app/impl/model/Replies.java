@@ -26,12 +26,12 @@ public final class Replies {
 
   private Replies() {}
 
-  static Buffer encode(Registered<?> request, Object reply) {
+  static Buffer encode(Registered<?> request, Object reply, int formatVersion) {
     if (reply == null) {
       return Buffer.buffer(1).appendByte(NULL);
     }
     try {
-      Buffer payload = request.replyCodec().encode(reply);
+      Buffer payload = request.reply().at(formatVersion).encode(reply);
       return Buffer.buffer(1 + payload.length()).appendByte(VALUE).appendBuffer(payload);
     } catch (Exception e) {
       LOG.log(Logger.Level.WARNING, format("the reply of %s cannot be encoded", request), e);
@@ -78,7 +78,7 @@ public final class Replies {
 
   private static Object value(Registered<?> request, Buffer payload) {
     try {
-      return request.replyCodec().decode(payload);
+      return request.reply().codec().decode(payload);
     } catch (Exception e) {
       throw failure(request, "decoded: " + JsonFormat.reason(e), e);
     }

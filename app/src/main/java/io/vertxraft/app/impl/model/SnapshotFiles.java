@@ -2,19 +2,19 @@ package io.vertxraft.app.impl.model;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
-import io.vertxraft.app.impl.json.Checksum;
+import io.vertx.core.buffer.Buffer;
 import io.vertxraft.app.impl.json.Chunks;
-import io.vertxraft.app.impl.json.JsonFormat;
+import io.vertxraft.app.impl.json.Description;
 import io.vertxraft.app.impl.json.StateJson;
+import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Timers.Timer;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Collection;
 import java.util.List;
@@ -23,6 +23,9 @@ import java.util.List;
 final class SnapshotFiles {
   static final String HEAD_FILE = "raft-app.json";
   static final String STATE_FILE = "raft-app-state.json";
+
+  /** Absent from the snapshots of format version 0 that earlier releases have written. */
+  static final String MODEL_FILE = "raft-app-model.json";
 
   private static final int FORMAT = 1;
 
@@ -46,6 +49,42 @@ final class SnapshotFiles {
       EventLog.Lost lostEvent,
       List<EventLog.Entry> events) {}
 
+  /**
+   * The content of {@link #MODEL_FILE}.
+   *
+   * @param state the structure of the state's JSON; null for a state in the model's own format
+   * @param containers the kinds of the state's maps and collections
+   */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  record Details(
+      int formatVersion, long lastCall, long lastTimer, Description state, byte[] containers) {
+    static final Details NONE = new Details(0, 0, 0, null, null);
+
+    static Details of(Replica<?> replica) {
+      Revisions revisions = replica.revisions();
+      return new Details(
+          revisions.formatVersion(),
+          revisions.lastCall(),
+          revisions.lastTimer(),
+          replica.model().stateDescription(),
+          null);
+    }
+
+    Details withContainers(byte[] marks) {
+      return new Details(formatVersion, lastCall, lastTimer, state, marks);
+    }
+
+    Chunks toFile() throws IOException {
+      Chunks file = new Chunks();
+      MAPPER.writeValue(file, this);
+      return file;
+    }
+
+    static Details read(Chunks file) throws IOException {
+      return MAPPER.readValue(file.drain(), Details.class);
+    }
+  }
+
   private SnapshotFiles() {}
 
   static void writeHead(Replica<?> replica, OutputStream out) throws IOException {
@@ -54,7 +93,7 @@ final class SnapshotFiles {
         new Head(
             FORMAT,
             replica.model().version(),
-            replica.revision(),
+            replica.revisions().revision(),
             replica.timers().all(),
             replica.events().lost(),
             replica.events().retained()));
@@ -75,82 +114,84 @@ final class SnapshotFiles {
     return MAPPER.readValue(file.drain(), Head.class);
   }
 
-  static <S> Replica<S> restore(Model<S> model, Head head, S state) {
-    Replica<S> replica = new Replica<>(model, state, head.revision(), head.lostEvent());
+  static <S> Replica<S> restore(Model<S> model, Head head, Details details, S state) {
+    Revisions revisions =
+        new Revisions(
+            details.formatVersion(), head.revision(), details.lastCall(), details.lastTimer());
+    Replica<S> replica = new Replica<>(model, state, revisions, head.lostEvent());
     head.timers().forEach(replica.timers()::add);
     head.events().forEach(replica.events()::add);
     return replica;
   }
 
-  static <S> S readState(Model<S> model, int writtenBy, Chunks file) throws IOException {
+  /** Fails now, while a rollback is possible, if a timer would stop every member later. */
+  static Head requireTimers(Model<?> model, Head head) throws IOException {
+    for (Timer timer : head.timers()) {
+      try {
+        model.tagged(Kind.WRITE, timer.tag()).decode(Buffer.buffer(timer.payload()));
+      } catch (RuntimeException e) {
+        throw new IOException(
+            format(
+                "the write '%s' is held by %d pending timers, but %s; keep it in the model until they have fired or are cancelled",
+                timer.tag(),
+                head.timers().stream().filter(each -> each.tag().equals(timer.tag())).count(),
+                e.getMessage()),
+            e);
+      }
+    }
+    return head;
+  }
+
+  static <S> S readState(Model<S> model, int writtenBy, Details details, Chunks file)
+      throws IOException {
     StateJson<S> json = model.stateJson();
     if (json == null) {
       throw new IOException(
           "the snapshot holds a JSON state, but the model has no JSON form: create it with"
               + " RaftModel.json until all snapshots are replaced");
     }
-    InputStream in = file.drain();
+    boolean migrates = writtenBy < model.version() && model.migration() != null;
+    String narrowed =
+        migrates || details.state() == null ? null : details.state().narrowedIn(json.description());
+    if (narrowed != null) {
+      throw misfit(model, writtenBy, json.name(narrowed), null);
+    }
+    String removed =
+        writtenBy > model.version() && details.state() != null
+            ? json.description().removedIn(details.state())
+            : null;
+    if (removed != null) {
+      throw misfit(model, writtenBy, "it has no " + json.name(removed), null);
+    }
     try {
-      if (writtenBy < model.version() && model.migration() != null) {
-        return json.readConverted(in, state -> model.migration().migrate(writtenBy, state));
+      if (migrates) {
+        return json.readConverted(
+            file, details.containers(), state -> model.migration().migrate(writtenBy, state));
       }
-      return writtenBy > model.version() ? json.readNewer(in) : json.read(in);
+      return writtenBy > model.version()
+          ? json.readNewer(file, details.containers(), details.state())
+          : json.read(file, details.containers());
     } catch (JsonMappingException e) {
-      throw new IOException(
-          format(
-              "the state that version %d has saved does not fit the classes of version %d: %s;"
-                  + " raise the model's version and convert the state with migrate",
-              writtenBy, model.version(), describe(e)),
-          e);
+      throw misfit(model, writtenBy, json.describe(e, ""), e);
     }
   }
 
-  /**
-   * Loads a state's file and compares the result, because the log is compacted once it is saved.
-   *
-   * @throws IOException if a member could not load the file, or would get another state
-   */
-  static <S> void verify(StateJson<S> json, Chunks file) throws IOException {
-    Checksum saved = new Checksum();
-    file.copy().drain().transferTo(saved);
-    Checksum loaded = new Checksum();
-    try {
-      json.write(json.read(file.copy().drain()), loaded);
-    } catch (JsonMappingException e) {
-      throw new IOException(
-          format(
-              "the state cannot be read back from its JSON: %s; if it holds a subclass of a declared"
-                  + " class, declare a sealed interface instead",
-              describe(e)),
-          e);
+  private static IOException misfit(
+      Model<?> model, int writtenBy, String problem, Throwable cause) {
+    String remedy;
+    if (writtenBy > model.version()) {
+      remedy = format("this version would lose that data, so run version %d again", writtenBy);
+    } else if (writtenBy == model.version()) {
+      remedy =
+          "restore the classes, or raise the model's version if you have changed them on purpose";
+    } else {
+      remedy =
+          model.migration() == null ? "convert the state with migrate" : "correct the migration";
     }
-    if (saved.value() != loaded.value()) {
-      throw new IOException(
-          "the state changes when it is read back from its JSON: check its constructors, map keys"
-              + " and custom serializers");
-    }
-  }
-
-  /** Checks the initial state, to report a state that cannot be saved when the model is built. */
-  static <S> void requireLoadable(StateJson<S> json, S state) {
-    try {
-      Chunks file = new Chunks();
-      json.write(state, file);
-      verify(json, file);
-    } catch (IOException e) {
-      throw new IllegalArgumentException(
-          format(
-              "the state %s cannot be saved as JSON: %s",
-              state.getClass().getName(), JsonFormat.reason(e)),
-          e);
-    }
-  }
-
-  private static String describe(JsonMappingException e) {
-    return e instanceof UnrecognizedPropertyException unknown
-        ? format(
-            "%s has no property '%s'",
-            unknown.getReferringClass().getName(), unknown.getPropertyName())
-        : format("%s at %s", e.getOriginalMessage(), e.getPathReference());
+    return new IOException(
+        format(
+            "the state that version %d has saved does not fit the classes of version %d: %s; %s",
+            writtenBy, model.version(), problem, remedy),
+        cause);
   }
 }

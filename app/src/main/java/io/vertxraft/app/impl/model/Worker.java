@@ -20,4 +20,9 @@ public interface Worker {
 
   /** Runs a task. */
   <T> Future<T> run(Callable<T> task);
+
+  /** Runs a task that does not read the state, without delaying those that do. */
+  default <T> Future<T> runAside(Callable<T> task) {
+    return run(task);
+  }
 }

@@ -1,0 +1,484 @@
+package io.vertxraft.app.impl.json;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import com.fasterxml.jackson.core.io.NumberOutput;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.app.impl.json.Shapes.Form;
+import io.vertxraft.app.impl.json.Shapes.Property;
+import io.vertxraft.app.impl.json.Shapes.Shape;
+import java.lang.reflect.Array;
+import java.lang.reflect.Field;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
+
+/**
+ * Hashes a tree of objects. An instance is used for one tree, on one thread.
+ *
+ * <p>{@link Mode#VALUES} gives the checksum that members compare. It depends on the names and
+ * values of properties, but not on their order, the names of classes or the JDK. Changing it needs
+ * a new format version. The other modes compare a state with its loaded snapshot in one process,
+ * without holding both.
+ */
+final class Fingerprint {
+  /** The deepest nesting of objects and containers in a state. */
+  static final int DEPTH_MAX = 10_000;
+
+  /** What is hashed. */
+  enum Mode {
+    VALUES,
+    /** Also classes, orders and comparators. Rejects a mutable object that is reached twice. */
+    ORIGINAL,
+    /** As {@link #ORIGINAL}, for a tree of which a load has dropped parts. */
+    LOADED,
+    /** Nothing: the objects are only counted. */
+    SIZE
+  }
+
+  /** Ends a walk; its message continues the path. */
+  static final class Rejection extends IllegalArgumentException {
+    private static final long serialVersionUID = 1L;
+
+    Rejection(String message) {
+      super(message);
+    }
+
+    @Override
+    public synchronized Throwable fillInStackTrace() {
+      return this;
+    }
+  }
+
+  /** The sum of the hashes of one field's values, and where the field was first reached. */
+  private static final class Slot {
+    final String path;
+    long sum;
+
+    Slot(String path) {
+      this.path = path;
+    }
+  }
+
+  /** The elements that a load has not kept in a container. */
+  private static final class Dropped {
+    long count;
+    long sum;
+  }
+
+  private static final String LOST_COMPARATOR =
+      " has a comparator that a load would lose: create the container in the initializer of a field of a class, or make the keys Comparable";
+
+  private static final long MULTIPLIER = 0x9e37_79b9_7f4a_7c15L;
+  private static final int CHARS_PER_OBJECT = 64;
+  private static final int SMALL_DEPTH_MAX = 100;
+  private static final int PATH_STEPS_MAX = 16;
+
+  private final Shapes shapes;
+  private final Mode mode;
+  private final boolean isExact;
+  private final IdentityHashMap<Field, Slot> slots = new IdentityHashMap<>();
+
+  /** The path at which each class was first reached, in that order. */
+  private final Map<Class<?>, String> classes = new LinkedHashMap<>();
+
+  private final IdentityHashMap<Object, Dropped> dropped = new IdentityHashMap<>(2);
+  private final Set<Object> identified = Collections.newSetFromMap(new IdentityHashMap<>(2));
+
+  /** The fields from the root to the current object; null stands for an element. */
+  private final List<Field> path = new ArrayList<>();
+
+  /** The mutable objects so far, with the last field on their path. */
+  private IdentityHashMap<Object, Slot> reached = new IdentityHashMap<>(2);
+
+  private Slot slot = new Slot("");
+  private ComparatorHash comparators;
+  private long budget = Long.MAX_VALUE;
+  private long ofIdentified;
+  private long value;
+  private boolean hasDropped;
+  private boolean hasShortenedArgument;
+
+  Fingerprint(Shapes shapes, Mode mode) {
+    this.shapes = shapes;
+    this.mode = mode;
+    this.isExact = mode == Mode.ORIGINAL || mode == Mode.LOADED;
+  }
+
+  /** Returns whether a tree has more than so many objects, in time that is bounded by that. */
+  static boolean exceeds(Shapes shapes, Object root, int objects) {
+    Fingerprint count = new Fingerprint(shapes, Mode.SIZE);
+    count.budget = objects;
+    try {
+      count.of(root);
+      return false;
+    } catch (Rejection tooLarge) {
+      return true;
+    }
+  }
+
+  /**
+   * Hashes the tree.
+   *
+   * @throws Rejection if it is none, or too deep
+   */
+  long of(Object root) {
+    value = mix(visit(root), ofIdentified);
+    reached = null;
+    return value;
+  }
+
+  /** Adds an element that a load does not keep; its container is hashed later. */
+  void addDropped(Object container, Object key, Object element, boolean isArgument) {
+    Dropped rest = dropped.computeIfAbsent(container, first -> new Dropped());
+    long kept =
+        container instanceof Map<?, ?> map ? map.size() : ((Collection<?>) container).size();
+    long hash = container instanceof Map ? mix(visit(key), visit(element)) : visit(element);
+    rest.sum += mix(hash, isOrdered(container) ? kept + rest.count : 0);
+    rest.count++;
+    hasDropped = true;
+    hasShortenedArgument |= isArgument;
+  }
+
+  /** Returns whether a constructor or a comparator may have missed the dropped elements. */
+  boolean mayNeedDropped(Fingerprint original) {
+    return hasShortenedArgument || (hasDropped && original.comparators != null);
+  }
+
+  /** Returns the path and the description of a difference from a loaded tree, or null. */
+  String differenceFrom(Fingerprint loaded) {
+    if (value == loaded.value) {
+      return null;
+    }
+    for (Map.Entry<Class<?>, String> each : classes.entrySet()) {
+      if (!loaded.classes.containsKey(each.getKey())) {
+        return each.getValue() + lost(each.getKey());
+      }
+    }
+    return pathOfDifference(loaded)
+        + " would be loaded with another value, order or capacity: check its type, its keys, its comparator, its constructor and its serializer, or exclude it with transient";
+  }
+
+  /** Returns the path of the innermost field that differs. */
+  String pathOfDifference(Fingerprint loaded) {
+    return slots.entrySet().stream()
+        .filter(
+            each ->
+                !loaded.slots.containsKey(each.getKey())
+                    || loaded.slots.get(each.getKey()).sum != each.getValue().sum)
+        .map(each -> each.getValue().path)
+        .max(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))
+        .orElse("");
+  }
+
+  private static String lost(Class<?> type) {
+    if (Comparator.class.isAssignableFrom(type)) {
+      return LOST_COMPARATOR;
+    }
+    boolean isContainer =
+        Map.class.isAssignableFrom(type) || Collection.class.isAssignableFrom(type);
+    return format(
+        " holds a %s, which would be loaded as another class: %s",
+        type.getName(),
+        isContainer && Containers.isOfJdk(type)
+            ? "create it in the initializer of a field, or use a plain container, because handlers run one at a time"
+            : "declare its exact type, or a sealed interface");
+  }
+
+  /** Returns the path and the description of the first comparator, or null if there is none. */
+  String lostComparator() {
+    return classes.entrySet().stream()
+        .filter(each -> Comparator.class.isAssignableFrom(each.getKey()))
+        .map(each -> each.getValue() + LOST_COMPARATOR)
+        .findFirst()
+        .orElse(null);
+  }
+
+  private long visit(Object object) {
+    if (--budget < 0) {
+      throw new Rejection("");
+    }
+    if (object == null) {
+      return 1;
+    }
+    if (object instanceof String text) {
+      spend(text.length());
+      return hash(text);
+    }
+    if (object instanceof Long
+        || object instanceof Integer
+        || object instanceof Short
+        || object instanceof Byte) {
+      return mix(2, ((Number) object).longValue());
+    }
+    if (object instanceof Double || object instanceof Float) {
+      return mix(3, Double.doubleToLongBits(((Number) object).doubleValue()));
+    }
+    if (object instanceof Boolean flag) {
+      return flag ? 4 : 5;
+    }
+    if (object instanceof Enum<?> constant) {
+      return hash(constant.name());
+    }
+    if (path.size() >= (mode == Mode.SIZE ? SMALL_DEPTH_MAX : DEPTH_MAX)) {
+      throw new Rejection(
+          format(
+              "%s is nested more than %d levels deep: keep the elements in a list or map, and link them by ids",
+              path(), DEPTH_MAX));
+    }
+    return composite(object);
+  }
+
+  private long composite(Object object) {
+    if (object instanceof JsonObject || object instanceof JsonArray) {
+      return tree(object);
+    }
+    if (object instanceof Buffer buffer) {
+      reach(buffer.length() > 0, buffer);
+      spend(buffer.length());
+      return bytes(buffer.getBytes());
+    }
+    if (object instanceof Optional<?> optional) {
+      return visit(optional.orElse(null));
+    }
+    if (object instanceof AtomicReference<?> reference) {
+      reach(true, reference);
+      return element(reference.get());
+    }
+    Shape shape = shapes.of(object.getClass());
+    long type = isExact && !shape.isPlain() ? note(object.getClass()) : shape.tag();
+    if (shape.hasIdentity()) {
+      if (identified.add(object)) {
+        long content = fields(object, shape);
+        ofIdentified += mix(type, content);
+      }
+      return type;
+    }
+    reach(
+        shape.isMutable() && !(shape.form() == Form.ARRAY && Array.getLength(object) == 0), object);
+    return mix(
+        type,
+        switch (shape.form()) {
+          case CONTAINER -> container(object) + fields(object, shape);
+          case ARRAY -> array(object);
+          case FIELDS -> fields(object, shape);
+          case TEXT -> mode == Mode.SIZE ? 0 : text(object);
+          case JSON ->
+              mode == Mode.SIZE
+                  ? 0
+                  : mix(
+                      hash(shapes.json(object)),
+                      isExact && shape.comparesByValue() ? object.hashCode() : 0);
+        });
+  }
+
+  private long text(Object object) {
+    if (object instanceof UUID id) {
+      return mix(id.getMostSignificantBits(), id.getLeastSignificantBits());
+    }
+    return mix(
+        hash(object.toString()),
+        isExact && object instanceof Pattern pattern ? pattern.flags() : 0);
+  }
+
+  private long note(Class<?> type) {
+    if (!classes.containsKey(type)) {
+      classes.put(type, path());
+    }
+    return System.identityHashCode(type);
+  }
+
+  private void reach(boolean isMutable, Object object) {
+    Slot first = mode == Mode.ORIGINAL && isMutable ? reached.put(object, slot) : null;
+    if (first != null) {
+      throw new Rejection(
+          format(
+              "%s holds a mutable %s that is also reached through %s, and a load would make two of it: store it once and refer to it by an id, copy it, or make it immutable",
+              path(),
+              object.getClass().getSimpleName(),
+              first.path.isEmpty() ? "the root" : first.path.substring(1)));
+    }
+  }
+
+  private long fields(Object object, Shape shape) {
+    long sum = 0;
+    Slot outer = slot;
+    for (Property property : shape.properties()) {
+      path.add(property.field());
+      Slot own = isExact ? slots.get(property.field()) : outer;
+      if (own == null) {
+        own = new Slot(path());
+        slots.put(property.field(), own);
+      }
+      slot = own;
+      long hash = mix(property.name(), visit(read(property.field(), object)));
+      own.sum += hash;
+      sum += hash;
+      path.remove(path.size() - 1);
+    }
+    slot = outer;
+    return sum;
+  }
+
+  private static Object read(Field field, Object owner) {
+    try {
+      return field.get(owner);
+    } catch (IllegalAccessException e) {
+      throw new LinkageError(field + " was made accessible", e);
+    }
+  }
+
+  /**
+   * Earlier releases have lost the order of maps and sets in a load, so members may differ in it.
+   */
+  private boolean isOrdered(Object container) {
+    boolean isSequence = !(container instanceof Map || container instanceof Set);
+    ContainerKind kind = ContainerKind.of(container);
+    return isExact ? isSequence || kind.isOrdered() : isSequence && kind != ContainerKind.HEAP;
+  }
+
+  /** Hashes what a container does with further elements. */
+  private long policy(Object container) {
+    long policy = ContainerKind.of(container).ordinal();
+    Comparator<?> comparator = ContainerKind.comparatorOf(container);
+    if (comparator != null && comparator != Containers.KEY_ORDER) {
+      note(comparator.getClass());
+      comparators = comparators == null ? ComparatorHash.create() : comparators;
+      policy = mix(policy, comparators.of(comparator));
+    }
+    return container instanceof BlockingQueue<?> queue
+            && queue.remainingCapacity() < Integer.MAX_VALUE
+        ? mix(policy, (long) queue.size() + queue.remainingCapacity())
+        : policy;
+  }
+
+  private long container(Object container) {
+    long behaviour = isExact ? policy(container) : 0;
+    int step = isOrdered(container) ? 1 : 0;
+    long position = 0;
+    long sum = 0;
+    path.add(null);
+    if (container instanceof Map<?, ?> map) {
+      for (Map.Entry<?, ?> entry : map.entrySet()) {
+        sum += mix(mix(visit(entry.getKey()), visit(entry.getValue())), position);
+        position += step;
+      }
+    } else {
+      for (Object element : (Collection<?>) container) {
+        sum += mix(visit(element), position);
+        position += step;
+      }
+    }
+    path.remove(path.size() - 1);
+    Dropped rest = dropped.isEmpty() ? null : dropped.remove(container);
+    return mix(behaviour, sum + (rest == null ? 0 : rest.sum));
+  }
+
+  private long array(Object array) {
+    if (array instanceof byte[] bytes) {
+      return bytes(bytes);
+    }
+    long hash = 0;
+    for (int i = 0; i < Array.getLength(array); i++) {
+      hash = mix(hash, element(Array.get(array, i)));
+    }
+    return hash;
+  }
+
+  private long element(Object element) {
+    path.add(null);
+    long hash = visit(element);
+    path.remove(path.size() - 1);
+    return hash;
+  }
+
+  /** The getters of a {@code JsonObject} convert its values, so only their JSON content counts. */
+  private long tree(Object tree) {
+    long hash = 0;
+    if (tree instanceof JsonObject object) {
+      reach(shapes.of(object.getMap().getClass()).isMutable(), object.getMap());
+      for (String name : object.fieldNames()) {
+        hash += mix(hash(name), element(normalized(object.getValue(name))));
+      }
+      return mix(6, hash);
+    }
+    JsonArray array = (JsonArray) tree;
+    reach(shapes.of(array.getList().getClass()).isMutable(), array.getList());
+    for (int i = 0; i < array.size(); i++) {
+      hash = mix(hash, element(normalized(array.getValue(i))));
+    }
+    return mix(7, hash);
+  }
+
+  /** Returns the number that a load gives for a number in a tree, if it is the same. */
+  private static Object normalized(Object value) {
+    if (value instanceof Float number) {
+      return Double.valueOf(NumberOutput.toString(number.floatValue(), true));
+    }
+    if (value instanceof BigInteger number && number.bitLength() < Long.SIZE) {
+      return number.longValue();
+    }
+    if (value instanceof BigDecimal number) {
+      double near = number.doubleValue();
+      if (number.scale() == 0) {
+        return normalized(number.toBigInteger());
+      }
+      String text = Double.isFinite(near) ? NumberOutput.toString(near, true) : "0";
+      return new BigDecimal(text).toString().equals(number.toString()) ? (Object) near : number;
+    }
+    return value;
+  }
+
+  private long bytes(byte[] bytes) {
+    spend(bytes.length);
+    Checksum checksum = new Checksum();
+    checksum.write(bytes, 0, bytes.length);
+    return mix(bytes.length, checksum.value());
+  }
+
+  /** Counts the bytes or characters of a value against the budget. */
+  private void spend(int length) {
+    budget -= length / CHARS_PER_OBJECT;
+    if (budget < 0) {
+      throw new Rejection("");
+    }
+  }
+
+  private String path() {
+    StringBuilder text = new StringBuilder();
+    for (Field step : path.subList(0, Math.min(path.size(), PATH_STEPS_MAX))) {
+      text.append(step == null ? "[*]" : "." + step.getName());
+    }
+    return text + (path.size() > PATH_STEPS_MAX ? "..." : "");
+  }
+
+  static long hash(String text) {
+    long hash = text.length();
+    for (int i = 0; i < text.length(); i++) {
+      hash = (hash ^ text.charAt(i)) * 0x1000_0000_01b3L;
+    }
+    return mix(8, hash);
+  }
+
+  /** Not linear, so that sums of the results do not cancel out. */
+  static long mix(long first, long second) {
+    long mixed = (Long.rotateLeft((first + 1) * MULTIPLIER, 31) ^ second) * 0xbf58_476d_1ce4_e5b9L;
+    mixed = (mixed ^ (mixed >>> 29)) * 0x94d0_49bb_1331_11ebL;
+    return mixed ^ (mixed >>> 32);
+  }
+}

@@ -1,0 +1,242 @@
+package io.vertxraft.app.impl.json;
+
+import com.fasterxml.jackson.annotation.JsonBackReference;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.BeanDescription;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.SerializationConfig;
+import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
+import com.fasterxml.jackson.databind.node.ContainerNode;
+import com.fasterxml.jackson.databind.ser.std.BeanSerializerBase;
+import io.vertxraft.impl.json.JsonMapping;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.net.URL;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Calendar;
+import java.util.Collection;
+import java.util.Date;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TimeZone;
+import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** What a {@link Fingerprint} needs to know about each class. Thread-safe. */
+final class Shapes {
+  /** How the instances of a class are hashed. */
+  enum Form {
+    /** A map or collection. */
+    CONTAINER,
+    ARRAY,
+    /** An object that consists of its fields. */
+    FIELDS,
+    /** A value of the JDK that its text describes. */
+    TEXT,
+    /** A value that only its JSON describes. */
+    JSON
+  }
+
+  /**
+   * A field that holds state.
+   *
+   * @param name the hash of its property's name
+   */
+  record Property(Field field, long name) {}
+
+  /**
+   * A class.
+   *
+   * @param tag tells it from the other subtypes of a sealed or annotated type, in every release
+   * @param isPlain whether it is a container that behaves like any other of its kind
+   * @param hasIdentity whether Jackson restores the references to its instances
+   * @param comparesByValue whether its {@code hashCode} can be used
+   */
+  record Shape(
+      Form form,
+      List<Property> properties,
+      long tag,
+      boolean isMutable,
+      boolean isPlain,
+      boolean hasIdentity,
+      boolean comparesByValue) {}
+
+  private static final List<String> IMMUTABLE_CONTAINERS =
+      List.of(
+          "java.util.ImmutableCollections",
+          "java.util.Collections$Empty",
+          "java.util.Collections$Singleton",
+          "java.util.Collections$Unmodifiable",
+          "kotlin.collections.Empty",
+          "com.google.common.collect.");
+
+  private static final List<Class<?>> MUTABLE_VALUES =
+      List.of(
+          Date.class,
+          Calendar.class,
+          Appendable.class,
+          AtomicLong.class,
+          AtomicInteger.class,
+          AtomicBoolean.class,
+          ByteBuffer.class);
+
+  private final JsonMapping<Object> mapping;
+  private final Map<Class<?>, Shape> shapes = new ConcurrentHashMap<>();
+
+  Shapes(JsonMapping<Object> mapping) {
+    this.mapping = mapping;
+  }
+
+  Shape of(Class<?> type) {
+    Shape known = shapes.get(type);
+    if (known == null) {
+      // Without a lock, because this runs the application's constructors.
+      known = inspect(type);
+      shapes.put(type, known);
+    }
+    return known;
+  }
+
+  String json(Object value) {
+    try {
+      return mapping.extendedMapper().writeValueAsString(value);
+    } catch (JsonProcessingException e) {
+      throw new IllegalArgumentException(e.getOriginalMessage(), e);
+    }
+  }
+
+  private Shape inspect(Class<?> type) {
+    if (type.isArray()) {
+      return new Shape(Form.ARRAY, List.of(), 0, true, false, false, false);
+    }
+    if (Map.class.isAssignableFrom(type) || Collection.class.isAssignableFrom(type)) {
+      return container(type);
+    }
+    boolean hasEquals =
+        overrides(type, "hashCode") && type != URL.class && !JsonNode.class.isAssignableFrom(type);
+    if (Containers.isOfJdk(type)) {
+      boolean isMutable = MUTABLE_VALUES.stream().anyMatch(each -> each.isAssignableFrom(type));
+      // The text of these depends on the default time zone, or omits the content.
+      boolean hasText =
+          overrides(type, "toString")
+              && !Date.class.isAssignableFrom(type)
+              && !Calendar.class.isAssignableFrom(type)
+              && !ByteBuffer.class.isAssignableFrom(type)
+              && !TimeZone.class.isAssignableFrom(type);
+      return new Shape(
+          hasText ? Form.TEXT : Form.JSON, List.of(), 0, isMutable, false, false, false);
+    }
+    SerializationConfig config = mapping.extendedMapper().getSerializationConfig();
+    BeanDescription bean = config.introspect(config.constructType(type));
+    List<Field> fields = mapping.fieldsOf(type);
+    boolean isOpen = fields.stream().allMatch(Field::trySetAccessible);
+    // A class with a serializer of its own may have caches in its fields.
+    if (!isOpen || (overrides(type, "hashCode") && !type.isRecord() && !isWrittenByFields(type))) {
+      boolean isMutable = ContainerNode.class.isAssignableFrom(type);
+      return new Shape(
+          Form.JSON, List.of(), tagOf(config, bean), isMutable, false, false, hasEquals);
+    }
+    return new Shape(
+        Form.FIELDS,
+        properties(bean, fields),
+        tagOf(config, bean),
+        fields.stream().anyMatch(field -> !Modifier.isFinal(field.getModifiers())),
+        false,
+        bean.getObjectIdInfo() != null,
+        false);
+  }
+
+  private Shape container(Class<?> type) {
+    String name = type.getName();
+    boolean isImmutable =
+        IMMUTABLE_CONTAINERS.stream().anyMatch(name::startsWith)
+            && (!name.startsWith("com.") || name.contains("Immutable"));
+    boolean isPlain =
+        isImmutable
+            || (Containers.isOfJdk(type) && !hasOwnPolicy(type))
+            || name.startsWith("kotlin.")
+            || Containers.isDefault(type)
+            || (type.isAnonymousClass() && type.getDeclaredMethods().length == 0);
+    List<Property> own = new ArrayList<>();
+    for (Field field : isPlain ? List.<Field>of() : mapping.fieldsOf(type)) {
+      if (field.trySetAccessible() && isSubclassOfJdkContainer(type)) {
+        own.add(new Property(field, Fingerprint.hash(field.getName())));
+      }
+    }
+    return new Shape(Form.CONTAINER, own, 0, !isImmutable, isPlain, false, false);
+  }
+
+  /** Returns whether a container of the JDK has a behaviour that its kind does not describe. */
+  private static boolean hasOwnPolicy(Class<?> type) {
+    return type == IdentityHashMap.class
+        || type == WeakHashMap.class
+        || (ContainerKind.isWrapper(type) && !List.class.isAssignableFrom(type))
+        || (type.getPackageName().equals("java.util.concurrent")
+            && ContainerKind.ofClass(type) != ContainerKind.CONCURRENT);
+  }
+
+  /** The fields of such a class are no part of its content, so JSON loses them. */
+  private static boolean isSubclassOfJdkContainer(Class<?> type) {
+    Class<?> base = type;
+    while (!Containers.isOfJdk(base)) {
+      base = base.getSuperclass();
+    }
+    return base != Object.class && !Modifier.isAbstract(base.getModifiers());
+  }
+
+  private static List<Property> properties(BeanDescription bean, List<Field> fields) {
+    List<Property> properties = new ArrayList<>();
+    for (Field field : fields) {
+      if (!field.isAnnotationPresent(JsonBackReference.class)) {
+        BeanPropertyDefinition definition =
+            bean.findProperties().stream()
+                .filter(each -> each.getInternalName().equals(field.getName()))
+                .findFirst()
+                .orElse(null);
+        properties.add(
+            new Property(
+                field,
+                Fingerprint.hash(definition == null ? field.getName() : definition.getName())));
+      }
+    }
+    return List.copyOf(properties);
+  }
+
+  private static long tagOf(SerializationConfig config, BeanDescription bean) {
+    Class<?> type = bean.getBeanClass();
+    boolean isSubtype =
+        bean.getClassAnnotations().has(JsonTypeInfo.class)
+            || type.getSuperclass().isSealed()
+            || Arrays.stream(type.getInterfaces()).anyMatch(Class::isSealed);
+    String name = config.getAnnotationIntrospector().findTypeName(bean.getClassInfo());
+    return isSubtype
+        ? Fingerprint.hash(name == null || name.isEmpty() ? type.getSimpleName() : name)
+        : 0;
+  }
+
+  private boolean isWrittenByFields(Class<?> type) {
+    try {
+      return mapping.extendedMapper().getSerializerProviderInstance().findValueSerializer(type)
+          instanceof BeanSerializerBase;
+    } catch (JsonMappingException e) {
+      return true;
+    }
+  }
+
+  /** Returns whether a class overrides a method of {@code Object} that has no parameters. */
+  static boolean overrides(Class<?> type, String method) {
+    try {
+      return type.getMethod(method).getDeclaringClass() != Object.class;
+    } catch (NoSuchMethodException isInterface) {
+      return false;
+    }
+  }
+}

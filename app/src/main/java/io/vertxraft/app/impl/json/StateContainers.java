@@ -1,0 +1,278 @@
+package io.vertxraft.app.impl.json;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.BeanDescription;
+import com.fasterxml.jackson.databind.BeanProperty;
+import com.fasterxml.jackson.databind.DeserializationConfig;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.deser.BeanDeserializerBuilder;
+import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
+import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
+import com.fasterxml.jackson.databind.deser.ValueInstantiator;
+import com.fasterxml.jackson.databind.deser.impl.FieldProperty;
+import com.fasterxml.jackson.databind.deser.impl.NullsConstantProvider;
+import com.fasterxml.jackson.databind.deser.std.CollectionDeserializer;
+import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
+import com.fasterxml.jackson.databind.deser.std.MapDeserializer;
+import com.fasterxml.jackson.databind.deser.std.StringCollectionDeserializer;
+import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
+import com.fasterxml.jackson.databind.type.CollectionType;
+import com.fasterxml.jackson.databind.type.MapType;
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.util.AbstractCollection;
+import java.util.AbstractMap;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Loads the maps and collections of a state as they were saved: by their {@linkplain Marks mark},
+ * or else into the container that their field's initializer has created.
+ */
+@SuppressWarnings("serial")
+final class StateContainers extends BeanDeserializerModifier {
+  /** A verification keeps so many tokens of each container, and only a hash of the rest. */
+  private static final long KEPT_TOKENS = 20_000;
+
+  @Override
+  public JsonDeserializer<?> modifyMapDeserializer(
+      DeserializationConfig config,
+      MapType type,
+      BeanDescription bean,
+      JsonDeserializer<?> standard) {
+    return standard instanceof MapDeserializer ? new Filling(standard, type, false) : standard;
+  }
+
+  @Override
+  public JsonDeserializer<?> modifyCollectionDeserializer(
+      DeserializationConfig config,
+      CollectionType type,
+      BeanDescription bean,
+      JsonDeserializer<?> standard) {
+    boolean fillsAny =
+        standard.getClass() == CollectionDeserializer.class
+            || standard instanceof StringCollectionDeserializer;
+    return fillsAny ? new Filling(standard, type, false) : standard;
+  }
+
+  @Override
+  public BeanDeserializerBuilder updateBuilder(
+      DeserializationConfig config, BeanDescription bean, BeanDeserializerBuilder builder) {
+    // Only a property that is ignored by its name may be dropped.
+    builder.setIgnoreUnknownProperties(false);
+    for (BeanPropertyDefinition definition : bean.findProperties()) {
+      Field field = Initializers.containerField(definition);
+      SettableBeanProperty property = builder.findProperty(definition.getFullName());
+      if (field != null && property instanceof FieldProperty) {
+        boolean isOwn = Initializers.hasOwn(field, bean.getBeanClass());
+        builder.addOrReplaceProperty(new Initialized(property, field, isOwn), true);
+      } else if (property instanceof FieldProperty
+          && property.getType().isTypeOrSubTypeOf(JsonNode.class)) {
+        // Jackson would replace null by an object that stands for it.
+        builder.addOrReplaceProperty(
+            property.withNullProvider(NullsConstantProvider.nuller()), true);
+      } else if (property == null && definition.hasGetter() && !definition.hasField()) {
+        // It is computed from the others.
+        builder.addIgnorable(definition.getName());
+      }
+    }
+    return builder;
+  }
+
+  /** A field whose initializer decides the class of its container. */
+  private static final class Initialized extends SettableBeanProperty.Delegating {
+    private final transient Field field;
+    private final boolean isOwn;
+
+    Initialized(SettableBeanProperty standard, Field field, boolean isOwn) {
+      super(standard);
+      this.field = field;
+      this.isOwn = isOwn;
+    }
+
+    @Override
+    protected SettableBeanProperty withDelegate(SettableBeanProperty other) {
+      return new Initialized(other, field, isOwn);
+    }
+
+    @Override
+    public void deserializeAndSet(
+        JsonParser parser, DeserializationContext context, Object instance) throws IOException {
+      if (delegate.getValueDeserializer() instanceof Filling filling
+          && !delegate.hasValueTypeDeserializer()
+          && filling.starts(parser)) {
+        delegate.set(instance, filling.read(parser, context, empty(instance)));
+      } else {
+        delegate.deserializeAndSet(parser, context, instance);
+      }
+    }
+
+    private Object empty(Object instance) {
+      Object initial = Initializers.valueOf(field, instance);
+      if (!isOwn || !Initializers.isFillable(initial)) {
+        return Initializers.emptyLike(initial);
+      }
+      if (initial instanceof Map<?, ?> map) {
+        map.clear();
+      } else {
+        ((Collection<?>) initial).clear();
+      }
+      return initial;
+    }
+  }
+
+  /** Creates the container, and lets the standard deserializer fill it. */
+  private static final class Filling extends DelegatingDeserializer {
+    private final JavaType type;
+
+    /** Whether the application's code receives the container, and may copy or inspect it. */
+    private final boolean isArgument;
+
+    Filling(JsonDeserializer<?> standard, JavaType type, boolean isArgument) {
+      super(standard);
+      this.type = type;
+      this.isArgument = isArgument;
+    }
+
+    @Override
+    protected JsonDeserializer<?> newDelegatingInstance(JsonDeserializer<?> other) {
+      return new Filling(other, type, isArgument);
+    }
+
+    @Override
+    public JsonDeserializer<?> createContextual(
+        DeserializationContext context, BeanProperty property) throws JsonMappingException {
+      boolean isField = property instanceof FieldProperty || property instanceof Initialized;
+      return new Filling(
+          context.handleSecondaryContextualization(_delegatee, property, type), type, !isField);
+    }
+
+    boolean starts(JsonParser parser) {
+      return parser.hasToken(type.isMapLikeType() ? JsonToken.START_OBJECT : JsonToken.START_ARRAY);
+    }
+
+    @Override
+    public Object deserialize(JsonParser parser, DeserializationContext context)
+        throws IOException {
+      return starts(parser) ? read(parser, context, null) : super.deserialize(parser, context);
+    }
+
+    /** Reads the container; {@code initial} is the initializer's, emptied, or null. */
+    Object read(JsonParser parser, DeserializationContext context, Object initial)
+        throws IOException {
+      Marks.Input in = parser instanceof Marks.Input marked ? marked : null;
+      Object container = in == null ? initial : choose(in.kind(), initial);
+      if (container == null) {
+        ValueInstantiator creators =
+            ((ValueInstantiator.Gettable) _delegatee).getValueInstantiator();
+        boolean isKnown = Containers.isContainer(type) || Containers.isDefault(type.getRawClass());
+        if (!isKnown || !creators.canCreateUsingDefault()) {
+          return super.deserialize(parser, context);
+        }
+        container = creators.createUsingDefault(context);
+      }
+      boolean drops = in != null && context.getAttribute(Fingerprint.class) != null;
+      super.deserialize(
+          parser,
+          context,
+          drops
+              ? new Sink(
+                      container,
+                      in,
+                      (Fingerprint) context.getAttribute(Fingerprint.class),
+                      isArgument)
+                  .view()
+              : container);
+      return container;
+    }
+
+    /** A mark no longer applies if a later release has declared a class of another kind. */
+    private Object choose(ContainerKind marked, Object initial) {
+      if (marked == null || (initial != null && ContainerKind.of(initial) == marked)) {
+        return initial;
+      }
+      Object created = marked.create(type);
+      boolean fits =
+          type.getRawClass().isInstance(created)
+              || Containers.isDefault(type.getRawClass())
+              || (marked == ContainerKind.HEAP && !type.hasRawClass(ArrayList.class));
+      return fits && created != null ? created : initial;
+    }
+  }
+
+  /** Fills a container up to a size, and passes the remaining elements to a fingerprint. */
+  private static final class Sink {
+    private final Object container;
+    private final Marks.Input in;
+    private final Fingerprint fingerprint;
+    private final boolean isArgument;
+    private final long fullAt;
+
+    Sink(Object container, Marks.Input in, Fingerprint fingerprint, boolean isArgument) {
+      this.container = container;
+      this.in = in;
+      this.fingerprint = fingerprint;
+      this.isArgument = isArgument;
+      this.fullAt = in.tokens() + KEPT_TOKENS;
+    }
+
+    @SuppressWarnings("unchecked") // the deserializer supplies the declared types
+    private void accept(Object key, Object value) {
+      if (in.tokens() > fullAt) {
+        fingerprint.addDropped(container, key, value, isArgument);
+      } else if (container instanceof Map) {
+        ((Map<Object, Object>) container).put(key, value);
+      } else {
+        ((Collection<Object>) container).add(value);
+      }
+    }
+
+    Object view() {
+      if (container instanceof Map) {
+        return new AbstractMap<Object, Object>() {
+          @Override
+          public Object put(Object key, Object value) {
+            accept(key, value);
+            return null;
+          }
+
+          @Override
+          public Object get(Object key) {
+            return null;
+          }
+
+          @Override
+          public Set<Entry<Object, Object>> entrySet() {
+            return Set.of();
+          }
+        };
+      }
+      return new AbstractCollection<Object>() {
+        @Override
+        public boolean add(Object element) {
+          accept(null, element);
+          return true;
+        }
+
+        @Override
+        public Iterator<Object> iterator() {
+          return Collections.emptyIterator();
+        }
+
+        @Override
+        public int size() {
+          return 0;
+        }
+      };
+    }
+  }
+}

@@ -1,0 +1,53 @@
+package io.vertxraft.app.impl.model;
+
+import com.fasterxml.jackson.databind.JavaType;
+import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Codec;
+import io.vertxraft.app.impl.json.Description;
+import io.vertxraft.app.impl.json.JsonFormat;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * How the values of one type are encoded.
+ *
+ * @param codec for the current {@linkplain Replica#FORMAT_VERSION format version}
+ * @param legacy for format version 0
+ * @param isLarge whether encoding a value takes too long for an event loop
+ */
+public record Encoding(
+    Codec<Object> codec, Codec<Object> legacy, Description description, Predicate<Object> isLarge) {
+  static Encoding of(Codec<Object> own) {
+    return new Encoding(own, own, Description.OPAQUE, value -> false);
+  }
+
+  static Encoding json(JsonFormat json, JavaType type, boolean isInput, String what) {
+    return new Encoding(
+        isInput ? json.inputCodec(type, what) : json.outputCodec(type, what),
+        json.legacyCodec(type, isInput, what),
+        json.describe(type),
+        json::isLarge);
+  }
+
+  Codec<Object> at(int formatVersion) {
+    return formatVersion == 0 ? legacy : codec;
+  }
+
+  /** Returns the encoding of an {@code Optional} of this type. */
+  Encoding optional() {
+    return new Encoding(optional(codec), optional(legacy), description, isLarge);
+  }
+
+  /** Encodes an empty value as no bytes, and marks a present one, whose bytes may be empty too. */
+  private static Codec<Object> optional(Codec<Object> present) {
+    return Codec.of(
+        value ->
+            ((Optional<?>) value).isEmpty()
+                ? Buffer.buffer()
+                : Buffer.buffer(" ").appendBuffer(present.encode(((Optional<?>) value).get())),
+        bytes ->
+            bytes.length() == 0
+                ? Optional.empty()
+                : Optional.of(present.decode(bytes.slice(1, bytes.length()))));
+  }
+}

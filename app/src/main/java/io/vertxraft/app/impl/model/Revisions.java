@@ -1,0 +1,91 @@
+package io.vertxraft.app.impl.model;
+
+/**
+ * Issues the numbers of handler calls, events and timers.
+ *
+ * <p>Under format version 0 they share one counter. Since version 1, the number of a write does not
+ * depend on events, and a timer's id on neither events nor earlier writes' timers, so a handler
+ * that gains one renumbers nothing in a replay. Each write starts a new block of numbers, and the
+ * timers that fire before the next write take the rest of it if their handlers ask for a number.
+ */
+final class Revisions {
+  private static final long BLOCK = 4_096;
+
+  /** A restore skips so many revisions per log index, which covers billions of lost writes. */
+  private static final int PER_SKIPPED_INDEX = 16;
+
+  private int formatVersion;
+  private long revision;
+  private long lastCall;
+  private long lastTimer;
+
+  Revisions(int formatVersion, long revision, long lastCall, long lastTimer) {
+    this.formatVersion = formatVersion;
+    this.revision = revision;
+    this.lastCall = lastCall;
+    this.lastTimer = lastTimer;
+  }
+
+  /** Follows the group's format version, which only rises. */
+  void formatVersion(int effective) {
+    if (formatVersion == 0 && effective > 0) {
+      lastCall = revision;
+      lastTimer = revision;
+    }
+    formatVersion = effective;
+  }
+
+  int formatVersion() {
+    return formatVersion;
+  }
+
+  /** Returns the number of a call; 0 for a timer, which takes one only when it needs it. */
+  long nextCall(boolean isTimer) {
+    revision++;
+    if (formatVersion == 0) {
+      return revision;
+    }
+    return isTimer ? 0 : take((lastCall / BLOCK + 1) * BLOCK);
+  }
+
+  long nextTimerCall() {
+    return take(lastCall + 1);
+  }
+
+  private long take(long call) {
+    lastCall = call;
+    revision = Math.max(revision, call);
+    return call;
+  }
+
+  long nextEvent() {
+    return ++revision;
+  }
+
+  long nextTimer() {
+    if (formatVersion == 0) {
+      return ++revision;
+    }
+    lastTimer = Math.max(lastTimer, lastCall) + 1;
+    return lastTimer;
+  }
+
+  /** Leaves out the numbers that a former group may have issued in so many log entries. */
+  void skip(long indexes) {
+    revision += indexes * PER_SKIPPED_INDEX;
+    lastCall += indexes * PER_SKIPPED_INDEX;
+  }
+
+  /** Returns the revision of the state, which is not below that of any call or event. */
+  long revision() {
+    return revision;
+  }
+
+  long lastCall() {
+    return formatVersion == 0 ? revision : lastCall;
+  }
+
+  long lastTimer() {
+    return formatVersion == 0 ? revision : lastTimer;
+  }
+}
