@@ -57,7 +57,7 @@ public final class LargeStateMember {
     }
   }
 
-  /** A hash map, which must be sorted for each snapshot and checksum. */
+  /** A state with one large map. */
   static final class Bank {
     final Map<String, Account> accounts = new HashMap<>();
     Probe probe = new Probe(1);

@@ -14,6 +14,7 @@ import io.vertxraft.examples.embed.LargeStateMember.Open;
 import io.vertxraft.examples.harness.Launcher;
 import io.vertxraft.examples.harness.ManagedProcess;
 import io.vertxraft.testkit.FreePorts;
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -23,16 +24,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -43,6 +50,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("extended")
 class LargeStateTest {
   private static final int ENTRIES = Integer.getInteger("app.entries", 50_000);
+
+  /** The property {@code app.jar} puts another release of the library in front. */
+  private static final String CLASS_PATH =
+      Stream.of(System.getProperty("app.jar"), System.getProperty("java.class.path"))
+          .filter(Objects::nonNull)
+          .collect(Collectors.joining(File.pathSeparator));
+
   private static final int BATCH = 500;
   private static final Duration WAIT = Duration.ofMinutes(4);
 
@@ -96,6 +110,39 @@ class LargeStateTest {
       report(i == 3 ? "added" : "at the end", i);
       assertThat(processes.get(i).output()).doesNotContain("OutOfMemoryError");
     }
+  }
+
+  /**
+   * A benchmark. Writes are due every 5 ms, and their latency counts from then, so a pause affects
+   * every write that it delays.
+   */
+  @Test
+  @EnabledIfSystemProperty(named = "app.seconds", matches = "[0-9]+")
+  @Timeout(value = 30, unit = TimeUnit.MINUTES)
+  void reportsTheLatencyOfSteadyWrites() throws Exception {
+    start(0, 1, 2);
+    RemoteApp bank = RaftApp.connect(vertx, LargeStateMember.MODEL, members);
+    fill(bank, 0, ENTRIES);
+    snapshotAll();
+    ApplyOptions patient = new ApplyOptions().setTimeoutMs(WAIT.toMillis());
+    long begun = System.nanoTime();
+    List<Future<Long>> writes = new ArrayList<>();
+    for (int i = 0; i < Integer.getInteger("app.seconds") * 200; i++) {
+      long due = begun + TimeUnit.MILLISECONDS.toNanos(5L * i);
+      LockSupport.parkNanos(due - System.nanoTime());
+      writes.add(
+          bank.apply(new Open(id(i % ENTRIES), account(i)), patient)
+              .map(size -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - due)));
+    }
+    long[] ms = writes.stream().mapToLong(write -> write.await()).sorted().toArray();
+    System.out.printf(
+        Locale.ROOT,
+        "%,d writes: p50 %d ms, p99 %d ms, longest %d ms%n",
+        ms.length,
+        ms[ms.length / 2],
+        ms[ms.length / 100 * 99],
+        ms[ms.length - 1]);
+    awaitSize(0);
   }
 
   private static String id(int i) {
@@ -167,7 +214,7 @@ class LargeStateTest {
           Launcher.jdkTool("java")
               .arguments(Launcher.LIGHT_JVM)
               .arguments("-Xmx" + (FIXED_MIB + 2 * STATE_MIB) + "m", "-XX:+ExitOnOutOfMemoryError")
-              .arguments("-cp", System.getProperty("java.class.path"))
+              .arguments("-cp", CLASS_PATH)
               .arguments(LargeStateMember.class.getName(), httpPorts.get(index).toString())
               .environment(environment)
               .start(Files.createTempFile(directory, nodeId, ".log")));

@@ -69,7 +69,8 @@ class ApplicationGuideTest {
         new ArrayList<>(List.of("-proc:none", "-cp", System.getProperty("java.class.path")));
     arguments.addAll(List.of("-d", directory.toString()));
     for (String block : blocks("application.md", "java")) {
-      if (!block.startsWith("module ")) {
+      // Spring is not on the class path.
+      if (!block.startsWith("module ") && !block.startsWith("@Configuration")) {
         arguments.add(source(block, arguments.size()));
       }
     }

@@ -7,6 +7,7 @@ import io.vertxraft.examples.harness.ManagedProcess;
 import io.vertxraft.testkit.FreePorts;
 import java.io.File;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -98,6 +99,24 @@ class TutorialTest {
     try (URLClassLoader loader = new URLClassLoader(classes, getClass().getClassLoader())) {
       ApplicationGuideTest.run(loader.loadClass("LeasesTest"));
       ApplicationGuideTest.run(loader.loadClass("FailoverTest"));
+    }
+  }
+
+  @Test
+  void theSecondVersionPassesTheCheckAgainstTheFirst() throws Exception {
+    Path recorded = project.resolve("leases-0.json");
+    for (String version : List.of("v0", "v1")) {
+      URL[] classes = {
+        project.resolve(version).toUri().toURL(), project.resolve("v0").toUri().toURL()
+      };
+      try (URLClassLoader loader = new URLClassLoader(classes, getClass().getClassLoader())) {
+        Class<?> test = loader.loadClass("UpgradeTest");
+        Field file = test.getDeclaredField("inProduction");
+        file.setAccessible(true);
+        file.set(null, recorded);
+        ApplicationGuideTest.run(test);
+      }
+      assertThat(recorded).content().contains("acquire").doesNotContain("write 'release'");
     }
   }
 
