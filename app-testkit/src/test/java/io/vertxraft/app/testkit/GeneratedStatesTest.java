@@ -111,7 +111,10 @@ class GeneratedStatesTest {
     }
   }
 
-  /** CI also runs this test on JDK 25. Other numbers need a new format version. */
+  /**
+   * CI also runs this test on JDK 25, with an older Jackson. Other numbers need a new format
+   * version.
+   */
   @Test
   void checksumsAndRepliesAreTheSameOnEveryJdk() throws Exception {
     Checksum states = new Checksum();
@@ -121,14 +124,10 @@ class GeneratedStatesTest {
       Class<?> type = types.get(seed % TYPES);
       Object value = new RandomTypes(seed).value(type);
       states.add(machine(type, value).stateChecksum().await());
-      try {
-        replies.write(json.outputCodec(json.typeOf(type), "a reply").encode(value).getBytes());
-      } catch (IllegalArgumentException cannotArrive) {
-        replies.write(0);
-      }
+      replies.write(json.outputCodec(json.typeOf(type), "a reply").encode(value).getBytes());
     }
 
     assertThat(List.of(states.value(), replies.value()))
-        .containsExactly(-7294484434080008199L, 4070147953477545688L);
+        .containsExactly(-7294484434080008199L, -5403483229745707080L);
   }
 }

@@ -144,11 +144,12 @@ public final class JsonMapping<T> {
     return decodeObject(mapper, bytes);
   }
 
+  @SuppressWarnings("unchecked") // the reader has the type
   private T read(ObjectMapper mapper, Buffer bytes) throws IOException {
-    return mapper
-        .readerFor(type)
-        .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-        .readValue(bytes.getBytes());
+    return (T)
+        SurrogateReader.readValue(
+            mapper.readerFor(type).with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS),
+            bytes.getBytes());
   }
 
   /**

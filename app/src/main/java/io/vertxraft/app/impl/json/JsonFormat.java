@@ -34,6 +34,7 @@ import io.vertx.core.json.jackson.VertxModule;
 import io.vertxraft.Codec;
 import io.vertxraft.app.impl.json.Containers.Use;
 import io.vertxraft.impl.json.JsonMapping;
+import io.vertxraft.impl.json.SurrogateReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -292,7 +293,8 @@ public final class JsonFormat {
     require(mapper, type, what, false);
     ObjectReader reader =
         adjust.apply(mapper.readerFor(type).with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS));
-    Codec.Step<Buffer, Object> decoder = bytes -> reader.readValue(bytes.getBytes());
+    Codec.Step<Buffer, Object> decoder =
+        bytes -> SurrogateReader.readValue(reader, bytes.getBytes());
     if (LOSSLESS.contains(type.getRawClass())) {
       ObjectWriter writer = mapper.writerFor(type);
       return Codec.of(value -> Buffer.buffer(writer.writeValueAsBytes(value)), decoder);

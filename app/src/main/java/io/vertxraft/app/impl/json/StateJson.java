@@ -16,6 +16,7 @@ import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.app.impl.json.Fingerprint.Mode;
 import io.vertxraft.impl.json.JsonMapping;
+import io.vertxraft.impl.json.SurrogateReader;
 import java.io.IOException;
 import java.io.Reader;
 import java.util.Map;

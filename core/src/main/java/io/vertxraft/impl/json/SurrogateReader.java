@@ -1,24 +1,40 @@
-package io.vertxraft.app.impl.json;
+package io.vertxraft.impl.json;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectReader;
 import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
 
 /**
- * Reads JSON in UTF-8, and resolves the escapes of surrogates. Jackson writes a key that ends in
- * half an emoji as such an escape, but refuses to read it, so one caller could stop all snapshots.
+ * Reads JSON in UTF-8, and resolves the escapes of surrogates. Jackson writes a key with half an
+ * emoji as such an escape, but its newer versions refuse to read it.
  */
-final class SurrogateReader extends Reader {
+public final class SurrogateReader extends Reader {
   private static final int ESCAPE_CHARS = 6;
 
   private final Reader source;
 
-  SurrogateReader(InputStream json) {
+  /** Wraps a stream, which it closes when it is closed. */
+  public SurrogateReader(InputStream json) {
     this.source = new BufferedReader(new InputStreamReader(json, UTF_8));
+  }
+
+  /** Reads one value, and resolves surrogates only if Jackson has refused the bytes. */
+  public static Object readValue(ObjectReader reader, byte[] json) throws IOException {
+    try {
+      return reader.readValue(json);
+    } catch (JsonProcessingException refused) {
+      if (!new String(json, UTF_8).contains("\\uD")) {
+        throw refused;
+      }
+      return reader.readValue(new SurrogateReader(new ByteArrayInputStream(json)));
+    }
   }
 
   @Override
