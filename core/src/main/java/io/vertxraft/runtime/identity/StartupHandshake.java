@@ -277,7 +277,9 @@ public final class StartupHandshake {
     long now = parts.scheduler().nanoTime();
     known.add(member);
     comparedAt.remove(member);
-    if (!done.future().isComplete()) {
+    // A late answer may report a term that this run has begun, whose commands it must not drop.
+    boolean isOwnTerm = answer.term() == core.term() && core.nodeId().equals(core.votedFor());
+    if (!done.future().isComplete() && !isOwnTerm) {
       earlierTerm = Math.max(earlierTerm, answer.term());
     }
     isLed |= answer.leads();
