@@ -33,8 +33,8 @@ final class HttpLayer {
   }
 
   /**
-   * Creates a client for one stream to one peer. It has one connection at a time, and loads keys
-   * and certificates once. The caller closes it.
+   * Creates a client for one stream to one peer. It has one connection at a time, loads keys and
+   * certificates once, and takes a {@link ResolvedAddress} for each request. The caller closes it.
    *
    * @param messageBytesMax the largest reply to accept
    */
@@ -64,8 +64,11 @@ final class HttpLayer {
           .setKeyCertOptions(options.getKeyCertOptions().copy())
           .setTrustOptions(options.getTrustOptions().copy());
     }
-    return GrpcClient.client(
-        vertx, new GrpcClientOptions().setMaxMessageSize(messageBytesMax), http);
+    return GrpcClient.builder(vertx)
+        .with(new GrpcClientOptions().setMaxMessageSize(messageBytesMax))
+        .with(http)
+        .withAddressResolver(ResolvedAddress.RESOLVER)
+        .build();
   }
 
   HttpServerOptions serverOptions() {

@@ -126,7 +126,7 @@ final class OutboundCall implements CallLife.Call {
     try {
       client
           .get()
-          .request(address, dialogue.method())
+          .request(new ResolvedAddress(address), dialogue.method())
           .onComplete(
               this::connected,
               e -> {

@@ -11,6 +11,8 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.SocketAddress;
 import io.vertxraft.options.OwnHost;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -45,7 +47,8 @@ public final class NameLookup implements Closeable {
   }
 
   /**
-   * Resolves the address to connect to.
+   * Resolves the address to connect to. The result has both the IP address and the name, by which
+   * proxies route.
    *
    * @return completes immediately for an IP address, and otherwise on the caller's context; fails
    *     if the name cannot be resolved
@@ -55,19 +58,22 @@ public final class NameLookup implements Closeable {
       return Future.succeededFuture(SocketAddress.inetSocketAddress(port, host));
     }
     VertxInternal internal = (VertxInternal) vertx;
-    Future<InetAddress> now =
-        LOOKUPS.computeIfAbsent(vertx, key -> new NameLookup(internal)).resolver.resolve(host);
-    // Proxies route by host name, so keep the name if Vert.x resolves it to the same address.
-    Future<InetAddress> usual = internal.nameResolver().resolve(host);
-    return now.compose(
-        found ->
-            usual.transform(
-                known -> {
-                  boolean isSame = known.succeeded() && known.result().equals(found);
-                  return Future.succeededFuture(
-                      SocketAddress.inetSocketAddress(
-                          port, isSame ? host : found.getHostAddress()));
-                }));
+    return LOOKUPS
+        .computeIfAbsent(vertx, key -> new NameLookup(internal))
+        .resolver
+        .resolve(host)
+        .compose(found -> named(host, found, port));
+  }
+
+  /** The resolver's own name for the address may include a search domain. */
+  private static Future<SocketAddress> named(String host, InetAddress found, int port) {
+    try {
+      InetAddress address = InetAddress.getByAddress(host, found.getAddress());
+      return Future.succeededFuture(
+          SocketAddress.inetSocketAddress(new InetSocketAddress(address, port)));
+    } catch (UnknownHostException e) {
+      return Future.failedFuture(e);
+    }
   }
 
   /** Closes the resolver when its Vert.x instance closes. */
