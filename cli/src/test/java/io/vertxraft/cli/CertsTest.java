@@ -4,8 +4,8 @@ import static io.vertxraft.impl.text.Text.format;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertxraft.cli.impl.ExitCodes;
-import io.vertxraft.cli.impl.certs.PemFile;
 import io.vertxraft.impl.tls.DenyEntries;
+import io.vertxraft.impl.tls.Pem;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -46,7 +46,7 @@ class CertsTest {
   }
 
   private X509Certificate certificate(String name) throws IOException {
-    return PemFile.certificate(folder().resolve(name + ".crt"));
+    return Pem.read(folder().resolve(name + ".crt")).certificates().get(0);
   }
 
   private Map<String, String> contents() throws IOException {
@@ -128,7 +128,7 @@ class CertsTest {
     X509Certificate certificate = certificate(name);
     Path file = folder().resolve(name + ".key");
     Signature signature = Signature.getInstance("SHA256withECDSA");
-    signature.initSign(PemFile.key(file, certificate));
+    signature.initSign(Pem.read(file).key(new Pem("the certificate", certificate.getEncoded())));
     byte[] signed = signature.sign();
     signature.initVerify(certificate);
     assertThat(signature.verify(signed)).isTrue();

@@ -324,6 +324,20 @@ class ReachingTest extends LiveStory {
     assertThat(err()).contains("empty.pemx' cannot be read");
   }
 
+  @ParameterizedTest
+  @CsvSource({"pkcs1.crt, pkcs1.key", "sec1.crt, sec1.key", "both.pem, both.pem"})
+  void client_keys_may_have_any_form_that_the_servers_accept(String certificate, String key) {
+    String files = "../core/src/test/resources/pem/";
+    String url = "https://127.0.0.1:" + FreePorts.next() + "/raft";
+
+    assertThat(raftctl("status", "--url", url, "--cert", files + certificate, "--key", files + key))
+        .as(err())
+        .isEqualTo(ExitCodes.UNREACHABLE);
+    assertThat(raftctl("status", "--url", url, "--cert", files + "pkcs8.crt", "--key", files + key))
+        .isEqualTo(ExitCodes.USAGE);
+    assertThat(err()).contains(key + "' has a key that does not belong");
+  }
+
   private static SSLContext tls(Path directory) throws Exception {
     char[] password = "changeit".toCharArray();
     Path store = directory.resolve("console.p12");

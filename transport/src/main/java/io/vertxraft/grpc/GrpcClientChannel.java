@@ -14,6 +14,7 @@ import io.vertxraft.peer.CertificateWatch;
 import io.vertxraft.peer.DenyList;
 import io.vertxraft.peer.RateLimitedLog;
 import io.vertxraft.peer.impl.EventLoops;
+import io.vertxraft.peer.impl.KeysInUse;
 import io.vertxraft.spi.ClientChannel;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
@@ -67,6 +68,11 @@ public final class GrpcClientChannel implements ClientChannel, HostChannel {
   private GrpcClientChannel(Vertx vertx, GrpcClientChannelOptions options) {
     this.vertx = vertx;
     this.options = new GrpcClientChannelOptions(options).validate();
+    KeysInUse.replace(
+        this.options.getKeyCertOptions(),
+        this.options.getTrustOptions(),
+        this.options::setKeyCertOptions,
+        this.options::setTrustOptions);
     this.context = EventLoops.newContext(vertx);
     this.closed = EventLoops.promise(context);
     HttpLayer http = new HttpLayer(vertx, this.options.connections());

@@ -4,6 +4,7 @@ import io.vertx.core.Vertx;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.peer.PeerTransport;
 import io.vertxraft.peer.TransportParts;
+import io.vertxraft.peer.impl.KeysInUse;
 
 /**
  * The peer transport over gRPC (vertx-grpc, HTTP/2). Members that both enable {@linkplain
@@ -35,6 +36,11 @@ public final class GrpcTransport extends PeerTransport {
    */
   public static GrpcTransport create(Vertx vertx, GrpcTransportOptions options) {
     GrpcTransportOptions valid = new GrpcTransportOptions(options).validate();
+    KeysInUse.replace(
+        valid.getKeyCertOptions(),
+        valid.getTrustOptions(),
+        valid::setKeyCertOptions,
+        valid::setTrustOptions);
     System.Logger logger = Logs.of(GrpcTransport.class);
     return new GrpcTransport(vertx, valid, TransportParts.of(valid, logger));
   }

@@ -54,15 +54,14 @@ final class HttpLayer {
             .setInitialSettings(settings())
             .setTcpNoDelay(true);
     if (options.isTls()) {
-      // The certificate is checked against the node id instead of the host name. Key options are
-      // copied, here and below, because Vert.x caches the file contents per object.
+      // The certificate is checked against the node id instead of the host name.
       http.setSsl(true)
           .setUseAlpn(true)
           .setVerifyHost(false)
           .setSslHandshakeTimeout(options.getConnectTimeoutMs())
           .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS)
-          .setKeyCertOptions(options.getKeyCertOptions().copy())
-          .setTrustOptions(options.getTrustOptions().copy());
+          .setKeyCertOptions(options.getKeyCertOptions())
+          .setTrustOptions(options.getTrustOptions());
     }
     return GrpcClient.builder(vertx)
         .with(new GrpcClientOptions().setMaxMessageSize(messageBytesMax))
@@ -87,8 +86,8 @@ final class HttpLayer {
       http.setSsl(true)
           .setUseAlpn(true)
           .setClientAuth(ClientAuth.REQUIRED)
-          .setKeyCertOptions(options.getKeyCertOptions().copy())
-          .setTrustOptions(options.getTrustOptions().copy());
+          .setKeyCertOptions(options.getKeyCertOptions())
+          .setTrustOptions(options.getTrustOptions());
     }
     return http;
   }

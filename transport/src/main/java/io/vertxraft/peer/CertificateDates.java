@@ -2,12 +2,11 @@ package io.vertxraft.peer;
 
 import static io.vertxraft.impl.text.Text.format;
 
-import io.vertx.core.Vertx;
 import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.TrustOptions;
+import io.vertxraft.impl.tls.TlsManagers;
+import io.vertxraft.peer.impl.KeysInUse;
 import java.security.GeneralSecurityException;
-import java.security.PrivateKey;
-import java.security.Signature;
 import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertPathValidatorException.BasicReason;
 import java.security.cert.Certificate;
@@ -51,23 +50,23 @@ record CertificateDates(
   private static final List<String> KEY_TYPES = List.of("EC", "RSA", "EdDSA", "RSASSA-PSS", "DSA");
 
   /**
-   * Reads the certificates that the options name. Blocks.
+   * Reads the certificates of the managers.
    *
    * @throws GeneralSecurityException if the key does not match the certificate
    */
-  static CertificateDates read(Vertx vertx, KeyCertOptions key, TrustOptions trust)
-      throws Exception {
+  static CertificateDates of(KeysInUse.Managers managers) throws GeneralSecurityException {
     Instant begin = null;
     Instant end = Instant.MAX;
     X509Certificate[] own = {};
-    // Use copies, because Vert.x caches the file contents per object.
-    for (KeyManager manager : key.copy().getKeyManagerFactory(vertx).getKeyManagers()) {
+    for (KeyManager manager : managers.keys().getKeyManagers()) {
       if (manager instanceof X509KeyManager keys) {
         for (String type : KEY_TYPES) {
           String[] aliases = keys.getServerAliases(type, null);
           for (String alias : aliases == null ? new String[0] : aliases) {
             X509Certificate[] chain = keys.getCertificateChain(alias);
-            requirePair(keys.getPrivateKey(alias), chain[0]);
+            if (!TlsManagers.isPair(keys.getPrivateKey(alias), chain[0].getPublicKey())) {
+              throw new GeneralSecurityException("the key does not belong to the certificate");
+            }
             own = chain;
             begin = chain[0].getNotBefore().toInstant();
             for (X509Certificate certificate : chain) {
@@ -79,7 +78,7 @@ record CertificateDates(
     }
     Instant trusted = null;
     boolean isTrusted = false;
-    for (TrustManager manager : trust.copy().getTrustManagerFactory(vertx).getTrustManagers()) {
+    for (TrustManager manager : managers.trust().getTrustManagers()) {
       if (manager instanceof X509TrustManager authorities) {
         isTrusted |= own.length > 0 && trusts(authorities, own);
         for (X509Certificate certificate : authorities.getAcceptedIssuers()) {
@@ -109,29 +108,6 @@ record CertificateDates(
 
   private static Instant earlier(Instant one, Instant other) {
     return one.isBefore(other) ? one : other;
-  }
-
-  /**
-   * Checks that the key matches, because during a rotation one file may be newer than the other.
-   */
-  private static void requirePair(PrivateKey key, X509Certificate certificate)
-      throws GeneralSecurityException {
-    String algorithm =
-        switch (key.getAlgorithm()) {
-          case "EC" -> "SHA256withECDSA";
-          case "RSA" -> "SHA256withRSA";
-          default -> null;
-        };
-    if (algorithm == null) {
-      return;
-    }
-    Signature signature = Signature.getInstance(algorithm);
-    signature.initSign(key);
-    byte[] signed = signature.sign();
-    signature.initVerify(certificate.getPublicKey());
-    if (!signature.verify(signed)) {
-      throw new GeneralSecurityException("the key does not belong to the certificate");
-    }
   }
 
   /**

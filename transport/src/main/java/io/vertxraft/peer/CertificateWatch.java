@@ -6,12 +6,10 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.KeyCertOptions;
-import io.vertx.core.net.KeyStoreOptionsBase;
-import io.vertx.core.net.PemKeyCertOptions;
-import io.vertx.core.net.PemTrustOptions;
 import io.vertx.core.net.TrustOptions;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.peer.impl.EventLoops;
+import io.vertxraft.peer.impl.KeysInUse;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.security.MessageDigest;
@@ -33,12 +31,10 @@ public final class CertificateWatch {
 
   private final Vertx vertx;
   private final Context context;
-  private final KeyCertOptions key;
-  private final TrustOptions trust;
+  private final KeysInUse keys;
   private final List<String> files;
   private final Supplier<Future<?>> renew;
   private final Consumer<String> warning;
-  private final boolean isKnown;
 
   private String inUse;
 
@@ -58,10 +54,12 @@ public final class CertificateWatch {
    * The content of the files.
    *
    * @param print its fingerprint
-   * @param dates its validity; null if it is already in use, or unusable
+   * @param managers its keys; null if it is already in use, or unusable
+   * @param dates its validity; null in the same cases
    * @param problem why it is unusable, or null
    */
-  private record Found(String print, CertificateDates dates, String problem) {}
+  private record Found(
+      String print, KeysInUse.Managers managers, CertificateDates dates, String problem) {}
 
   /**
    * Creates a watch, which does nothing until it is started.
@@ -81,15 +79,10 @@ public final class CertificateWatch {
       Consumer<String> warning) {
     this.vertx = vertx;
     this.context = context;
-    this.key = key;
-    this.trust = trust;
-    this.files = TlsFiles.files(key, trust);
+    this.keys = KeysInUse.of(key, trust);
+    this.files = TlsFiles.files(keys.key(), keys.trust());
     this.renew = renew;
     this.warning = warning;
-    // Custom implementations may load their keys from anywhere.
-    this.isKnown =
-        (key instanceof PemKeyCertOptions || key instanceof KeyStoreOptionsBase)
-            && (trust instanceof PemTrustOptions || trust instanceof KeyStoreOptionsBase);
   }
 
   /**
@@ -98,7 +91,7 @@ public final class CertificateWatch {
    * @return completes when the current files have been read, whether or not they are usable
    */
   public Future<Void> start() {
-    if (!isKnown) {
+    if (!keys.isKnown()) {
       return Future.succeededFuture();
     }
     if (!files.isEmpty() && timer == NO_TIMER && !stopped) {
@@ -143,10 +136,13 @@ public final class CertificateWatch {
         digest.update(vertx.fileSystem().readFileBlocking(file).getBytes());
       }
       print = HexFormat.of().formatHex(digest.digest());
-      return new Found(
-          print, print.equals(known) ? null : CertificateDates.read(vertx, key, trust), null);
+      if (print.equals(known)) {
+        return new Found(print, null, null, null);
+      }
+      KeysInUse.Managers managers = keys.read(vertx);
+      return new Found(print, managers, CertificateDates.of(managers), null);
     } catch (Exception e) {
-      return new Found(print, null, Reasons.of(e));
+      return new Found(print, null, null, Reasons.of(e));
     }
   }
 
@@ -168,7 +164,13 @@ public final class CertificateWatch {
       unfit = found.print();
       return Future.succeededFuture();
     }
+    keys.use(found.managers());
     boolean isFirst = inUse == null;
+    if (isFirst && unfit != null) {
+      // A client that was set up with the unusable files keeps failing. Nothing waits for this,
+      // because a port that they have kept from starting may be waiting for this poll.
+      Future.succeededFuture().compose(first -> renew.get());
+    }
     Future<?> renewed = isFirst ? Future.succeededFuture() : renew.get();
     return renewed
         .onSuccess(
@@ -194,7 +196,7 @@ public final class CertificateWatch {
    */
   public String trouble() {
     String problem = unusable;
-    return problem == null ? dates.trouble(Instant.now(), key, trust) : problem;
+    return problem == null ? dates.trouble(Instant.now(), keys.key(), keys.trust()) : problem;
   }
 
   /**
@@ -209,8 +211,8 @@ public final class CertificateWatch {
           "the certificate%s is not issued by an authority%s, so new connections to members with"
               + " the same trusted authorities fail: add its authority on all members and clients,"
               + " or restore the previous certificate",
-          CertificateDates.in(TlsFiles.certificates(key)),
-          CertificateDates.in(TlsFiles.files(null, trust)));
+          CertificateDates.in(TlsFiles.certificates(keys.key())),
+          CertificateDates.in(TlsFiles.files(null, keys.trust())));
     }
     return denyList.denial(current::ownChain);
   }

@@ -8,6 +8,7 @@ import io.vertx.core.net.KeyStoreOptionsBase;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
 import io.vertx.core.net.TrustOptions;
+import io.vertxraft.peer.impl.KeysInUse;
 import java.net.SocketException;
 import java.security.Security;
 import java.util.ArrayList;
@@ -17,14 +18,17 @@ import java.util.List;
 final class TlsFiles {
   private TlsFiles() {}
 
-  /** Returns a hint to append to a listen error; empty if the port itself is the cause. */
+  /**
+   * Returns a hint to append to a listen error; empty if the port is the cause, or a file is named.
+   */
   static String suspected(Throwable failure, PeerTransportOptions<?> options) {
-    List<String> files = files(options.getKeyCertOptions(), options.getTrustOptions());
+    KeysInUse keys = KeysInUse.of(options.getKeyCertOptions(), options.getTrustOptions());
+    List<String> files = files(keys.key(), keys.trust());
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       boolean isPort =
           cause instanceof SocketException
               || String.valueOf(cause.getMessage()).startsWith("bind(");
-      if (isPort) {
+      if (isPort || files.stream().anyMatch(Reasons.of(cause)::contains)) {
         return "";
       }
     }

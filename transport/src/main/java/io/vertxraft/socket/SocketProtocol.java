@@ -47,8 +47,6 @@ record SocketProtocol(TransportParts parts, boolean upgrades) implements WirePro
     return new SocketProtocol(parts.with(plain), upgrades);
   }
 
-  // Key options are copied, because Vert.x caches the file contents per object.
-
   private static NetClientOptions clientOptions(PeerTransportOptions<?> options) {
     NetClientOptions net =
         new NetClientOptions().setConnectTimeout(options.getConnectTimeoutMs()).setTcpNoDelay(true);
@@ -58,8 +56,8 @@ record SocketProtocol(TransportParts parts, boolean upgrades) implements WirePro
           .setHostnameVerificationAlgorithm("")
           .setSslHandshakeTimeout(options.getConnectTimeoutMs())
           .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS)
-          .setKeyCertOptions(options.getKeyCertOptions().copy())
-          .setTrustOptions(options.getTrustOptions().copy());
+          .setKeyCertOptions(options.getKeyCertOptions())
+          .setTrustOptions(options.getTrustOptions());
     }
     return net;
   }
@@ -74,8 +72,8 @@ record SocketProtocol(TransportParts parts, boolean upgrades) implements WirePro
     if (options.isTls()) {
       net.setSsl(true)
           .setClientAuth(ClientAuth.REQUIRED)
-          .setKeyCertOptions(options.getKeyCertOptions().copy())
-          .setTrustOptions(options.getTrustOptions().copy());
+          .setKeyCertOptions(options.getKeyCertOptions())
+          .setTrustOptions(options.getTrustOptions());
     }
     return net;
   }

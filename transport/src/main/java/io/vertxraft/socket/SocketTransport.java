@@ -4,6 +4,7 @@ import io.vertx.core.Vertx;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.peer.PeerTransport;
 import io.vertxraft.peer.TransportParts;
+import io.vertxraft.peer.impl.KeysInUse;
 
 /**
  * The peer transport over plain TCP, on a dedicated port. {@code GrpcTransport} can use the same
@@ -38,6 +39,11 @@ public final class SocketTransport extends PeerTransport {
    */
   public static SocketTransport create(Vertx vertx, SocketTransportOptions options) {
     SocketTransportOptions valid = new SocketTransportOptions(options).validate();
+    KeysInUse.replace(
+        valid.getKeyCertOptions(),
+        valid.getTrustOptions(),
+        valid::setKeyCertOptions,
+        valid::setTrustOptions);
     System.Logger logger = Logs.of(SocketTransport.class);
     return new SocketTransport(vertx, TransportParts.of(valid, logger));
   }

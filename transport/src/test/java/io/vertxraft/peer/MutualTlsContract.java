@@ -5,6 +5,7 @@ import static io.vertxraft.peer.TestNode.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertxraft.examples.harness.Await;
+import io.vertxraft.peer.impl.KeysInUse;
 import io.vertxraft.protocol.SnapshotReply;
 import io.vertxraft.protocol.SnapshotRequest;
 import io.vertxraft.protocol.StatusRequest;
@@ -138,7 +139,8 @@ public abstract class MutualTlsContract extends ContractTest {
   @Test
   void anExpiryIsToldWeeksBeforeWithTheFileAndWhatToDo() throws Exception {
     var dates =
-        CertificateDates.read(vertx, Certificates.key("cn"), Certificates.trust("dns", "cn"));
+        CertificateDates.of(
+            KeysInUse.of(Certificates.key("cn"), Certificates.trust("dns", "cn")).read(vertx));
     IntFunction<String> before =
         days ->
             dates.trouble(

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertxraft.examples.harness.Await;
+import io.vertxraft.peer.impl.KeysInUse;
 import io.vertxraft.protocol.SnapshotReply;
 import io.vertxraft.protocol.SnapshotRequest;
 import io.vertxraft.spi.PeerAddress;
@@ -141,8 +142,9 @@ public abstract class TlsOperationsContract extends ContractTest {
     assertThat(b.endpoint.trustTrouble())
         .contains("live.p12 is not issued by an authority", "cn.pem");
     assertThat(
-            CertificateDates.read(
-                    vertx, Certificates.key("expired"), Certificates.trust("authority"))
+            CertificateDates.of(
+                    KeysInUse.of(Certificates.key("expired"), Certificates.trust("authority"))
+                        .read(vertx))
                 .isTrusted())
         .as("expiry has its own alarm")
         .isTrue();

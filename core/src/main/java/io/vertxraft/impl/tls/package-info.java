@@ -1,2 +1,2 @@
-/** The certificate deny list format, which the transports read and {@code raftctl} writes. */
+/** The formats of keys, certificates and deny lists, which the ports and {@code raftctl} share. */
 package io.vertxraft.impl.tls;

@@ -5,6 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertxraft.cli.impl.ExitCodes;
 import io.vertxraft.cli.impl.certs.CertificateAuthority.Identity;
 import io.vertxraft.cli.impl.certs.CertificateAuthority.Role;
+import io.vertxraft.impl.tls.Pem;
 import io.vertxraft.options.OptionText;
 import io.vertxraft.spi.GroupIdentity;
 import java.io.IOException;
@@ -122,7 +123,7 @@ public final class CertsCommand implements Callable<Integer> {
                 "'%s' does not exist: check the name, or add the line 'name NAME' to '%s' yourself",
                 file, list.path()));
       }
-      X509Certificate certificate = PemFile.certificate(file);
+      X509Certificate certificate = Pem.read(file).certificates().get(0);
       if (certificate.getBasicConstraints() >= 0) {
         throw wrong(format("'%s' is a CA: remove it from the trusted files instead", file));
       }
@@ -271,7 +272,8 @@ public final class CertsCommand implements Callable<Integer> {
   private CertificateAuthority authority(PrintWriter out)
       throws IOException, GeneralSecurityException {
     if (isThere(AUTHORITY)) {
-      X509Certificate certificate = PemFile.certificate(certificate(AUTHORITY));
+      Pem own = Pem.read(certificate(AUTHORITY));
+      X509Certificate certificate = own.certificates().get(0);
       if (!certificate.getNotAfter().toInstant().isAfter(Instant.now())) {
         throw wrong(
             format(
@@ -280,7 +282,7 @@ public final class CertsCommand implements Callable<Integer> {
       }
       say(out, AUTHORITY, "existing CA", certificate);
       return CertificateAuthority.open(
-          folder, new Identity(PemFile.key(key(AUTHORITY), certificate), certificate));
+          folder, new Identity(Pem.read(key(AUTHORITY)).key(own), certificate));
     }
     CertificateAuthority authority = CertificateAuthority.create(folder);
     write(AUTHORITY, authority.own());
@@ -299,7 +301,11 @@ public final class CertsCommand implements Callable<Integer> {
       throws IOException, GeneralSecurityException {
     boolean isThere = isThere(name);
     if (isThere && !renew) {
-      say(out, name, "kept; --renew replaces it", PemFile.certificate(certificate(name)));
+      say(
+          out,
+          name,
+          "kept; --renew replaces it",
+          Pem.read(certificate(name)).certificates().get(0));
       return;
     }
     Identity made = authority.issue(name, holder.role(), validDays, holder.names());

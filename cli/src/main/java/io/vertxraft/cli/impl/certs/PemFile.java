@@ -2,8 +2,6 @@ package io.vertxraft.cli.impl.certs;
 
 import static io.vertxraft.impl.text.Text.format;
 
-import io.vertxraft.options.TextFile;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -15,16 +13,13 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.PrivateKey;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 import java.util.Set;
 
-/** Reads and writes keys and certificates in PEM format. */
-public final class PemFile {
+/** Writes keys and certificates in PEM format. */
+final class PemFile {
   private static final int LINE = 64;
   private static final String KEY = "PRIVATE KEY";
   private static final String CERTIFICATE = "CERTIFICATE";
@@ -75,42 +70,5 @@ public final class PemFile {
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
         }
         : new FileAttribute<?>[0];
-  }
-
-  /** Reads what {@link #writeCertificate} wrote. */
-  public static X509Certificate certificate(Path file) throws IOException {
-    try {
-      byte[] text = TextFile.read(file).getBytes(StandardCharsets.US_ASCII);
-      return (X509Certificate)
-          CertificateFactory.getInstance("X.509")
-              .generateCertificate(new ByteArrayInputStream(text));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalArgumentException(
-          format("'%s' is not a PEM certificate: move it away, or choose another directory", file),
-          e);
-    }
-  }
-
-  /** Reads a key that belongs to a certificate. */
-  public static PrivateKey key(Path file, X509Certificate certificate) throws IOException {
-    String text = TextFile.read(file);
-    int begin = text.indexOf("-----BEGIN " + KEY + "-----");
-    int end = text.indexOf("-----END " + KEY + "-----");
-    try {
-      if (begin >= 0 && end > begin) {
-        String encoded = text.substring(text.indexOf('\n', begin), end);
-        return KeyFactory.getInstance(certificate.getPublicKey().getAlgorithm())
-            .generatePrivate(new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(encoded)));
-      }
-    } catch (GeneralSecurityException | IllegalArgumentException e) {
-      throw noKey(file, e);
-    }
-    throw noKey(file, null);
-  }
-
-  private static IllegalArgumentException noKey(Path file, Exception cause) {
-    return new IllegalArgumentException(
-        format("'%s' is not a PEM private key (PKCS #8) that matches its certificate", file),
-        cause);
   }
 }

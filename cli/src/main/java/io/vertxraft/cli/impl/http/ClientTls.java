@@ -2,32 +2,20 @@ package io.vertxraft.cli.impl.http;
 
 import static io.vertxraft.impl.text.Text.format;
 
-import io.vertxraft.cli.impl.certs.PemFile;
 import io.vertxraft.cli.impl.output.FailureText;
-import io.vertxraft.options.TextFile;
-import java.io.ByteArrayInputStream;
+import io.vertxraft.impl.tls.Pem;
+import io.vertxraft.impl.tls.TlsManagers;
 import java.io.IOException;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
-import java.security.cert.X509Certificate;
-import javax.net.ssl.KeyManager;
-import javax.net.ssl.KeyManagerFactory;
+import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 
 /** The trusted certificates and the client certificate for HTTPS. */
 public final class ClientTls {
-  private static final char[] NO_PASSWORD = {};
-
   private final SSLContext context;
 
   /**
@@ -42,8 +30,13 @@ public final class ClientTls {
       } else {
         context = SSLContext.getInstance("TLS");
         context.init(
-            certificate == null ? null : identity(certificate, key),
-            trusted == null ? null : trust(trusted),
+            certificate == null
+                ? null
+                : TlsManagers.keys(read("--cert", certificate), read("--key", key))
+                    .getKeyManagers(),
+            trusted == null
+                ? null
+                : TlsManagers.trust(read("--cacert", trusted)).getTrustManagers(),
             null);
       }
     } catch (IOException | GeneralSecurityException e) {
@@ -66,65 +59,12 @@ public final class ClientTls {
     return secure;
   }
 
-  private static TrustManager[] trust(Path file) throws IOException, GeneralSecurityException {
-    KeyStore store = emptyStore();
-    for (X509Certificate certificate : certificates("--cacert", file)) {
-      store.setCertificateEntry("trusted-" + store.size(), certificate);
-    }
-    TrustManagerFactory trust =
-        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-    trust.init(store);
-    return trust.getTrustManagers();
-  }
-
-  private static KeyManager[] identity(Path certificate, Path key)
-      throws IOException, GeneralSecurityException {
-    X509Certificate[] chain = certificates("--cert", certificate);
-    KeyStore store = emptyStore();
+  private static List<Pem> read(String flag, Path file) {
     try {
-      store.setKeyEntry("client", PemFile.key(key, chain[0]), NO_PASSWORD, chain);
+      return List.of(Pem.read(file));
     } catch (IOException e) {
-      throw unreadable("--key", key, e);
-    }
-    KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-    keys.init(store, NO_PASSWORD);
-    return keys.getKeyManagers();
-  }
-
-  /** The store exists only in memory. PKCS #12 would run a slow key derivation. */
-  private static KeyStore emptyStore() throws IOException, GeneralSecurityException {
-    KeyStore store = KeyStore.getInstance("JKS");
-    store.load(null, null);
-    return store;
-  }
-
-  /** Reads DER, or PEM text, which may have a byte-order mark or be UTF-16. */
-  private static X509Certificate[] certificates(String flag, Path file) {
-    try {
-      byte[] bytes = Files.readAllBytes(file);
-      String text = TextFile.read(file);
-      boolean isPem = text.contains("-----BEGIN CERTIFICATE-----");
-      X509Certificate[] certificates =
-          CertificateFactory.getInstance("X.509")
-              .generateCertificates(
-                  new ByteArrayInputStream(
-                      isPem ? text.getBytes(StandardCharsets.US_ASCII) : bytes))
-              .toArray(new X509Certificate[0]);
-      if (certificates.length == 0) {
-        throw new IllegalArgumentException(
-            format("%s '%s' contains no PEM certificate", flag, file));
-      }
-      return certificates;
-    } catch (IOException e) {
-      throw unreadable(flag, file, e);
-    } catch (CertificateException e) {
       throw new IllegalArgumentException(
-          format("%s '%s' is not a PEM certificate: %s", flag, file, e.getMessage()), e);
+          format("%s '%s' cannot be read: %s", flag, file, FailureText.of(e)), e);
     }
-  }
-
-  private static IllegalArgumentException unreadable(String flag, Path file, IOException cause) {
-    return new IllegalArgumentException(
-        format("%s '%s' cannot be read: %s", flag, file, FailureText.of(cause)), cause);
   }
 }

@@ -72,10 +72,7 @@ public final class ConnectionOptions {
       description = "A PEM client certificate for HTTPS.")
   private Path certificate;
 
-  @Option(
-      names = "--key",
-      paramLabel = "FILE",
-      description = "The PEM private key (PKCS #8) of --cert.")
+  @Option(names = "--key", paramLabel = "FILE", description = "The PEM private key of --cert.")
   private Path key;
 
   @Option(

@@ -8,15 +8,13 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
-import io.vertx.core.net.PemKeyCertOptions;
-import io.vertx.core.net.PemTrustOptions;
+import io.vertx.core.net.KeyCertOptions;
+import io.vertx.core.net.TrustOptions;
 import io.vertxraft.console.impl.access.WatchedFiles;
+import io.vertxraft.impl.tls.Pem;
+import io.vertxraft.impl.tls.TlsManagers;
 import io.vertxraft.server.impl.config.HttpOptions;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.PrivateKey;
-import java.security.Signature;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,21 +24,19 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import javax.net.ssl.X509KeyManager;
 
 /** Keeps the HTTP server's key, certificate and client CA equal to their files. Thread-safe. */
 final class HttpsCertificate {
   private static final Duration EXPIRY_WARNING = Duration.ofDays(30);
   private static final long UPDATE_SECONDS_MAX = 30;
 
-  private final Vertx vertx;
-  private final Path certificateFile;
+  private final List<Path> paths;
   private final WatchedFiles files;
   private volatile Loaded loaded;
   private volatile HttpServer server;
 
   /** Usable content; {@code clients} is null if no client certificates are requested. */
-  private record Loaded(PemKeyCertOptions own, PemTrustOptions clients, X509Certificate leaf) {
+  private record Loaded(KeyCertOptions own, TrustOptions clients, X509Certificate leaf) {
     HttpServerOptions applyTo(HttpServerOptions options) {
       options.setSsl(true).setUseAlpn(false).setKeyCertOptions(own);
       // Optional, because probes and token users have no certificate.
@@ -51,9 +47,7 @@ final class HttpsCertificate {
   }
 
   HttpsCertificate(Vertx vertx, HttpOptions.Tls tls) {
-    this.vertx = vertx;
-    this.certificateFile = tls.certificate();
-    List<Path> paths =
+    this.paths =
         Stream.of(tls.certificate(), tls.key(), tls.clientAuthority())
             .filter(Objects::nonNull)
             .toList();
@@ -80,14 +74,14 @@ final class HttpsCertificate {
   }
 
   private void load(List<Buffer> contents) throws Exception {
-    PemKeyCertOptions own =
-        new PemKeyCertOptions().setCertValue(contents.get(0)).setKeyValue(contents.get(1));
-    PemTrustOptions clients =
-        contents.size() > 2 ? new PemTrustOptions().addCertValue(contents.get(2)) : null;
-    if (clients != null) {
-      clients.getTrustManagerFactory(vertx);
-    }
-    Loaded next = new Loaded(own, clients, leaf(own));
+    Pem chain = pem(contents, 0);
+    KeyCertOptions own =
+        KeyCertOptions.wrap(TlsManagers.keys(List.of(chain), List.of(pem(contents, 1))));
+    TrustOptions clients =
+        contents.size() > 2
+            ? TrustOptions.wrap(TlsManagers.trust(List.of(pem(contents, 2))))
+            : null;
+    Loaded next = new Loaded(own, clients, chain.certificates().get(0));
     if (server != null) {
       update(next)
           .toCompletionStage()
@@ -97,27 +91,8 @@ final class HttpsCertificate {
     loaded = next;
   }
 
-  /** Also checks the key, because during a rotation one file may be newer than the other. */
-  private X509Certificate leaf(PemKeyCertOptions own) throws Exception {
-    KeyStore store = own.loadKeyStore(vertx);
-    String alias = store.aliases().nextElement();
-    X509Certificate leaf = (X509Certificate) store.getCertificate(alias);
-    X509KeyManager keys = (X509KeyManager) own.getKeyManagerFactory(vertx).getKeyManagers()[0];
-    PrivateKey key = keys.getPrivateKey(alias);
-    Signature signature =
-        Signature.getInstance(
-            switch (key.getAlgorithm()) {
-              case "EC" -> "SHA256withECDSA";
-              case "RSA" -> "SHA256withRSA";
-              default -> key.getAlgorithm();
-            });
-    signature.initSign(key);
-    byte[] signed = signature.sign();
-    signature.initVerify(leaf.getPublicKey());
-    if (!signature.verify(signed)) {
-      throw new GeneralSecurityException("the key does not belong to the certificate");
-    }
-    return leaf;
+  private Pem pem(List<Buffer> contents, int index) {
+    return new Pem("'" + paths.get(index) + "'", contents.get(index).getBytes());
   }
 
   /** Returns the problems with the files and with the certificate in use. */
@@ -125,7 +100,7 @@ final class HttpsCertificate {
     X509Certificate leaf = loaded.leaf();
     String expiry =
         expiryWarning(
-            certificateFile,
+            paths.get(0),
             leaf.getNotBefore().toInstant(),
             leaf.getNotAfter().toInstant(),
             Instant.now());
