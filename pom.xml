@@ -45,7 +45,9 @@
     <maven.compiler.release>17</maven.compiler.release>
 
     <vertx.version>5.2.3</vertx.version>
+    <!-- The version that vertx-grpc brings along, and the one that grpc-java does, for which the transport is built. -->
     <protobuf.version>4.29.3</protobuf.version>
+    <protobuf.oldest.version>3.25.9</protobuf.oldest.version>
     <!-- The natives of org.fusesource's 1.8, plus arm64. NativeLibraryTest pins their checksums. -->
     <leveldbjni.version>1.18.2</leveldbjni.version>
     <!-- Measured against in tools/benchmark, and the database of an application in the guide's tests. -->

@@ -53,8 +53,14 @@
       </exclusions>
     </dependency>
     <dependency>
+      <!--
+        Code that is generated and compiled for 3.25 also runs on 4.x, but not the reverse. The scope confines that
+        version to this module and its tests: applications keep the 4.x of vertx-grpc, which their own code may need.
+      -->
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
+      <version>${protobuf.oldest.version}</version>
+      <scope>provided</scope>
     </dependency>
   </dependencies>
 
@@ -64,7 +70,7 @@
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
-          <protocVersion>${protobuf.version}</protocVersion>
+          <protocVersion>${protobuf.oldest.version}</protocVersion>
           <sourceDirectories>
             <sourceDirectory>src/main/proto</sourceDirectory>
           </sourceDirectories>
@@ -81,6 +87,27 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>checks</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.github.siom79.japicmp</groupId>
+            <artifactId>japicmp-maven-plugin</artifactId>
+            <configuration>
+              <!-- The baseline runs only on 4.x, where GeneratedMessageV3 extends its superclass GeneratedMessage. -->
+              <dependencies>
+                <dependency>
+                  <groupId>com.google.protobuf</groupId>
+                  <artifactId>protobuf-java</artifactId>
+                  <version>${protobuf.version}</version>
+                </dependency>
+              </dependencies>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <id>test-dependencies</id>
       <activation>

@@ -15,6 +15,7 @@ import io.vertxraft.peer.DenyList;
 import io.vertxraft.peer.RateLimitedLog;
 import io.vertxraft.peer.impl.EventLoops;
 import io.vertxraft.peer.impl.KeysInUse;
+import io.vertxraft.peer.impl.ProtobufRuntime;
 import io.vertxraft.spi.ClientChannel;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
@@ -112,6 +113,7 @@ public final class GrpcClientChannel implements ClientChannel, HostChannel {
    * @throws IllegalArgumentException naming the option that is missing or out of range
    */
   public static GrpcClientChannel create(Vertx vertx, GrpcClientChannelOptions options) {
+    ProtobufRuntime.require();
     return new GrpcClientChannel(vertx, options);
   }
 

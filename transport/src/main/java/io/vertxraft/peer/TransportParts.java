@@ -1,5 +1,6 @@
 package io.vertxraft.peer;
 
+import io.vertxraft.peer.impl.ProtobufRuntime;
 import java.lang.System.Logger;
 
 /**
@@ -33,6 +34,7 @@ public record TransportParts(
 
   /** Creates the parts of a new transport, which has not joined any group. */
   public static TransportParts of(PeerTransportOptions<?> options, Logger logger) {
+    ProtobufRuntime.require();
     return new TransportParts(
         options, new GroupRegistry(), new TransportCounters(), new RateLimitedLog(logger));
   }
