@@ -507,6 +507,10 @@
                   <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
                     <resource>META-INF/io.netty.versions.properties</resource>
                   </transformer>
+                  <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                    <resource>META-INF/THIRD-PARTY-NOTICES.txt</resource>
+                    <file>${maven.multiModuleProjectDirectory}/packaging/distribution/THIRD-PARTY-NOTICES.txt</file>
+                  </transformer>
                   <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                     <mainClass>${runnable.mainClass}</mainClass>
                     <manifestEntries>

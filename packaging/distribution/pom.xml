@@ -56,6 +56,7 @@
               <excludedGroups>io.vertxraft</excludedGroups>
               <excludedScopes>test</excludedScopes>
               <acceptPomPackaging>true</acceptPomPackaging>
+              <overrideUrl>${project.baseUri}src/licences.properties</overrideUrl>
               <force>true</force>
             </configuration>
           </execution>

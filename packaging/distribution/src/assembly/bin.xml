@@ -72,6 +72,10 @@
       <source>${project.build.directory}/THIRD-PARTY.txt</source>
       <fileMode>0644</fileMode>
     </file>
+    <file>
+      <source>THIRD-PARTY-NOTICES.txt</source>
+      <fileMode>0644</fileMode>
+    </file>
   </files>
 
   <fileSets>
