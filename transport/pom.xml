@@ -103,6 +103,17 @@
                   <version>${protobuf.version}</version>
                 </dependency>
               </dependencies>
+              <parameter>
+                <!-- Reported for interfaces that GeneratedMessageV3 adds, although it also implements their methods. -->
+                <overrideCompatibilityChangeParameters combine.children="append">
+                  <overrideCompatibilityChangeParameter>
+                    <compatibilityChange>METHOD_ABSTRACT_ADDED_IN_IMPLEMENTED_INTERFACE</compatibilityChange>
+                    <binaryCompatible>true</binaryCompatible>
+                    <sourceCompatible>true</sourceCompatible>
+                    <semanticVersionLevel>MINOR</semanticVersionLevel>
+                  </overrideCompatibilityChangeParameter>
+                </overrideCompatibilityChangeParameters>
+              </parameter>
             </configuration>
           </plugin>
         </plugins>

@@ -21,7 +21,7 @@ jobs:
           - long
           - root java-engine cluster browser
           - endurance
-          - runbook fuzz
+          - runbook fuzz kubernetes
           - arm64 oldest-vertx
     steps:
       - uses: actions/checkout@v5
@@ -35,6 +35,8 @@ jobs:
           java-version: |
             25
             17
+      - if: contains(matrix.stages, 'kubernetes')
+        uses: mamba-org/setup-micromamba@v2
       # Root can mount small disks, create network namespaces and install packages.
       - run: |
           sudo git config --system --add safe.directory '*'

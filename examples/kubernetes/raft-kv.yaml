@@ -49,6 +49,9 @@ spec:
   replicas: 3
   # Start in parallel: the first member alone has no quorum and would never become ready.
   podManagementPolicy: Parallel
+  # upgrade.sh replaces the pods. A RollingUpdate would stop a member while another is down, and ignore the disruption
+  # budget. The null lets "kubectl apply" convert a StatefulSet that has that strategy.
+  updateStrategy: {type: OnDelete, rollingUpdate: null}
   selector:
     matchLabels: {app: kv}
   template:
@@ -59,7 +62,12 @@ spec:
       # Service environment variables could be mistaken for options.
       enableServiceLinks: false
       automountServiceAccountToken: false
-      securityContext: {runAsNonRoot: true, runAsUser: 10001, fsGroup: 10001}
+      # With the container's securityContext, this meets the Pod Security Standard "restricted".
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        fsGroup: 10001
+        seccompProfile: {type: RuntimeDefault}
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
@@ -93,6 +101,9 @@ spec:
               valueFrom:
                 configMapKeyRef: {name: kv, key: bootstrap}
             - {name: RAFTCTL_URL, value: "https://127.0.0.1:8101/raft/"}
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities: {drop: [ALL]}
           ports:
             - {name: raft, containerPort: 7101}
             - {name: http, containerPort: 8101}

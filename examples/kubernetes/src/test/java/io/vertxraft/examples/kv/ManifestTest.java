@@ -131,6 +131,17 @@ class ManifestTest {
     assertThat(Files.readString(Path.of("raft-kv.yaml"))).doesNotContain("kind: Secret");
   }
 
+  /** The CI stage {@code kubernetes} tests the effect of these settings. */
+  @Test
+  void only_the_upgrade_script_replaces_pods_and_they_have_no_privileges() {
+    JsonObject security = manifest.container().getJsonObject("securityContext");
+
+    assertThat(manifest.statefulSet().getJsonObject("updateStrategy").getString("type"))
+        .isEqualTo("OnDelete");
+    assertThat(security.getBoolean("allowPrivilegeEscalation")).isFalse();
+    assertThat(security.getJsonObject("capabilities").getJsonArray("drop")).containsExactly("ALL");
+  }
+
   @Test
   void the_startup_probe_waits_as_long_as_the_server() {
     JsonObject probe = manifest.container().getJsonObject("startupProbe");
