@@ -53,6 +53,9 @@ public interface AccessControl extends AuthenticationProvider, ActionAuthorizer 
    * responds with 401 to a request without a valid credential, and with 403 if the role is too low.
    * Browsers attach basic authentication and certificates by themselves, so it also responds with
    * 403 to a cross-origin request that uses them with a method other than GET, HEAD or OPTIONS.
+   *
+   * <p>The user and its roles are always those of this request's credentials. A session of another
+   * user or role ends.
    */
   Handler<RoutingContext> require(AccessRole role);
 

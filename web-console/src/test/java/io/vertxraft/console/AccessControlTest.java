@@ -15,6 +15,8 @@ import io.vertx.ext.auth.User;
 import io.vertx.ext.auth.authentication.TokenCredentials;
 import io.vertx.ext.auth.authorization.RoleBasedAuthorization;
 import io.vertx.ext.web.Router;
+import io.vertx.ext.web.handler.SessionHandler;
+import io.vertx.ext.web.sstore.LocalSessionStore;
 import io.vertxraft.LogRecord;
 import io.vertxraft.console.ConsoleServer.Answer;
 import io.vertxraft.examples.harness.Await;
@@ -257,6 +259,46 @@ class AccessControlTest {
             .putHeader("X-Forwarded-For", "203.0.113.1, 198.51.100.7, 2001:db8::1, 192.0.2.255")
             .putHeader("X-Forwarded-User", user),
         "{}");
+  }
+
+  @Test
+  void theUserAndItsRolesFollowTheCredentialsRatherThanTheSession() throws IOException {
+    serve();
+    Router router = Router.router(vertx);
+    router.route().handler(SessionHandler.create(LocalSessionStore.create(vertx)));
+    router.route().handler(access.require(AccessRole.READ));
+    router
+        .get("/me")
+        .handler(
+            request -> {
+              int visits = (int) request.session().data().getOrDefault("visits", 0) + 1;
+              request.session().put("visits", visits);
+              boolean isAdmin = RoleBasedAuthorization.create("admin").match(request.user());
+              request.end(request.user().subject() + " " + isAdmin + " " + visits);
+            });
+    int port =
+        vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1").await().actualPort();
+    RequestOptions me = server.to("/me").setPort(port);
+
+    assertThat(inSession(AccessRole.ADMIN, me)).isEqualTo("ada true 1");
+    assertThat(inSession(AccessRole.ADMIN, me)).isEqualTo("ada true 2");
+    assertThat(inSession(AccessRole.READ, me)).isEqualTo("rita false 1");
+    assertThat(inSession(AccessRole.READ, me)).isEqualTo("rita false 2");
+    assertThat(inSession(AccessRole.ADMIN, me)).isEqualTo("ada true 1");
+    assertThat(inSession(AccessRole.ADMIN, me)).isEqualTo("ada true 2");
+    Files.writeString(file, CREDENTIALS.replace("ada admin", "ada read"));
+    access.reload().await();
+    assertThat(inSession(AccessRole.ADMIN, me)).isEqualTo("ada false 1");
+  }
+
+  /** Sends a request, and keeps the cookie of the response for the next one. */
+  private String inSession(AccessRole role, RequestOptions request) {
+    Answer answer = server.send(as(role, request));
+    String cookie = answer.header("Set-Cookie");
+    if (cookie != null) {
+      request.putHeader("Cookie", cookie.split(";", 2)[0]);
+    }
+    return answer.body();
   }
 
   @Test

@@ -28,8 +28,11 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Access control by a credentials file, or by none. */
@@ -37,6 +40,7 @@ public final class FileAccessControl implements AccessControl {
   private static final Logger LOG = Logs.of(AccessControl.class);
   private static final long LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
   private static final String CALLER = Caller.class.getName();
+  private static final String PROVIDER = "vertx-raft";
 
   /** Only an authentication handler can set the user of a request. */
   private final SimpleAuthenticationHandler signIn =
@@ -158,14 +162,15 @@ public final class FileAccessControl implements AccessControl {
 
   private static User user(String name, AccessRole role) {
     User user = User.fromName(name);
-    user.authorizations()
-        .put(
-            "vertx-raft",
-            Arrays.stream(AccessRole.values())
-                .filter(role::includes)
-                .map(included -> RoleBasedAuthorization.create(included.label()))
-                .toArray(Authorization[]::new));
+    user.authorizations().put(PROVIDER, authorizations(role));
     return user;
+  }
+
+  private static Set<Authorization> authorizations(AccessRole role) {
+    return Arrays.stream(AccessRole.values())
+        .filter(role::includes)
+        .map(included -> RoleBasedAuthorization.create(included.label()))
+        .collect(Collectors.toSet());
   }
 
   @Override
@@ -175,12 +180,30 @@ public final class FileAccessControl implements AccessControl {
       Denial denial = Denial.of(request.request(), caller, role);
       if (denial != null) {
         denial.send(request.response());
-      } else if (caller.name() == null) {
+        return;
+      }
+      if (request.user() != null && isStale(request.user(), caller)) {
+        // Also ends the session, whose data belongs to the previous user or role.
+        request.userContext().clear();
+      }
+      if (caller.name() == null) {
         request.next();
       } else {
         signIn.handle(request.put(CALLER, caller));
       }
     };
+  }
+
+  /**
+   * Returns whether the user that a session or an earlier handler has set contradicts the caller.
+   * An authentication handler would keep it. An anonymous caller leaves other providers' users.
+   */
+  private static boolean isStale(User user, Caller caller) {
+    Set<Authorization> granted = new HashSet<>();
+    user.authorizations().forEach(PROVIDER, granted::add);
+    return caller.name() == null
+        ? !granted.isEmpty()
+        : !caller.name().equals(user.subject()) || !granted.equals(authorizations(caller.role()));
   }
 
   @Override
