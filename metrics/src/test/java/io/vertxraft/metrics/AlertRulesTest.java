@@ -3,10 +3,16 @@ package io.vertxraft.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.vertx.core.Vertx;
+import io.vertxraft.metrics.impl.Exposition;
 import java.io.File;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -38,26 +44,44 @@ class AlertRulesTest {
             .findFirst();
   }
 
-  private static void passes(String... arguments) throws Exception {
+  private static void passes(String input, List<String> arguments) throws Exception {
     assumeTrue(
         promtool.isPresent(),
         "no promtool is on the PATH: install Prometheus, or name the tool in the variable PROMTOOL");
     Process process =
         new ProcessBuilder(
-                Stream.concat(Stream.of(promtool.get().toString()), Stream.of(arguments)).toList())
+                Stream.concat(Stream.of(promtool.get().toString()), arguments.stream()).toList())
             .redirectErrorStream(true)
             .start();
+    try (OutputStream in = process.getOutputStream()) {
+      in.write(input.getBytes(StandardCharsets.UTF_8));
+    }
     String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(process.waitFor()).as(said).isZero();
   }
 
   @Test
   void prometheus_accepts_the_rules() throws Exception {
-    passes("check", "rules", RULES.toString());
+    passes("", List.of("check", "rules", RULES.toString()));
   }
 
   @Test
   void they_ring_when_something_is_wrong_and_only_then() throws Exception {
-    passes("test", "rules", STORIES.toString());
+    passes("", List.of("test", "rules", STORIES.toString()));
+  }
+
+  @Test
+  void prometheus_accepts_the_metrics() throws Exception {
+    Vertx vertx = Vertx.vertx();
+    try {
+      PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+      RaftMetrics.bind(
+              vertx, new Scripted(Scripted.leader()).node(), registry, new RaftMetricsOptions())
+          .await();
+
+      passes(Exposition.of(registry.scrape()), List.of("check", "metrics"));
+    } finally {
+      vertx.close().await();
+    }
   }
 }

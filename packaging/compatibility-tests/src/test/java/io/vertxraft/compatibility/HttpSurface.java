@@ -73,7 +73,8 @@ final class HttpSurface {
       for (String line : member.get("/metrics").body().toString().lines().toList()) {
         String[] words = line.split("[ {]", -1);
         if (line.startsWith("# TYPE raft_")) {
-          found.add(words[2], List.of("type=" + words[3]));
+          // Prometheus stores and queries both types alike.
+          found.add(words[2], List.of("type=" + words[3].replace("untyped", "gauge")));
         } else if (line.startsWith("raft_")) {
           found.add(words[0], LABEL.matcher(line).results().map(label -> label.group(1)).toList());
         }

@@ -1,0 +1,2 @@
+/** Internal support for the endpoints that serve the metrics. */
+package io.vertxraft.metrics.impl;
