@@ -7,17 +7,19 @@ import io.vertxraft.RaftOptions;
 import io.vertxraft.SessionOptions;
 import io.vertxraft.grpc.GrpcTransportOptions;
 import io.vertxraft.leveldb.LevelDbOptions;
+import io.vertxraft.logging.Logs;
 import io.vertxraft.metrics.RaftMetricsOptions;
 import io.vertxraft.options.ConfiguredPath;
-import io.vertxraft.options.StrictOptions;
+import io.vertxraft.options.OptionLoader;
+import io.vertxraft.options.OptionLoader.Strictness;
+import io.vertxraft.options.OptionSchema;
+import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 
 /**
  * The configuration of a {@link RaftApp}.
@@ -29,7 +31,8 @@ import java.util.regex.Pattern;
  *
  * <p>Reading is strict: an unknown key or an unreadable value is an error. The environment variable
  * of an option is its path with the prefix {@code RAFT_}, such as {@code RAFT_NODE_ID} or {@code
- * RAFT_CONSOLE_PORT}.
+ * RAFT_CONSOLE_PORT}. Another variable with that prefix is an error if it resembles an option or
+ * concerns security, and is logged otherwise.
  */
 public class RaftAppOptions {
   private static final String PREFIX = "RAFT_";
@@ -37,11 +40,6 @@ public class RaftAppOptions {
 
   /** The prefix of the key-value server's variables. */
   private static final String FOREIGN_PREFIX = "RAFT_KV_";
-
-  /** What Kubernetes sets for each Service; one named raft-console sets RAFT_CONSOLE_PORT. */
-  private static final Pattern SERVICE_LINK =
-      Pattern.compile(
-          "\\w+_(PORT=(tcp|udp|sctp)://|(SERVICE_(HOST|PORT)|PORT_\\d+_(TCP|UDP|SCTP))\\w*=).*");
 
   private RaftOptions raft = new RaftOptions();
   private String data;
@@ -73,10 +71,10 @@ public class RaftAppOptions {
    * @throws IllegalArgumentException with the key, the problem and the remedy
    */
   public RaftAppOptions(JsonObject json) {
-    this(reader().add(json));
+    this(loader().add(json));
   }
 
-  private RaftAppOptions(StrictOptions given) {
+  private RaftAppOptions(OptionLoader given) {
     JsonObject json = given.toJson();
     JsonObject none = new JsonObject();
     raft = new RaftOptions(json.getJsonObject("raft", none));
@@ -89,9 +87,15 @@ public class RaftAppOptions {
     metrics = new RaftMetricsOptions(json.getJsonObject("metrics", none));
   }
 
-  private static StrictOptions reader() {
-    return new StrictOptions(RaftAppOptions.class, "raft")
-        .shorthand("console", AppConsoleOptions::expand);
+  private static OptionLoader loader() {
+    OptionSchema schema =
+        OptionSchema.of(RaftAppOptions.class, "raft")
+            .shorthand("console", AppConsoleOptions::expand);
+    return new OptionLoader(
+        schema,
+        PREFIX,
+        Strictness.STRICT,
+        warning -> Logs.of(RaftAppOptions.class).log(Level.WARNING, warning));
   }
 
   /**
@@ -100,20 +104,7 @@ public class RaftAppOptions {
    * @throws IllegalArgumentException with the source, the problem and the remedy
    */
   public static RaftAppOptions load(Path file) {
-    return new RaftAppOptions(reader().addFile(file).addEnvironment(PREFIX, own(System.getenv())));
-  }
-
-  /** Returns the environment without the variables of the key-value server and of Kubernetes. */
-  private static Map<String, String> own(Map<String, String> environment) {
-    Map<String, String> own = new TreeMap<>(environment);
-    own.entrySet()
-        .removeIf(
-            variable ->
-                variable.getKey().startsWith(FOREIGN_PREFIX)
-                    || SERVICE_LINK
-                        .matcher(variable.getKey() + "=" + variable.getValue())
-                        .matches());
-    return own;
+    return new RaftAppOptions(loader().addFile(file).addEnvironment(System.getenv()));
   }
 
   /**
@@ -131,12 +122,12 @@ public class RaftAppOptions {
     if (config.isEmpty() && variables.isEmpty()) {
       return null;
     }
-    StrictOptions given = reader().add(config);
+    OptionLoader given = loader().add(config);
     String file = environment.getOrDefault(FILE_VARIABLE, "").strip();
     if (!file.isEmpty()) {
       given.addFile(ConfiguredPath.resolve(FILE_VARIABLE, file, "", warning -> {}));
     }
-    if (given.addEnvironment(PREFIX, own(environment)).toJson().isEmpty() && config.isEmpty()) {
+    if (given.addEnvironment(environment, FILE_VARIABLE).toJson().isEmpty() && config.isEmpty()) {
       throw new IllegalArgumentException(
           format(
               "the environment has %s, but no option is set: set nodeId, members and data, or unset"

@@ -86,7 +86,7 @@ class UsageTest {
     assertThat(firstError())
         .isEqualTo(
             format(
-                "raftctl: --config is '%s': line 1: unknown option 'urll'; did you mean 'url'?",
+                "raftctl: configuration file '%s', line 1: unknown option 'urll'; did you mean 'url'?",
                 file));
   }
 

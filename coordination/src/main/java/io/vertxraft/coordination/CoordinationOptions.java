@@ -7,6 +7,7 @@ import io.vertx.codegen.annotations.DataObject;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
+import io.vertxraft.OverflowPolicy;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.coordination.impl.client.CoordinationClient;
 import io.vertxraft.coordination.impl.codec.Op;
@@ -14,16 +15,23 @@ import io.vertxraft.coordination.impl.host.Voter;
 import io.vertxraft.grpc.GrpcClientChannelOptions;
 import io.vertxraft.grpc.GrpcTransportOptions;
 import io.vertxraft.leveldb.LevelDbOptions;
+import io.vertxraft.logging.Logs;
 import io.vertxraft.options.NumericOption;
-import io.vertxraft.options.OptionReader;
+import io.vertxraft.options.OptionLoader;
+import io.vertxraft.options.OptionLoader.Strictness;
+import io.vertxraft.options.OptionSchema;
 import io.vertxraft.options.OptionTable;
-import io.vertxraft.options.OutsideOptions;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The options of {@link Coordination} and of the cluster manager. Durations are milliseconds. */
 @DataObject
@@ -51,7 +59,11 @@ public class CoordinationOptions {
 
   private static final long DAY_MS = 86_400_000;
   private static final OptionTable TABLE = OptionTable.of(CoordinationOptions.class);
-  private static final OptionReader READER = OptionReader.strict(CoordinationOptions.class);
+  private static final String CONFIG_VARIABLE = "VERTX_RAFT_CLUSTER_CONFIG";
+
+  /** Finds what makes two names look equal although they are not. */
+  private static final Pattern INVISIBLE =
+      Pattern.compile("\\p{Cc}|^[\\p{Z}\\p{Cf}]|[\\p{Z}\\p{Cf}]$");
 
   private List<Member> members = new ArrayList<>();
   private String clusterName = DEFAULT_CLUSTER_NAME;
@@ -107,12 +119,14 @@ public class CoordinationOptions {
   }
 
   /**
-   * Reads options from JSON; absent properties keep their defaults.
+   * Reads options from JSON; absent properties keep their defaults. {@code nodeId} and {@code data}
+   * stand for {@code voterId} and {@code directory}, and the options of {@code raft} may be written
+   * at the top level.
    *
    * @throws IllegalArgumentException for an unknown key or a value that cannot be read
    */
   public CoordinationOptions(JsonObject typed) {
-    JsonObject json = READER.read(typed);
+    JsonObject json = loader().add(typed).toJson();
     JsonArray listed = json.getJsonArray("members", new JsonArray());
     for (int i = 0; i < listed.size(); i++) {
       members.add(new Member(listed.getJsonObject(i)));
@@ -155,17 +169,68 @@ public class CoordinationOptions {
   }
 
   static Optional<CoordinationOptions> load(
-      Map<String, String> environment, Map<String, String> properties, ClassLoader loader) {
-    JsonObject json =
-        OutsideOptions.readNested(
-            CoordinationOptions.class,
-            "vertx.raft",
-            CONFIG_PROPERTY,
-            CONFIG_RESOURCE,
-            environment,
-            properties,
-            loader);
-    return Optional.ofNullable(json).map(CoordinationOptions::new);
+      Map<String, String> environment, Map<String, String> properties, ClassLoader classPath) {
+    OptionLoader given = loader();
+    String file = properties.getOrDefault(CONFIG_PROPERTY, "").strip();
+    file = file.isEmpty() ? environment.getOrDefault(CONFIG_VARIABLE, "").strip() : file;
+    if (file.isEmpty()) {
+      given.addResource(CONFIG_RESOURCE, classPath);
+    } else if (Files.exists(Path.of(file))) {
+      given.addFile(Path.of(file));
+    } else if (!given.addResource(file, classPath)) {
+      throw new IllegalArgumentException(
+          format(
+              "configuration file '%s' is neither in the file system nor on the class path: correct"
+                  + " %s or %s",
+              file, CONFIG_PROPERTY, CONFIG_VARIABLE));
+    }
+    given.addEnvironment(environment, CONFIG_VARIABLE).addProperties(properties, CONFIG_PROPERTY);
+    return given.sources().isEmpty() ? Optional.empty() : Optional.of(of(given));
+  }
+
+  private static CoordinationOptions of(OptionLoader given) {
+    CoordinationOptions options = new CoordinationOptions(given.toJson());
+    Path data = given.path("data", CoordinationOptions::warn);
+    Path storage = given.path("storage.directory", CoordinationOptions::warn);
+    options.directory = data == null ? null : data.toString();
+    options.storage.setDirectory(storage == null ? null : storage.toString());
+    for (String name : options.overridden()) {
+      String origin = given.origin(name);
+      if (origin != null) {
+        warn(format("%s sets %s, which coordination overrides: remove it", origin, name));
+      }
+    }
+    return options;
+  }
+
+  /** Returns the nested options whose values {@link Voter} replaces. */
+  private List<String> overridden() {
+    Map<String, Boolean> differs =
+        Map.of(
+            "raft.nodeId",
+            !Objects.equals(raft.getNodeId(), voterId),
+            "raft.members",
+            !raft.getMembers().isEmpty() && !raft.getMembers().equals(members),
+            "raft.sessions.overflowPolicy",
+            raft.getSessions().getOverflowPolicy() != OverflowPolicy.REJECT,
+            "transport.serveClients",
+            !transport.isServeClients(),
+            "storage.directory",
+            directory != null);
+    return differs.keySet().stream().filter(differs::get).sorted().toList();
+  }
+
+  private static OptionLoader loader() {
+    OptionSchema schema =
+        OptionSchema.of(CoordinationOptions.class, "raft")
+            .alias("nodeId", "voterId")
+            .alias("data", "directory")
+            .verbatim("clusterName");
+    return new OptionLoader(schema, "VERTX_RAFT_", Strictness.STRICT, CoordinationOptions::warn);
+  }
+
+  private static void warn(String message) {
+    Logs.of(CoordinationOptions.class).log(System.Logger.Level.WARNING, message);
   }
 
   /** Returns the JSON form, including the passwords of key stores. */
@@ -206,9 +271,7 @@ public class CoordinationOptions {
       throw new IllegalArgumentException(
           "no members: name the voters in the options or in " + CONFIG_RESOURCE);
     }
-    if (clusterName == null || clusterName.isBlank()) {
-      throw new IllegalArgumentException("clusterName is empty: set a name, or keep the default");
-    }
+    validateClusterName();
     try {
       new Op.Hello(clusterName, "", nodeName == null ? "" : nodeName, false).check();
     } catch (CoordinationException e) {
@@ -223,8 +286,28 @@ public class CoordinationOptions {
       throw new IllegalArgumentException(
           "directory is set, but voterId is not: name the voter that this process hosts");
     }
+    if (transport.isTls() && !transport.isTlsOptional() && !client.isTls()) {
+      throw new IllegalArgumentException(
+          "transport uses TLS, but client does not: give client the trustOptions and a"
+              + " certificate that names no voter");
+    }
     Voter.channelOptions(this).validate();
     return this;
+  }
+
+  /** Stripping the name would move an upgraded node into another namespace than its peers. */
+  private void validateClusterName() {
+    if (clusterName == null || clusterName.isBlank()) {
+      throw new IllegalArgumentException("clusterName is empty: set a name, or keep the default");
+    }
+    Matcher invisible = INVISIBLE.matcher(clusterName);
+    if (invisible.find()) {
+      throw new IllegalArgumentException(
+          format(
+              "clusterName is '%s', whose invisible character would select a separate namespace"
+                  + " with its own locks: remove it, and save files of variables with LF line ends",
+              invisible.replaceAll(found -> format("<U+%04X>", found.group().codePointAt(0)))));
+    }
   }
 
   private void requireShare(String name, long value, int parts, String share) {
@@ -253,11 +336,6 @@ public class CoordinationOptions {
     if (tooShort != null) {
       throw new IllegalArgumentException(tooShort);
     }
-    if (transport.isTls() && !transport.isTlsOptional() && !client.isTls()) {
-      throw new IllegalArgumentException(
-          "transport uses TLS, but client does not: give client the trustOptions and a"
-              + " certificate that names no voter");
-    }
     Voter.raftOptions(this).validate();
     Voter.transportOptions(transport, raft).validate();
     Voter.storageOptions(this).validate();
@@ -280,7 +358,10 @@ public class CoordinationOptions {
     return this;
   }
 
-  /** Returns the namespace, so that several clusters can share one group. */
+  /**
+   * Returns the namespace, so that several clusters can share one group. It may not contain control
+   * characters, or begin or end with whitespace.
+   */
   public String getClusterName() {
     return clusterName;
   }

@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CoordinationOptionsTest {
   private static final String MEMBERS = "n1=10.0.0.1:7101,n2=10.0.0.2:7101,n3=10.0.0.3:7101";
@@ -78,12 +80,13 @@ class CoordinationOptionsTest {
   @Test
   void onlyTheAbsenceOfAllConfigurationMeansDevelopmentMode() throws IOException {
     assertThat(load(Map.of("VERTX_RAFT_SERVICE_HOST", "10.0.0.9"), Map.of())).isEmpty();
+    assertThat(load(Map.of("VERTX_RAFT_CACHE", "cache"), Map.of())).isEmpty();
 
     assertThatThrownBy(
             () -> load(Map.of("VERTX_RAFT_NODE_NAME", "a"), Map.of()).orElseThrow().validate())
         .hasMessage("no members: name the voters in the options or in vertx-raft-cluster.json");
     assertThatThrownBy(() -> load(Map.of("VERTX_RAFT_MEMBRES", MEMBERS), Map.of()))
-        .hasMessageContaining("VERTX_RAFT_MEMBRES; did you mean the option members?");
+        .hasMessageContaining("VERTX_RAFT_MEMBRES; did you mean VERTX_RAFT_MEMBERS?");
     assertThatThrownBy(() -> load(Map.of(), Map.of("vertx.raft.cluster.config", "missing.json")))
         .hasMessageContaining("'missing.json'")
         .hasMessageContaining("correct vertx.raft.cluster.config");
@@ -94,6 +97,7 @@ class CoordinationOptionsTest {
   @Test
   void aBlankOrUnknownSettingDoesNotMeanDevelopmentMode() throws IOException {
     assertThat(load(Map.of("VERTX_RAFT_MEMBERS", ""), Map.of())).isPresent();
+    assertThat(load(Map.of("VERTX_RAFT_VOTERS", MEMBERS), Map.of())).isPresent();
     assertThat(load(Map.of("VERTX_RAFT_CLUSTER_CONFIG", " "), Map.of())).isPresent();
     assertThat(load(Map.of(), Map.of("vertx.raft.settings", "prod.json"))).isPresent();
     assertThatThrownBy(
@@ -119,14 +123,60 @@ class CoordinationOptionsTest {
   @Test
   void errorsNameTheirSource() throws IOException {
     assertThatThrownBy(() -> load(Map.of(), Map.of("vertx.raft.sessionTimeoutMs", "soon")))
-        .hasMessageStartingWith("the system property vertx.raft.sessionTimeoutMs: ");
+        .hasMessageStartingWith("system property vertx.raft.sessionTimeoutMs: ");
     assertThatThrownBy(
             () -> load(Map.of("VERTX_RAFT_CLIENT_KEY_CERT_OPTIONS", "{secret"), Map.of()))
-        .hasMessageContaining("not a JSON object")
+        .hasMessageContaining("must be an object")
         .hasMessageNotContaining("secret");
     Files.writeString(classPath.resolve("vertx-raft-cluster.json"), "{\"raft\": {\"colour\": 1}}");
     assertThatThrownBy(() -> load(Map.of(), Map.of()))
-        .hasMessageStartingWith("the file 'vertx-raft-cluster.json': raft: unknown option colour");
+        .hasMessageStartingWith(
+            "configuration file 'vertx-raft-cluster.json', line 1: unknown option 'raft.colour'");
+  }
+
+  @Test
+  void aVoterAcceptsTheNamesOfAnApplication() throws IOException {
+    CoordinationOptions fromJson =
+        new CoordinationOptions(JsonObject.of("nodeId", "n1", "data", "d", "groupId", "g"));
+    Map<String, String> variables =
+        Map.of("VERTX_RAFT_NODE_ID", "n1\r", "VERTX_RAFT_DATA", "d\r", "VERTX_RAFT_GROUP_ID", "g");
+
+    assertThat(List.of(fromJson, load(variables, Map.of()).orElseThrow()))
+        .extracting(o -> o.getVoterId() + o.getDirectory() + o.getRaft().getGroupId())
+        .containsOnly("n1dg");
+  }
+
+  @Test
+  void aVoterStaysInTheDirectoryThatAnEarlierReleaseFilled() throws IOException {
+    Path earlier = Files.createDirectories(classPath.resolve("data /db")).getParent();
+
+    assertThat(load(Map.of("VERTX_RAFT_DIRECTORY", earlier.toString()), Map.of()).orElseThrow())
+        .extracting(CoordinationOptions::getDirectory)
+        .isEqualTo(earlier.toString());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"shop ", " shop", "shop\r", "sh\top", "shop\u00A0", "\uFEFFshop"})
+  void aClusterNameWithAnInvisibleCharacterIsRefused(String name) throws IOException {
+    for (CoordinationOptions options :
+        List.of(
+            group().setClusterName(name),
+            new CoordinationOptions(JsonObject.of("members", MEMBERS, "clusterName", name)),
+            load(Map.of("VERTX_RAFT_CLUSTER_NAME", name), Map.of("vertx.raft.members", MEMBERS))
+                .orElseThrow())) {
+      assertThatThrownBy(options::validate).hasMessageContainingAll("clusterName is '", "<U+");
+    }
+    group().setClusterName("my shop").validate();
+  }
+
+  @Test
+  void aClientDoesNotIgnoreTlsThatIsSetOnlyForVoters() {
+    JsonObject store = JsonObject.of("type", "pfx", "path", "a.p12");
+    JsonObject tls = JsonObject.of("keyCertOptions", store, "trustOptions", store);
+
+    assertThatThrownBy(
+            new CoordinationOptions(JsonObject.of("members", MEMBERS, "transport", tls))::validate)
+        .hasMessageStartingWith("transport uses TLS, but client does not");
   }
 
   @Test

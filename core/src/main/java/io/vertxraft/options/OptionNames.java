@@ -1,6 +1,5 @@
 package io.vertxraft.options;
 
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Locale;
@@ -51,9 +50,7 @@ public final class OptionNames {
   }
 
   private static Set<String> words(String name) {
-    String[] parts = name.replaceAll("([a-z0-9])([A-Z])", "$1 $2").split("[-_. ]+");
-    Set<String> words = new HashSet<>();
-    Arrays.stream(parts).map(part -> part.toLowerCase(Locale.ROOT)).forEach(words::add);
+    Set<String> words = new HashSet<>(VariableNames.words(name));
     words.removeAll(UNITS);
     return words;
   }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
  * Normalizes user-written JSON into the form that an option class reads. It accepts keys in any
@@ -29,6 +30,10 @@ import java.util.function.Consumer;
  */
 public final class OptionReader {
   private static final BigDecimal LONG_MAX = BigDecimal.valueOf(Long.MAX_VALUE);
+
+  /** The options that are names. A {@code clusterName} is refused rather than stripped. */
+  private static final Pattern NAME =
+      Pattern.compile(".*(Id|ost|Header)|(?!cluster).*Name|address(Pattern)?|url");
 
   /** The treatment of values that cannot be parsed, and of unknown keys. */
   private enum Mode {
@@ -168,10 +173,9 @@ public final class OptionReader {
     return false;
   }
 
-  /** Strips whitespace from ids and hosts, but not from paths, where it may be significant. */
+  /** Strips whitespace from names, but not from paths, where it may be significant. */
   private static String stripped(Option option, String text) {
-    boolean isName = option.name().endsWith("Id") || option.name().endsWith("ost");
-    return isName ? text.strip() : text;
+    return NAME.matcher(option.name()).matches() ? text.strip() : text;
   }
 
   /** A value in a form that earlier releases ignored. */
@@ -222,9 +226,7 @@ public final class OptionReader {
       for (String key : typed.fieldNames()) {
         Option exact = shape().exact(key);
         Option option = exact != null ? exact : similar(key);
-        if (option == null && isVertxTlsName(key)) {
-          result.put(key, typed.getValue(key));
-        } else if (option == null) {
+        if (option == null) {
           unknown(key);
         } else if (exact == null && typed.getValue(option.name()) != null) {
           warnings.add(format("%s is overridden by %s", key, option.name()));
@@ -255,14 +257,6 @@ public final class OptionReader {
       return option == null && mode == Mode.STRICT && hasUnit
           ? shape().similar(key + "Ms")
           : option;
-    }
-
-    /** The constructors of options with TLS settings translate the names that Vert.x uses. */
-    private boolean isVertxTlsName(String key) {
-      return mode == Mode.STRICT
-          && shape().exact("trustOptions") != null
-          && OptionNames.plain(key)
-              .matches("((pem|pfx)(keycert|trust)|keystore|truststore)options");
     }
 
     private void unknown(String key) {

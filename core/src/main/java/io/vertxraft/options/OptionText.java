@@ -2,9 +2,12 @@ package io.vertxraft.options;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -178,5 +181,43 @@ public final class OptionText {
   /** Splits a list at commas, semicolons and whitespace, and drops empty elements. */
   public static List<String> list(String text) {
     return Arrays.stream(text.split("[,;\\s]+")).filter(part -> !part.isEmpty()).toList();
+  }
+
+  /** Flattens JSON to the text of a flag: <code>{"n1": 2}</code> becomes {@code n1=2}. */
+  static List<String> parts(String key, Object value) {
+    List<String> parts = new ArrayList<>();
+    if (value instanceof JsonArray list) {
+      list.forEach(element -> parts.addAll(parts(key, element)));
+    } else if (value instanceof JsonObject object && object.containsKey("nodeId")) {
+      parts.add(member(key, object));
+    } else if (value instanceof JsonObject object) {
+      for (String name : object.fieldNames()) {
+        Object inner = object.getValue(name);
+        if (inner == null || inner instanceof JsonObject || inner instanceof JsonArray) {
+          throw new IllegalArgumentException(
+              format("'%s' in '%s' must be a string or a number", name, key));
+        }
+        parts.add(name + "=" + inner);
+      }
+    } else if (value != null && !value.toString().isBlank()) {
+      parts.add(value.toString());
+    }
+    return parts;
+  }
+
+  private static String member(String key, JsonObject member) {
+    for (String name : member.fieldNames()) {
+      if (!List.of("nodeId", "host", "port").contains(name)) {
+        throw new IllegalArgumentException(
+            format("a member in '%s' has '%s'; expected only nodeId, host and port", key, name));
+      }
+    }
+    String address = address(String.valueOf(member.getValue("host")), member.getValue("port"));
+    return member.getValue("nodeId") + "=" + address;
+  }
+
+  /** Returns {@code host:port}, with an IPv6 address in brackets. */
+  public static String address(String host, Object port) {
+    return (host.indexOf(':') >= 0 && !host.startsWith("[") ? "[" + host + "]" : host) + ":" + port;
   }
 }

@@ -101,7 +101,7 @@ class OutsideOptionsTest {
   }
 
   @Test
-  void variables_that_an_orchestrator_sets_are_left_alone_and_a_near_name_is_told() {
+  void variables_that_an_orchestrator_sets_are_left_alone_and_unknown_ones_are_reported() {
     OutsideOptions options =
         OutsideOptions.read(
             "RAFT_KV_",
@@ -109,15 +109,16 @@ class OutsideOptionsTest {
                 "RAFT_KV_SERVICE_HOST", "10.0.0.1",
                 "RAFT_KV_PORT", "tcp://10.0.0.1:8101",
                 "RAFT_KV_VERSION", "1.2",
-                "RAFT_KV_ELECTION_TIMEOUT", "2s",
+                "RAFT_KV_ELECTION_TIMEOUT", "2000",
                 "PATH", "/bin"),
             List.of(),
             FLAGS);
 
     assertThat(options.warnings())
         .containsExactly(
-            "unknown environment variable RAFT_KV_ELECTION_TIMEOUT; did you mean"
-                + " RAFT_KV_ELECTION_TIMEOUT_MS?");
+            "unknown environment variable RAFT_KV_ELECTION_TIMEOUT is unused; did you mean"
+                + " RAFT_KV_ELECTION_TIMEOUT_MS?",
+            "unknown environment variable RAFT_KV_VERSION is unused: correct or remove it");
   }
 
   @ParameterizedTest
@@ -125,13 +126,14 @@ class OutsideOptionsTest {
       delimiter = '|',
       value = {
         "election-timeout=5|unknown option 'election-timeout'; did you mean 'election-timeout-ms'?",
-        "'id=a\n\nid=b'|lines 1 and 3: 'id' appears twice",
-        "{\"id\": \"a\", \"id\": \"b\"}|earlier releases used the last value",
+        "'id=a\n\nid=b'|line 3: 'id' appears twice, first in line 1",
+        "'id=a\nid='|line 2: 'id' appears twice",
+        "{\"id\": \"a\", \"id\": \"b\"}|'id' appears twice",
         "{\"members\": {\"n1\": \"h:1\", \"n1\": \"h:2\"}}|'n1' appears twice",
         "{\"id\": \"a\"} {}|more text after the closing brace",
-        "colour=red|unknown option 'colour': use the flag names",
+        "colour=red|unknown option 'colour': remove it",
         "{\"id\": |it is not a JSON object",
-        "{\"id\": \"a\", \"ID\": \"b\"}|'id' appears twice: remove one",
+        "{\"id\": \"a\", \"ID\": \"b\"}|'ID' appears twice",
         "{\"members\": [{\"nodeId\": \"n1\", \"priority\": 2}]}|a member in 'members' has 'priority'",
         "{\"members\": {\"n1\": {\"host\": \"h\"}}}|'n1' in 'members' must be a string"
             + " or a number",
@@ -139,7 +141,7 @@ class OutsideOptionsTest {
   void what_cannot_be_meant_is_refused_with_the_name_of_the_file(String content, String message) {
     assertThatThrownBy(() -> read(Map.of(), content))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageStartingWith("--config is '" + directory.resolve("n1.conf") + "': ")
+        .hasMessageStartingWith("configuration file '" + directory.resolve("n1.conf") + "'")
         .hasMessageContaining(message);
   }
 
@@ -147,7 +149,7 @@ class OutsideOptionsTest {
   void a_file_that_is_not_there_is_named_and_any_editor_may_have_saved_it() throws IOException {
     assertThatThrownBy(
             () -> OutsideOptions.read("X_", Map.of(), List.of("--config", "/no/such"), FLAGS))
-        .hasMessage("--config is '" + Path.of("/no/such") + "': there is no such file");
+        .hasMessageStartingWith("configuration file '" + Path.of("/no/such") + "' does not exist");
     Path file = directory.resolve("utf-16");
     Files.write(file, "\uFEFFid=n1\r\n".getBytes(StandardCharsets.UTF_16LE));
 

@@ -1,60 +1,34 @@
 package io.vertxraft.peer;
 
 import static io.vertxraft.impl.text.Text.format;
+import static io.vertxraft.options.TlsNames.KEY_CERT;
+import static io.vertxraft.options.TlsNames.TRUST;
+import static io.vertxraft.options.TlsNames.TYPE;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.options.OptionNames;
 import io.vertxraft.options.OptionText;
+import io.vertxraft.options.TlsNames;
+import io.vertxraft.options.TlsNames.Store;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Normalizes the TLS settings in user-supplied options, including their Vert.x names. Options that
  * request TLS result in TLS or an error, never in plain text.
  */
 final class TlsKeys {
-  private static final String KEY_CERT = "keyCertOptions";
-  private static final String TRUST = "trustOptions";
-  private static final String TYPE = "type";
   private static final String CERT_PATHS = "certPaths";
 
-  /** The option that a name maps to, and the type if the Vert.x name implies one. */
-  private record Meaning(String option, String type) {}
-
-  private static final Map<String, Meaning> MEANINGS =
-      Map.of(
-          "keycertoptions", new Meaning(KEY_CERT, null),
-          "trustoptions", new Meaning(TRUST, null),
-          "pemkeycertoptions", new Meaning(KEY_CERT, "pem"),
-          "pemtrustoptions", new Meaning(TRUST, "pem"),
-          "keystoreoptions", new Meaning(KEY_CERT, "jks"),
-          "truststoreoptions", new Meaning(TRUST, "jks"),
-          "pfxkeycertoptions", new Meaning(KEY_CERT, "pfx"),
-          "pfxtrustoptions", new Meaning(TRUST, "pfx"));
+  private static final Map<String, Store> MEANINGS =
+      TlsNames.STORES.keySet().stream()
+          .collect(Collectors.toUnmodifiableMap(OptionNames::plain, TlsNames.STORES::get));
 
   private static final List<String> SWITCHES = List.of("ssl", "tls", "usessl", "usetls");
-
-  /** The properties of key and trust options. */
-  private static final List<String> FIELDS =
-      List.of(
-          TYPE,
-          CERT_PATHS,
-          "certPath",
-          "certValue",
-          "certValues",
-          "keyPath",
-          "keyPaths",
-          "keyValue",
-          "keyValues",
-          "path",
-          "password",
-          "value",
-          "alias",
-          "aliasPassword",
-          "provider");
 
   private TlsKeys() {}
 
@@ -76,7 +50,7 @@ final class TlsKeys {
     boolean wanted = false;
     for (String key : typed.fieldNames()) {
       Object value = typed.getValue(key);
-      Meaning meaning = MEANINGS.get(OptionNames.plain(key));
+      Store meaning = MEANINGS.get(OptionNames.plain(key));
       if (SWITCHES.contains(OptionNames.plain(key))) {
         switchedBy = value == null ? switchedBy : key;
         wanted |= value != null && isWanted(key, value);
@@ -114,14 +88,14 @@ final class TlsKeys {
     return OptionText.bool(key, value.toString());
   }
 
-  private static JsonObject options(String key, Meaning meaning, Object value) {
+  private static JsonObject options(String key, Store meaning, Object value) {
     if (!(value instanceof JsonObject object)) {
       throw new IllegalArgumentException(format("%s has to be an object", key));
     }
     JsonObject options = new JsonObject();
     for (String name : object.fieldNames()) {
       String field =
-          FIELDS.stream()
+          TlsNames.FIELDS.stream()
               .filter(known -> OptionNames.plain(known).equals(OptionNames.plain(name)))
               .findFirst()
               .orElse(name);

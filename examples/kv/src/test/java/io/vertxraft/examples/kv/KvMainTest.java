@@ -247,7 +247,7 @@ class KvMainTest {
         "--priorities|n1=1,n1=2|--priorities is 'n1=1,n1=2': 'n1' is given twice; expected id=n,... with priorities 0 to 100, not all 0",
         "--priorities|n1=0,n2=0|--priorities is 'n1=0,n2=0': no member could ever lead; expected id=n,... with priorities 0 to 100, not all 0",
         "--allowed-hosts|a:80|--allowed-hosts is 'a:80'; expected name,... without ports",
-        "--nonsense|1|Unknown options: '--nonsense', '1'",
+        "--zebra|1|Unknown options: '--zebra', '1'",
         "--apply-timeout|1|Unknown options: '--apply-timeout', '1'; did you mean"
             + " --apply-timeout-ms?",
       })
@@ -297,7 +297,8 @@ class KvMainTest {
         });
 
     assertThat(run(arguments)).isEqualTo(ServerMain.USAGE);
-    assertThat(text(err)).contains("Missing required option: '" + missing + "=");
+    String longestName = missing.replace("--id", "--node-id");
+    assertThat(text(err)).contains("Missing required option: '" + longestName + "=");
   }
 
   @Test

@@ -103,6 +103,7 @@ final class PeerArguments {
   }
 
   private static void applyTls(GivenOptions given, GrpcTransportOptions options) {
+    LibraryNames.requirePem(given);
     List<String> all = List.of(TLS_CERT, TLS_KEY, TLS_CA);
     List<String> missing = all.stream().filter(option -> given.text(option, null) == null).toList();
     boolean isOptional = OptionText.bool(TLS_OPTIONAL, given.text(TLS_OPTIONAL, "0"));

@@ -7,14 +7,13 @@ import io.vertxraft.Member;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.grpc.GrpcTransportOptions;
 import io.vertxraft.leveldb.StorageEngine;
+import io.vertxraft.options.OptionSchema;
 import io.vertxraft.options.OutsideOptions;
 import io.vertxraft.server.impl.config.ServerOptions;
 import io.vertxraft.spi.GroupIdentity;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 
 /** Defines and validates the flags that all servers share. */
 public final class ServerArguments {
@@ -75,24 +74,22 @@ public final class ServerArguments {
         : flag;
   }
 
-  /** Returns the options that can be set in the environment or in a file. */
-  public static List<String> flags(CommandSpec spec) {
-    return spec.options().stream()
-        .filter(option -> !option.usageHelp() && !option.versionHelp())
-        .map(OptionSpec::longestName)
-        .toList();
+  /** Returns the options that can be set in the environment or in a file, with all their names. */
+  public static OptionSchema flags(CommandSpec spec) {
+    return LibraryNames.addTo(
+        spec.options().stream()
+            .filter(option -> !option.usageHelp() && !option.versionHelp())
+            .map(option -> option.names()[0])
+            .filter(flag -> !flag.equals(OutsideOptions.CONFIG))
+            .toList());
   }
 
   /** Adds the options for the member's identity and addresses. */
   private static void addMember(CommandSpec spec) {
-    add(
-        spec,
-        ID,
-        "<id>",
-        true,
-        "This member's id. It must be listed in --members unless --address is set. No"
-            + " default. "
-            + ID_RANGE);
+    String about =
+        "This member's id. It must be listed in --members unless --address is set. No default. ";
+    spec.addOption(
+        TextFlags.option(ID, "<id>", true, about + ID_RANGE).names(ID, "--node-id").build());
     add(
         spec,
         MEMBERS,

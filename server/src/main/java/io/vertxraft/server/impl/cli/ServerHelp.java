@@ -55,7 +55,7 @@ public final class ServerHelp {
     /** Returns the first topic that matches the option. */
     static Topic of(OptionSpec option) {
       return Arrays.stream(values())
-          .filter(topic -> option.longestName().matches(topic.options))
+          .filter(topic -> option.names()[0].matches(topic.options))
           .findFirst()
           .orElse(CLIENTS);
     }

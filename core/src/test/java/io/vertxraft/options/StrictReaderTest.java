@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class StrictOptionsTest {
+class StrictReaderTest {
   private static JsonObject read(String json) {
     return OptionReader.strict(RaftOptions.class).read(new JsonObject(json.replace('`', '"')));
   }

@@ -1,0 +1,207 @@
+package io.vertxraft.options;
+
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.options.OptionShape.Option;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** The options that an {@link OptionLoader} knows, and all their names. Not thread-safe. */
+public final class OptionSchema {
+  /** How a value is read. */
+  enum Kind {
+    /** Has further options. */
+    GROUP,
+    /** A property of an option class, which {@link OptionReader} converts. */
+    PROPERTY,
+    /** An object with arbitrary keys. */
+    MAP,
+    /** A property of a key or trust store. */
+    TLS,
+    /** A command-line flag, which its program converts. */
+    FLAG
+  }
+
+  /**
+   * One option.
+   *
+   * @param path its dotted path in the result, or its flag without the dashes
+   * @param owner the class that declares it; null for {@code TLS} and {@code FLAG}
+   */
+  record Known(String path, Kind kind, Class<?> owner, Option option) {
+    boolean isList() {
+      return kind == Kind.PROPERTY && option.element() != null;
+    }
+
+    boolean isText() {
+      return kind == Kind.TLS || (kind == Kind.PROPERTY && option.type() == String.class);
+    }
+  }
+
+  /**
+   * A flag that may also be written as options of another form.
+   *
+   * @param join computes its text from theirs, in which null stands for an unset one
+   */
+  record Derived(String flag, List<String> options, Function<List<String>, String> join) {}
+
+  private final List<Derived> derived = new ArrayList<>();
+  private final Map<String, Known> byPlainName = new TreeMap<>();
+
+  /** The names to suggest, in order of preference. */
+  private final List<String> names = new ArrayList<>();
+
+  private final Set<String> plainParents = new HashSet<>();
+  private final Set<String> verbatim = new HashSet<>();
+  private final Map<String, Function<String, JsonObject>> shorthands = new TreeMap<>();
+
+  private OptionSchema() {}
+
+  /**
+   * Returns the options of a class and of the classes nested in it.
+   *
+   * @param inlined a nested option whose own options may also be written at the top level
+   */
+  public static OptionSchema of(Class<?> type, String inlined) {
+    OptionSchema schema = new OptionSchema();
+    schema.learn(type, "", "");
+    schema.learn(OptionShape.of(type).exact(inlined).type(), inlined + ".", "");
+    return schema;
+  }
+
+  /** Returns an option for each flag, such as {@code --cluster-id}. */
+  public static OptionSchema ofFlags(Collection<String> flags) {
+    OptionSchema schema = new OptionSchema();
+    for (String flag : flags) {
+      String name = flag.replaceFirst("^--", "");
+      schema.add(name, new Known(name, Kind.FLAG, null, null));
+    }
+    return schema;
+  }
+
+  private void learn(Class<?> type, String pathPrefix, String namePrefix) {
+    OptionShape shape = OptionShape.of(type);
+    for (String name : shape.names()) {
+      Option option = shape.exact(name);
+      if (TlsNames.STORES.containsKey(name)) {
+        continue;
+      }
+      Kind kind = option.type() == Map.class ? Kind.MAP : Kind.PROPERTY;
+      add(
+          namePrefix + name,
+          new Known(pathPrefix + name, option.isNested() ? Kind.GROUP : kind, type, option));
+      if (option.isNested()) {
+        learn(option.type(), pathPrefix + name + ".", namePrefix + name + ".");
+      }
+    }
+    if (shape.exact(TlsNames.TRUST) != null) {
+      TlsNames.STORES.keySet().forEach(store -> learnStore(store, pathPrefix, namePrefix));
+    }
+  }
+
+  private void learnStore(String store, String pathPrefix, String namePrefix) {
+    add(namePrefix + store, new Known(pathPrefix + store, Kind.GROUP, null, null));
+    for (String field : TlsNames.FIELDS) {
+      String path = pathPrefix + store + "." + TlsNames.canonical(field);
+      add(namePrefix + store + "." + field, new Known(path, Kind.TLS, null, null));
+    }
+  }
+
+  private void add(String name, Known known) {
+    if (byPlainName.putIfAbsent(OptionNames.plain(name), known) == null) {
+      names.add(name);
+    }
+    for (int dot = name.indexOf('.'); dot > 0; dot = name.indexOf('.', dot + 1)) {
+      plainParents.add(OptionNames.plain(name.substring(0, dot)));
+    }
+  }
+
+  /** Makes a name, which may be dotted, stand for another option. */
+  public OptionSchema alias(String name, String option) {
+    Known known = Objects.requireNonNull(find(option), option);
+    add(name, known);
+    byPlainName.put(OptionNames.plain(name), known);
+    return this;
+  }
+
+  /** Lets the options that a class also has be written below {@code parent}. */
+  public OptionSchema nest(Class<?> type, String parent) {
+    for (String name : List.copyOf(names)) {
+      if (OptionShape.of(type).similar(name.split("\\.", 2)[0]) != null) {
+        add(parent + "." + name, find(name));
+      }
+    }
+    return this;
+  }
+
+  /** Adds options from whose texts {@code join} computes that of a flag. */
+  public OptionSchema derive(String flag, Function<List<String>, String> join, String... options) {
+    for (String name : options) {
+      add(name, new Known(name, Kind.FLAG, null, null));
+    }
+    derived.add(new Derived(flag, List.of(options), join));
+    return this;
+  }
+
+  List<Derived> derived() {
+    return derived;
+  }
+
+  /** Lets a nested option be written as one value, which {@code expand} turns into an object. */
+  public OptionSchema shorthand(String path, Function<String, JsonObject> expand) {
+    shorthands.put(path, expand);
+    return this;
+  }
+
+  /** Keeps the whitespace around an option's value, so that its class can refuse it. */
+  public OptionSchema verbatim(String path) {
+    verbatim.add(path);
+    return this;
+  }
+
+  boolean isVerbatim(Known known) {
+    return verbatim.contains(known.path());
+  }
+
+  Function<String, JsonObject> shorthandOf(Known known) {
+    return shorthands.get(known.path());
+  }
+
+  /** Returns the option with this name in any spelling, or null. */
+  Known find(String name) {
+    return byPlainName.get(OptionNames.plain(name));
+  }
+
+  /** Like {@link #find(String)}, but a duration with a unit may lack the suffix of its name. */
+  Known find(String name, Object value) {
+    Known known = find(name);
+    boolean hasUnit = value instanceof String text && text.strip().matches(".*[a-zA-Z]");
+    return known == null && hasUnit ? find(name + "Ms") : known;
+  }
+
+  /** Returns whether the names of other options begin with this name and a dot. */
+  boolean isParent(String name) {
+    return plainParents.contains(OptionNames.plain(name));
+  }
+
+  /** Returns the name that an unknown one probably misspells, or null. */
+  String nearest(String name) {
+    return OptionNames.nearest(name, names);
+  }
+
+  /** Returns an option on another level whose name ends like this one, or null. */
+  String onAnotherLevel(String name) {
+    String last = lastPart(name);
+    return names.stream().filter(known -> lastPart(known).equals(last)).findFirst().orElse(null);
+  }
+
+  private static String lastPart(String name) {
+    return OptionNames.plain(name.substring(name.lastIndexOf('.') + 1));
+  }
+}
