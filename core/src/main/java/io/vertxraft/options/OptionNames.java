@@ -19,7 +19,11 @@ public final class OptionNames {
 
   /** Returns the name in lower case and without separators. */
   public static String plain(String name) {
-    return name.replaceAll("[-_. ]", "").toLowerCase(Locale.ROOT);
+    return name.replace("-", "")
+        .replace("_", "")
+        .replace(".", "")
+        .replace(" ", "")
+        .toLowerCase(Locale.ROOT);
   }
 
   /** Returns the option that an unknown key was probably meant to be, or null. */
