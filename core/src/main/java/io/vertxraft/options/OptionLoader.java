@@ -189,10 +189,11 @@ public final class OptionLoader {
       String name = key.substring(start.length());
       String text = setting.getValue();
       sources.add(where);
-      Known known = schema.find(name, text);
       if (List.of(consumed).contains(key)) {
         continue;
-      } else if (text.isBlank()) {
+      }
+      Known known = schema.find(name, text);
+      if (text.isBlank()) {
         warnings.accept(format("%s is empty, and therefore unused: set or remove it", where));
       } else if (known == null) {
         unknown(where, name, spelling);

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /** The JSON names of key and trust options, which are Vert.x interfaces without setters. */
@@ -23,8 +23,8 @@ public final class TlsNames {
   public record Store(String option, String type) {}
 
   /** The stores by name. */
-  public static final SortedMap<String, Store> STORES =
-      Collections.unmodifiableSortedMap(
+  public static final NavigableMap<String, Store> STORES =
+      Collections.unmodifiableNavigableMap(
           new TreeMap<>(
               Map.ofEntries(
                   Map.entry(KEY_CERT, new Store(KEY_CERT, null)),

@@ -80,7 +80,7 @@ class EveryFlagTest {
       Map<String, String> others = new TreeMap<>(REQUIRED);
       for (Map.Entry<String, String> needs : NEEDS.entrySet()) {
         for (String needed :
-            name.matches(needs.getKey()) ? needs.getValue().split(" ") : new String[0]) {
+            name.matches(needs.getKey()) ? needs.getValue().split(" ", -1) : new String[0]) {
           others.put(needed, TEXTS.containsKey(needed) ? TEXTS.get(needed) : file(needed, ""));
         }
       }
