@@ -9,8 +9,7 @@ import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
+import io.vertxraft.impl.net.Hosts;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -132,7 +131,7 @@ public final class RaftConsoleServer {
     if (server != null) {
       return Future.failedFuture(new IllegalStateException("the server is already listening"));
     }
-    if (guard == null && !isLoopback(options.getHost())) {
+    if (guard == null && !Hosts.isLoopback(options.getHost())) {
       return Future.failedFuture(
           new IllegalStateException(
               format(
@@ -154,19 +153,6 @@ public final class RaftConsoleServer {
                             options.getHost(), options.getPort(), cause.getMessage()),
                         cause)))
         .mapEmpty();
-  }
-
-  /** Checks for a loopback address without a DNS lookup. */
-  private static boolean isLoopback(String host) {
-    if ("localhost".equalsIgnoreCase(host)) {
-      return true;
-    }
-    boolean literal = host != null && (host.contains(":") || host.matches("[0-9.]+"));
-    try {
-      return literal && InetAddress.getByName(host).isLoopbackAddress();
-    } catch (UnknownHostException e) {
-      return false;
-    }
   }
 
   /** Returns the bound port. The server must be listening. */

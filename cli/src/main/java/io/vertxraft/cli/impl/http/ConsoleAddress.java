@@ -2,6 +2,7 @@ package io.vertxraft.cli.impl.http;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.impl.net.Hosts;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLEncoder;
@@ -59,8 +60,7 @@ public record ConsoleAddress(URI base) {
 
   /** Returns whether the host is a loopback name or address, without resolving it. */
   boolean isLoopback() {
-    String host = base.getHost();
-    return host.equalsIgnoreCase("localhost") || host.equals("[::1]") || host.matches("127[0-9.]+");
+    return Hosts.isLoopback(base.getHost());
   }
 
   boolean hasPath() {

@@ -5,6 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertxraft.Member;
 import io.vertxraft.coordination.CoordinationOptions;
 import io.vertxraft.coordination.impl.host.Voter;
+import io.vertxraft.impl.net.Hosts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -26,7 +27,7 @@ public final class PlainTextWarning {
         Stream.concat(
                 Voter.channelOptions(options).getMembers().stream().map(Member::getHost),
                 Stream.ofNullable(EventBusHost.voterHost(options)))
-            .filter(host -> !isLoopback(host))
+            .filter(host -> !Hosts.isLoopback(host))
             .distinct()
             .toList();
     if (sections.isEmpty() || exposed.isEmpty()) {
@@ -35,9 +36,5 @@ public final class PlainTextWarning {
     return format(
         "TLS is off for the voters at %s, so anyone who can reach them can read and change the cluster's state: configure TLS in the options %s",
         String.join(", ", exposed), String.join(" and ", sections));
-  }
-
-  private static boolean isLoopback(String host) {
-    return host.equalsIgnoreCase("localhost") || host.matches("127(\\.\\d+){3}|\\[?[0:]*:0*1]?");
   }
 }

@@ -1,9 +1,8 @@
 package io.vertxraft.server.impl.config;
 
+import static io.vertxraft.impl.net.Hosts.isLoopback;
 import static io.vertxraft.impl.text.Text.format;
 
-import io.netty.util.NetUtil;
-import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -40,21 +39,5 @@ public final class Exposure {
               + " credentials. Remove --tls-optional once all members use TLS.");
     }
     return List.copyOf(warnings);
-  }
-
-  /** Returns whether a host is {@code localhost} or a loopback address. Does no DNS lookup. */
-  public static boolean isLoopback(String host) {
-    InetAddress literal = literal(host);
-    return "localhost".equalsIgnoreCase(host) || (literal != null && literal.isLoopbackAddress());
-  }
-
-  /** Parses an IP address, with or without brackets; returns null for a name. */
-  public static InetAddress literal(String host) {
-    if (host == null) {
-      return null;
-    }
-    boolean bracketed = host.startsWith("[") && host.endsWith("]");
-    return NetUtil.createInetAddressFromIpAddressString(
-        bracketed ? host.substring(1, host.length() - 1) : host);
   }
 }

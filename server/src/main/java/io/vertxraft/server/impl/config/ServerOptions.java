@@ -3,9 +3,9 @@ package io.vertxraft.server.impl.config;
 import io.vertxraft.Member;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.grpc.GrpcTransportOptions;
+import io.vertxraft.impl.net.Hosts;
 import io.vertxraft.leveldb.StorageEngine;
 import io.vertxraft.spi.PeerResolver;
-import java.net.InetAddress;
 import java.nio.file.Path;
 
 /**
@@ -59,9 +59,8 @@ public record ServerOptions(
     if (http.consoleUrl() != null) {
       return http.consoleUrl();
     }
-    InetAddress literal = Exposure.literal(http.host());
-    boolean isWildcard = literal != null && literal.isAnyLocalAddress();
-    return http.url(isWildcard ? self().getHost() : http.host(), httpPort) + "/raft/";
+    return http.url(Hosts.isWildcard(http.host()) ? self().getHost() : http.host(), httpPort)
+        + "/raft/";
   }
 
   /** Returns the file of the console's audit log. */

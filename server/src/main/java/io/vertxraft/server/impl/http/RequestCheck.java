@@ -5,7 +5,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.net.HostAndPort;
 import io.vertx.core.net.SocketAddress;
-import io.vertxraft.server.impl.config.Exposure;
+import io.vertxraft.impl.net.Hosts;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -90,9 +90,9 @@ final class RequestCheck {
     boolean overLoopback = isLoopback(request.connection().localAddress());
     boolean allowed =
         allowedHosts.contains(host)
-            || (overLoopback ? Exposure.isLoopback(host) : allowedHosts.isEmpty());
+            || (overLoopback ? Hosts.isLoopback(host) : allowedHosts.isEmpty());
     // Probes and scrapers address a pod by its IP, and DNS rebinding needs a name.
-    return allowed || (PROBES.contains(request.path()) && Exposure.literal(host) != null)
+    return allowed || (PROBES.contains(request.path()) && Hosts.literal(host) != null)
         ? null
         : Refusal.of(
             403,
@@ -101,6 +101,6 @@ final class RequestCheck {
   }
 
   private static boolean isLoopback(SocketAddress local) {
-    return local != null && local.isInetSocket() && Exposure.isLoopback(local.hostAddress());
+    return local != null && local.isInetSocket() && Hosts.isLoopback(local.hostAddress());
   }
 }

@@ -8,8 +8,7 @@ import io.vertx.core.net.HostAndPort;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.ext.web.RoutingContext;
 import io.vertxraft.console.impl.text.Words;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
+import io.vertxraft.impl.net.Hosts;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -68,18 +67,6 @@ public final class RequestGuard {
 
   private static boolean isLoopback(HttpServerRequest request) {
     SocketAddress local = request.connection().localAddress();
-    // The address is a literal, so this causes no DNS lookup.
-    return local != null && local.isInetSocket() && isLoopbackLiteral(local.hostAddress());
-  }
-
-  private static boolean isLoopbackLiteral(String address) {
-    if (address == null) {
-      return false;
-    }
-    try {
-      return InetAddress.getByName(address).isLoopbackAddress();
-    } catch (UnknownHostException e) {
-      return false;
-    }
+    return local != null && local.isInetSocket() && Hosts.isLoopback(local.hostAddress());
   }
 }

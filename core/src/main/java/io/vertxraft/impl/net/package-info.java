@@ -1,0 +1,2 @@
+/** Classifies host names and addresses without DNS lookups. */
+package io.vertxraft.impl.net;
