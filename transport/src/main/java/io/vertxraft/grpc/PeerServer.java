@@ -12,6 +12,7 @@ import io.vertx.grpc.common.InvalidMessageException;
 import io.vertx.grpc.server.GrpcServer;
 import io.vertx.grpc.server.GrpcServerRequest;
 import io.vertx.grpc.server.GrpcServerResponse;
+import io.vertxraft.impl.context.OwnPort;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.peer.Handshake;
 import io.vertxraft.peer.InboundStreams;
@@ -96,7 +97,7 @@ final class PeerServer implements WireProtocol.Listening {
     server.exceptionHandler(streams::badConnection);
     // Otherwise Vert.x logs the errors that a stopping peer causes.
     server.connectionHandler(connection -> connection.exceptionHandler(streams::badConnection));
-    return server.listen(port, host).mapEmpty();
+    return OwnPort.address(context.owner(), host, port).compose(server::listen).mapEmpty();
   }
 
   @Override

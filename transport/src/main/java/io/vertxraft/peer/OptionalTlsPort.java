@@ -12,6 +12,7 @@ import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.core.streams.Pipe;
+import io.vertxraft.impl.context.OwnPort;
 import io.vertxraft.peer.impl.EventLoops;
 import java.net.InetAddress;
 import java.util.HashMap;
@@ -72,7 +73,8 @@ final class OptionalTlsPort implements WireProtocol.Listening {
             .connectHandler(socket -> new Relay(socket).start());
     return tls.listen(LOOPBACK, 0)
         .compose(up -> plain.listen(LOOPBACK, 0))
-        .compose(up -> server.listen(port, host))
+        .compose(up -> OwnPort.address(vertx, host, port))
+        .compose(server::listen)
         .<Void>mapEmpty()
         .recover(e -> close().transform(closed -> Future.failedFuture(e)));
   }

@@ -5,6 +5,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
+import io.vertxraft.impl.context.OwnPort;
 import io.vertxraft.peer.InboundStreams;
 import io.vertxraft.peer.TransportParts;
 import io.vertxraft.peer.WireProtocol;
@@ -39,7 +40,7 @@ final class SocketListener implements WireProtocol.Listening {
     server = vertx.createNetServer(netOptions.get());
     server.connectHandler(visits::begin);
     server.exceptionHandler(streams::badConnection);
-    return server.listen(port, host).mapEmpty();
+    return OwnPort.address(vertx, host, port).compose(server::listen).mapEmpty();
   }
 
   @Override

@@ -7,8 +7,10 @@ import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.net.SocketAddress;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import io.vertxraft.impl.context.OwnPort;
 import io.vertxraft.impl.net.Hosts;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -142,8 +144,9 @@ public final class RaftConsoleServer {
     }
     routes = route();
     server = vertx.createHttpServer(options).requestHandler(request -> routes.handle(request));
-    return server
-        .listen()
+    HttpServer created = server;
+    return OwnPort.address(vertx, options.getHost(), options.getPort())
+        .compose(address -> listenUnlessClosed(created, address))
         .recover(
             cause ->
                 Future.failedFuture(
@@ -153,6 +156,10 @@ public final class RaftConsoleServer {
                             options.getHost(), options.getPort(), cause.getMessage()),
                         cause)))
         .mapEmpty();
+  }
+
+  private synchronized Future<HttpServer> listenUnlessClosed(HttpServer created, SocketAddress at) {
+    return created.equals(server) ? created.listen(at) : Future.failedFuture("it was closed");
   }
 
   /** Returns the bound port. The server must be listening. */
