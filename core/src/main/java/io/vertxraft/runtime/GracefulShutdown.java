@@ -81,7 +81,6 @@ final class GracefulShutdown {
       scheduler.execute(left::tryComplete);
       return;
     }
-    // A member is partitioned when Vert.x shuts down, for example, which closes the network first.
     if (!refusing && (isLate || !member.core().isLeader() || member.isCutOff())) {
       refuse();
     }

@@ -6,6 +6,8 @@ import io.vertx.core.Closeable;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.internal.CloseFuture;
+import io.vertx.core.internal.ContextBuilder;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertxraft.impl.context.SharedResource;
@@ -39,7 +41,8 @@ import java.util.function.Supplier;
  * PeerTransportOptions#setBindHost} or {@link PeerTransportOptions#setBindPort} override it. It
  * starts when the first group or a host joins and stops with {@link #close()}. A transport that a
  * verticle creates is closed when that verticle is undeployed or fails to start, as soon as no
- * group or host uses it.
+ * group or host uses it. The same holds when Vert.x is closed, so that a leader can still transfer
+ * its leadership.
  *
  * <p>Thread-safe. Futures complete on the caller's Vert.x context.
  */
@@ -59,7 +62,13 @@ public abstract class PeerTransport implements Transport {
   private ContextInternal home;
 
   // Kept here because Vert.x refers to its hooks weakly.
-  private final Closeable closeHook = completion -> close().onComplete(completion);
+  private final Closeable closeHook = completion -> closeWithVertx().onComplete(completion);
+
+  /** Owns the sockets, which Vert.x would otherwise close before it undeploys the members. */
+  private final CloseFuture sockets = new CloseFuture();
+
+  /** Whether Vert.x is closing, and the transport closes when its last group or host has left. */
+  private volatile boolean closesWhenUnused;
 
   // Confined to the home context.
   private Future<Port> listening;
@@ -86,7 +95,7 @@ public abstract class PeerTransport implements Transport {
     this.parts = parts;
     this.protocol = parts.options().isTlsOptional() ? optionalTls(protocol) : protocol;
     this.groups = parts.groups();
-    this.peers = new Peers(this.vertx, this.protocol, parts);
+    this.peers = new Peers(this.protocol, parts);
     this.inboundBudget = new InboundBudget(parts.options().getInboundBytesMax());
     this.vertx.addCloseHook(closeHook);
     this.ownership = SharedResource.ofCaller(() -> !groups.isEmpty(), this::close, closed.future());
@@ -209,10 +218,11 @@ public abstract class PeerTransport implements Transport {
   private synchronized ContextInternal home() {
     if (home == null) {
       ContextInternal caller = vertx.getContext();
-      home =
-          parts.options().isOwnEventLoops() || caller == null || !caller.isEventLoopContext()
-              ? vertx.createEventLoopContext()
-              : vertx.contextBuilder().withEventLoop(caller.nettyEventLoop()).build();
+      ContextBuilder builder = vertx.contextBuilder().withCloseFuture(sockets);
+      if (!parts.options().isOwnEventLoops() && caller != null && caller.isEventLoopContext()) {
+        builder.withEventLoop(caller.nettyEventLoop());
+      }
+      home = builder.build();
     }
     return home;
   }
@@ -366,27 +376,31 @@ public abstract class PeerTransport implements Transport {
     return parts.counters().snapshot();
   }
 
+  /**
+   * Vert.x awaits its close hooks before it undeploys the verticles, so this must not wait for
+   * their members. Every member has a deployment, for its state machine.
+   */
+  private Future<Void> closeWithVertx() {
+    closesWhenUnused = true;
+    return groups.isEmpty() || vertx.deploymentIDs().isEmpty() ? close() : Future.succeededFuture();
+  }
+
   @Override
   public final Future<Void> close() {
-    if (closed.future().isComplete()) {
-      return Future.succeededFuture();
+    return atHomeUnlessClosed(this::closeOnce);
+  }
+
+  private Future<Void> closeOnce() {
+    if (!closing) {
+      closing = true;
+      vertx.removeCloseHook(closeHook);
+      if (certificates != null) {
+        certificates.stop();
+      }
+      parts.denyList().stop();
+      closeAll().andThen(done -> sockets.close()).onComplete(closed);
     }
-    Promise<Void> done = vertx.promise();
-    home()
-        .runOnContext(
-            v -> {
-              if (!closing) {
-                closing = true;
-                vertx.removeCloseHook(closeHook);
-                if (certificates != null) {
-                  certificates.stop();
-                }
-                parts.denyList().stop();
-                closeAll().onComplete(closed);
-              }
-              closed.future().onComplete(done);
-            });
-    return done.future();
+    return closed.future();
   }
 
   private Future<Void> closeAll() {
@@ -428,11 +442,28 @@ public abstract class PeerTransport implements Transport {
   }
 
   private Future<Void> leaveAtHome(Supplier<Future<Void>> leave) {
+    return atHomeUnlessClosed(
+        () ->
+            leave
+                .get()
+                .eventually(
+                    () ->
+                        closesWhenUnused && groups.isEmpty()
+                            ? closeOnce()
+                            : Future.succeededFuture()));
+  }
+
+  private Future<Void> atHomeUnlessClosed(Supplier<Future<Void>> step) {
     if (closed.future().isComplete()) {
       return Future.succeededFuture();
     }
     Promise<Void> done = vertx.promise();
-    home().runOnContext(v -> leave.get().onComplete(done));
+    try {
+      home().runOnContext(v -> step.get().onComplete(done));
+    } catch (RejectedExecutionException e) {
+      // The event loops have ended, and have closed their sockets.
+      return Future.succeededFuture();
+    }
     return done.future();
   }
 

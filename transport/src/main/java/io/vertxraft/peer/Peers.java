@@ -5,7 +5,6 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
-import io.vertx.core.Vertx;
 import io.vertx.core.net.SocketAddress;
 import io.vertxraft.peer.impl.EventLoops;
 import io.vertxraft.spi.EntryLimit;
@@ -32,7 +31,6 @@ final class Peers {
   /** The number of groups that one inquiry covers. The next one continues with the others. */
   private static final int INQUIRY_GROUPS_MAX = 64;
 
-  private final Vertx vertx;
   private final WireProtocol protocol;
   private final TransportParts parts;
   private final PeerFinder finder;
@@ -43,8 +41,7 @@ final class Peers {
 
   private Iterator<JoinedGroup> toInquire = Collections.emptyIterator();
 
-  Peers(Vertx vertx, WireProtocol protocol, TransportParts parts) {
-    this.vertx = vertx;
+  Peers(WireProtocol protocol, TransportParts parts) {
     this.protocol = protocol;
     this.parts = parts;
     this.finder = new PeerFinder(parts, this::confirmedAt);
@@ -96,7 +93,7 @@ final class Peers {
       // kinds share it, or get separate loops so that decoding entries delays no heartbeat.
       Context context =
           parts.options().isOwnEventLoops() || kind == StreamKind.SNAPSHOT
-              ? EventLoops.newContext(vertx)
+              ? EventLoops.newContextBeside(home)
               : home;
       PeerStream stream =
           new PeerStream(

@@ -24,6 +24,12 @@ public final class EventLoops {
     return ((VertxInternal) vertx).createEventLoopContext();
   }
 
+  /** Creates a context on the next event loop, whose sockets close with those of another. */
+  public static Context newContextBeside(Context other) {
+    ContextInternal owner = internal(other);
+    return owner.owner().contextBuilder().withCloseFuture(owner.closeFuture()).build();
+  }
+
   /** Returns the event loop context that runs the caller, or null. */
   public static Context current() {
     Context context = Vertx.currentContext();
