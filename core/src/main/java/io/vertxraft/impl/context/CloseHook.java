@@ -12,6 +12,8 @@ import io.vertx.core.internal.ContextInternal;
  * while there still is a thread that can complete its futures.
  */
 public final class CloseHook implements Closeable {
+  private static final Object ORDERED_STOP = new Object();
+
   private final Runnable close;
   private final Future<?> closed;
 
@@ -43,6 +45,20 @@ public final class CloseHook implements Closeable {
     if (caller != null && caller.isDeployment()) {
       add(caller, close, closed);
     }
+  }
+
+  /**
+   * Names the action that stops everything on a context in order. A member that must close before
+   * its verticle is undeployed then runs this action instead of closing by itself.
+   */
+  public static void setOrderedStop(Context context, Runnable stop) {
+    context.put(ORDERED_STOP, stop);
+  }
+
+  /** Returns the {@linkplain #setOrderedStop ordered stop} of the caller's context, or null. */
+  public static Runnable orderedStop() {
+    Context caller = ContextInternal.current();
+    return caller == null ? null : caller.get(ORDERED_STOP);
   }
 
   @Override

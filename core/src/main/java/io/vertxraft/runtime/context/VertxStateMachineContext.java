@@ -7,6 +7,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
+import io.vertxraft.impl.context.CloseHook;
 import java.util.concurrent.Executor;
 
 /**
@@ -21,6 +22,7 @@ public final class VertxStateMachineContext implements StateMachineContext {
   private final Vertx vertx;
   private final ThreadingModel threading;
   private final Promise<Void> released = Promise.promise();
+  private final Runnable orderedStop = CloseHook.orderedStop();
   private volatile Runnable leaving = () -> {};
   private String deploymentId;
 
@@ -69,7 +71,7 @@ public final class VertxStateMachineContext implements StateMachineContext {
       if (threading == ThreadingModel.EVENT_LOOP || released.future().isComplete()) {
         return Future.succeededFuture();
       }
-      leaving.run();
+      (orderedStop == null ? leaving : orderedStop).run();
       return released.future();
     }
   }
