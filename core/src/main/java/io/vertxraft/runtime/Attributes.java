@@ -2,6 +2,7 @@ package io.vertxraft.runtime;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.impl.quorum.Observation;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -19,6 +20,11 @@ public final class Attributes {
     return all;
   }
 
+  /** Returns whether the node has announced its shutdown. */
+  public boolean isStopping() {
+    return all.containsKey(Observation.STOPPING);
+  }
+
   /** Sets an attribute, or removes it if the value is null. */
   public synchronized void put(String name, String value) {
     Map<String, String> next = new TreeMap<>(all);
@@ -32,7 +38,7 @@ public final class Attributes {
     } else {
       next.put(name, value);
     }
-    if (next.size() > COUNT_MAX) {
+    if (next.size() - (next.containsKey(Observation.STOPPING) ? 1 : 0) > COUNT_MAX) {
       throw new IllegalArgumentException(
           format("attribute '%s' exceeds the limit of %d: remove another one", name, COUNT_MAX));
     }

@@ -15,6 +15,7 @@ import io.vertxraft.RaftRole;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.StateMachine;
 import io.vertxraft.consensus.Probe;
+import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.runtime.apply.StuckEntry;
 import io.vertxraft.runtime.context.CurrentMembers;
@@ -355,6 +356,7 @@ final class NodeLifecycle {
   Future<Void> close() {
     if (!closing) {
       closing = true;
+      attributes.put(Observation.STOPPING, "true");
       leave().onComplete(done -> shutDown());
     }
     return closed.future();

@@ -16,6 +16,8 @@ public enum MemberCondition {
   FAILED,
   /** Is opening its storage. */
   STARTING,
+  /** Is in sync and still acknowledges entries, but has begun to shut down. */
+  STOPPING,
   /** Waits to be added to a group. */
   WAITING,
   /** Has learned of its removal. */

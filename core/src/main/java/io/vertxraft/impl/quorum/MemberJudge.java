@@ -39,6 +39,9 @@ record MemberJudge(
       boolean follows = leader != null && !leader.nodeId().equals(member.nodeId());
       found = follows ? asFollower(member, leader) : alone(member);
     }
+    if (found.condition() == MemberCondition.UP && member.isStopping()) {
+      found = new Finding(MemberCondition.STOPPING, null);
+    }
     return new MemberVerdict(
         member.nodeId(), voter, found.condition(), found.detail(), silenceMs(member));
   }

@@ -15,6 +15,9 @@ import io.vertxraft.RaftStatus;
 public record Observation(
     String nodeId, RaftStatus status, long ageMs, boolean fresh, long failingMs) {
 
+  /** The status attribute of a member or host that has begun to shut down. */
+  public static final String STOPPING = "raft.stopping";
+
   /** Returns the observation of a report that has just arrived. */
   public static Observation of(RaftStatus status) {
     return new Observation(status.getNodeId(), status, 0, true, -1);
@@ -27,6 +30,10 @@ public record Observation(
 
   boolean isRunning() {
     return fresh && status.getState() == NodeState.RUNNING;
+  }
+
+  boolean isStopping() {
+    return fresh && status.getAttributes().containsKey(STOPPING);
   }
 
   boolean leads() {

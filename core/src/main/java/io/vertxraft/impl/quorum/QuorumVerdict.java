@@ -277,9 +277,14 @@ public final class QuorumVerdict {
     return member.condition().isLagging() || member.condition() == MemberCondition.UNKNOWN;
   }
 
+  private static boolean isServing(MemberVerdict member) {
+    return member.condition() == MemberCondition.UP
+        || member.condition() == MemberCondition.STOPPING;
+  }
+
   /** A member whose state machine has stopped at an entry still replicates. */
   private boolean acknowledges(MemberVerdict member) {
-    return member.counts()
+    return isServing(member)
         || (member.condition() == MemberCondition.FAILED
             && observation(member.nodeId()).status().getStuckIndex() > 0);
   }
@@ -315,9 +320,7 @@ public final class QuorumVerdict {
   }
 
   private Writes writesOfLeader() {
-    boolean accepts =
-        leader.status().isLeaderReady()
-            && members.get(leader.nodeId()).condition() == MemberCondition.UP;
+    boolean accepts = leader.status().isLeaderReady() && isServing(members.get(leader.nodeId()));
     if (!accepts || !isQuorum(this::acknowledges)) {
       return Writes.UNAVAILABLE;
     }

@@ -39,7 +39,7 @@ public final class HostOperations {
       HostParts parts, GroupLifecycle lifecycle, GroupRouter router, Attributes attributes) {
     this.parts = parts;
     this.attributes = attributes;
-    this.feed = new ReplicaFeed(parts);
+    this.feed = new ReplicaFeed(parts, attributes::isStopping);
     this.census = new GroupCensus(parts, feed);
     this.alarms = new NodeAlarms(parts);
     this.offers = new LeaderOffers(parts);

@@ -23,6 +23,7 @@ import io.vertxraft.SessionOptions;
 import io.vertxraft.StateMachine;
 import io.vertxraft.client.Replies;
 import io.vertxraft.impl.context.CallerFutures;
+import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.runtime.Attributes;
@@ -183,6 +184,7 @@ public final class HostRuntime implements RaftHost {
   private Future<Void> shutDown() {
     if (!isClosing) {
       isClosing = true;
+      advertise(Observation.STOPPING, "true");
       Future<Running> host = opened == null ? Future.succeededFuture() : opened.otherwiseEmpty();
       host.compose(parts -> parts == null ? Future.succeededFuture() : stop(parts))
           .transform(done -> access.close())
@@ -274,6 +276,13 @@ public final class HostRuntime implements RaftHost {
   @Override
   public void advertise(String name, String value) {
     attributes.put(name, value);
+    if (name.equals(Observation.STOPPING)) {
+      // The verdict on a single group sees only the status of its replicas.
+      replicas.all().values().stream()
+          .map(Replica::node)
+          .filter(Objects::nonNull)
+          .forEach(node -> node.advertise(name, value));
+    }
   }
 
   @Override

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 
 /**
  * Serves the rows of the local replicas to {@link ReplicaMirror}s, as pages of the changes since a
@@ -27,13 +28,16 @@ final class ReplicaFeed {
   private record Version(String groupId, long number, ReplicaView view, ReplicaRow row) {}
 
   private final HostParts parts;
+  private final BooleanSupplier stopping;
   private final Map<String, Version> byGroup = new TreeMap<>();
   private final NavigableMap<Long, Version> byNumber = new TreeMap<>();
   private List<String> downNodes = List.of();
+  private boolean wasStopping;
   private long epoch;
   private long latest;
 
-  ReplicaFeed(HostParts parts) {
+  ReplicaFeed(HostParts parts, BooleanSupplier stopping) {
+    this.stopping = stopping;
     this.parts = parts;
     this.epoch = 1 + parts.scheduler().random(1L << 52);
   }
@@ -82,14 +86,16 @@ final class ReplicaFeed {
         .toList();
   }
 
-  /** Describes the replicas whose view has changed, or all if a node has gone down or returned. */
+  /** Describes the replicas whose view has changed, or all if the state of a node has. */
   private void refresh() {
     List<String> down =
         parts.liveness().peers().stream()
             .map(PeerHost::nodeId)
             .filter(id -> ReplicaRow.isDown(id, parts))
             .toList();
-    boolean areNodesSame = down.equals(downNodes);
+    boolean isStopping = stopping.getAsBoolean();
+    boolean areNodesSame = down.equals(downNodes) && isStopping == wasStopping;
+    wasStopping = isStopping;
     downNodes = down;
     int present = 0;
     for (Replica replica : parts.replicas().all().values()) {
@@ -97,7 +103,7 @@ final class ReplicaFeed {
       Version known = byGroup.get(replica.groupId());
       ReplicaView view = replica.view();
       if (known == null || known.view() != view || !areNodesSame) {
-        update(replica.groupId(), view, ReplicaRow.of(replica.groupId(), view, parts));
+        update(replica.groupId(), view, ReplicaRow.of(replica.groupId(), view, parts, isStopping));
       }
     }
     if (byGroup.size() - present > REMOVALS_MAX) {

@@ -24,7 +24,7 @@ record ReplicaRow(GroupInfo info, long identity, boolean leads) {
   private static final int DETAIL_CHARS_MAX = 500;
 
   /** Describes a local replica without touching it. */
-  static ReplicaRow of(String groupId, ReplicaView view, HostParts parts) {
+  static ReplicaRow of(String groupId, ReplicaView view, HostParts parts, boolean isStopping) {
     List<String> voters = new ArrayList<>();
     List<String> learners = new ArrayList<>();
     // A member counts until its removal is committed.
@@ -53,15 +53,16 @@ record ReplicaRow(GroupInfo info, long identity, boolean leads) {
             learners,
             view.commitIndex(),
             detail,
-            leader == null ? List.of() : inSync(view, voters, parts));
+            leader == null ? List.of() : inSync(view, voters, parts, isStopping));
     return new ReplicaRow(info, view.identity(), view.leads());
   }
 
   /**
    * A leader judges all voters, unless they are changing. A follower vouches only for its own
-   * directory.
+   * directory. A host that is shutting down omits itself.
    */
-  private static List<String> inSync(ReplicaView view, List<String> voters, HostParts parts) {
+  private static List<String> inSync(
+      ReplicaView view, List<String> voters, HostParts parts, boolean isStopping) {
     if (view.failure() != null
         || view.shortage() != null
         || (view.leads() && (view.configuration().isChanging() || view.committed().isChanging()))
@@ -70,6 +71,7 @@ record ReplicaRow(GroupInfo info, long identity, boolean leads) {
     }
     return voters.stream()
         .filter(id -> view.leads() ? !view.lagging().contains(id) : id.equals(parts.nodeId()))
+        .filter(id -> !(isStopping && id.equals(parts.nodeId())))
         .toList();
   }
 

@@ -5,6 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertxraft.console.ClusterHealth;
 import io.vertxraft.console.MemberReport;
 import io.vertxraft.console.impl.text.Words;
+import io.vertxraft.impl.quorum.MemberCondition;
 import io.vertxraft.logging.Logs;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -45,6 +46,9 @@ public final class HealthLog {
   }
 
   public void see(ClusterFrame frame) {
+    if (isStopping(frame)) {
+      return;
+    }
     ClusterHealth health = frame.explanation().health();
     long nowMs = frame.view().timeMs();
     if (health != seen) {
@@ -67,6 +71,12 @@ public final class HealthLog {
             frame.view().seenFrom(),
             frame.term(),
             Words.plain(frame.explanation().headline())));
+  }
+
+  /** A planned stop is no reason to warn; a member that stays away is reported afterwards. */
+  private static boolean isStopping(ClusterFrame frame) {
+    return frame.overview().verdict().members().stream()
+        .anyMatch(member -> member.condition() == MemberCondition.STOPPING);
   }
 
   /** The node itself logs when an alarm is raised and cleared. */

@@ -146,7 +146,7 @@ record Overview(ClusterView view, QuorumVerdict verdict, Explanation explanation
   private static String severity(MemberVerdict member) {
     return switch (member.condition()) {
       case UP -> "OK";
-      case CATCHING_UP, BEHIND, STARTING, WAITING, REMOVED, UNKNOWN -> "WARNING";
+      case CATCHING_UP, BEHIND, STARTING, STOPPING, WAITING, REMOVED, UNKNOWN -> "WARNING";
       case DISK_FULL, DATA_LOST, FAILED, DOWN, UNREACHABLE, NEVER_CONNECTED -> "CRITICAL";
     };
   }

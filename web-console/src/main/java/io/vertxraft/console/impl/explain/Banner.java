@@ -182,6 +182,7 @@ public final class Banner {
       case DOWN -> format("Start %s, or replace it.", place(id));
       case UNREACHABLE, NEVER_CONNECTED ->
           format("Check that %s is running, and check the network.", place(id));
+      case STOPPING -> format("Wait until %s has restarted before stopping another member.", id);
       case DISK_FULL -> format("Free disk space on %s.", id);
       case FAILED -> format("Fix the cause in the log of %s, then restart it.", id);
       case BEHIND -> format("Check the disk and the network of %s.", id);

@@ -299,7 +299,7 @@ public final class Explainer {
     for (MemberVerdict member : verdict.members()) {
       boolean isUncovered =
           switch (member.condition()) {
-            case UP, STARTING, WAITING, REMOVED, UNKNOWN -> true;
+            case UP, STARTING, STOPPING, WAITING, REMOVED, UNKNOWN -> true;
             default -> false;
           };
       if (isUncovered && !verdict.isInOrder(member)) {

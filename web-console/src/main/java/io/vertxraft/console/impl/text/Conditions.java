@@ -23,6 +23,7 @@ public final class Conditions {
       case DATA_LOST -> "Data lost";
       case FAILED -> "Failed";
       case STARTING -> "Starting";
+      case STOPPING -> "Stopping";
       case WAITING -> "Waiting";
       case REMOVED -> "Removed";
       case DOWN -> "Down" + since;
@@ -86,6 +87,7 @@ public final class Conditions {
       case DATA_LOST -> has + "lost data";
       case FAILED -> has + "failed";
       case STARTING -> is + "starting";
+      case STOPPING -> is + "shutting down";
       case WAITING -> is + "waiting to join";
       case REMOVED -> has + "been removed";
       case DOWN -> is + "down";
