@@ -32,6 +32,10 @@
     </dependency>
     <dependency>
       <groupId>io.vertxraft</groupId>
+      <artifactId>vertx-raft-server</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.vertxraft</groupId>
       <artifactId>vertx-raft-console</artifactId>
     </dependency>
     <dependency>

@@ -34,6 +34,10 @@
     </dependency>
     <dependency>
       <groupId>io.vertxraft</groupId>
+      <artifactId>vertx-raft-server</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.vertxraft</groupId>
       <artifactId>vertx-raft-console</artifactId>
       <optional>true</optional>
     </dependency>

@@ -26,6 +26,22 @@
     </dependency>
     <dependency>
       <groupId>io.vertxraft</groupId>
+      <artifactId>vertx-raft-console</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.vertxraft</groupId>
+      <artifactId>vertx-raft-metrics</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-registry-prometheus</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.vertxraft</groupId>
       <artifactId>vertx-raft-coordination</artifactId>
     </dependency>
   </dependencies>

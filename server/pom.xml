@@ -11,7 +11,7 @@
 
   <artifactId>vertx-raft-server</artifactId>
   <name>vertx-raft server support</name>
-  <description>The command line, HTTP port and lifecycle that the standalone servers share; not API</description>
+  <description>The assembly and HTTP port of a member, and the command line of the standalone servers; not API</description>
 
   <properties>
     <java.module.name>io.vertxraft.server</java.module.name>
@@ -33,33 +33,41 @@
       <groupId>io.vertxraft</groupId>
       <artifactId>vertx-raft-grpc</artifactId>
     </dependency>
+    <!-- A voter of the coordination module needs neither the HTTP port nor the command line. -->
     <dependency>
       <groupId>io.vertxraft</groupId>
       <artifactId>vertx-raft-console</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>io.vertxraft</groupId>
       <artifactId>vertx-raft-metrics</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-web</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-health-check</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-micrometer-metrics</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>io.vertxraft</groupId>

@@ -40,6 +40,18 @@
       <artifactId>vertx-raft-server</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.vertxraft</groupId>
+      <artifactId>vertx-raft-console</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.vertxraft</groupId>
+      <artifactId>vertx-raft-metrics</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-registry-prometheus</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

@@ -2,15 +2,24 @@ package io.vertxraft.app;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.console.RaftConsoleOptions;
+import io.vertxraft.console.impl.access.TrustedProxies;
 import io.vertxraft.options.NumericOption;
 import io.vertxraft.options.OptionReader;
 import io.vertxraft.options.OptionTable;
 import io.vertxraft.options.OptionText;
+import io.vertxraft.server.impl.config.HttpOptions;
+import io.vertxraft.server.impl.config.ServerOptions;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 
-/** The HTTP server of a {@link RaftApp}, with the console, metrics and health checks. */
+/**
+ * The HTTP server of a {@link RaftApp} or {@link AppGroups}, with the console, metrics and health
+ * checks.
+ */
 public class AppConsoleOptions {
   /** Default {@link #getHost()}: {@value}. */
   public static final String DEFAULT_HOST = "127.0.0.1";
@@ -25,6 +34,14 @@ public class AppConsoleOptions {
   private String credentials;
   private String tlsCert;
   private String tlsKey;
+  private String clientCa;
+  private List<String> trustedProxies = new ArrayList<>();
+  private String proxyUserHeader;
+  private String url;
+
+  @NumericOption(min = 1)
+  private int connectionsMax = HttpOptions.DEFAULT_CONNECTIONS_MAX;
+
   private boolean actions;
   private boolean showPayloads;
   private RaftConsoleOptions page = new RaftConsoleOptions();
@@ -52,6 +69,13 @@ public class AppConsoleOptions {
     credentials = json.getString("credentials");
     tlsCert = json.getString("tlsCert");
     tlsKey = json.getString("tlsKey");
+    clientCa = json.getString("clientCa");
+    trustedProxies = new ArrayList<>();
+    json.getJsonArray("trustedProxies", new JsonArray())
+        .forEach(proxy -> trustedProxies.add(proxy.toString()));
+    proxyUserHeader = json.getString("proxyUserHeader");
+    url = json.getString("url");
+    connectionsMax = json.getInteger("connectionsMax", connectionsMax);
     actions = json.getBoolean("actions", actions);
     showPayloads = json.getBoolean("showPayloads", showPayloads);
     page = new RaftConsoleOptions(json.getJsonObject("page", new JsonObject()));
@@ -80,6 +104,11 @@ public class AppConsoleOptions {
             .put("credentials", credentials)
             .put("tlsCert", tlsCert)
             .put("tlsKey", tlsKey)
+            .put("clientCa", clientCa)
+            .put("trustedProxies", new JsonArray(new ArrayList<>(trustedProxies)))
+            .put("proxyUserHeader", proxyUserHeader)
+            .put("url", url)
+            .put("connectionsMax", connectionsMax)
             .put("actions", actions)
             .put("showPayloads", showPayloads)
             .put("page", page.toJson());
@@ -104,6 +133,22 @@ public class AppConsoleOptions {
           format(
               "console.%s is missing: HTTPS needs both tlsCert and tlsKey",
               tlsCert == null ? "tlsCert" : "tlsKey"));
+    }
+    if (clientCa != null && (tlsCert == null || credentials == null)) {
+      throw new IllegalArgumentException(
+          "console.clientCa needs console.tlsCert, and console.credentials for the roles of the"
+              + " certificates: set them, or remove it");
+    }
+    TrustedProxies.validate("console.trustedProxies", trustedProxies);
+    if (proxyUserHeader != null) {
+      TrustedProxies.validateUserHeader("console.proxyUserHeader", proxyUserHeader);
+      if (trustedProxies.isEmpty()) {
+        throw new IllegalArgumentException(
+            "console.proxyUserHeader needs console.trustedProxies: set both or neither");
+      }
+    }
+    if (url != null) {
+      ServerOptions.consoleUrl("console.url", url);
     }
     return this;
   }
@@ -141,7 +186,10 @@ public class AppConsoleOptions {
     return this;
   }
 
-  /** Returns the path of the PEM certificate chain for HTTPS, or null for HTTP. */
+  /**
+   * Returns the path of the PEM certificate chain for HTTPS, or null for HTTP. Changed certificate,
+   * key and credentials files are loaded without a restart.
+   */
   public String getTlsCert() {
     return tlsCert;
   }
@@ -164,8 +212,69 @@ public class AppConsoleOptions {
   }
 
   /**
-   * Returns whether the console and {@code raftctl} may change the group, for example add members.
-   * Beyond loopback this needs credentials.
+   * Returns the path of the PEM authority of client certificates, or null to request none. The
+   * credentials file gives each certificate its role.
+   */
+  public String getClientCa() {
+    return clientCa;
+  }
+
+  /** Sets {@link #getClientCa()}. */
+  public AppConsoleOptions setClientCa(String clientCa) {
+    this.clientCa = clientCa;
+    return this;
+  }
+
+  /** Returns the IP addresses or CIDR ranges of the proxies whose forwarding headers count. */
+  public List<String> getTrustedProxies() {
+    return trustedProxies;
+  }
+
+  /** Sets {@link #getTrustedProxies()}. */
+  public AppConsoleOptions setTrustedProxies(List<String> trustedProxies) {
+    this.trustedProxies = new ArrayList<>(trustedProxies);
+    return this;
+  }
+
+  /** Returns the header in which a trusted proxy names the authenticated user, or null. */
+  public String getProxyUserHeader() {
+    return proxyUserHeader;
+  }
+
+  /** Sets {@link #getProxyUserHeader()}. */
+  public AppConsoleOptions setProxyUserHeader(String proxyUserHeader) {
+    this.proxyUserHeader = proxyUserHeader;
+    return this;
+  }
+
+  /**
+   * Returns the URL at which operators reach this console, for the links on other members and for
+   * {@code raftctl}; null to derive it from the addresses.
+   */
+  public String getUrl() {
+    return url;
+  }
+
+  /** Sets {@link #getUrl()}. */
+  public AppConsoleOptions setUrl(String url) {
+    this.url = url;
+    return this;
+  }
+
+  /** Returns the maximum number of connections to the port. */
+  public int getConnectionsMax() {
+    return connectionsMax;
+  }
+
+  /** Sets {@link #getConnectionsMax()}. */
+  public AppConsoleOptions setConnectionsMax(int connectionsMax) {
+    this.connectionsMax = connectionsMax;
+    return this;
+  }
+
+  /**
+   * Returns whether the console and {@code raftctl} may change the group, for example add members,
+   * and download backups. Beyond loopback this needs credentials.
    */
   public boolean isActions() {
     return actions;

@@ -1,5 +1,7 @@
 package io.vertxraft.app;
 
+import io.vertx.core.Context;
+import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -10,21 +12,22 @@ import io.vertxraft.SessionOptions;
 import io.vertxraft.StateMachine;
 import io.vertxraft.app.impl.client.ModelClient;
 import io.vertxraft.app.impl.client.Subscriptions;
+import io.vertxraft.app.impl.member.AppMember;
 import io.vertxraft.app.impl.member.HostedModels;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.grpc.GrpcClientChannel;
 import io.vertxraft.grpc.GrpcClientChannelOptions;
 import java.util.Objects;
+import java.util.concurrent.Callable;
 import java.util.function.Function;
 
 /**
  * The typed calls of many groups that run the same model, such as one group per tenant.
  *
  * <pre>{@code
- * RaftHost host =
- *     RaftHost.create(vertx, options, storage, transport, AppGroups.stateMachines(vertx, BANK));
- * AppGroups banks = AppGroups.of(vertx, BANK, host);
- * banks.group("t42").apply(new Deposit("a", 5));
+ * AppGroups.start(vertx, BANK, config)
+ *     .compose(banks -> banks.host().createGroup("t42", new GroupOptions()).map(banks))
+ *     .compose(banks -> banks.group("t42").apply(new Deposit("a", 5)));
  * }</pre>
  *
  * <p>All methods are thread-safe. The factories throw {@link IllegalArgumentException} if the model
@@ -36,10 +39,85 @@ public final class AppGroups {
   private final RaftHostClient client;
   private final Subscriptions subscriptions = new Subscriptions();
 
+  /** Null unless this object has started its host. */
+  private final AppMember member;
+
+  private final String deployment;
+
   private AppGroups(Vertx vertx, Model<?> model, RaftHostClient client) {
+    this(vertx, model, client, null, null);
+  }
+
+  private AppGroups(
+      Vertx vertx, Model<?> model, RaftHostClient client, AppMember member, String deployment) {
     this.vertx = Objects.requireNonNull(vertx, "vertx");
     this.model = model;
     this.client = Objects.requireNonNull(client, "client");
+    this.member = member;
+    this.deployment = deployment;
+  }
+
+  /**
+   * Starts a host with its storage, transport, console and metrics, from the same sources as a
+   * {@link RaftApp}: {@code config}, the file that {@code RAFT_CONFIG} names, and the environment.
+   * The option {@code members} lists the nodes. The host stops with {@link #close}, with the
+   * calling verticle, or with Vert.x.
+   *
+   * @return completes when the host runs; on failure, everything has been closed
+   */
+  public static Future<AppGroups> start(Vertx vertx, RaftModel<?> model, JsonObject config) {
+    JsonObject copy = config.copy();
+    return start(
+        vertx,
+        Model.of(model),
+        () ->
+            Objects.requireNonNullElseGet(
+                    RaftAppOptions.ofDeployment(copy, System.getenv()), RaftAppOptions::new)
+                .validate());
+  }
+
+  /**
+   * Like {@link #start(Vertx, RaftModel, JsonObject)}, but ignores the environment.
+   *
+   * @param options copied
+   * @throws IllegalArgumentException if an option is invalid
+   */
+  public static Future<AppGroups> start(Vertx vertx, RaftModel<?> model, RaftAppOptions options) {
+    RaftAppOptions valid = new RaftAppOptions(options).validate();
+    return start(vertx, Model.of(model), () -> valid);
+  }
+
+  private static Future<AppGroups> start(
+      Vertx vertx, Model<?> model, Callable<RaftAppOptions> options) {
+    HostVerticle host = new HostVerticle(model, options);
+    return vertx
+        .deployVerticle(host)
+        .map(id -> new AppGroups(vertx, model, host.member.hostClient(), host.member, id));
+  }
+
+  private static final class HostVerticle implements Deployable {
+    private final Model<?> model;
+    private final Callable<RaftAppOptions> options;
+    private AppMember member;
+
+    HostVerticle(Model<?> model, Callable<RaftAppOptions> options) {
+      this.model = model;
+      this.options = options;
+    }
+
+    @Override
+    public Future<?> deploy(Context context) {
+      member = new AppMember(context, model);
+      return context
+          .executeBlocking(options, false)
+          .compose(member::startHost)
+          .recover(cause -> member.close().transform(closed -> Future.failedFuture(cause)));
+    }
+
+    @Override
+    public Future<?> undeploy(Context context) {
+      return member.close();
+    }
   }
 
   /**
@@ -106,8 +184,37 @@ public final class AppGroups {
                     vertx, model, group, session, session::close, subscriptions.of(groupId)));
   }
 
-  /** Waits for the calls in flight, then closes the client, but not its host. Idempotent. */
+  /**
+   * Returns the host that {@code start} has started, to create, list and destroy groups.
+   *
+   * @throws IllegalStateException if another factory has created this object
+   */
+  public RaftHost host() {
+    if (member == null) {
+      throw new IllegalStateException(
+          "these AppGroups have started no host: use AppGroups.start, or your own RaftHost");
+    }
+    return member.host();
+  }
+
+  /** Returns the URL of the console that {@code start} has started, or null if there is none. */
+  public String consoleUrl() {
+    return member == null ? null : member.consoleUrl();
+  }
+
+  /**
+   * Waits for the calls in flight, then closes the client, and the host only if {@code start} has
+   * started it. Idempotent.
+   */
   public Future<Void> close() {
-    return client.close();
+    if (member == null) {
+      return client.close();
+    }
+    // Undeploying fails if an earlier call, the parent verticle or Vert.x has already begun it.
+    Future<Void> undeployed =
+        vertx.deploymentIDs().contains(deployment)
+            ? vertx.undeploy(deployment)
+            : Future.succeededFuture();
+    return undeployed.transform(done -> member.close());
   }
 }

@@ -29,7 +29,8 @@ import java.util.function.Function;
 
 /**
  * A verticle that runs one member of an application, with its storage, transport, console and
- * metrics. It closes them when it is undeployed or fails to start.
+ * metrics. It closes them when it is undeployed, when Vert.x is closed, or when it fails to start.
+ * The member first finishes its calls in flight, ends its session and transfers its leadership.
  *
  * <pre>{@code
  * var bank = new RaftApp<>(BANK);

@@ -3,6 +3,7 @@ package io.vertxraft.app;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.SessionOptions;
 import io.vertxraft.grpc.GrpcTransportOptions;
@@ -22,7 +23,7 @@ import java.util.Objects;
 import java.util.TreeSet;
 
 /**
- * The configuration of a {@link RaftApp}.
+ * The configuration of a {@link RaftApp}, or of one node of {@link AppGroups}.
  *
  * <pre>{@code
  * {"nodeId": "n1", "members": "n1=10.0.0.1:7101,n2=10.0.0.2:7101,n3=10.0.0.3:7101",
@@ -48,6 +49,7 @@ public class RaftAppOptions {
   private GrpcTransportOptions transport = new GrpcTransportOptions();
   private SessionOptions client = new SessionOptions();
   private RaftMetricsOptions metrics = new RaftMetricsOptions();
+  private RaftHostOptions multiRaft;
 
   /**
    * Creates options without {@code nodeId}, {@code members} and {@code data}, which are required.
@@ -63,6 +65,7 @@ public class RaftAppOptions {
     transport = new GrpcTransportOptions(other.transport);
     client = new SessionOptions(other.client);
     metrics = new RaftMetricsOptions(other.metrics);
+    multiRaft = other.multiRaft == null ? null : new RaftHostOptions(other.multiRaft);
   }
 
   /**
@@ -85,6 +88,8 @@ public class RaftAppOptions {
     transport = new GrpcTransportOptions(json.getJsonObject("transport", none));
     client = new SessionOptions(json.getJsonObject("client", none));
     metrics = new RaftMetricsOptions(json.getJsonObject("metrics", none));
+    multiRaft =
+        json.containsKey("multiRaft") ? new RaftHostOptions(json.getJsonObject("multiRaft")) : null;
   }
 
   private static OptionLoader loader() {
@@ -147,7 +152,8 @@ public class RaftAppOptions {
             .put("storage", storage.toJson())
             .put("transport", transport.toJson())
             .put("client", client.toJson())
-            .put("metrics", metrics.toJson());
+            .put("metrics", metrics.toJson())
+            .put("multiRaft", multiRaft == null ? null : multiRaft.toJson());
     json.getMap().values().removeIf(Objects::isNull);
     return json;
   }
@@ -190,7 +196,23 @@ public class RaftAppOptions {
     if (console != null) {
       console.validate();
     }
+    if (multiRaft != null) {
+      requireOnlyLimits(multiRaft.toJson());
+    }
     return this;
+  }
+
+  private static void requireOnlyLimits(JsonObject host) {
+    JsonObject defaults = new RaftHostOptions().toJson();
+    for (String key : List.of("clusterId", "nodeId", "nodes", "groupDefaults")) {
+      if (!Objects.equals(host.getValue(key), defaults.getValue(key))) {
+        throw new IllegalArgumentException(
+            format(
+                "multiRaft.%s is set: use clusterId, nodeId, members and the other options at the"
+                    + " top level instead",
+                key));
+      }
+    }
   }
 
   /** Returns the options of the member. In JSON they may also be written at the top level. */
@@ -267,6 +289,20 @@ public class RaftAppOptions {
   /** Sets {@link #getMetrics()}. */
   public RaftAppOptions setMetrics(RaftMetricsOptions metrics) {
     this.metrics = Objects.requireNonNull(metrics, "metrics");
+    return this;
+  }
+
+  /**
+   * Returns the limits of a node of {@link AppGroups}, or null for the defaults. Its ids, its nodes
+   * and the defaults of its groups come from {@link #getRaft()}.
+   */
+  public RaftHostOptions getMultiRaft() {
+    return multiRaft;
+  }
+
+  /** Sets {@link #getMultiRaft()}. */
+  public RaftAppOptions setMultiRaft(RaftHostOptions multiRaft) {
+    this.multiRaft = multiRaft;
     return this;
   }
 }

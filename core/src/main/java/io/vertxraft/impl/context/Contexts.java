@@ -5,6 +5,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertxraft.spi.RaftScheduler;
+import java.nio.file.Path;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
@@ -28,6 +29,11 @@ public final class Contexts {
   /** Creates a context on the next event loop. */
   public static Context newEventLoop(Vertx vertx) {
     return ((VertxInternal) vertx).createEventLoopContext();
+  }
+
+  /** Finds a file as Vert.x does, which also searches the class path. Blocks. */
+  public static Path file(Vertx vertx, String path) {
+    return ((VertxInternal) vertx).fileResolver().resolve(path).toPath();
   }
 
   /** Runs {@code action} now, so that the timers and streams it creates belong to no request. */

@@ -2,15 +2,18 @@ package io.vertxraft.app.impl.member;
 
 import static io.vertxraft.impl.text.Text.format;
 
-import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.micrometer.backends.BackendRegistries;
-import io.vertxraft.LeaderTask;
 import io.vertxraft.Member;
+import io.vertxraft.RaftHost;
+import io.vertxraft.RaftHostClient;
+import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftNode;
 import io.vertxraft.app.AppClient;
 import io.vertxraft.app.RaftApp;
@@ -19,7 +22,6 @@ import io.vertxraft.app.impl.client.ModelClient;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.ModelStateMachine;
 import io.vertxraft.app.impl.model.Worker;
-import io.vertxraft.grpc.GrpcTransport;
 import io.vertxraft.impl.memory.InMemoryNetwork;
 import io.vertxraft.leveldb.LevelDbOptions;
 import io.vertxraft.leveldb.LevelDbStorage;
@@ -27,18 +29,29 @@ import io.vertxraft.logging.Logs;
 import io.vertxraft.metrics.RaftMetrics;
 import io.vertxraft.metrics.RaftMetricsOptions;
 import io.vertxraft.options.ConfiguredPath;
+import io.vertxraft.server.impl.config.Exposure;
+import io.vertxraft.server.impl.config.OptionKeys;
+import io.vertxraft.server.impl.http.Backend;
+import io.vertxraft.server.impl.http.HostBackend;
+import io.vertxraft.server.impl.http.MemberBackend;
+import io.vertxraft.server.impl.http.OperationsPort;
+import io.vertxraft.server.impl.member.MemberAssembly;
 import io.vertxraft.spi.RaftStorage;
 import io.vertxraft.spi.Transport;
 import java.lang.System.Logger;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The resources of one deployment of an application. Confined to the verticle's context. */
+/**
+ * One deployment of an application: the member of a group, or a host of many. Confined to the
+ * verticle's context.
+ */
 public final class AppMember {
   private static final Logger LOG = Logs.of(RaftApp.class);
   private static final AtomicLong WORKERS = new AtomicLong();
@@ -47,15 +60,13 @@ public final class AppMember {
   private final Context context;
   private final Model<?> model;
 
-  /** Closes what has been opened, last first. */
-  private final ArrayDeque<Supplier<Future<?>>> closers = new ArrayDeque<>();
-
-  private RaftNode node;
+  private RaftAppOptions options;
+  private MemberAssembly member;
   private ModelClient client;
+  private RaftHostClient hostClient;
   private String consoleUrl;
-  private boolean closing;
 
-  /** Creates a member that has opened nothing yet. */
+  /** Creates a member that has opened nothing yet. After a failed start, {@link #close} it. */
   public AppMember(Context context, Model<?> model) {
     this.vertx = context.owner();
     this.context = context;
@@ -64,75 +75,141 @@ public final class AppMember {
 
   /** Starts the only member of a group, without a port, in a directory that it deletes again. */
   public Future<Void> startTemporary() {
+    RaftAppOptions temporary = new RaftAppOptions();
+    temporary.getRaft().setNodeId("n1").addMember(new Member("n1", "localhost", 1));
+    configure(temporary);
     return vertx
         .executeBlocking(() -> Files.createTempDirectory("vertx-raft-").toString(), false)
         .compose(
             directory -> {
-              closers.push(() -> vertx.fileSystem().deleteRecursive(directory));
+              member.add("its directory", () -> vertx.fileSystem().deleteRecursive(directory));
               LOG.log(
                   Logger.Level.WARNING,
                   "RaftApp has no configuration, so it runs one member whose data in {0} is"
                       + " deleted when it stops: set nodeId, members and data to keep it",
                   directory);
-              RaftAppOptions options = new RaftAppOptions().setData(directory);
-              options.getRaft().setNodeId("n1").addMember(new Member("n1", "localhost", 1));
-              return start(options, null, new InMemoryNetwork().transport());
+              RaftStorage storage =
+                  LevelDbStorage.create(new LevelDbOptions().setDirectory(directory));
+              member.add("the storage", storage::close);
+              member.use(storage, new InMemoryNetwork().transport());
+              return startNode(null);
             });
   }
 
   /**
-   * Starts the member. After a failure the caller must still {@link #close} it.
+   * Starts the member of one group.
    *
-   * @param storage null to open the configured one
-   * @param transport null to open the configured one
+   * @param storage null, like the transport, to open the configured ones
    */
-  public Future<Void> start(RaftAppOptions options, RaftStorage storage, Transport transport) {
-    if (options.getConsole() != null) {
-      ConsoleServer.requireProtectedActions(options.getConsole());
+  public Future<Void> start(RaftAppOptions given, RaftStorage storage, Transport transport) {
+    if (given.getMultiRaft() != null) {
+      throw new IllegalArgumentException(
+          "multiRaft is set, but a RaftApp runs one group: remove it, or use AppGroups.start");
     }
-    Future<Path> directory =
-        storage != null
-            ? Future.succeededFuture()
-            : vertx.executeBlocking(
-                () -> ConfiguredPath.resolve("data", options.getData(), "", none -> {}), false);
-    return directory.compose(
-        data ->
-            startNode(
-                    options,
-                    storage != null ? storage : openStorage(options, data),
-                    transport != null ? transport : openTransport(options))
-                .compose(started -> publishMetrics(options.getMetrics()))
-                .compose(published -> startConsole(options, data)));
+    configure(given);
+    if (storage == null) {
+      return open().compose(this::startNode);
+    }
+    member.use(storage, transport);
+    return startNode(null);
   }
 
-  private RaftStorage openStorage(RaftAppOptions options, Path data) {
-    RaftStorage storage =
-        LevelDbStorage.create(
-            new LevelDbOptions(options.getStorage()).setDirectory(data.toString()));
-    closers.push(storage::close);
-    return storage;
-  }
-
-  private Transport openTransport(RaftAppOptions options) {
-    Transport transport = GrpcTransport.create(vertx, options.getTransport());
-    closers.push(transport::close);
-    return transport;
-  }
-
-  private Future<Void> startNode(RaftAppOptions options, RaftStorage storage, Transport transport) {
-    ModelStateMachine<?> stateMachine = new ModelStateMachine<>(model, openWorker());
-    node = RaftNode.create(vertx, options.getRaft(), stateMachine, storage, transport);
-    closers.push(node::close);
-    return node.start()
-        .map(
-            started -> {
-              client = new ModelClient(vertx, model, node.client(options.getClient()));
-              // Ends the session in the group. Without a quorum it expires instead.
-              long patienceMs = options.getRaft().getElectionTimeoutMs();
-              closers.push(
-                  () -> client.close().timeout(patienceMs, TimeUnit.MILLISECONDS).otherwiseEmpty());
-              return null;
+  /** Starts a host whose groups all run the model. */
+  public Future<Void> startHost(RaftAppOptions given) {
+    configure(given);
+    RaftHostOptions limits =
+        Objects.requireNonNullElseGet(options.getMultiRaft(), RaftHostOptions::new);
+    HostedModels models = new HostedModels(vertx, model);
+    return open()
+        .compose(
+            data ->
+                serve(
+                    data,
+                    () -> member.startHost(limits, models),
+                    () ->
+                        new HostBackend(host(), models::apply, never -> {}, options.getMetrics())))
+        .compose(
+            serving -> {
+              hostClient = host().client(options.getClient());
+              closeFirst(hostClient::close);
+              return publishMetrics(() -> RaftMetrics.bind(vertx, host(), options.getMetrics()));
             });
+  }
+
+  private void configure(RaftAppOptions given) {
+    options = given;
+    member = new MemberAssembly(context, given.getRaft());
+  }
+
+  /** Opens the configured storage and transport, and returns the data directory. */
+  private Future<Path> open() {
+    return vertx
+        .executeBlocking(
+            () -> ConfiguredPath.resolve("data", options.getData(), "", none -> {}), false)
+        .map(
+            data -> {
+              warn(Exposure.ofPeerPort(options.getRaft(), options.getTransport()));
+              member.open(
+                  new LevelDbOptions(options.getStorage()).setDirectory(data.toString()),
+                  options.getTransport());
+              return data;
+            });
+  }
+
+  private void warn(List<String> exposures) {
+    member.warn(OptionKeys.inPlaceOfFlags(exposures));
+  }
+
+  private Future<Void> startNode(Path data) {
+    return serve(
+            data,
+            () -> member.startNode(new ModelStateMachine<>(model, openWorker())),
+            () -> new MemberBackend(node(), options.getMetrics()))
+        .compose(
+            serving -> {
+              client = new ModelClient(vertx, model, node().client(options.getClient()));
+              closeFirst(client::close);
+              return publishMetrics(() -> RaftMetrics.bind(vertx, node(), options.getMetrics()));
+            });
+  }
+
+  /** Starts the node or host, and around it the operations port if one is configured. */
+  private Future<Void> serve(Path data, Supplier<Future<Void>> start, Supplier<Backend> backend) {
+    if (options.getConsole() == null) {
+      return start.get();
+    }
+    return vertx
+        .executeBlocking(() -> AppConsole.of(vertx, options, data), false)
+        .compose(
+            console -> {
+              warn(Exposure.ofHttpPort(console.server().http(), false));
+              OperationsPort port = new OperationsPort(context, member, console.server(), console);
+              return port.loadFiles()
+                  .compose(loaded -> start.get())
+                  .compose(started -> listen(port, console, backend.get()));
+            });
+  }
+
+  private Future<Void> listen(OperationsPort port, AppConsole console, Backend backend) {
+    PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    member.add("the metrics", () -> Future.<Void>succeededFuture().andThen(v -> registry.close()));
+    return port.listen(backend, registry)
+        .recover(cause -> Future.failedFuture(console.explain(cause)))
+        .onSuccess(
+            listening -> {
+              consoleUrl = console.localUrl(port.port());
+              LOG.log(
+                  Logger.Level.INFO,
+                  format("the console of %s is at %s", options.getRaft().getNodeId(), consoleUrl));
+            });
+  }
+
+  /** Finishes the calls in flight and ends the sessions. Without a quorum they expire instead. */
+  private void closeFirst(Supplier<Future<Void>> calls) {
+    long patienceMs = options.getRaft().getElectionTimeoutMs();
+    member.add(
+        "the sessions",
+        () -> calls.get().timeout(patienceMs, TimeUnit.MILLISECONDS).otherwiseEmpty());
   }
 
   /**
@@ -142,56 +219,48 @@ public final class AppMember {
     String name = "vertx-raft-snapshots-" + WORKERS.incrementAndGet();
     WorkerExecutor ordered = SerialWorker.executor(vertx, name, 1);
     WorkerExecutor aside = SerialWorker.executor(vertx, name + "-verify", 1);
-    closers.push(ordered::close);
-    closers.push(aside::close);
+    member.add("the snapshot thread", ordered::close);
+    member.add("the verification thread", aside::close);
     return new SerialWorker(ordered, aside);
   }
 
   /** Publishes in the registry of Vert.x. Only a registry that the options name must exist. */
-  private Future<?> publishMetrics(RaftMetricsOptions options) {
-    MeterRegistry registry = BackendRegistries.getNow(options.getRegistryName());
-    boolean isDefault =
-        options.getRegistryName().equals(new RaftMetricsOptions().getRegistryName());
-    return registry == null && isDefault
+  private Future<Void> publishMetrics(Supplier<Future<?>> bind) {
+    String name = options.getMetrics().getRegistryName();
+    boolean isDefault = name.equals(new RaftMetricsOptions().getRegistryName());
+    return BackendRegistries.getNow(name) == null && isDefault
         ? Future.succeededFuture()
-        : RaftMetrics.bind(vertx, node, options);
-  }
-
-  private Future<Void> startConsole(RaftAppOptions options, Path data) {
-    if (options.getConsole() == null) {
-      return Future.succeededFuture();
-    }
-    ConsoleServer console = new ConsoleServer(vertx, node, options, data);
-    closers.push(console::close);
-    return console
-        .start()
-        .map(
-            url -> {
-              consoleUrl = url;
-              LOG.log(Logger.Level.INFO, format("the console of %s is at %s", node.nodeId(), url));
-              return null;
-            });
+        : bind.get().mapEmpty();
   }
 
   /** Starts a leader task that belongs to this deployment; may be called on any thread. */
   public void whileLeader(Function<Long, Deployable> verticleOfTerm) {
     context.runOnContext(
         now -> {
-          if (!closing) {
-            LeaderTask task = node.whileLeader(verticleOfTerm);
-            closers.push(task::close);
+          if (!member.isStopping()) {
+            member.add("a leader task", node().whileLeader(verticleOfTerm)::close);
           }
         });
   }
 
-  /** Returns the node; valid on any thread once the member has started. */
+  /** Returns the node; like the other results, valid on any thread once the member has started. */
   public RaftNode node() {
-    return node;
+    return member.node();
   }
 
-  /** Returns the typed calls; valid on any thread once the member has started. */
+  /** Returns the typed calls of the node. */
   public AppClient client() {
     return client;
+  }
+
+  /** Returns the host. */
+  public RaftHost host() {
+    return member.host();
+  }
+
+  /** Returns the client of the host. */
+  public RaftHostClient hostClient() {
+    return hostClient;
   }
 
   /** Returns the URL of the console, or null. */
@@ -201,17 +270,6 @@ public final class AppMember {
 
   /** Closes everything that was opened. A failure is logged and does not stop the rest. */
   public Future<Void> close() {
-    closing = true;
-    Future<Void> closed = Future.succeededFuture();
-    for (Supplier<Future<?>> closer : closers) {
-      closed =
-          closed
-              .compose(previous -> closer.get().<Void>mapEmpty())
-              .onFailure(
-                  cause -> LOG.log(Logger.Level.WARNING, "RaftApp cannot close a part", cause))
-              .otherwiseEmpty();
-    }
-    closers.clear();
-    return closed;
+    return member == null ? Future.succeededFuture() : member.stopOrLog();
   }
 }

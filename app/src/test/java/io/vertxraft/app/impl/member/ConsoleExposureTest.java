@@ -3,8 +3,18 @@ package io.vertxraft.app.impl.member;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.Member;
+import io.vertxraft.RaftOptions;
 import io.vertxraft.app.AppConsoleOptions;
+import io.vertxraft.app.RaftAppOptions;
+import io.vertxraft.grpc.GrpcTransportOptions;
+import io.vertxraft.server.impl.config.Exposure;
+import io.vertxraft.server.impl.config.OptionKeys;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The checks of a console beyond loopback; nothing listens here. */
@@ -13,24 +23,51 @@ class ConsoleExposureTest {
     return new AppConsoleOptions().setHost(host);
   }
 
+  /** Names no certificate, because locating one needs Vert.x. */
+  private static List<String> warnings(AppConsoleOptions console) {
+    AppConsole port = AppConsole.of(null, new RaftAppOptions().setConsole(console), null);
+    return OptionKeys.inPlaceOfFlags(Exposure.ofHttpPort(port.server().http(), false));
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"127.0.0.1", "127.0.0.2", "::1", "localhost"})
   void loopbackNeedsNoCredentials(String host) {
-    ConsoleServer.requireProtectedActions(on(host).setActions(true));
-
-    assertThat(ConsoleServer.warnings(on(host))).isEmpty();
+    assertThat(warnings(on(host).setActions(true))).isEmpty();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"0.0.0.0", "::", "192.0.2.1", "127.example"})
-  void anotherAddressWarnsUntilItHasCredentialsAndTls(String host) {
-    AppConsoleOptions options = on(host).setActions(true);
-
-    assertThat(ConsoleServer.warnings(options).toString()).contains("set console.credentials");
-    assertThatThrownBy(() -> ConsoleServer.requireProtectedActions(options))
+  void anotherAddressWarnsWithoutCredentialsAndTls(String host) {
+    assertThat(warnings(on(host)).toString())
+        .contains("read the console", "Set console.credentials and console.tlsCert.");
+    assertThatThrownBy(() -> warnings(on(host).setActions(true)))
         .hasMessageContaining("anyone could remove members");
-    ConsoleServer.requireProtectedActions(options.setCredentials("file"));
-    assertThat(ConsoleServer.warnings(options).toString()).contains("without TLS");
-    assertThat(ConsoleServer.warnings(options.setTlsCert("cert").setTlsKey("key"))).isEmpty();
+    assertThat(warnings(on(host).setActions(true).setCredentials("file")).toString())
+        .contains("has no TLS", "Set console.tlsCert and console.tlsKey.");
+  }
+
+  @Test
+  void aPeerPortInPlainTextWarnsWithTheKeysOfItsOptions() {
+    RaftOptions raft = new RaftOptions().setNodeId("n1").addMember(Member.parse("n1=192.0.2.1:1"));
+
+    assertThat(OptionKeys.inPlaceOfFlags(Exposure.ofPeerPort(raft, new GrpcTransportOptions())))
+        .singleElement()
+        .asString()
+        .endsWith("Set transport.keyCertOptions and transport.trustOptions.");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "clientCa|ca.crt|console.clientCa needs console.tlsCert",
+        "trustedProxies|nginx|console.trustedProxies has 'nginx'",
+        "proxyUserHeader|X-User|console.proxyUserHeader needs console.trustedProxies",
+        "proxyUserHeader|X:|console.proxyUserHeader is 'X:'",
+        "url|javascript:x|console.url is 'javascript:x'"
+      })
+  void incompleteProtectionIsRefused(String key, String value, String error) {
+    assertThatThrownBy(() -> new AppConsoleOptions(JsonObject.of(key, value)).validate())
+        .hasMessageContaining(error);
   }
 }

@@ -8,48 +8,44 @@ import io.vertxraft.OverflowPolicy;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.StateMachine;
-import io.vertxraft.coordination.Coordination;
 import io.vertxraft.coordination.CoordinationOptions;
 import io.vertxraft.coordination.impl.state.CoordinationStateMachine;
 import io.vertxraft.grpc.ClientLimits;
 import io.vertxraft.grpc.GrpcClientChannelOptions;
-import io.vertxraft.grpc.GrpcTransport;
 import io.vertxraft.grpc.GrpcTransportOptions;
 import io.vertxraft.impl.context.Contexts;
 import io.vertxraft.leveldb.LevelDbOptions;
-import io.vertxraft.leveldb.LevelDbStorage;
-import io.vertxraft.logging.Logs;
-import io.vertxraft.spi.RaftStorage;
-import io.vertxraft.spi.Transport;
+import io.vertxraft.server.impl.config.Exposure;
+import io.vertxraft.server.impl.config.OptionKeys;
+import io.vertxraft.server.impl.member.MemberAssembly;
 
 /** A voter inside an application's process, and the options that every voter needs. */
 public final class Voter {
-  private static final System.Logger LOG = Logs.of(Coordination.class);
   private static final int EVENT_LOOPS = 2;
 
-  private final Vertx vertx = PrivateVertx.create(EVENT_LOOPS);
-  private final Context context = Contexts.newEventLoop(vertx);
   private final Promise<RaftNode> started = Promise.promise();
-  private RaftStorage storage;
-  private Transport transport;
-  private RaftNode node;
+  private final MemberAssembly member;
 
   /** Starts the voter that validated options name, on threads of its own. */
   Voter(CoordinationOptions options) {
+    RaftOptions raft = raftOptions(options);
+    Vertx vertx = PrivateVertx.create(EVENT_LOOPS);
+    Context context = Contexts.newEventLoop(vertx);
+    member = new MemberAssembly(context, raft);
+    member.add("the voter's threads", vertx::close);
     context.runOnContext(
         ignored ->
-            Future.succeededFuture(options)
-                .compose(this::start)
-                .map(done -> node)
-                .onComplete(started));
+            Callers.guarded(() -> start(options, raft))
+                .map(done -> member.node())
+                .onComplete(started::tryComplete, started::tryFail));
   }
 
-  private Future<Void> start(CoordinationOptions options) {
-    RaftOptions raft = raftOptions(options);
-    storage = LevelDbStorage.create(storageOptions(options));
-    transport = GrpcTransport.create(vertx, transportOptions(options.getTransport(), raft));
-    node = RaftNode.create(vertx, raft, stateMachine(raft), storage, transport);
-    return node.start();
+  private Future<Void> start(CoordinationOptions options, RaftOptions raft) {
+    GrpcTransportOptions peers = transportOptions(options.getTransport(), raft);
+    return member
+        .warn(OptionKeys.inPlaceOfFlags(Exposure.ofPeerPort(raft.validate(), peers)))
+        .open(storageOptions(options), peers)
+        .startNode(stateMachine(raft));
   }
 
   /** Creates the state machine for one life of a voter. */
@@ -112,24 +108,6 @@ public final class Voter {
 
   /** Stops the node, which first transfers its leadership, and then its threads. Never fails. */
   Future<Void> close() {
-    Promise<Void> closed = Promise.promise();
-    context.runOnContext(
-        ignored ->
-            Future.<Void>succeededFuture()
-                .eventually(() -> node == null ? Future.succeededFuture() : node.close())
-                .eventually(() -> transport == null ? Future.succeededFuture() : transport.close())
-                .transform(done -> storage == null ? Future.succeededFuture() : storage.close())
-                .onComplete(
-                    done -> {
-                      if (done.failed()) {
-                        LOG.log(
-                            System.Logger.Level.WARNING,
-                            "the voter's storage was not closed cleanly",
-                            done.cause());
-                      }
-                      vertx.close();
-                      closed.complete();
-                    }));
-    return closed.future();
+    return member.stopOrLog().andThen(closed -> started.tryFail("the voter is closed"));
   }
 }

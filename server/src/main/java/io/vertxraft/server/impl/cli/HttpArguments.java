@@ -119,15 +119,9 @@ final class HttpArguments {
   }
 
   private static String consoleUrl(GivenOptions given) {
-    if (!given.has(CONSOLE_URL)) {
-      return null;
-    }
-    String url = given.text(CONSOLE_URL, "").strip();
-    if (!url.matches("https?://[^\\s@?#]{1,200}")) {
-      throw new IllegalArgumentException(
-          format("%s is '%s'; expected a URL such as https://n1.example/raft/", CONSOLE_URL, url));
-    }
-    return url.endsWith("/") ? url : url + "/";
+    return given.has(CONSOLE_URL)
+        ? ServerOptions.consoleUrl(CONSOLE_URL, given.text(CONSOLE_URL, "").strip())
+        : null;
   }
 
   private static void requireWith(GivenOptions given, String option, String needed) {
@@ -147,10 +141,7 @@ final class HttpArguments {
     AccessControlOptions access = new AccessControlOptions().setTrustedProxies(proxies);
     if (given.has(USER_HEADER)) {
       String header = given.text(USER_HEADER, "").strip();
-      if (!header.matches("[A-Za-z0-9_-]+")) {
-        throw new IllegalArgumentException(
-            format("%s is '%s'; expected a name such as X-Forwarded-User", USER_HEADER, header));
-      }
+      TrustedProxies.validateUserHeader(USER_HEADER, header);
       access.setProxyUserHeader(header);
     }
     if (given.has(CREDENTIALS)) {

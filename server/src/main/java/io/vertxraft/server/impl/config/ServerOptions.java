@@ -1,5 +1,7 @@
 package io.vertxraft.server.impl.config;
 
+import static io.vertxraft.impl.text.Text.format;
+
 import io.vertxraft.Member;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.grpc.GrpcTransportOptions;
@@ -9,10 +11,11 @@ import io.vertxraft.spi.PeerResolver;
 import java.nio.file.Path;
 
 /**
- * The configuration that all servers share.
+ * The configuration of a member with an HTTP port.
  *
  * @param raft the member and its limits
- * @param dataDirectory the data directory, which is permanently bound to this member
+ * @param dataDirectory the data directory, which is permanently bound to this member; null if an
+ *     application supplies the storage
  * @param storageEngine the LevelDB implementation
  * @param peers the peer port
  * @param http the HTTP port
@@ -37,6 +40,11 @@ public record ServerOptions(
 
   /** Returns this member with its advertised peer address. */
   public Member self() {
+    return self(raft);
+  }
+
+  /** Returns the member that valid options describe, with its advertised peer address. */
+  public static Member self(RaftOptions raft) {
     String id = raft.getNodeId();
     String address = raft.getAddress();
     if (address != null) {
@@ -51,7 +59,11 @@ public record ServerOptions(
 
   /** Returns the host on which the peer port listens. */
   public String peerBindHost() {
-    return peers.getBindHost() == null ? self().getHost() : peers.getBindHost();
+    return peerBindHost(raft, peers);
+  }
+
+  static String peerBindHost(RaftOptions raft, GrpcTransportOptions peers) {
+    return peers.getBindHost() == null ? self(raft).getHost() : peers.getBindHost();
   }
 
   /** Returns the URL of this member's console, given the port on which HTTP listens. */
@@ -63,8 +75,21 @@ public record ServerOptions(
         + "/raft/";
   }
 
-  /** Returns the file of the console's audit log. */
+  /**
+   * Returns a configured console URL with a trailing slash.
+   *
+   * @throws IllegalArgumentException naming the option and its value
+   */
+  public static String consoleUrl(String option, String url) {
+    if (!url.matches("https?://[^\\s@?#]{1,200}")) {
+      throw new IllegalArgumentException(
+          format("%s is '%s'; expected a URL such as https://n1.example/raft/", option, url));
+    }
+    return url.endsWith("/") ? url : url + "/";
+  }
+
+  /** Returns the file of the console's audit log, or null to keep that in memory. */
   public Path auditFile() {
-    return dataDirectory.resolve("audit.jsonl");
+    return dataDirectory == null ? null : dataDirectory.resolve("audit.jsonl");
   }
 }

@@ -43,9 +43,6 @@ public interface Backend {
   /** Returns a builder of the console. */
   RaftConsoleBuilder console(Vertx vertx);
 
-  /** Publishes a value in the status. */
-  void advertise(String name, String value);
-
   /** Takes a snapshot of all local state. */
   Future<Snapshot> snapshot();
 }

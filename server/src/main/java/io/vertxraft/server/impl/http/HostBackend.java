@@ -29,6 +29,7 @@ public final class HostBackend implements Backend {
   private final RaftHost host;
   private final HostedGroups groups;
   private final Handler<Throwable> refused;
+  private final RaftMetricsOptions metricsOptions;
   private RaftHostMetrics metrics;
 
   /**
@@ -36,7 +37,12 @@ public final class HostBackend implements Backend {
    *
    * @param refused receives the failure of {@link HostedGroups#run}
    */
-  public HostBackend(RaftHost host, HostedGroups groups, Handler<Throwable> refused) {
+  public HostBackend(
+      RaftHost host,
+      HostedGroups groups,
+      Handler<Throwable> refused,
+      RaftMetricsOptions metricsOptions) {
+    this.metricsOptions = metricsOptions;
     this.host = host;
     this.groups = groups;
     this.refused = refused;
@@ -51,15 +57,16 @@ public final class HostBackend implements Backend {
   @Override
   public Future<Void> start(Vertx vertx, MeterRegistry registry) {
     groups.run(vertx, host).onFailure(refused);
-    // Each scrape takes its own sample, so the timer is not needed.
-    return RaftMetrics.bind(vertx, host, registry, new RaftMetricsOptions().setSampleIntervalMs(0))
+    return RaftMetrics.bind(vertx, host, registry, metricsOptions)
         .onSuccess(bound -> metrics = bound)
         .mapEmpty();
   }
 
   @Override
   public void stop() {
-    metrics.close();
+    if (metrics != null) {
+      metrics.close();
+    }
   }
 
   @Override
@@ -93,11 +100,6 @@ public final class HostBackend implements Backend {
   @Override
   public RaftConsoleBuilder console(Vertx vertx) {
     return RaftConsole.builder(vertx, host);
-  }
-
-  @Override
-  public void advertise(String name, String value) {
-    host.advertise(name, value);
   }
 
   /** The host queues the saves, so all can be requested at once. */

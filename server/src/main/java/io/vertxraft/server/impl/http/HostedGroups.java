@@ -15,8 +15,12 @@ public interface HostedGroups {
    *
    * @return fails, with the reason and the remedy, if this node must not keep running
    */
-  Future<Void> run(Vertx vertx, RaftHost host);
+  default Future<Void> run(Vertx vertx, RaftHost host) {
+    return Future.succeededFuture();
+  }
 
   /** Returns why data requests cannot be served yet, or null. Called on the HTTP context. */
-  String whyNotReady();
+  default String whyNotReady() {
+    return null;
+  }
 }

@@ -31,6 +31,15 @@ public interface HttpApplication {
     return reads ? AccessRole.READ : AccessRole.WRITE;
   }
 
+  /**
+   * Returns whether the member runs inside a user's application. Its port then shares the member's
+   * context, redirects {@code /} to the console, answers probes under any host name, and names
+   * option keys instead of flags.
+   */
+  default boolean isEmbedded() {
+    return false;
+  }
+
   /** Adds tables and, if {@link HttpServices#adminActions()}, actions to the console. */
   default void extendConsole(RaftConsoleBuilder console, HttpServices services) {}
 }

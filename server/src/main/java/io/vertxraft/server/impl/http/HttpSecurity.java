@@ -4,12 +4,13 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertxraft.console.AccessControl;
 import io.vertxraft.server.impl.config.HttpOptions;
+import java.util.function.UnaryOperator;
 
 /**
  * The credentials and certificates of the HTTP port. They are loaded before the member starts, so
  * that a server with an invalid file never joins the group.
  */
-public final class HttpSecurity {
+final class HttpSecurity {
   private final AccessControl access;
   private final HttpsCertificate certificate;
 
@@ -19,8 +20,9 @@ public final class HttpSecurity {
   }
 
   /** Loads the files and starts watching them. A failure names the option. */
-  public static Future<HttpSecurity> open(Vertx vertx, HttpOptions options) {
-    return named("--credentials", AccessControl.create(vertx, options.access()))
+  static Future<HttpSecurity> open(
+      Vertx vertx, HttpOptions options, UnaryOperator<String> wording) {
+    return named(wording.apply("--credentials"), AccessControl.create(vertx, options.access()))
         .compose(
             access -> {
               if (options.tls() == null) {
@@ -49,7 +51,7 @@ public final class HttpSecurity {
   }
 
   /** Stops watching; completes when no file is being read. */
-  public Future<Void> close() {
+  Future<Void> close() {
     return certificate == null ? access.close() : access.close().eventually(certificate::close);
   }
 }

@@ -17,13 +17,12 @@ import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import io.vertxraft.RaftStatus;
 import io.vertxraft.console.AccessRole;
 import io.vertxraft.console.RaftConsole;
 import io.vertxraft.console.RaftConsoleBuilder;
 import io.vertxraft.console.RaftConsoleOptions;
+import io.vertxraft.impl.context.OwnPort;
 import io.vertxraft.options.OwnHost;
-import io.vertxraft.server.impl.config.Exposure;
 import io.vertxraft.server.impl.config.HttpOptions;
 import io.vertxraft.server.impl.config.ServerOptions;
 import java.util.ArrayList;
@@ -33,8 +32,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Serves HTTP on a dedicated context. */
-public final class HttpVerticle extends VerticleBase {
+/** Serves the requests of the {@link OperationsPort}. */
+final class HttpVerticle extends VerticleBase {
   /** Fits a query with two keys of 1 KiB whose every byte is percent-encoded. */
   private static final int REQUEST_LINE_BYTES_MAX = 8 * 1024;
 
@@ -65,7 +64,7 @@ public final class HttpVerticle extends VerticleBase {
   private boolean refusing;
 
   /** Creates a verticle for a started node or host. It does not close {@code security}. */
-  public HttpVerticle(
+  HttpVerticle(
       ServerOptions options,
       HttpApplication application,
       HttpSecurity security,
@@ -77,12 +76,12 @@ public final class HttpVerticle extends VerticleBase {
     this.options = options;
     this.backend = backend;
     this.registry = registry;
-    this.responses = new Responses(backend::leaderId);
+    this.responses = new Responses(backend::leaderId, OperationsPort.wording(application));
     this.limit = new ConnectionLimit(options.http().connectionsMax());
   }
 
   /** Returns the bound port. */
-  public int port() {
+  int port() {
     return server.actualPort();
   }
 
@@ -102,9 +101,9 @@ public final class HttpVerticle extends VerticleBase {
     return backend
         .start(vertx, registry)
         .compose(started -> blocking.run(() -> OwnHost.listenable(http.host())))
-        .compose(host -> server.listen(http.port(), host))
+        .compose(host -> OwnPort.address(vertx, host, http.port()))
+        .compose(server::listen)
         .recover(cause -> Future.failedFuture(new ListenException(http.address(), cause)))
-        .onSuccess(listening -> advertise())
         .compose(
             listening ->
                 security.certificate() == null
@@ -112,20 +111,11 @@ public final class HttpVerticle extends VerticleBase {
                     : security.certificate().attach(listening));
   }
 
-  /** Publishes the console's URL and the exposed ports in the status, which all members see. */
-  private void advertise() {
-    backend.advertise(RaftStatus.CONSOLE_URL, options.consoleUrl(port()));
-    List<String> warnings = Exposure.warnings(options);
-    if (!warnings.isEmpty()) {
-      backend.advertise(RaftStatus.WARNING, String.join(" ", warnings));
-    }
-  }
-
   /**
    * Starts draining: {@code /health} reports down, and clients are asked to reconnect. Requests are
    * still served.
    */
-  public void retire() {
+  void retire() {
     context.runOnContext(
         v -> {
           retiring = true;
@@ -138,13 +128,17 @@ public final class HttpVerticle extends VerticleBase {
   }
 
   /** Rejects data requests from now on, so that the remaining clients fail over. */
-  public void refuse() {
+  void refuse() {
     context.runOnContext(v -> refusing = true);
   }
 
   @Override
   public Future<?> stop() {
     backend.stop();
+    if (server == null) {
+      // Building the routes has failed.
+      return Future.succeededFuture();
+    }
     long graceTimer = vertx.setTimer(SHUTDOWN_GRACE_MS, id -> idle.abortAll());
     return console
         .close()
@@ -204,6 +198,9 @@ public final class HttpVerticle extends VerticleBase {
     router.post(SnapshotRoute.PATH).handler(route::auditDenial);
     router.route(SnapshotRoute.PATH).handler(roles.require(AccessRole.ADMIN, snapshot));
     router.route("/raft/*").subRouter(console.router());
+    if (application.isEmbedded()) {
+      router.get("/").handler(request -> request.redirect("raft/"));
+    }
     addFallbacks(router);
     return router;
   }
@@ -213,8 +210,10 @@ public final class HttpVerticle extends VerticleBase {
         backend
             .console(vertx)
             .options(new RaftConsoleOptions().setAllowedHosts(options.http().allowedHosts()))
-            .accessControl(security.access())
-            .auditFile(options.auditFile());
+            .accessControl(security.access());
+    if (options.auditFile() != null) {
+      builder.auditFile(options.auditFile());
+    }
     if (security.certificate() != null) {
       builder.securityWarnings(security.certificate()::warnings);
     }
@@ -244,7 +243,7 @@ public final class HttpVerticle extends VerticleBase {
   }
 
   private Handler<HttpServerRequest> checked(Handler<HttpServerRequest> next) {
-    RequestCheck check = new RequestCheck(options.http().allowedHosts());
+    RequestCheck check = new RequestCheck(options.http().allowedHosts(), application.isEmbedded());
     return request -> {
       idle.began(request);
       if (retiring) {

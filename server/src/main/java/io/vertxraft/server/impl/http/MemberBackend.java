@@ -19,10 +19,12 @@ import io.vertxraft.metrics.RaftMetricsOptions;
 public final class MemberBackend implements Backend {
   private final RaftNode node;
   private final StatusCache status;
+  private final RaftMetricsOptions metricsOptions;
   private RaftMetrics metrics;
 
   /** Creates the backend of a started node. */
-  public MemberBackend(RaftNode node) {
+  public MemberBackend(RaftNode node, RaftMetricsOptions metricsOptions) {
+    this.metricsOptions = metricsOptions;
     this.node = node;
     this.status = new StatusCache(node);
   }
@@ -35,8 +37,7 @@ public final class MemberBackend implements Backend {
 
   @Override
   public Future<Void> start(Vertx vertx, MeterRegistry registry) {
-    // Each scrape takes its own sample, so the timer is not needed.
-    return RaftMetrics.bind(vertx, node, registry, new RaftMetricsOptions().setSampleIntervalMs(0))
+    return RaftMetrics.bind(vertx, node, registry, metricsOptions)
         .compose(
             bound -> {
               metrics = bound;
@@ -46,8 +47,10 @@ public final class MemberBackend implements Backend {
 
   @Override
   public void stop() {
-    status.stop();
-    metrics.close();
+    if (metrics != null) {
+      status.stop();
+      metrics.close();
+    }
   }
 
   @Override
@@ -73,11 +76,6 @@ public final class MemberBackend implements Backend {
   @Override
   public RaftConsoleBuilder console(Vertx vertx) {
     return RaftConsole.builder(vertx, node);
-  }
-
-  @Override
-  public void advertise(String name, String value) {
-    node.advertise(name, value);
   }
 
   @Override

@@ -19,14 +19,17 @@ final class RequestCheck {
   private static final Set<String> PROBES = Set.of("/health", "/health/live", "/metrics");
 
   private final Set<String> allowedHosts = new HashSet<>();
+  private final boolean probesTakeAnyHost;
 
   /**
    * Creates a check.
    *
    * @param allowedHosts accepted {@code Host} values; if empty, any name is accepted except over
    *     loopback
+   * @param probesTakeAnyHost whether health checks and metrics are exempt
    */
-  RequestCheck(List<String> allowedHosts) {
+  RequestCheck(List<String> allowedHosts, boolean probesTakeAnyHost) {
+    this.probesTakeAnyHost = probesTakeAnyHost;
     allowedHosts.forEach(host -> this.allowedHosts.add(host.toLowerCase(Locale.ROOT)));
   }
 
@@ -92,7 +95,9 @@ final class RequestCheck {
         allowedHosts.contains(host)
             || (overLoopback ? Hosts.isLoopback(host) : allowedHosts.isEmpty());
     // Probes and scrapers address a pod by its IP, and DNS rebinding needs a name.
-    return allowed || (PROBES.contains(request.path()) && Hosts.literal(host) != null)
+    return allowed
+            || (PROBES.contains(request.path())
+                && (probesTakeAnyHost || Hosts.literal(host) != null))
         ? null
         : Refusal.of(
             403,

@@ -8,14 +8,17 @@ import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonObject;
 import java.util.Locale;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** Writes responses, unless the client has disconnected. */
 public final class Responses {
   private static final String RETRY_AFTER_SECONDS = "1";
 
   private final Supplier<String> leaderId;
+  private final UnaryOperator<String> wording;
 
-  Responses(Supplier<String> leaderId) {
+  Responses(Supplier<String> leaderId, UnaryOperator<String> wording) {
+    this.wording = wording;
     this.leaderId = leaderId;
   }
 
@@ -36,7 +39,8 @@ public final class Responses {
     if (problem.status() == 503) {
       response.putHeader(HttpHeaders.RETRY_AFTER, RETRY_AFTER_SECONDS);
     }
-    json(request, problem.status(), problem.toJson(leaderId.get()));
+    JsonObject body = problem.toJson(leaderId.get());
+    json(request, problem.status(), body.put("error", wording.apply(body.getString("error"))));
   }
 
   public void methodNotAllowed(HttpServerRequest request, String allowed) {

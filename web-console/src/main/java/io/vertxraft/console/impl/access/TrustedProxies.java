@@ -35,6 +35,18 @@ public final class TrustedProxies {
     proxies.forEach(text -> range(option, text));
   }
 
+  /**
+   * Checks the name of the header in which a proxy names the user.
+   *
+   * @throws IllegalArgumentException naming the option and its value
+   */
+  public static void validateUserHeader(String option, String header) {
+    if (!header.matches("[A-Za-z0-9_-]+")) {
+      throw new IllegalArgumentException(
+          format("%s is '%s'; expected a name such as X-Forwarded-User", option, header));
+    }
+  }
+
   private static Range range(String option, String text) {
     String[] parts = text.split("/", 2);
     InetAddress network = literal(parts[0]);

@@ -1,4 +1,4 @@
-package io.vertxraft.server.impl;
+package io.vertxraft.server.impl.member;
 
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;

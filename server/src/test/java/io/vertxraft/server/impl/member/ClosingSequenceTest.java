@@ -1,4 +1,4 @@
-package io.vertxraft.server.impl;
+package io.vertxraft.server.impl.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,0 +1,118 @@
+package io.vertxraft.server.impl.http;
+
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertxraft.RaftStatus;
+import io.vertxraft.server.impl.config.OptionKeys;
+import io.vertxraft.server.impl.config.ServerOptions;
+import io.vertxraft.server.impl.member.MemberAssembly;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+
+/**
+ * The HTTP port of a member, with the console, the health checks, the metrics and the routes of its
+ * application. It closes with the member's assembly. Call it on that assembly's context.
+ */
+public final class OperationsPort {
+  private final Context context;
+  private final Vertx vertx;
+  private final MemberAssembly member;
+  private final ServerOptions options;
+  private final HttpApplication application;
+  private HttpSecurity security;
+  private volatile int port = -1;
+
+  /** Creates a port that has opened nothing yet. */
+  public OperationsPort(
+      Context context, MemberAssembly member, ServerOptions options, HttpApplication application) {
+    this.context = context;
+    this.vertx = context.owner();
+    this.member = member;
+    this.options = options;
+    this.application = application;
+  }
+
+  static UnaryOperator<String> wording(HttpApplication application) {
+    return application.isEmbedded() ? OptionKeys::inPlaceOfFlags : UnaryOperator.identity();
+  }
+
+  /**
+   * Loads the credentials and certificates. Call this before the member starts, so that it never
+   * joins its group with an invalid file.
+   */
+  public Future<Void> loadFiles() {
+    return HttpSecurity.open(vertx, options.http(), wording(application))
+        .map(
+            opened -> {
+              security = opened;
+              member.add("the file watches", opened::close);
+              return null;
+            });
+  }
+
+  /**
+   * Listens, and publishes the console's URL in the status, which all members see.
+   *
+   * @param backend the started node or host
+   * @param registry the meters to serve; the caller closes it
+   * @return fails with {@link ListenException} if the address cannot be bound
+   */
+  public Future<Void> listen(Backend backend, PrometheusMeterRegistry registry) {
+    HttpVerticle http = new HttpVerticle(options, application, security, backend, registry);
+    return (application.isEmbedded() ? startInline(http) : deploy(http))
+        .map(
+            listening -> {
+              port = http.port();
+              member.advertise(RaftStatus.CONSOLE_URL, options.consoleUrl(port));
+              member.drainWith(() -> drain(http));
+              return null;
+            });
+  }
+
+  private Future<?> deploy(HttpVerticle http) {
+    return vertx
+        .deployVerticle(http)
+        .map(
+            id -> {
+              member.add("the HTTP server", () -> vertx.undeploy(id));
+              return id;
+            });
+  }
+
+  /** Vert.x would undeploy a child verticle before the member has begun to stop. */
+  private Future<?> startInline(HttpVerticle http) {
+    member.add(
+        "the HTTP server",
+        () -> {
+          Promise<Void> stopped = Promise.promise();
+          context.runOnContext(now -> http.stop().<Void>mapEmpty().onComplete(stopped));
+          return stopped.future();
+        });
+    http.init(vertx, context);
+    return http.start();
+  }
+
+  /** Keeps serving until load balancers have seen that this member is stopping. */
+  private Future<Void> drain(HttpVerticle http) {
+    http.retire();
+    long refusalMs = options.stopDelayMs() / 4;
+    return after(options.stopDelayMs() - refusalMs)
+        .compose(
+            noticed -> {
+              http.refuse();
+              return after(refusalMs);
+            });
+  }
+
+  private Future<Void> after(long ms) {
+    return ms == 0 ? Future.succeededFuture() : vertx.timer(ms, TimeUnit.MILLISECONDS);
+  }
+
+  /** Returns the bound port, or -1 before it listens. May be called on any thread. */
+  public int port() {
+    return port;
+  }
+}

@@ -1,0 +1,219 @@
+package io.vertxraft.server.impl.member;
+
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertxraft.Member;
+import io.vertxraft.RaftHost;
+import io.vertxraft.RaftHostOptions;
+import io.vertxraft.RaftNode;
+import io.vertxraft.RaftOptions;
+import io.vertxraft.RaftStatus;
+import io.vertxraft.StateMachine;
+import io.vertxraft.grpc.GrpcTransport;
+import io.vertxraft.grpc.GrpcTransportOptions;
+import io.vertxraft.impl.context.CloseHook;
+import io.vertxraft.impl.quorum.Observation;
+import io.vertxraft.leveldb.LevelDbOptions;
+import io.vertxraft.leveldb.LevelDbStorage;
+import io.vertxraft.logging.Logs;
+import io.vertxraft.server.impl.config.ServerOptions;
+import io.vertxraft.spi.RaftStorage;
+import io.vertxraft.spi.Transport;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Opens the storage, the transport and the node or host of one member, and closes them together
+ * with the parts that its owner adds. Servers, applications and voters all start and stop here.
+ *
+ * <p>Open and start it on its context; the other methods are thread-safe. After a failed start the
+ * owner must still {@link #stop} it.
+ */
+public final class MemberAssembly {
+  private static final Logger LOG = Logs.of(MemberAssembly.class);
+
+  /** Requests in flight and the state machine's last call can take 10 s. */
+  private static final Duration PATIENCE = Duration.ofSeconds(12);
+
+  /** A leadership transfer and the wait for the last commands take at most this many. */
+  private static final int PATIENCE_ELECTION_TIMEOUTS = 3;
+
+  private record Part(String name, Supplier<Future<Void>> close) {}
+
+  private final Vertx vertx;
+  private final RaftOptions options;
+  private final Promise<Void> stopped = Promise.promise();
+  private final List<String> warnings = new ArrayList<>();
+  private RaftStorage storage;
+  private Transport transport;
+  private volatile RaftNode node;
+  private volatile RaftHost host;
+  private volatile Supplier<Future<Void>> drain = Future::succeededFuture;
+
+  // Guarded by this.
+  private final ArrayDeque<Part> parts = new ArrayDeque<>();
+  private boolean stopping;
+
+  /**
+   * Creates an assembly that has opened nothing yet.
+   *
+   * @param context an event loop that runs no other member
+   */
+  public MemberAssembly(Context context, RaftOptions options) {
+    this.vertx = context.owner();
+    this.options = options;
+    CloseHook.setOrderedStop(context, this::stop);
+  }
+
+  /** Creates LevelDB storage and the gRPC transport, which open when the member starts. */
+  public MemberAssembly open(LevelDbOptions storageOptions, GrpcTransportOptions peers) {
+    storage = LevelDbStorage.create(storageOptions);
+    add("the storage", storage::close);
+    transport = GrpcTransport.create(vertx, peers);
+    add("the transport", transport::close);
+    return this;
+  }
+
+  /** Uses the owner's storage and transport, which stay open. */
+  public MemberAssembly use(RaftStorage storage, Transport transport) {
+    this.storage = storage;
+    this.transport = transport;
+    return this;
+  }
+
+  /** Logs security warnings, and shows them to all members once this one starts. */
+  public MemberAssembly warn(List<String> exposures) {
+    exposures.forEach(warning -> LOG.log(Level.WARNING, "SECURITY: {0}", warning));
+    warnings.addAll(exposures);
+    return this;
+  }
+
+  /** Starts the member of one group; completes when it runs, possibly before there is a leader. */
+  public Future<Void> startNode(StateMachine stateMachine) {
+    node = RaftNode.create(vertx, options, stateMachine, storage, transport);
+    return start(node::start, node::close);
+  }
+
+  /**
+   * Starts a host of many groups. The member's options name the nodes and are the groups' defaults.
+   *
+   * @param limits the other options of the host
+   */
+  public Future<Void> startHost(
+      RaftHostOptions limits, Function<String, ? extends StateMachine> stateMachines) {
+    RaftHostOptions all =
+        new RaftHostOptions(limits)
+            .setClusterId(options.getClusterId())
+            .setNodeId(options.getNodeId())
+            .setGroupDefaults(new RaftOptions(options).setMembers(List.of()).setAddress(null))
+            .addNode(ServerOptions.self(options));
+    for (Member member : options.getMembers()) {
+      if (!member.getNodeId().equals(options.getNodeId())) {
+        all.addNode(member);
+      }
+    }
+    host = RaftHost.create(vertx, all, storage, transport, stateMachines);
+    return start(host::start, host::close);
+  }
+
+  private Future<Void> start(Supplier<Future<Void>> start, Supplier<Future<Void>> close) {
+    add("the node", close);
+    if (!warnings.isEmpty()) {
+      advertise(RaftStatus.WARNING, String.join(" ", warnings));
+    }
+    return start.get();
+  }
+
+  /** Returns the node, or null on a host and before the start. */
+  public RaftNode node() {
+    return node;
+  }
+
+  /** Returns the host, or null for one group and before the start. */
+  public RaftHost host() {
+    return host;
+  }
+
+  /** Publishes a value in the status of the node or host, if there is one. */
+  public void advertise(String name, String value) {
+    if (node != null) {
+      node.advertise(name, value);
+    } else if (host != null) {
+      host.advertise(name, value);
+    }
+  }
+
+  /**
+   * Adds a part, which is closed before those that were added earlier.
+   *
+   * @param close called on any thread
+   * @throws IllegalStateException if the member is stopping; the part is closed then
+   */
+  public void add(String name, Supplier<Future<Void>> close) {
+    synchronized (this) {
+      if (!stopping) {
+        parts.push(new Part(name, close));
+        return;
+      }
+    }
+    close.get();
+    throw new IllegalStateException(options.getNodeId() + " was stopped while it was starting");
+  }
+
+  /** Sets the step that lets clients move to other members before anything is closed. */
+  public void drainWith(Supplier<Future<Void>> step) {
+    drain = step;
+  }
+
+  /**
+   * Announces the stop to the other members, drains the clients, and closes the parts, last first,
+   * continuing after failures. A leader transfers leadership when its node closes. A part that does
+   * not close in time is logged and abandoned. Idempotent.
+   *
+   * @return bound to no context; fails with the first failure
+   */
+  public Future<Void> stop() {
+    List<Part> closing;
+    synchronized (this) {
+      if (stopping) {
+        return stopped.future();
+      }
+      stopping = true;
+      closing = List.copyOf(parts);
+      parts.clear();
+    }
+    advertise(Observation.STOPPING, "true");
+    Duration patience =
+        PATIENCE.plusMillis(PATIENCE_ELECTION_TIMEOUTS * options.getElectionTimeoutMs());
+    drain
+        .get()
+        .onComplete(
+            drained -> {
+              ClosingSequence sequence = new ClosingSequence(options.getNodeId(), patience);
+              closing.forEach(part -> sequence.then(part.name(), part.close()));
+              sequence.closed().onComplete(stopped);
+            });
+    return stopped.future();
+  }
+
+  /** Returns whether {@link #stop} has been called. */
+  public synchronized boolean isStopping() {
+    return stopping;
+  }
+
+  /** Like {@link #stop}, but logs a failure instead of returning it. */
+  public Future<Void> stopOrLog() {
+    return stop()
+        .onFailure(
+            cause -> LOG.log(Level.WARNING, options.getNodeId() + " was not closed cleanly", cause))
+        .otherwiseEmpty();
+  }
+}
