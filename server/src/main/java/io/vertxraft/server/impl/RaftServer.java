@@ -151,7 +151,7 @@ public final class RaftServer {
     return groups == null
         ? member
             .startNode(application.createStateMachine())
-            .map(running -> new MemberBackend(member.node(), metrics))
+            .map(running -> new MemberBackend(member.node()))
         : member
             .startHost(new RaftHostOptions(), groups::createStateMachine)
             .map(running -> new HostBackend(member.host(), groups, refused::tryFail, metrics));

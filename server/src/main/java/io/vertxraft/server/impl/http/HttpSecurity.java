@@ -4,13 +4,12 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertxraft.console.AccessControl;
 import io.vertxraft.server.impl.config.HttpOptions;
-import java.util.function.UnaryOperator;
 
 /**
  * The credentials and certificates of the HTTP port. They are loaded before the member starts, so
  * that a server with an invalid file never joins the group.
  */
-final class HttpSecurity {
+public final class HttpSecurity {
   private final AccessControl access;
   private final HttpsCertificate certificate;
 
@@ -20,9 +19,8 @@ final class HttpSecurity {
   }
 
   /** Loads the files and starts watching them. A failure names the option. */
-  static Future<HttpSecurity> open(
-      Vertx vertx, HttpOptions options, UnaryOperator<String> wording) {
-    return named(wording.apply("--credentials"), AccessControl.create(vertx, options.access()))
+  public static Future<HttpSecurity> open(Vertx vertx, HttpOptions options) {
+    return named("--credentials", AccessControl.create(vertx, options.access()))
         .compose(
             access -> {
               if (options.tls() == null) {
@@ -51,7 +49,7 @@ final class HttpSecurity {
   }
 
   /** Stops watching; completes when no file is being read. */
-  Future<Void> close() {
+  public Future<Void> close() {
     return certificate == null ? access.close() : access.close().eventually(certificate::close);
   }
 }

@@ -33,7 +33,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** Serves the requests of the {@link OperationsPort}. */
-final class HttpVerticle extends VerticleBase {
+public final class HttpVerticle extends VerticleBase {
   /** Fits a query with two keys of 1 KiB whose every byte is percent-encoded. */
   private static final int REQUEST_LINE_BYTES_MAX = 8 * 1024;
 
@@ -64,7 +64,7 @@ final class HttpVerticle extends VerticleBase {
   private boolean refusing;
 
   /** Creates a verticle for a started node or host. It does not close {@code security}. */
-  HttpVerticle(
+  public HttpVerticle(
       ServerOptions options,
       HttpApplication application,
       HttpSecurity security,
@@ -81,7 +81,7 @@ final class HttpVerticle extends VerticleBase {
   }
 
   /** Returns the bound port. */
-  int port() {
+  public int port() {
     return server.actualPort();
   }
 
@@ -115,7 +115,7 @@ final class HttpVerticle extends VerticleBase {
    * Starts draining: {@code /health} reports down, and clients are asked to reconnect. Requests are
    * still served.
    */
-  void retire() {
+  public void retire() {
     context.runOnContext(
         v -> {
           retiring = true;
@@ -128,7 +128,7 @@ final class HttpVerticle extends VerticleBase {
   }
 
   /** Rejects data requests from now on, so that the remaining clients fail over. */
-  void refuse() {
+  public void refuse() {
     context.runOnContext(v -> refusing = true);
   }
 

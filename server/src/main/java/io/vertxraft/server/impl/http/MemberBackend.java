@@ -22,6 +22,11 @@ public final class MemberBackend implements Backend {
   private final RaftMetricsOptions metricsOptions;
   private RaftMetrics metrics;
 
+  /** Creates the backend of a started node, whose metrics are sampled only for each scrape. */
+  public MemberBackend(RaftNode node) {
+    this(node, new RaftMetricsOptions().setSampleIntervalMs(0));
+  }
+
   /** Creates the backend of a started node. */
   public MemberBackend(RaftNode node, RaftMetricsOptions metricsOptions) {
     this.metricsOptions = metricsOptions;

@@ -44,7 +44,11 @@ public final class OperationsPort {
    * joins its group with an invalid file.
    */
   public Future<Void> loadFiles() {
-    return HttpSecurity.open(vertx, options.http(), wording(application))
+    return HttpSecurity.open(vertx, options.http())
+        .recover(
+            cause ->
+                Future.failedFuture(
+                    new IllegalArgumentException(wording(application).apply(cause.getMessage()))))
         .map(
             opened -> {
               security = opened;
