@@ -39,7 +39,7 @@ public class AppConsoleOptions {
   private String proxyUserHeader;
   private String url;
 
-  @NumericOption(min = 1)
+  @NumericOption(min = 1, max = 1_000_000)
   private int connectionsMax = HttpOptions.DEFAULT_CONNECTIONS_MAX;
 
   private boolean actions;

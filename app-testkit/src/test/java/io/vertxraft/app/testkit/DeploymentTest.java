@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServer;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertxraft.CommandRefusedException;
 import io.vertxraft.Consistency;
 import io.vertxraft.Member;
 import io.vertxraft.RaftException;
+import io.vertxraft.RaftStatus;
 import io.vertxraft.SessionOptions;
 import io.vertxraft.app.HttpFailures;
 import io.vertxraft.app.RaftApp;
@@ -21,12 +23,15 @@ import io.vertxraft.app.testkit.Shop.Added;
 import io.vertxraft.app.testkit.Shop.Total;
 import io.vertxraft.grpc.GrpcClientChannelOptions;
 import io.vertxraft.testkit.FreePorts;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,6 +39,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An application with its own storage, transport and console. */
 class DeploymentTest {
@@ -112,6 +119,78 @@ class DeploymentTest {
     deploy(config);
 
     assertThat(app.read(new Total("a")).await()).isEqualTo(6);
+  }
+
+  private HttpServer listen(int port) {
+    return vertx
+        .createHttpServer()
+        .requestHandler(request -> request.response().end("shop"))
+        .listen(port, "127.0.0.1")
+        .await();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"console", "peers"})
+  void aListenerSharesItsPortWithNoOtherServerOfItsVertx(String listener) {
+    JsonObject config = config().put("console", FreePorts.next());
+    int port =
+        listener.equals("console") ? config.getInteger("console") : Member.parse(members).getPort();
+    HttpServer earlier = listen(port);
+    assertThatThrownBy(() -> deploy(config))
+        .hasMessageContaining("cannot listen on 127.0.0.1:" + port);
+    earlier.close().await();
+
+    deploy(config);
+
+    assertThatThrownBy(() -> listen(port)).isInstanceOf(BindException.class);
+  }
+
+  @Test
+  void anAdminBehindAProxyDownloadsABackup() throws Exception {
+    Path file = Files.writeString(directory.resolve("credentials"), "ada admin proxy");
+    deploy(
+        config()
+            .put("console.credentials", file.toString())
+            .put("console.trustedProxies", "127.0.0.1")
+            .put("console.proxyUserHeader", "X-User")
+            .put("console.url", "https://n1.example/raft")
+            .put("console.actions", true));
+    app.apply(new Add("apples", 5)).await();
+    HttpRequest.Builder backup =
+        HttpRequest.newBuilder(URI.create(app.consoleUrl() + "api/v1/backup"))
+            .header("Content-Type", "application/json")
+            .header("X-Raft-Console", "1")
+            .POST(HttpRequest.BodyPublishers.ofString("{}"));
+
+    assertThat(http.send(backup.build(), HttpResponse.BodyHandlers.discarding()).statusCode())
+        .isEqualTo(401);
+    assertThat(
+            http.send(backup.header("X-User", "ada").build(), HttpResponse.BodyHandlers.ofString())
+                .body())
+        .startsWith("PK")
+        .contains("apples");
+    assertThat(app.node().status().await().getAttributes())
+        .containsEntry(RaftStatus.CONSOLE_URL, "https://n1.example/raft/");
+  }
+
+  @Test
+  void messagesOfThePortNameKeysAndProbesTakeAnyHost() throws Exception {
+    String absent = directory.resolve("absent").toString();
+    assertThatThrownBy(() -> deploy(config().put("console.credentials", absent)))
+        .hasMessageStartingWith("console.credentials: ");
+    assertThat(directory.resolve("n1")).doesNotExist();
+    deploy(config().put("console", 0));
+
+    assertThat(getAs("n1.example", "/metrics")).contains("200 OK", "raft_");
+    assertThat(getAs("n1.example", "/raft/")).contains("403", "console.page.allowedHosts");
+  }
+
+  private String getAs(String host, String path) throws Exception {
+    try (Socket socket = new Socket("127.0.0.1", URI.create(app.consoleUrl()).getPort())) {
+      String request = "GET " + path + " HTTP/1.1\r\nConnection: close\r\nHost: " + host;
+      socket.getOutputStream().write((request + "\r\n\r\n").getBytes(StandardCharsets.UTF_8));
+      return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
   }
 
   @Test

@@ -17,6 +17,7 @@ import io.vertxraft.impl.quorum.QuorumVerdict.Writes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -157,6 +158,20 @@ class QuorumVerdictTest {
     seen.set(2, new Observation("n2", seen.get(2).status(), 100, true, 0));
 
     assertThat(judge(group, 0, seen).without(List.of("n1")).safety()).isEqualTo(Safety.UNSAFE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0", "2"})
+  void aStoppingMemberDoesNotCountButStillAcknowledges(int stopping) {
+    Group group = well(3);
+    List<Observation> seen = observe(group, 1);
+    seen.get(stopping).status().setAttributes(Map.of(Observation.STOPPING, "true"));
+    QuorumVerdict verdict = judge(group, 1, seen);
+
+    assertThat(verdict.without(List.of("n1")).safety()).isEqualTo(Safety.UNSAFE);
+    assertThat(verdict.without(List.of("n" + stopping)).safety()).isEqualTo(Safety.SAFE);
+    assertThat(verdict.state()).isEqualTo(State.DEGRADED);
+    assertThat(verdict.writes()).isEqualTo(Writes.AVAILABLE);
   }
 
   @Test

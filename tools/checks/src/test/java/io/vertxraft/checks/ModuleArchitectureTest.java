@@ -131,6 +131,24 @@ class ModuleArchitectureTest {
   }
 
   @Test
+  void the_assembly_of_a_member_needs_no_optional_dependency() {
+    noClasses()
+        .that()
+        .resideInAPackage("..server.impl.member")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(
+            "..impl.http",
+            "..impl.cli",
+            "io.vertxraft.console..",
+            "io.vertxraft.metrics..",
+            "io.micrometer..",
+            "io.vertx.ext..",
+            "picocli..")
+        .check(ProductClasses.of("server"));
+  }
+
+  @Test
   void only_the_main_class_of_raftctl_is_api() {
     classes()
         .that()

@@ -58,8 +58,6 @@ abstract class HttpStory {
             false,
             List.of("shop.example"));
     ServerOptions open = options.shared();
-    // No transport is created, so this only gives the server something to warn about.
-    open.peers().setBindHost("0.0.0.0");
     ServerOptions shared =
         new ServerOptions(
             raft, directory, open.storageEngine(), open.peers(), adjusted(open.http()), 0, 1);

@@ -2,7 +2,6 @@ package io.vertxraft.examples.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vertxraft.RaftStatus;
 import io.vertxraft.console.AccessControlOptions;
 import io.vertxraft.console.AccessRole;
 import io.vertxraft.examples.kv.Http.Answer;
@@ -70,13 +69,6 @@ class KvAccessTest extends HttpStory {
     assertThat(node.reads).isEmpty();
 
     assertThat(call(needed, method, path).status()).isEqualTo(status);
-  }
-
-  @Test
-  void the_status_has_the_warning_about_an_exposed_port_and_the_url_of_the_console() {
-    assertThat(node.attributes.get(RaftStatus.WARNING)).startsWith("The peer port has no TLS");
-    assertThat(node.attributes.get(RaftStatus.CONSOLE_URL))
-        .isEqualTo("http://127.0.0.1:" + verticle.port() + "/raft/");
   }
 
   @Test

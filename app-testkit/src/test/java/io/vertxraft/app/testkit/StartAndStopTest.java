@@ -1,0 +1,241 @@
+package io.vertxraft.app.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.GroupOptions;
+import io.vertxraft.NodeInfo;
+import io.vertxraft.RaftException;
+import io.vertxraft.RaftStatus;
+import io.vertxraft.app.AppGroups;
+import io.vertxraft.app.RaftApp;
+import io.vertxraft.app.RaftAppOptions;
+import io.vertxraft.app.testkit.Shop.Add;
+import io.vertxraft.app.testkit.Shop.Hold;
+import io.vertxraft.app.testkit.Shop.Seats;
+import io.vertxraft.app.testkit.Shop.Total;
+import io.vertxraft.examples.harness.Await;
+import io.vertxraft.testkit.FreePorts;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Three members with real storage and ports, each on a Vert.x of its own. */
+class StartAndStopTest {
+  private static final List<String> IDS = List.of("n1", "n2", "n3");
+  private static final int WRITERS = 8;
+
+  private final Map<String, Vertx> instances = new TreeMap<>();
+  private final Map<String, RaftApp<Shop>> apps = new TreeMap<>();
+  private final JsonObject shared =
+      JsonObject.of(
+          "members",
+          IDS.stream()
+              .map(id -> id + "=127.0.0.1:" + FreePorts.next())
+              .collect(Collectors.joining(",")));
+  private final AtomicLong acknowledged = new AtomicLong();
+  private final AtomicInteger writers = new AtomicInteger();
+  private final List<Throwable> failures = new CopyOnWriteArrayList<>();
+  private volatile boolean loadEnds;
+  @TempDir private Path directory;
+
+  @AfterEach
+  void closeAll() {
+    Future.join(instances.values().stream().map(Vertx::close).toList()).await();
+  }
+
+  private JsonObject config(String id) {
+    return shared.copy().put("nodeId", id).put("data", directory.resolve(id).toString());
+  }
+
+  private Vertx newVertx(String id) {
+    instances.put(id, Vertx.vertx());
+    return instances.get(id);
+  }
+
+  private Future<String> start(String id) {
+    apps.put(id, new RaftApp<>(Shop.MODEL, new RaftAppOptions(config(id))));
+    return newVertx(id).deployVerticle(apps.get(id));
+  }
+
+  private void startAll() {
+    Future.all(IDS.stream().map(this::start).toList()).await();
+    apps.values().forEach(app -> app.whenReady().await());
+  }
+
+  private static String get(String url) throws Exception {
+    return HttpClient.newHttpClient()
+        .send(HttpRequest.newBuilder(URI.create(url)).build(), HttpResponse.BodyHandlers.ofString())
+        .body();
+  }
+
+  @Test
+  void aHealthyFirstStartLogsNoWarning() {
+    shared.put("console", 0);
+    try (Warnings warnings = new Warnings()) {
+      startAll();
+      for (RaftApp<Shop> app : apps.values()) {
+        Await.until("health", () -> get(app.consoleUrl() + "api/v1/health").contains("HEALTHY"));
+      }
+
+      assertThat(warnings.containing("")).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"EVENT_LOOP, true", "WORKER, false"})
+  void aStopTransfersLeadershipAndEndsTheSession(String threading, boolean closesVertx) {
+    shared.put("stateMachineThreading", threading).put("client.keptMs", 10 * Await.TIMEOUT_MS);
+    startAll();
+    String id = Await.value("a leader", () -> apps.get("n1").node().status().await().getLeaderId());
+    RaftApp<Shop> leader = apps.remove(id);
+    leader.apply(new Hold("A1", 10L * Await.TIMEOUT_MS)).await();
+    long term = leader.node().status().await().getTerm();
+    AtomicLong lastTerm = new AtomicLong();
+    leader.node().events().handler(event -> lastTerm.accumulateAndGet(event.getTerm(), Math::max));
+    Future<Long> inFlight = leader.apply(new Add("a", 1));
+
+    Vertx vertx = instances.get(id);
+    if (closesVertx) {
+      vertx.close().await();
+    } else {
+      Future.join(vertx.deploymentIDs().stream().map(vertx::undeploy).toList())
+          .otherwiseEmpty()
+          .await();
+    }
+
+    assertThat(inFlight.await()).isEqualTo(1);
+    Await.until("the successor's term on the former leader", () -> lastTerm.get() > term);
+    assertThat(apps.values().iterator().next().read(new Seats()).await()).isEmpty();
+  }
+
+  private void write(RaftApp<Shop> app) {
+    app.apply(new Add("a", 1))
+        .onComplete(
+            done -> {
+              if (done.succeeded()) {
+                acknowledged.incrementAndGet();
+              } else {
+                failures.add(done.cause());
+              }
+              if (done.succeeded() && !loadEnds) {
+                write(app);
+              } else {
+                writers.decrementAndGet();
+              }
+            });
+  }
+
+  private void load(String id) {
+    writers.addAndGet(WRITERS);
+    for (int i = 0; i < WRITERS; i++) {
+      write(apps.get(id));
+    }
+  }
+
+  private void awaitWrites() {
+    long goal = acknowledged.get() + 100;
+    Await.until("more writes", () -> acknowledged.get() >= goal);
+  }
+
+  @Test
+  @Tag("long")
+  void aRollingRestartUnderLoadGivesNoUnknownOutcome() {
+    shared.put("console", 0);
+    startAll();
+    IDS.forEach(this::load);
+
+    for (String id : IDS) {
+      // Every stop hits the leader, which is the harder case.
+      Await.until(
+          id + " leads, and may be stopped",
+          () -> {
+            RaftStatus status = apps.get(id).node().status().await();
+            if (status.getLeaderId() != null && !id.equals(status.getLeaderId())) {
+              apps.get(status.getLeaderId()).node().transferLeadership(id).otherwiseEmpty().await();
+            }
+            String check = get(apps.get(id).consoleUrl() + "api/v1/safe-to-stop?nodes=" + id);
+            return status.isLeaderReady() && new JsonObject(check).getBoolean("safe");
+          });
+      awaitWrites();
+      instances.get(id).close().await();
+      awaitWrites();
+      start(id).compose(deployed -> apps.get(id).whenReady()).await();
+      load(id);
+    }
+    loadEnds = true;
+    Await.until("the last replies", () -> writers.get() == 0);
+
+    assertThat(failures).isNotEmpty().hasOnlyElementsOfType(RaftException.Rejected.class);
+    assertThat(apps.get("n1").read(new Total("a")).await()).isEqualTo(acknowledged.get());
+  }
+
+  @Test
+  void groupsStartFromTheSameConfigurationAndStopWithVertx() throws Exception {
+    shared.put("console", 0).put("multiRaft.groupsMax", 7).put("multiRaft.balanceLeaders", false);
+    List<Future<AppGroups>> starts =
+        IDS.stream().map(id -> AppGroups.start(newVertx(id), Shop.MODEL, config(id))).toList();
+    List<AppGroups> nodes = Future.all(starts).await().list();
+    AppGroups first = nodes.get(0);
+    Await.until(
+        "all nodes", () -> first.host().status().await().nodes().stream().allMatch(NodeInfo::up));
+    first.host().createGroup("t1", new GroupOptions().setReplicaCount(3)).await();
+    assertThat(first.group("t1").apply(new Add("a", 5)).await()).isEqualTo(5);
+    assertThat(get(first.consoleUrl() + "api/v1/groups")).contains("t1");
+    assertThat(get(first.consoleUrl().replace("raft/", "metrics"))).contains("raft_");
+    assertThat(first.host().status().await().budget().groupsMax()).isEqualTo(7);
+    RaftStatus before =
+        Await.value(
+            "the leader",
+            () -> first.host().replica("t1").status().await(),
+            status -> status.getLeaderId() != null);
+    int leader = IDS.indexOf(before.getLeaderId());
+    AtomicLong lastTerm = new AtomicLong();
+    nodes
+        .get(leader)
+        .host()
+        .replica("t1")
+        .events()
+        .handler(event -> lastTerm.accumulateAndGet(event.getTerm(), Math::max));
+    nodes.get(leader).group("t1").apply(new Add("b", 1)).await();
+    Future<Long> inFlight = nodes.get(leader).group("t1").apply(new Add("a", 1));
+
+    instances.get(before.getLeaderId()).close().await();
+
+    assertThat(inFlight.await()).isEqualTo(6);
+    Await.until("the successor's term", () -> lastTerm.get() > before.getTerm());
+    nodes.get(leader).close().await();
+    AppGroups other = nodes.get((leader + 1) % 3);
+    assertThat(other.group("t1").read(new Total("a")).await()).isEqualTo(6);
+    other.close().await();
+    assertThat(instances.get(other.host().nodeId()).deploymentIDs()).isEmpty();
+  }
+
+  @Test
+  void theOptionsOfManyGroupsAreNeverIgnored() {
+    assertThatThrownBy(AppGroups.start(newVertx("n2"), Shop.MODEL, new JsonObject())::await)
+        .hasMessageContaining("lacks nodeId");
+    assertThatThrownBy(new RaftAppOptions(config("n1").put("multiRaft.nodeId", "x"))::validate)
+        .hasMessageContaining("multiRaft.nodeId is set");
+    shared.put("multiRaft.groupsMax", 7);
+    assertThatThrownBy(start("n1")::await).hasMessageContaining("a RaftApp runs one group");
+  }
+}

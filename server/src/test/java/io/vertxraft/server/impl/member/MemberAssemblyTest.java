@@ -1,0 +1,72 @@
+package io.vertxraft.server.impl.member;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertxraft.Command;
+import io.vertxraft.Member;
+import io.vertxraft.NodeState;
+import io.vertxraft.RaftOptions;
+import io.vertxraft.RaftStatus;
+import io.vertxraft.impl.memory.InMemoryNetwork;
+import io.vertxraft.impl.memory.InMemoryStorage;
+import io.vertxraft.impl.quorum.Observation;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class MemberAssemblyTest {
+  private final Vertx vertx = Vertx.vertx();
+  private final List<String> closed = new CopyOnWriteArrayList<>();
+  private final MemberAssembly member =
+      new MemberAssembly(
+              vertx.getOrCreateContext(),
+              new RaftOptions().setNodeId("n1").addMember(Member.parse("n1=127.0.0.1:1")))
+          .use(new InMemoryStorage(), new InMemoryNetwork().transport());
+
+  @AfterEach
+  void close() {
+    vertx.close().await();
+  }
+
+  private void add(String name) {
+    member.add(name, () -> Future.succeededFuture(closed.add(name)).mapEmpty());
+  }
+
+  @Test
+  void the_stop_is_announced_before_the_drain_and_parts_close_last_first_after_it() {
+    Promise<Void> drained = Promise.promise();
+    add("first");
+    member
+        .warn(List.of("Exposed."))
+        .startNode(batch -> Future.succeededFuture(batch.stream().map(Command::payload).toList()))
+        .await();
+    add("last");
+    member.drainWith(drained::future);
+
+    Future<Void> stopped = member.stop();
+
+    RaftStatus status = member.node().status().await();
+    assertThat(status.getState()).isEqualTo(NodeState.RUNNING);
+    assertThat(status.getAttributes())
+        .containsKey(Observation.STOPPING)
+        .containsEntry(RaftStatus.WARNING, "Exposed.");
+    assertThat(closed).isEmpty();
+    drained.complete();
+    stopped.await();
+    assertThat(closed).containsExactly("last", "first");
+    assertThat(member.node().status().await().getState()).isEqualTo(NodeState.STOPPED);
+  }
+
+  @Test
+  void a_part_that_opens_after_the_stop_is_closed_and_ends_the_start() {
+    member.stop().await();
+
+    assertThatThrownBy(() -> add("late")).hasMessage("n1 was stopped while it was starting");
+    assertThat(closed).containsExactly("late");
+  }
+}
