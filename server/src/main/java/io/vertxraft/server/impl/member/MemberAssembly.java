@@ -164,7 +164,7 @@ public final class MemberAssembly {
         return;
       }
     }
-    close.get();
+    Future<Void> unused = close.get();
     throw new IllegalStateException(options.getNodeId() + " was stopped while it was starting");
   }
 
