@@ -5,6 +5,8 @@ import io.vertx.core.internal.logging.LoggerFactory;
 import java.text.MessageFormat;
 import java.util.Locale;
 import java.util.ResourceBundle;
+import java.util.logging.LogRecord;
+import java.util.logging.SimpleFormatter;
 
 /**
  * Creates loggers that write through Vert.x to the application's backend: SLF4J, Log4j or {@code
@@ -21,6 +23,14 @@ public final class Logs {
   /** Returns the logger with the given name. */
   public static System.Logger of(String name) {
     return new VertxLogger(name, LoggerFactory.getLogger(name));
+  }
+
+  /**
+   * Loads the time zone data that a log line needs. The JDK reads it from a file on first use, and
+   * if no descriptor is free at that moment, logging fails for the rest of the process. Blocks.
+   */
+  public static void preload() {
+    String unused = new SimpleFormatter().format(new LogRecord(java.util.logging.Level.INFO, ""));
   }
 
   /** Formats messages like the JDK's loggers. */
@@ -53,6 +63,14 @@ public final class Logs {
 
     @Override
     public void log(Level level, ResourceBundle texts, String message, Throwable cause) {
+      try {
+        write(level, message, cause);
+      } catch (LinkageError ignored) {
+        // The backend could not be initialized. Netty ends an event loop on such an error.
+      }
+    }
+
+    private void write(Level level, String message, Throwable cause) {
       switch (level) {
         case ALL, TRACE -> target.trace(message, cause);
         case DEBUG -> target.debug(message, cause);

@@ -6,6 +6,10 @@ import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
 import java.lang.management.MemoryUsage;
 import java.lang.management.OperatingSystemMXBean;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.DoubleSupplier;
+import java.util.function.LongSupplier;
 
 /**
  * Figures from the JDK's management modules. A figure is -1 if the operating system does not report
@@ -27,17 +31,35 @@ record JvmStatistics(
     if (HAS_JDK_MANAGEMENT) {
       OperatingSystemMXBean system = ManagementFactory.getOperatingSystemMXBean();
       if (system instanceof com.sun.management.OperatingSystemMXBean more) {
-        double load = more.getProcessCpuLoad();
-        cpu = load < 0 ? -1 : Math.round(1_000 * load) / 10.0;
+        cpu = cpuPercent(more::getProcessCpuLoad);
       }
       if (system instanceof com.sun.management.UnixOperatingSystemMXBean unix) {
-        files = unix.getOpenFileDescriptorCount();
         filesMax = unix.getMaxFileDescriptorCount();
+        files = openFiles(unix::getOpenFileDescriptorCount, filesMax);
       }
     }
     return HAS_JAVA_MANAGEMENT
         ? new JvmStatistics(cpu, files, filesMax, pausesMs(), liveBytes())
         : new JvmStatistics(cpu, files, filesMax, -1, -1);
+  }
+
+  /** In a container, the JDK reads files for this, and throws if it cannot open them. */
+  static double cpuPercent(DoubleSupplier measure) {
+    try {
+      double load = measure.getAsDouble();
+      return load < 0 ? -1 : Math.round(1_000 * load) / 10.0;
+    } catch (RuntimeException e) {
+      return -1;
+    }
+  }
+
+  /** Counting takes a descriptor, so it fails if none is free, but also without {@code /proc}. */
+  static long openFiles(LongSupplier count, long max) {
+    try {
+      return count.getAsLong();
+    } catch (InternalError e) {
+      return Files.isDirectory(Path.of("/proc/self/fd")) ? max : -1;
+    }
   }
 
   /** Sums each heap pool's usage after its latest collection, which excludes most garbage. */

@@ -1,11 +1,17 @@
 package io.vertxraft.process;
 
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertxraft.logging.Logs;
 import io.vertxraft.spi.ProcessUse;
 import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Detects process pauses for all members in this process. A thread sleeps repeatedly and measures
@@ -13,7 +19,8 @@ import java.util.concurrent.TimeUnit;
  * exits when the measurements have not been requested for a while.
  */
 public final class ProcessWatch {
-  private static final ProcessWatch SHARED = new ProcessWatch();
+  private static final ProcessWatch SHARED =
+      new ProcessWatch(JvmStatistics::read, Logs.of(ProcessWatch.class));
 
   private static final long SLEEP_MS = 50;
   private static final long LATE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -23,6 +30,8 @@ public final class ProcessWatch {
   /** On Linux, contains the thread's CPU time and run queue wait time, both in nanoseconds. */
   private static final Path SCHEDULING = Path.of("/proc/thread-self/schedstat");
 
+  private final Supplier<JvmStatistics> statistics;
+  private final Logger log;
   private volatile ProcessUse newest = ProcessUse.UNKNOWN;
   private volatile long askedAt;
   private boolean running;
@@ -32,15 +41,19 @@ public final class ProcessWatch {
 
   private long waitedNanosBefore;
   private long waitedNanos;
+  private boolean lacksFiles;
 
-  private ProcessWatch() {}
+  ProcessWatch(Supplier<JvmStatistics> statistics, Logger log) {
+    this.statistics = statistics;
+    this.log = log;
+  }
 
   /** Returns the latest measurements of this process. Thread-safe. */
   public static ProcessUse use() {
     return SHARED.ask();
   }
 
-  private ProcessUse ask() {
+  ProcessUse ask() {
     long now = System.nanoTime();
     if (newest == ProcessUse.UNKNOWN || now - askedAt > MEASURE_NANOS) {
       askedAt = now;
@@ -66,7 +79,8 @@ public final class ProcessWatch {
 
   private void watch() {
     waitedNanosBefore += waitedNanos;
-    measure();
+    guarded(Logs::preload);
+    guarded(this::measure);
     long measuredAt = System.nanoTime();
     long before = measuredAt;
     try {
@@ -78,7 +92,7 @@ public final class ProcessWatch {
           stoppedNanos += late;
         }
         if (late >= LATE_NANOS || now - measuredAt >= MEASURE_NANOS) {
-          measure();
+          guarded(this::measure);
           measuredAt = now;
         }
         before = System.nanoTime();
@@ -91,9 +105,35 @@ public final class ProcessWatch {
     }
   }
 
+  private void guarded(Runnable step) {
+    try {
+      step.run();
+    } catch (RuntimeException | InternalError | LinkageError e) {
+      log.log(Level.DEBUG, "the process cannot be measured", e);
+    }
+  }
+
+  /** Logs when the last file descriptor is taken, and when a tenth of them is free again. */
+  void checkFiles(long open, long max) {
+    if (!lacksFiles && max > 0 && open >= max) {
+      lacksFiles = true;
+      log.log(
+          Level.WARNING,
+          format(
+              "all %d file descriptors of the process are in use, so it cannot open files or"
+                  + " connections: raise the limit (ulimit -n)",
+              max));
+    } else if (lacksFiles && open < max - max / 10) {
+      lacksFiles = false;
+      log.log(
+          Level.INFO, format("file descriptors are free again: %d of %d are in use", open, max));
+    }
+  }
+
   private void measure() {
     Runtime runtime = Runtime.getRuntime();
-    JvmStatistics jvm = JvmStatistics.read();
+    JvmStatistics jvm = statistics.get();
+    checkFiles(jvm.openFiles(), jvm.openFilesMax());
     long waited = cpuWaitNanos();
     waitedNanos = Math.max(waitedNanos, waited);
     newest =
