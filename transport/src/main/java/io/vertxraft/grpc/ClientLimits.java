@@ -6,9 +6,9 @@ import io.vertxraft.options.OptionReader;
 import io.vertxraft.options.OptionTable;
 
 /**
- * Limits on the load that remote clients can put on a member. Together, clients can make it hold
- * {@link #getStreamsMax()} times the sum of {@link #getBytesInFlightMax()} and the unread {@link
- * GrpcTransportOptions#getStreamWindowBytes()}.
+ * Limits on the load that remote clients can put on a member. In addition, all streams together may
+ * hold a quarter of the heap in incomplete calls and unsent replies; beyond that, the slowest
+ * client is disconnected.
  */
 public class ClientLimits {
   /** Default {@link #getStreamsMax()}: {@value}. */

@@ -2,6 +2,7 @@ package io.vertxraft.grpc;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.netty.channel.Channel;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -11,12 +12,15 @@ import io.vertx.grpc.server.GrpcServerRequest;
 import io.vertxraft.grpc.proto.ClientCall;
 import io.vertxraft.peer.GroupRegistry;
 import io.vertxraft.peer.Handshake;
+import io.vertxraft.peer.InboundStreams;
 import io.vertxraft.peer.JoinedGroup;
 import io.vertxraft.peer.ProtocolException;
 import io.vertxraft.peer.RateLimitedLog;
 import io.vertxraft.peer.Reasons;
 import io.vertxraft.peer.TransportCounters;
 import io.vertxraft.peer.TransportParts;
+import io.vertxraft.peer.impl.Acceptor;
+import io.vertxraft.peer.impl.PendingConnections;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
 import io.vertxraft.spi.GroupIdentity;
@@ -29,18 +33,24 @@ import java.util.function.Supplier;
  * groups. Confined to the server's context.
  */
 final class ClientService {
+  private static final int FILES_DIVISOR = 4;
+
   private final Context context;
   private final GroupIdentity self;
   private final GrpcTransportOptions options;
   private final GroupRegistry groups;
   private final TransportCounters counters;
   private final RateLimitedLog log;
+  private final PendingConnections pending;
+  private final ClientBudget budget;
   private int streams;
 
   ClientService(
-      Context context, GroupIdentity self, GrpcTransportOptions options, TransportParts parts) {
+      Context context, InboundStreams port, GrpcTransportOptions options, TransportParts parts) {
     this.context = context;
-    this.self = self;
+    this.self = port.self();
+    this.pending = port.pending();
+    this.budget = new ClientBudget(ClientBudget.bytesMax(options), parts.log());
     this.options = options;
     this.groups = parts.groups();
     this.counters = parts.counters();
@@ -61,14 +71,19 @@ final class ClientService {
         ClientMethod.SERVER,
         request -> {
           int streamsMax = options.getClientLimits().getStreamsMax();
-          if (streams < streamsMax) {
+          if (streams < Acceptor.withinFileLimit(streamsMax, FILES_DIVISOR)) {
             open(arriving.get(), request);
           } else {
             refuse.accept(
                 request,
                 new Handshake.Refusal(
                     Handshake.Status.RESOURCE_EXHAUSTED,
-                    format("too many client streams (clientLimits.streamsMax=%d)", streamsMax)));
+                    streams < streamsMax
+                        ? format(
+                            "too many client streams (%d) for the limit on open files; raise it (ulimit -n)",
+                            streams)
+                        : format(
+                            "too many client streams (clientLimits.streamsMax=%d)", streamsMax)));
           }
         });
   }
@@ -81,7 +96,18 @@ final class ClientService {
         .headers()
         .set(Handshake.MESSAGE_BYTES_MAX, Integer.toString(options.getMessageBytesMax()))
         .set(ClientMethod.KIND_MAX, Integer.toString(ClientCodec.KIND_MAX));
-    new ServedStream(context, this, options, below, request, () -> streams--).open();
+    Runnable ended = pending.opened(below.remoteAddress(), below.localAddress());
+    Runnable whenOver =
+        () -> {
+          streams--;
+          ended.run();
+        };
+    Channel channel = pending.acceptor().channel(below.remoteAddress(), below.localAddress());
+    new ServedStream(context, this, options, below, request, whenOver).open(channel);
+  }
+
+  ClientBudget budget() {
+    return budget;
   }
 
   /** Serves a call. Never throws, and the future never fails. It completes on any thread. */

@@ -73,7 +73,7 @@ final class PeerServer implements WireProtocol.Listening {
     }
     GrpcServer clients = http.grpcServer(options.getMessageBytesMax());
     if (options.isServeClients()) {
-      new ClientService(context, streams.self(), options, parts)
+      new ClientService(context, streams, options, parts)
           .register(clients, () -> arriving, this::refuse);
     }
     server = context.owner().createHttpServer(http.serverOptions());
@@ -97,7 +97,9 @@ final class PeerServer implements WireProtocol.Listening {
     server.exceptionHandler(streams::badConnection);
     // Otherwise Vert.x logs the errors that a stopping peer causes.
     server.connectionHandler(connection -> connection.exceptionHandler(streams::badConnection));
-    return OwnPort.address(context.owner(), host, port).compose(server::listen).mapEmpty();
+    return OwnPort.address(context.owner(), host, port)
+        .compose(server::listen)
+        .compose(streams.pending().acceptor()::attach);
   }
 
   @Override
@@ -154,12 +156,16 @@ final class PeerServer implements WireProtocol.Listening {
     InboundStreams.Inbound inbound =
         streams.accept(request.headers(), kind, request.connection().remoteAddress());
     GrpcOutlet outlet = new GrpcOutlet(response, Handshake.messageBytesMax(request.headers()));
-    read(request, inbound, outlet);
+    HttpConnection connection = request.connection();
+    Runnable ended =
+        streams.pending().opened(connection.remoteAddress(), connection.localAddress());
+    read(request, inbound, outlet, ended);
     request.exceptionHandler(e -> fail(request, inbound));
     request.errorHandler(e -> fail(request, inbound));
     request.endHandler(
         v -> {
           inbound.forget();
+          ended.run();
           end(response, GrpcStatus.OK, null);
         });
     response.exceptionHandler(
@@ -176,19 +182,24 @@ final class PeerServer implements WireProtocol.Listening {
     inbound.open(
         outlet,
         request.connection().remoteAddress(),
-        why -> end(request, outlet, GrpcStatus.ABORTED, why));
+        why -> {
+          ended.run();
+          end(request, outlet, GrpcStatus.ABORTED, why);
+        });
   }
 
   /** Forwards frames to the reader until one is compressed or too large. */
   private static void read(
       GrpcServerRequest<Buffer, Buffer> request,
       InboundStreams.Inbound inbound,
-      GrpcOutlet outlet) {
+      GrpcOutlet outlet,
+      Runnable ended) {
     Consumer<StreamError> reject =
         error -> {
           request.messageHandler(later -> {});
           request.invalidMessageHandler(later -> {});
           inbound.forget();
+          ended.run();
           end(request, outlet, error.status(), error.message());
         };
     request.invalidMessageHandler(

@@ -2,6 +2,9 @@ package io.vertxraft.grpc;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
@@ -14,6 +17,7 @@ import io.vertxraft.grpc.proto.ClientCall;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.peer.Handshake;
 import io.vertxraft.peer.ProtocolException;
+import io.vertxraft.peer.impl.Acceptor;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientReply.Outcome;
 import io.vertxraft.spi.ClientRequest;
@@ -31,6 +35,12 @@ import java.util.concurrent.RejectedExecutionException;
 final class ServedStream {
   private static final Logger LOGGER = Logs.of(ServedStream.class);
 
+  /** The flag and the length that precede a gRPC message. */
+  private static final int PREFIX_BYTES = 5;
+
+  /** Replies up to this size are sent even if the budget of all clients is short. */
+  private static final int SMALL_REPLY_BYTES = 16 * 1024;
+
   private final Context context;
   private final ClientService service;
   private final ClientLimits limits;
@@ -47,6 +57,15 @@ final class ServedStream {
   /** Calls that arrived after the limit was reached. */
   private final Queue<GrpcMessage> backlog = new ArrayDeque<>();
 
+  private final ClientBudget.Share share;
+
+  /** Null if the transport has no access to it. */
+  private Channel channel;
+
+  /** The received bytes that have been parsed as calls. */
+  private long parsedBytes;
+
+  private long unsentBytes;
   private int callsInFlight;
   private long bytesInFlight;
 
@@ -92,9 +111,15 @@ final class ServedStream {
     this.request = request;
     this.response = request.response();
     this.whenOver = whenOver;
+    this.share = service.budget().new Share(below.remoteAddress().hostAddress(), this::abort);
   }
 
-  void open() {
+  /** Starts to serve. The channel, which may be null, reveals the arrival of incomplete calls. */
+  void open(Channel connection) {
+    channel = connection;
+    if (channel != null) {
+      channel.pipeline().addFirst(new Arrivals());
+    }
     request.invalidMessageHandler(e -> tooLarge());
     request.messageHandler(this::arrived);
     request.exceptionHandler(e -> end());
@@ -113,6 +138,32 @@ final class ServedStream {
         });
     // Send the headers now, because the client waits for them before it sends anything.
     response.writeHead();
+  }
+
+  private final class Arrivals extends ChannelInboundHandlerAdapter {
+    @Override
+    public void channelReadComplete(ChannelHandlerContext handler) {
+      handler.fireChannelReadComplete();
+      if (over && !handler.isRemoved()) {
+        handler.pipeline().remove(this);
+      }
+      account();
+    }
+  }
+
+  /** Updates this stream's share of the budget, which may end the stream. */
+  private void account() {
+    long unparsed = error == null ? Math.max(0, below.bytesRead() - parsedBytes) : 0;
+    share.hold(over ? 0 : unparsed + unsentBytes);
+  }
+
+  private void abort() {
+    end();
+    if (channel == null) {
+      below.connection().close();
+    } else {
+      Acceptor.abort(channel);
+    }
   }
 
   private void arrived(GrpcMessage message) {
@@ -147,8 +198,12 @@ final class ServedStream {
 
   private void read(GrpcMessage message) {
     int bytes = message.payload().length();
+    parsedBytes += PREFIX_BYTES + bytes;
     if (bytes == 0) {
       return;
+    }
+    if (unsentBytes == 0) {
+      share.progressed();
     }
     ClientCall call;
     try {
@@ -199,10 +254,25 @@ final class ServedStream {
             "too many watches on this client's stream (clientLimits.watchesMax=%d): combine them,"
                 + " or raise the limit",
             limits.getWatchesMax());
-    ClientReply refusal =
-        new ClientReply(Outcome.REJECTED, "OVERLOADED", message, null, 0, 0, Buffer.buffer());
     callsInFlight++;
-    onContext(() -> answer(call, bytes, refusal));
+    onContext(() -> answer(call, bytes, overloaded(message)));
+  }
+
+  private static ClientReply overloaded(String message) {
+    return new ClientReply(Outcome.REJECTED, "OVERLOADED", message, null, 0, 0, Buffer.buffer());
+  }
+
+  /** Rejects a large result that would queue behind others, so that the client reads it again. */
+  private ClientReply affordable(ClientCall call, ClientReply reply) {
+    int bytes = reply.body().length();
+    return call.getKind() != ClientCall.Kind.READ
+            || bytes <= SMALL_REPLY_BYTES
+            || unsentBytes == 0
+            || service.budget().hasSpare(bytes)
+        ? reply
+        : overloaded(
+            format(
+                "%d bytes of replies to this client are unsent; retry with backoff", unsentBytes));
   }
 
   /** The answer counts like any other until it is written. */
@@ -254,7 +324,8 @@ final class ServedStream {
     if (over) {
       return;
     }
-    Buffer encoded = bounded(call, reply);
+    Buffer encoded = bounded(call, affordable(call, reply));
+    unsentBytes += encoded.length();
     bytesInFlight += encoded.length();
     try {
       response
@@ -263,13 +334,17 @@ final class ServedStream {
               written -> {
                 callsInFlight--;
                 bytesInFlight -= callBytes + (long) encoded.length();
+                unsentBytes -= encoded.length();
+                share.progressed();
                 readOn();
+                account();
                 endIfAnswered();
               });
     } catch (IllegalStateException e) {
       // The stream has just failed, which its handlers deal with.
       LOGGER.log(Level.TRACE, "a client's stream ended before its reply was written", e);
     }
+    account();
   }
 
   private boolean isFull() {
@@ -317,6 +392,7 @@ final class ServedStream {
     if (!over) {
       over = true;
       backlog.clear();
+      share.hold(0);
       whenOver.run();
     }
   }

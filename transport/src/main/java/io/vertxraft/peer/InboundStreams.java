@@ -6,6 +6,7 @@ import io.vertx.core.Context;
 import io.vertx.core.MultiMap;
 import io.vertx.core.net.SocketAddress;
 import io.vertxraft.logging.Logs;
+import io.vertxraft.peer.impl.PendingConnections;
 import io.vertxraft.protocol.IntroductionReply;
 import io.vertxraft.protocol.IntroductionRequest;
 import io.vertxraft.protocol.Message;
@@ -58,6 +59,7 @@ public final class InboundStreams {
   private final Peers peers;
   private final Bandwidth snapshotBandwidth;
   private final Map<StreamId, Slot> streams = new ConcurrentHashMap<>();
+  private final PendingConnections pending;
   private UnaryOperator<SocketAddress> realCaller = UnaryOperator.identity();
 
   private record StreamId(String peerId, StreamKind kind) {}
@@ -78,6 +80,8 @@ public final class InboundStreams {
     this.context = context;
     this.self = self;
     this.parts = parts;
+    this.pending =
+        new PendingConnections(context, text -> parts.log().warn("pending connections", text));
     this.snapshotBandwidth =
         Bandwidth.of(
             parts.options().getSnapshotBytesPerSecondMax(),
@@ -88,6 +92,11 @@ public final class InboundStreams {
   /** Sets how to find a caller's address if its connection arrives through a relay. */
   void relayedBy(UnaryOperator<SocketAddress> lookup) {
     realCaller = lookup;
+  }
+
+  /** Returns the limit on connections without a stream. For the built-in transports; not API. */
+  public PendingConnections pending() {
+    return pending;
   }
 
   /** Returns the identity of the local node. */

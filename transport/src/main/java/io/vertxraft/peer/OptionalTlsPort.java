@@ -75,7 +75,7 @@ final class OptionalTlsPort implements WireProtocol.Listening {
         .compose(up -> plain.listen(LOOPBACK, 0))
         .compose(up -> OwnPort.address(vertx, host, port))
         .compose(server::listen)
-        .<Void>mapEmpty()
+        .compose(streams.pending().acceptor()::attach)
         .recover(e -> close().transform(closed -> Future.failedFuture(e)));
   }
 
@@ -133,6 +133,8 @@ final class OptionalTlsPort implements WireProtocol.Listening {
     }
 
     private void route(Buffer first) {
+      // From here on, the inner connection counts instead.
+      streams.pending().opened(caller, outer.localAddress());
       // The pipe pauses the socket.
       Pipe<Buffer> rest = outer.pipe();
       isPlain = first.getByte(0) != TLS_HANDSHAKE;

@@ -65,6 +65,7 @@ final class InboundConnection implements InboundDecoder.Sink {
       refuse(refusal, hello);
       return;
     }
+    streams.pending().opened(socket.remoteAddress(), socket.localAddress());
     inbound = streams.accept(hello, kind, socket.remoteAddress());
     parser = new FrameParser(inbound.reader());
     MultiMap answer = MultiMap.caseInsensitiveMultiMap();
@@ -93,7 +94,10 @@ final class InboundConnection implements InboundDecoder.Sink {
   @Override
   public void frame(ByteBuf in, int length) {
     if (in.getByte(in.readerIndex()) == FrameType.PING) {
-      SocketOutlet.writeEmpty(socket, FrameType.PONG);
+      // Pongs bypass the send queue's limit. A peer that reads is about to get other data.
+      if (!socket.writeQueueFull()) {
+        SocketOutlet.writeEmpty(socket, FrameType.PONG);
+      }
     } else {
       parser.read(in, length);
     }

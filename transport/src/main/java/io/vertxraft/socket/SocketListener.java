@@ -40,7 +40,9 @@ final class SocketListener implements WireProtocol.Listening {
     server = vertx.createNetServer(netOptions.get());
     server.connectHandler(visits::begin);
     server.exceptionHandler(streams::badConnection);
-    return OwnPort.address(vertx, host, port).compose(server::listen).mapEmpty();
+    return OwnPort.address(vertx, host, port)
+        .compose(server::listen)
+        .compose(streams.pending().acceptor()::attach);
   }
 
   @Override

@@ -25,12 +25,16 @@ import io.vertxraft.grpc.ServingMember.Served;
 import io.vertxraft.grpc.proto.ClientAnswer;
 import io.vertxraft.grpc.proto.ClientCall;
 import io.vertxraft.peer.Handshake;
+import io.vertxraft.peer.LogCapture;
 import io.vertxraft.peer.MessageCodec;
 import io.vertxraft.peer.StreamKind;
 import io.vertxraft.peer.TestNode;
+import io.vertxraft.peer.impl.PendingConnections;
 import io.vertxraft.protocol.Heartbeat;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.PeerAddress;
+import java.io.IOException;
+import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -307,6 +311,27 @@ class ClientServiceTest {
     }
     for (int i = 1; i <= calls; i++) {
       assertThat(lazy.next().getCallId()).isEqualTo(i);
+    }
+  }
+
+  @Test
+  void silentConnectionsDoNotDisplaceAStream() throws IOException {
+    ServingMember n1 = member(new ClientLimits());
+    RawClient raw = new RawClient(n1);
+    List<Socket> silent = new ArrayList<>();
+    try (LogCapture log = new LogCapture(GrpcTransport.class)) {
+      for (int i = 0; i <= PendingConnections.MAX; i++) {
+        silent.add(new Socket(TestNode.HOST, n1.address.port()));
+      }
+      log.await("have opened no stream", TestNode.HOST);
+
+      raw.write(call(1, "put"));
+      n1.next().ok("done");
+      assertThat(raw.next().getCallId()).isEqualTo(1);
+    } finally {
+      for (Socket socket : silent) {
+        socket.close();
+      }
     }
   }
 

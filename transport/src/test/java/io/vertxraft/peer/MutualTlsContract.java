@@ -6,14 +6,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertxraft.examples.harness.Await;
 import io.vertxraft.peer.impl.KeysInUse;
+import io.vertxraft.peer.impl.PendingConnections;
 import io.vertxraft.protocol.SnapshotReply;
 import io.vertxraft.protocol.SnapshotRequest;
 import io.vertxraft.protocol.StatusRequest;
 import io.vertxraft.spi.PeerAddress;
+import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -40,6 +44,27 @@ public abstract class MutualTlsContract extends ContractTest {
       assertThat(a.next(SnapshotReply.class).data()).isEqualTo(reply.data());
       get(a.transport.close());
       get(b.transport.close());
+    }
+  }
+
+  @Test
+  void silentConnectionsReplaceEachOtherAndKeepNoPeerOut() throws IOException {
+    List<Socket> silent = new ArrayList<>();
+    try (LogCapture log = new LogCapture(logger())) {
+      TestNode a = join("n1", tls("dns"));
+      while (log.with("have opened no stream").isEmpty()) {
+        assertThat(silent).hasSizeLessThan(8 * PendingConnections.MAX);
+        silent.add(new Socket(n1.host(), n1.port()));
+      }
+      silent.get(0).setSoTimeout(Await.TIMEOUT_MS);
+      assertThat(silent.get(0).getInputStream().readAllBytes()).hasSizeLessThan(100);
+
+      TestNode b = join("n2", tls("uri"));
+      b.awaitStreams(a, "n1");
+    } finally {
+      for (Socket socket : silent) {
+        socket.close();
+      }
     }
   }
 

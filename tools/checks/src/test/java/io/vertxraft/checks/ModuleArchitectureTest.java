@@ -34,9 +34,8 @@ class ModuleArchitectureTest {
           "core", "io\\.vertxraft\\.(impl\\.context|logging)\\.[^.]+",
           // The second group only passes on the context type that the public WireProtocol declares.
           "transport",
-              ".*\\.((EventLoops|RawSockets|NameLookup|PeerTransport)(\\$.*)?"
+              ".*\\.((Acceptor|EventLoops|RawSockets|NameLookup|PeerTransport)(\\$.*)?"
                   + "|(Wire|Grpc|Socket)Protocol|UpgradedSockets)",
-          "server", ".*\\.IdleConnections",
           "coordination", ".*\\.impl\\.host\\.Callers(\\$.*)?");
 
   private static final String[] VERIFICATION_TOOLS = {
