@@ -28,6 +28,7 @@ import io.vertxraft.server.impl.http.Backend;
 import io.vertxraft.server.impl.http.HostBackend;
 import io.vertxraft.server.impl.http.HostedGroups;
 import io.vertxraft.server.impl.http.MemberBackend;
+import io.vertxraft.server.impl.http.MethodLabels;
 import io.vertxraft.server.impl.http.OperationsPort;
 import io.vertxraft.server.impl.member.MemberAssembly;
 import io.vertxraft.spi.StorageException;
@@ -71,6 +72,7 @@ public final class RaftServer {
         .meterFilter(
             MeterFilter.replaceTagValues(
                 "local", address -> address.replaceFirst(OwnPort.MARK + "\\d+", "")));
+    registry.config().meterFilter(MethodLabels.filter());
     // Registry names are global to the process.
     MicrometerMetricsOptions metrics =
         new MicrometerMetricsOptions()

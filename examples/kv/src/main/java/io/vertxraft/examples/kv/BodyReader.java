@@ -6,6 +6,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertxraft.server.impl.http.HttpBudget;
 import io.vertxraft.server.impl.http.Problem;
 import java.util.Locale;
 import java.util.function.IntFunction;
@@ -26,13 +27,12 @@ final class BodyReader {
 
   private final Vertx vertx;
   private final int bodyBytesMax;
-  private final long bytesInFlightMax;
-  private long bytesInFlight;
+  private final HttpBudget budget;
 
-  BodyReader(Vertx vertx, int bodyBytesMax, long bytesInFlightMax) {
+  BodyReader(Vertx vertx, int bodyBytesMax, HttpBudget budget) {
     this.vertx = vertx;
     this.bodyBytesMax = bodyBytesMax;
-    this.bytesInFlightMax = bytesInFlightMax;
+    this.budget = budget;
   }
 
   /** A body that counts against the budget until it is released. */
@@ -56,7 +56,7 @@ final class BodyReader {
 
     /** Returns the bytes to the budget. Idempotent. */
     void release() {
-      bytesInFlight -= reserved;
+      budget.releaseUpload(reserved);
       reserved = 0;
       bytes = Buffer.buffer();
     }
@@ -90,12 +90,11 @@ final class BodyReader {
     /** Grows the reservation to at least {@code wanted} bytes, or rejects the body. */
     private boolean reserve(long wanted) {
       long more = Math.max(0, wanted - reserved);
-      if (bytesInFlight + more > bytesInFlightMax) {
+      if (!budget.reserveUpload(more, wanted)) {
         refuse(503, "too many bytes of request bodies are in flight; retry with backoff", wanted);
         return false;
       }
       reserved += more;
-      bytesInFlight += more;
       return true;
     }
 

@@ -1,6 +1,7 @@
 package io.vertxraft.examples.kv;
 
 import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -43,6 +44,10 @@ final class KvAnswers {
     if (Preconditions.isKnown(request, reply.index())) {
       request.response().setStatusCode(304).end();
       return "not_modified";
+    }
+    if (!request.method().equals(HttpMethod.HEAD)) {
+      // Once written, the value is counted without the reservation.
+      responses.budget().reserveResponse(reply.value().length()).run();
     }
     // The value is untrusted: browsers must not render it as a page of this server.
     request

@@ -44,8 +44,8 @@ final class KvHandler implements Handler<RoutingContext> {
     this.metrics = new KvMetrics(services.registry());
     this.responses = services.responses();
     this.answers = new KvAnswers(responses, options.storeFull());
-    this.bodies =
-        new BodyReader(services.vertx(), options.valueBytesMax(), options.httpBytesInFlightMax());
+    responses.budget().limitUploads(options.httpBytesInFlightMax());
+    this.bodies = new BodyReader(services.vertx(), options.valueBytesMax(), responses.budget());
     this.groupBytesMax = options.groupBytesMax();
   }
 
@@ -143,10 +143,14 @@ final class KvHandler implements Handler<RoutingContext> {
     KvKey after = parameters.getOrDefault("after", KvKey.EMPTY);
     KvKey limit = parameters.get("limit");
     int keysMax = limit == null ? LIST_LIMIT_DEFAULT : parseLimit(limit.toString());
+    Consistency consistency = consistency(parameters);
+    // Unlike a value, a page is copied before its size is known here.
+    Runnable release = responses.budget().reserveResponse((long) keysMax * KvKey.BYTES_MAX);
     return read(
-        consistency(parameters),
-        new KvQuery.List(prefix, after, keysMax),
-        reply -> answers.listing(request, reply));
+            consistency,
+            new KvQuery.List(prefix, after, keysMax),
+            reply -> answers.listing(request, reply))
+        .andThen(answered -> release.run());
   }
 
   private static Map<String, KvKey> parameters(HttpServerRequest request, List<String> known) {
@@ -197,6 +201,8 @@ final class KvHandler implements Handler<RoutingContext> {
       outcome = operation.run();
     } catch (IllegalArgumentException e) {
       outcome = Future.failedFuture(Problem.rejected(400, e.getMessage()));
+    } catch (Problem e) {
+      outcome = Future.failedFuture(e);
     }
     outcome.onComplete(
         answered -> metrics.count(name, answered),

@@ -33,7 +33,7 @@ final class KvProgram implements Program<KvApplication> {
       new NumberFlag(
           "--http-bytes-in-flight-max",
           "Total declared size of concurrent uploads; more are rejected (503) before they are"
-              + " read. At least --value-bytes-max, and raised to it if not given.",
+              + " read, unless they are small. At least --value-bytes-max, and raised to it if not given.",
           KvServerOptions.DEFAULT_HTTP_BYTES_IN_FLIGHT_MAX,
           1,
           NumberFlag.LIMIT);

@@ -1,6 +1,9 @@
 package io.vertxraft.examples.kv;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.internal.buffer.BufferInternal;
 import java.util.zip.CRC32C;
 import org.pcollections.TreePMap;
 
@@ -82,6 +85,17 @@ record KvState(TreePMap<KvKey, Entry> entries, long bytes, long checksum) {
         buffer.appendBytes(chunk);
       }
       return buffer;
+    }
+
+    /** Returns a read-only buffer of {@code prefix} and the value, which shares the chunks. */
+    Buffer viewAfter(Buffer prefix) {
+      ByteBuf[] parts = new ByteBuf[tail.length + 2];
+      parts[0] = Unpooled.wrappedBuffer(prefix.getBytes());
+      parts[1] = Unpooled.wrappedBuffer(head);
+      for (int i = 0; i < tail.length; i++) {
+        parts[i + 2] = Unpooled.wrappedBuffer(tail[i]);
+      }
+      return BufferInternal.buffer(Unpooled.wrappedBuffer(parts.length, parts).asReadOnly());
     }
 
     /** Returns a copy of the value. */

@@ -107,7 +107,14 @@ public final class KvStateMachine implements StateMachine {
     if (replaced) {
       return Future.failedFuture(Problem.rejected(503, "a snapshot is being loaded"));
     }
-    return Future.succeededFuture(KvCodec.encode(answer(KvCodec.decodeQuery(query))));
+    KvQuery decoded = KvCodec.decodeQuery(query);
+    Entry entry = decoded instanceof KvQuery.Get get ? state.get(get.key()) : null;
+    if (entry != null && entry.length() > Entry.CHUNK_BYTES) {
+      // A batch of reads is answered at once, so copies of long values could fill the heap.
+      Buffer head = KvCodec.encode(KvReply.of(Status.OK, entry.index(), entry.term()));
+      return Future.succeededFuture(entry.viewAfter(head));
+    }
+    return Future.succeededFuture(KvCodec.encode(answer(decoded)));
   }
 
   /** Returns the checksum that each write keeps up to date. */

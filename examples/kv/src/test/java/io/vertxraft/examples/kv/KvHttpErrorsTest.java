@@ -8,6 +8,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.NodeState;
 import io.vertxraft.RaftException;
+import io.vertxraft.RaftStatus;
 import io.vertxraft.examples.kv.Http.Answer;
 import io.vertxraft.server.impl.http.ConnectionLimit;
 import java.io.IOException;
@@ -341,6 +342,10 @@ class KvHttpErrorsTest extends HttpStory {
           "rejected",
           "too many bytes of request bodies are in flight; retry with backoff");
       assertThat(refused.header("retry-after")).isEqualTo("1");
+      assertThat(http.put("/kv/small", "x").status()).isEqualTo(200);
+      assertThat(node.attributes.get(RaftStatus.WARNING)).contains("HTTP uploads are overloaded");
+      assertThat(http.get("/metrics").text())
+          .contains("raft_http_overloaded{resource=\"uploads\"} 1");
     }
 
     assertThat(untilStatus(200, () -> http.call("PUT", "/kv/b", value)).status()).isEqualTo(200);

@@ -1,201 +1,153 @@
 package io.vertxraft.server.impl.http;
 
+import static io.vertxraft.impl.text.Text.format;
+
 import io.vertxraft.console.RaftConsoleOptions;
-import io.vertxraft.logging.Logs;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
-import java.util.Comparator;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.LinkedHashSet;
-import java.util.Locale;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
-import java.util.function.Function;
+import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Limits HTTP connections so that clients cannot lock out operators. Idle connections are evicted
- * for new ones, and data requests cannot use all slots, so health checks, metrics and the console
- * can always connect. Confined to the HTTP context.
+ * Limits HTTP connections so that clients cannot lock out operators. A new connection is never
+ * refused: it replaces another. Data requests cannot use all slots, so health checks, metrics and
+ * the console are always served. Confined to the HTTP context.
+ *
+ * @param <C> the type of the connections
  */
-public final class ConnectionLimit {
+public final class ConnectionLimit<C extends ConnectionLimit.Slot> {
   /** Extra connections that serve no data requests: one per console viewer, plus a margin. */
   public static final int RESERVED = RaftConsoleOptions.DEFAULT_CLIENTS_MAX + 16;
 
-  /** This many of the newest idle connections are not evicted, as a request may be in flight. */
+  /** This many of the newest silent connections are spared, as a request may be in flight. */
   private static final int NEWCOMERS = RESERVED / 2;
 
-  private static final Logger LOG = Logs.of(ConnectionLimit.class);
-
-  /** Receives log lines. */
-  @FunctionalInterface
-  interface Sink {
-    void log(Level level, String line);
-  }
-
-  private final int max;
-  private final Sink sink;
-
-  /** Connections that have not sent a request yet, oldest first. */
-  private final Set<Place> silent = new LinkedHashSet<>();
-
-  private final Set<Place> used = new HashSet<>();
-  private final Trouble idle =
-      new Trouble(
-          "%d HTTP connections are open, the limit of --http-connections-max, %s: closing"
-              + " the longest-idle connections",
-          "HTTP connections are below --http-connections-max again; %d idle ones were closed");
-  private final Trouble busy =
-      new Trouble(
-          "%d HTTP connections are open, %s, and pending data requests have reached"
-              + " --http-connections-max: rejecting further requests with 503",
-          "HTTP connections are below --http-connections-max again; %d requests were rejected");
-  private long uses;
-
-  /** Creates a limit that reports to the log. */
-  ConnectionLimit(int max) {
-    this(max, LOG::log);
-  }
-
-  ConnectionLimit(int max, Sink sink) {
-    this.max = max;
-    this.sink = sink;
+  /** The state of a connection. */
+  enum Phase {
+    /** Without a request or unsent bytes. */
+    IDLE,
+    /** The client is sending a request or reading a response. */
+    TRANSFER,
+    /** The client waits for the server. */
+    WAITING
   }
 
   /** One connection. */
-  static final class Place {
-    private final String peer;
-    private final Runnable close;
-    private long lastUse;
-    private boolean isData;
-    private BooleanSupplier answered = () -> true;
+  interface Slot {
+    String host();
 
-    private Place(String peer, Runnable close) {
-      this.peer = peer;
-      this.close = close;
+    Phase phase();
+
+    void abort();
+  }
+
+  private final IntSupplier max;
+  private final Overload overload;
+
+  /** Connections that have not sent a request yet, oldest first. */
+  private final Set<C> silent = new LinkedHashSet<>();
+
+  /** The others, least recently used first. */
+  private final Set<C> used = new LinkedHashSet<>();
+
+  /** Those whose latest request is an admitted data request. */
+  private final Set<C> data = new HashSet<>();
+
+  ConnectionLimit(IntSupplier max, Overload overload) {
+    this.max = max;
+    this.overload = overload;
+  }
+
+  /** Registers a new connection. This may close others. */
+  void arrived(C connection) {
+    int limit = max.getAsInt();
+    silent.add(connection);
+    while (size() > limit && silent.size() > NEWCOMERS) {
+      evict(silent.iterator().next());
+    }
+    if (size() > limit + RESERVED) {
+      first(used, other -> other.phase() == Phase.IDLE)
+          .or(() -> first(used, other -> other.phase() == Phase.TRANSFER))
+          .or(() -> first(silent, other -> !other.equals(connection)))
+          .or(() -> first(used, other -> !data.contains(other)))
+          .ifPresent(this::evict);
     }
   }
 
-  /** An overload condition, logged once when it starts and once when it ends. */
-  private final class Trouble {
-    private final String begins;
-    private final String ends;
-    private long count;
-    private long seen;
+  private Optional<C> first(Set<C> connections, Predicate<C> wanted) {
+    return connections.stream().filter(wanted).findFirst();
+  }
 
-    Trouble(String begins, String ends) {
-      this.begins = begins;
-      this.ends = ends;
-    }
+  private void evict(C connection) {
+    shed();
+    left(connection);
+    connection.abort();
+  }
 
-    void turnedAway() {
-      if (count++ == 0) {
-        sink.log(Level.WARNING, String.format(Locale.ROOT, begins, size(), mostOfThem()));
-      }
-    }
+  /** Counts a rejected request or a closed connection. */
+  void shed() {
+    overload.shed(
+        () ->
+            format(
+                "%d are open, most from %s, and the limit is %d; closing idle and slow ones. Check"
+                    + " that client, or raise --http-connections-max and ulimit -n",
+                size(), busiest(connection -> true), max.getAsInt()));
+  }
 
-    void look() {
-      boolean quiet = count == seen;
-      seen = count;
-      if (count > 0 && quiet && size() <= max - max / 10) {
-        sink.log(Level.INFO, String.format(Locale.ROOT, ends, count));
-        count = 0;
-        seen = 0;
-      }
+  /** Registers the start of a request. */
+  void began(C connection) {
+    data.remove(connection);
+    if (silent.remove(connection) || used.remove(connection)) {
+      used.add(connection);
     }
   }
 
-  /**
-   * Registers a new connection. This may close it or another one.
-   *
-   * @param peer the remote address
-   * @param close closes the connection
-   */
-  Place arrived(String peer, Runnable close) {
-    Place place = new Place(peer, close);
-    silent.add(place);
-    while (size() > max && silent.size() > NEWCOMERS) {
-      dismiss(silent.iterator().next());
+  /** Returns whether the request that has begun may be served as a data request. */
+  boolean admitsData(C connection) {
+    int limit = max.getAsInt();
+    if (data.size() >= limit) {
+      data.removeIf(other -> other.phase() == Phase.IDLE);
     }
-    if (size() > max + RESERVED) {
-      dismiss(leastMissed(place));
-    }
-    return place;
-  }
-
-  private Place leastMissed(Place newcomer) {
-    Iterator<Place> oldest = silent.iterator();
-    Place first = oldest.next();
-    return first != newcomer
-        ? first
-        : used.stream()
-            .filter(place -> place.answered.getAsBoolean())
-            .min(Comparator.comparingLong(place -> place.lastUse))
-            .orElse(newcomer);
-  }
-
-  private void dismiss(Place place) {
-    left(place);
-    idle.turnedAway();
-    place.close.run();
-  }
-
-  /**
-   * Registers the start of a request.
-   *
-   * @param isData whether it is a data request rather than an operational one
-   * @param answered returns whether the response has been sent
-   * @return whether the request may be served
-   */
-  boolean begins(Place place, boolean isData, BooleanSupplier answered) {
-    if (place.lastUse == 0 && silent.remove(place)) {
-      used.add(place);
-    }
-    place.lastUse = ++uses;
-    place.isData = false;
-    if (isData && size() > max && pendingDataRequests() >= max) {
-      busy.turnedAway();
+    if (data.size() >= limit) {
+      shed();
       return false;
     }
-    place.isData = isData;
-    place.answered = answered;
+    if (used.contains(connection)) {
+      data.add(connection);
+    }
     return true;
   }
 
-  private long pendingDataRequests() {
-    return used.stream().filter(place -> place.isData && !place.answered.getAsBoolean()).count();
-  }
-
   /** Unregisters a closed connection. */
-  void left(Place place) {
-    silent.remove(place);
-    used.remove(place);
-  }
-
-  /** Logs the end of an overload. Call it every few seconds. */
-  void look() {
-    idle.look();
-    busy.look();
+  void left(C connection) {
+    silent.remove(connection);
+    used.remove(connection);
+    data.remove(connection);
   }
 
   int size() {
     return silent.size() + used.size();
   }
 
-  /** Describes the address that holds the most connections, for the log. */
-  private String mostOfThem() {
-    Map<String, Long> counts =
-        Stream.concat(silent.stream(), used.stream())
-            .map(place -> place.peer)
-            .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
-    return counts.entrySet().stream()
+  List<C> all() {
+    return Stream.concat(silent.stream(), used.stream()).toList();
+  }
+
+  /** Returns the address with the most matching connections. */
+  String busiest(Predicate<C> counted) {
+    return all().stream()
+        .filter(counted)
+        .collect(Collectors.groupingBy(Slot::host, Collectors.counting()))
+        .entrySet()
+        .stream()
         .max(Map.Entry.comparingByValue())
-        .map(
-            most ->
-                String.format(Locale.ROOT, "%d of them from %s", most.getValue(), most.getKey()))
-        .orElse("client addresses unknown");
+        .map(Map.Entry::getKey)
+        .orElse("an unknown address");
   }
 }

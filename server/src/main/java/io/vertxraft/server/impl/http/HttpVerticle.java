@@ -7,14 +7,11 @@ import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.http.HttpServerResponse;
-import io.vertx.core.net.SocketAddress;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertxraft.console.AccessRole;
@@ -22,15 +19,13 @@ import io.vertxraft.console.RaftConsole;
 import io.vertxraft.console.RaftConsoleBuilder;
 import io.vertxraft.console.RaftConsoleOptions;
 import io.vertxraft.impl.context.OwnPort;
+import io.vertxraft.metrics.impl.Exposition;
 import io.vertxraft.options.OwnHost;
 import io.vertxraft.server.impl.config.HttpOptions;
 import io.vertxraft.server.impl.config.ServerOptions;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** Serves the requests of the {@link OperationsPort}. */
 public final class HttpVerticle extends VerticleBase {
@@ -43,8 +38,6 @@ public final class HttpVerticle extends VerticleBase {
   /** Requests in flight at shutdown are aborted after this time. */
   private static final long SHUTDOWN_GRACE_MS = 5_000;
 
-  private static final long LOOK_INTERVAL_MS = 10_000;
-
   private final ServerOptions options;
   private final HttpApplication application;
   private final String dataPath;
@@ -52,9 +45,8 @@ public final class HttpVerticle extends VerticleBase {
   private final Backend backend;
   private final PrometheusMeterRegistry registry;
   private final Responses responses;
-  private final ConnectionLimit limit;
-  private final Map<HttpConnection, ConnectionLimit.Place> places = new HashMap<>();
-  private final IdleConnections idle = new IdleConnections();
+  private final HttpBudget budget;
+  private Consumer<List<String>> overloadHandler = warnings -> {};
   private BlockingWork blocking;
   private RoleCheck roles;
   private HealthRoutes health;
@@ -76,8 +68,8 @@ public final class HttpVerticle extends VerticleBase {
     this.options = options;
     this.backend = backend;
     this.registry = registry;
-    this.responses = new Responses(backend::leaderId, OperationsPort.wording(application));
-    this.limit = new ConnectionLimit(options.http().connectionsMax());
+    this.budget = new HttpBudget(options.http().connectionsMax(), this::overloadChanged);
+    this.responses = new Responses(backend::leaderId, OperationsPort.wording(application), budget);
   }
 
   /** Returns the bound port. */
@@ -93,22 +85,30 @@ public final class HttpVerticle extends VerticleBase {
     server =
         vertx
             .createHttpServer(httpOptions())
-            .connectionHandler(this::connected)
             .invalidRequestHandler(this::invalid)
             .requestHandler(checked(routes()));
-    vertx.setPeriodic(LOOK_INTERVAL_MS, id -> limit.look());
-    vertx.setPeriodic(IdleConnections.CHECK_INTERVAL_MS, id -> idle.check());
+    budget.bind(registry);
     return backend
         .start(vertx, registry)
         .compose(started -> blocking.run(() -> OwnHost.listenable(http.host())))
         .compose(host -> OwnPort.address(vertx, host, http.port()))
-        .compose(server::listen)
+        .compose(address -> budget.listen(server, address))
         .recover(cause -> Future.failedFuture(new ListenException(http.address(), cause)))
         .compose(
             listening ->
                 security.certificate() == null
                     ? Future.succeededFuture()
                     : security.certificate().attach(listening));
+  }
+
+  /** Sets the receiver of the current overload warnings. Call it before the start. */
+  void overloadHandler(Consumer<List<String>> handler) {
+    overloadHandler = handler;
+  }
+
+  private void overloadChanged() {
+    overloadHandler.accept(
+        budget.warnings().stream().map(OperationsPort.wording(application)).toList());
   }
 
   /**
@@ -139,12 +139,10 @@ public final class HttpVerticle extends VerticleBase {
       // Building the routes has failed.
       return Future.succeededFuture();
     }
-    long graceTimer = vertx.setTimer(SHUTDOWN_GRACE_MS, id -> idle.abortAll());
     return console
         .close()
-        .eventually(() -> server.shutdown(SHUTDOWN_GRACE_MS, TimeUnit.MILLISECONDS))
-        .eventually(blocking::close)
-        .andThen(closed -> vertx.cancelTimer(graceTimer));
+        .eventually(() -> budget.shutdown(SHUTDOWN_GRACE_MS))
+        .eventually(blocking::close);
   }
 
   private HttpServerOptions httpOptions() {
@@ -245,7 +243,6 @@ public final class HttpVerticle extends VerticleBase {
   private Handler<HttpServerRequest> checked(Handler<HttpServerRequest> next) {
     RequestCheck check = new RequestCheck(options.http().allowedHosts(), application.isEmbedded());
     return request -> {
-      idle.began(request);
       if (retiring) {
         request.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
       }
@@ -282,7 +279,7 @@ public final class HttpVerticle extends VerticleBase {
   private void scrape(RoutingContext context) {
     backend
         .sampleMetrics()
-        .compose(sampled -> blocking.run(registry::scrape))
+        .compose(sampled -> blocking.run(() -> Exposition.of(registry.scrape())))
         .onComplete(
             text -> {
               context
@@ -293,39 +290,14 @@ public final class HttpVerticle extends VerticleBase {
             context::fail);
   }
 
-  private void connected(HttpConnection connection) {
-    connection.closeHandler(
-        closed -> {
-          idle.closed(connection);
-          ConnectionLimit.Place place = places.remove(connection);
-          if (place != null) {
-            limit.left(place);
-          }
-        });
-    idle.opened(connection);
-    SocketAddress peer = connection.remoteAddress();
-    String from = peer == null ? "an unknown address" : peer.hostAddress();
-    places.put(connection, limit.arrived(from, connection::close));
-  }
-
   /** Returns whether the request is admitted; otherwise sends the rejection. */
   private boolean isLetIn(HttpServerRequest request) {
-    boolean isData = isData(request);
-    ConnectionLimit.Place place = places.get(request.connection());
-    HttpServerResponse response = request.response();
-    String refusal = null;
-    if (isData && refusing) {
-      refusal = shuttingDown();
-    } else if (place != null
-        && !limit.begins(place, isData, () -> response.ended() || response.closed())) {
-      refusal =
-          String.format(
-              Locale.ROOT,
-              "%d requests are pending, the limit of --http-connections-max; retry with backoff",
-              options.http().connectionsMax());
+    if (!isData(request)) {
+      return true;
     }
+    String refusal = refusing ? shuttingDown() : budget.refusal(request);
     if (refusal != null) {
-      response.putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
+      request.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
       responses.problem(request, Problem.rejected(503, refusal));
     }
     return refusal == null;

@@ -66,6 +66,7 @@ public final class OperationsPort {
    */
   public Future<Void> listen(Backend backend, PrometheusMeterRegistry registry) {
     HttpVerticle http = new HttpVerticle(options, application, security, backend, registry);
+    http.overloadHandler(member::publishWarnings);
     return (application.isEmbedded() ? startInline(http) : deploy(http))
         .map(
             listening -> {

@@ -16,10 +16,17 @@ public final class Responses {
 
   private final Supplier<String> leaderId;
   private final UnaryOperator<String> wording;
+  private final HttpBudget budget;
 
-  Responses(Supplier<String> leaderId, UnaryOperator<String> wording) {
+  Responses(Supplier<String> leaderId, UnaryOperator<String> wording, HttpBudget budget) {
     this.wording = wording;
     this.leaderId = leaderId;
+    this.budget = budget;
+  }
+
+  /** Returns the budget in which data routes reserve their bodies and responses. */
+  public HttpBudget budget() {
+    return budget;
   }
 
   public void json(HttpServerRequest request, int code, JsonObject body) {

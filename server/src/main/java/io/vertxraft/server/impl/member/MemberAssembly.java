@@ -1,5 +1,7 @@
 package io.vertxraft.server.impl.member;
 
+import static java.util.stream.Collectors.joining;
+
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -29,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Opens the storage, the transport and the node or host of one member, and closes them together
@@ -126,10 +129,14 @@ public final class MemberAssembly {
 
   private Future<Void> start(Supplier<Future<Void>> start, Supplier<Future<Void>> close) {
     add("the node", close);
-    if (!warnings.isEmpty()) {
-      advertise(RaftStatus.WARNING, String.join(" ", warnings));
-    }
+    publishWarnings(List.of());
     return start.get();
+  }
+
+  /** Shows all members the security warnings, and others that hold at the moment. */
+  public void publishWarnings(List<String> current) {
+    String text = Stream.concat(warnings.stream(), current.stream()).collect(joining(" "));
+    advertise(RaftStatus.WARNING, text.isEmpty() ? null : text);
   }
 
   /** Returns the node, or null on a host and before the start. */

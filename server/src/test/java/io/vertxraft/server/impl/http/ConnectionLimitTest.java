@@ -2,85 +2,112 @@ package io.vertxraft.server.impl.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vertxraft.server.impl.http.ConnectionLimit.Place;
+import io.vertxraft.server.impl.http.ConnectionLimit.Phase;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ConnectionLimitTest {
   private static final int MAX = 1_000;
+  private static final int ALL = MAX + ConnectionLimit.RESERVED;
 
-  private final List<String> told = new ArrayList<>();
+  private final List<String> logged = new ArrayList<>();
   private final List<Integer> closed = new ArrayList<>();
-  private final ConnectionLimit limit =
-      new ConnectionLimit(MAX, (level, line) -> told.add(level + " " + line));
+  private final Overload alarm =
+      new Overload("connections", (level, line) -> logged.add(level + " " + line));
+  private final ConnectionLimit<Client> limit = new ConnectionLimit<>(() -> MAX, alarm);
+
+  private record Client(int number, String host, Phase phase, List<Integer> closed)
+      implements ConnectionLimit.Slot {
+    @Override
+    public void abort() {
+      closed.add(number);
+    }
+
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Client client && client.number == number;
+    }
+
+    @Override
+    public int hashCode() {
+      return number;
+    }
+  }
+
+  private Client arrives(int number, String host, Phase phase) {
+    Client client = new Client(number, host, phase, closed);
+    limit.arrived(client);
+    return client;
+  }
+
+  private Client requests(int number, Phase phase) {
+    Client client = arrives(number, "10.0.0.1", phase);
+    limit.began(client);
+    return client;
+  }
+
+  private void passQuietPeriod() {
+    for (int i = 0; i < Overload.QUIET_SECONDS; i++) {
+      alarm.tick(limit.size(), MAX);
+    }
+  }
 
   @Test
-  void the_log_says_once_who_is_turned_away_and_once_that_it_is_over() {
-    Place legitimate = arrives(-1, "10.0.0.1");
-    limit.begins(legitimate, true, () -> true);
-    List<Place> leaked = new ArrayList<>();
+  void the_log_names_the_leaking_address_once_and_the_end_once() {
+    requests(-1, Phase.IDLE);
+    List<Client> leaked = new ArrayList<>();
     for (int i = 0; i < MAX + 100; i++) {
-      leaked.add(arrives(i, "10.0.0.7"));
-      limit.look();
+      leaked.add(arrives(i, "10.0.0.7", Phase.IDLE));
     }
+    passQuietPeriod();
 
     assertThat(closed).hasSize(101).startsWith(0, 1, 2).doesNotContain(-1);
-    assertThat(told)
-        .containsExactly(
-            "WARNING 1000 HTTP connections are open, the limit of --http-connections-max, 999"
-                + " of them from 10.0.0.7: closing the longest-idle connections");
-
-    limit.look();
-    limit.look();
-    assertThat(told).as("as many are there still").hasSize(1);
-
-    leaked.forEach(limit::left);
-    limit.look();
-    limit.look();
-    assertThat(told)
-        .hasSize(2)
-        .last()
-        .isEqualTo(
-            "INFO HTTP connections are below --http-connections-max again; 101 idle ones were"
-                + " closed");
-  }
-
-  @Test
-  void busy_clients_leave_room_for_whoever_looks_after_the_member() {
-    for (int i = 0; i < MAX; i++) {
-      assertThat(limit.begins(arrives(i, "10.0.0.1"), true, () -> false)).isTrue();
-    }
-
-    Place check = arrives(MAX, "10.0.0.2");
-    assertThat(limit.begins(check, false, () -> false)).isTrue();
-    assertThat(limit.begins(arrives(MAX + 1, "10.0.0.1"), true, () -> false)).isFalse();
-    assertThat(limit.begins(arrives(MAX + 2, "10.0.0.1"), true, () -> false)).isFalse();
-
-    assertThat(closed).isEmpty();
-    assertThat(told)
+    assertThat(logged)
         .singleElement()
         .asString()
-        .startsWith("WARNING 1002 HTTP connections are open, 1001 of them from 10.0.0.1, and");
+        .startsWith("WARNING HTTP connections are overloaded: 1001 are open, most from 10.0.0.7");
+
+    leaked.forEach(limit::left);
+    passQuietPeriod();
+    assertThat(logged)
+        .hasSize(2)
+        .endsWith(
+            "INFO HTTP connections are no longer overloaded after 11 s; 101 requests or"
+                + " connections were shed");
   }
 
   @Test
-  void there_are_never_more_than_the_limit_and_the_reserve() {
-    int all = MAX + ConnectionLimit.RESERVED;
-    for (int i = 0; i < all; i++) {
-      boolean isAnswered = i == 500 || i == 400;
-      limit.begins(arrives(i, "10.0.0.1"), false, () -> isAnswered);
+  void pending_and_unread_data_requests_leave_the_reserve_free() {
+    for (int i = 0; i < MAX; i++) {
+      Phase phase = i % 2 == 0 ? Phase.WAITING : Phase.TRANSFER;
+      assertThat(limit.admitsData(requests(i, phase))).isTrue();
     }
 
-    limit.begins(arrives(all, "10.0.0.1"), false, () -> false);
-    limit.begins(arrives(all + 1, "10.0.0.1"), false, () -> false);
-    arrives(all + 2, "10.0.0.1");
+    requests(MAX, Phase.WAITING);
 
-    assertThat(closed).as("idle ones first, then who comes").containsExactly(400, 500, all + 2);
-    assertThat(limit.size()).isEqualTo(all);
+    assertThat(limit.admitsData(requests(MAX + 1, Phase.WAITING))).isFalse();
+    assertThat(closed).isEmpty();
+    assertThat(alarm.warning()).isNotNull();
   }
 
-  private Place arrives(int number, String peer) {
-    return limit.arrived(peer, () -> closed.add(number));
+  @Test
+  void a_probe_replaces_an_idle_connection_then_a_transfer_and_never_a_waiting_write() {
+    for (int i = 0; i < ALL; i++) {
+      Phase phase = i == 500 ? Phase.IDLE : i == 400 ? Phase.TRANSFER : Phase.WAITING;
+      Client client = requests(i, phase);
+      if (i < MAX) {
+        limit.admitsData(client);
+      }
+    }
+
+    Client first = arrives(ALL, "10.0.0.2", Phase.WAITING);
+    Client second = arrives(ALL + 1, "10.0.0.2", Phase.WAITING);
+    limit.began(first);
+    limit.began(second);
+    arrives(ALL + 2, "10.0.0.2", Phase.IDLE);
+
+    assertThat(closed).containsExactly(500, 400, MAX);
+    assertThat(limit.size()).isEqualTo(ALL);
   }
 }

@@ -1,0 +1,271 @@
+package io.vertxraft.server.impl.http;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.net.KeyCertOptions;
+import io.vertx.core.net.SocketAddress;
+import io.vertxraft.examples.harness.Await;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
+import javax.net.ssl.KeyManagerFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Real connections; the test counts the seconds itself. */
+class HttpBudgetTest {
+  private static final String GET = "GET / HTTP/1.1\r\nHost: localhost\r\n\r\n";
+  private static final String PUT =
+      "PUT / HTTP/1.1\r\nHost: localhost\r\nContent-Length: 1000000\r\n\r\n";
+  private static final int CONNECTIONS_MAX = 8;
+  private static final int MIB = 1 << 20;
+
+  private final Vertx vertx = Vertx.vertx();
+  private final Context context = vertx.getOrCreateContext();
+  private final HttpBudget budget = new HttpBudget(CONNECTIONS_MAX, MIB, () -> {});
+  private final MeterRegistry registry = new SimpleMeterRegistry();
+  private final Queue<HttpServerRequest> requests = new ConcurrentLinkedQueue<>();
+  private final List<Socket> clients = new ArrayList<>();
+  private int port;
+
+  private void serve(HttpServerOptions options) {
+    budget.bind(registry);
+    options.setHttp2ClearTextEnabled(false).setSendBufferSize(16 * 1024);
+    HttpServer server = vertx.createHttpServer(options).requestHandler(requests::add);
+    port =
+        ask(() -> budget.attach(server, SocketAddress.inetSocketAddress(0, "127.0.0.1")))
+            .await()
+            .actualPort();
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    for (Socket client : clients) {
+      client.close();
+    }
+    vertx.close().await();
+  }
+
+  private <T> T ask(Supplier<T> task) {
+    return CompletableFuture.supplyAsync(task, run -> context.runOnContext(v -> run.run())).join();
+  }
+
+  private void run(Runnable task) {
+    CompletableFuture.runAsync(task, run -> context.runOnContext(v -> run.run())).join();
+  }
+
+  private void pass(int seconds) {
+    for (int i = 0; i < seconds; i++) {
+      run(budget::tick);
+    }
+  }
+
+  private Socket connect(String text) throws IOException {
+    if (port == 0) {
+      serve(new HttpServerOptions());
+    }
+    Socket client = new Socket();
+    clients.add(client);
+    client.setReceiveBufferSize(16 * 1024);
+    client.setSoTimeout(Await.TIMEOUT_MS);
+    client.connect(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), port));
+    client.getOutputStream().write(text.getBytes(US_ASCII));
+    return client;
+  }
+
+  private HttpServerRequest next() {
+    return Await.value("a request", requests::poll);
+  }
+
+  private Socket stalledReader(int bytes) throws IOException {
+    Socket client = connect(GET);
+    HttpServerRequest request = next();
+    run(() -> request.response().end(Buffer.buffer(new byte[bytes])));
+    return client;
+  }
+
+  /** Returns what arrives until the server closes the connection. */
+  private static String rest(Socket client) throws IOException {
+    try {
+      return new String(client.getInputStream().readAllBytes(), US_ASCII);
+    } catch (SocketException reset) {
+      return "";
+    }
+  }
+
+  private boolean admitsResponse(int bytes) {
+    return ask(
+        () -> {
+          try {
+            budget.reserveResponse(bytes).run();
+            return true;
+          } catch (Problem e) {
+            return false;
+          }
+        });
+  }
+
+  private double overloaded(String resource) {
+    return registry.get("raft.http.overloaded").tag("resource", resource).gauge().value();
+  }
+
+  @Test
+  void a_pending_request_keeps_its_connection_and_an_idle_one_is_closed() throws IOException {
+    Socket silent = connect("");
+    Socket waiting = connect(GET);
+    HttpServerRequest request = next();
+
+    pass(2 * HttpBudget.BEHIND_SECONDS_MAX);
+    run(() -> request.response().end("late"));
+    pass(HttpBudget.BEHIND_SECONDS_MAX + 1);
+
+    assertThat(rest(silent)).isEmpty();
+    assertThat(rest(waiting)).endsWith("late");
+    assertThat(budget.warnings()).isEmpty();
+  }
+
+  @Test
+  void an_upload_must_keep_the_minimum_rate() throws IOException {
+    Socket slow = connect(PUT);
+    next();
+    Socket steady = connect(PUT);
+    HttpServerRequest request = next();
+    slow.getOutputStream().write(1);
+
+    for (int second = 1; second <= HttpBudget.BEHIND_SECONDS_MAX + 1; second++) {
+      if (second % 20 == 1) {
+        long bytes = ask(request::bytesRead) + 20L * ClientConnection.BYTES_PER_SECOND_MIN;
+        steady.getOutputStream().write(new byte[20 * ClientConnection.BYTES_PER_SECOND_MIN]);
+        Await.until(() -> ask(request::bytesRead) == bytes);
+      }
+      pass(1);
+    }
+
+    assertThat(rest(slow)).isEmpty();
+    assertThat(ask(() -> request.response().closed())).isFalse();
+  }
+
+  @Test
+  void exhausted_uploads_spare_small_bodies_raise_the_alarm_and_close_the_slow_client()
+      throws IOException {
+    Socket slow = connect(PUT);
+    next();
+    run(() -> budget.limitUploads(MIB));
+    assertThat(ask(() -> budget.reserveUpload(MIB, MIB))).isTrue();
+
+    assertThat(ask(() -> budget.reserveUpload(10, 10))).isTrue();
+    assertThat(ask(() -> budget.reserveUpload(MIB / 2, MIB / 2))).isFalse();
+    assertThat(budget.warnings()).singleElement().asString().contains("uploads", "127.0.0.1");
+    assertThat(overloaded("uploads")).isEqualTo(1);
+
+    pass(HttpBudget.OVERLOADED_BEHIND_SECONDS_MAX);
+    assertThat(rest(slow)).isEmpty();
+
+    run(() -> budget.releaseUpload(MIB));
+    pass(Overload.QUIET_SECONDS);
+    assertThat(overloaded("uploads")).isZero();
+  }
+
+  @Test
+  void a_response_counts_until_its_last_byte_is_sent() throws IOException {
+    Socket client = stalledReader(MIB);
+    assertThat(admitsResponse(MIB / 2)).isFalse();
+    assertThat(admitsResponse(100)).isTrue();
+    assertThat(overloaded("responses")).isEqualTo(1);
+
+    client.getInputStream().skipNBytes(MIB);
+
+    Await.until(() -> admitsResponse(100 * MIB));
+  }
+
+  @Test
+  void a_stalled_reader_is_closed_for_others_and_a_steady_one_is_not() throws IOException {
+    Socket stalled = stalledReader(MIB / 2);
+    Socket steady = stalledReader(MIB);
+    assertThat(admitsResponse(MIB / 2)).isFalse();
+
+    int piece = MIB / 4;
+    for (int i = 0; i < 3; i++) {
+      steady.getInputStream().skipNBytes(piece);
+      pass(HttpBudget.OVERLOADED_BEHIND_SECONDS_MAX - 1);
+    }
+
+    assertThat(rest(stalled).length()).isLessThan(MIB / 2);
+    assertThat(steady.getInputStream().readNBytes(piece)).hasSize(piece);
+  }
+
+  @Test
+  void responses_without_a_reservation_displace_the_oldest_reader() throws IOException {
+    Socket oldest = stalledReader(MIB + MIB / 2);
+    Socket newest = stalledReader(3 * MIB);
+
+    assertThat(rest(oldest).length()).isLessThan(MIB);
+    assertThat(newest.getInputStream().readNBytes(3 * MIB)).hasSize(3 * MIB);
+  }
+
+  @Test
+  void a_pipelined_request_waits_until_the_previous_response_is_read() throws IOException {
+    Socket client =
+        connect(GET + "PUT / HTTP/1.1\r\nHost: localhost\r\nContent-Length: 2\r\n\r\nok");
+    HttpServerRequest first = next();
+    run(() -> first.response().end(Buffer.buffer(new byte[MIB])));
+    run(() -> {});
+    assertThat(requests).isEmpty();
+
+    client.getInputStream().skipNBytes(MIB);
+
+    HttpServerRequest second = next();
+    Await.until(() -> ask(second::isEnded));
+  }
+
+  @Test
+  void a_client_that_pipelines_without_limit_is_closed() throws IOException {
+    assertThat(rest(connect(GET.repeat(ClientConnection.PIPELINED_MAX + 2)))).isEmpty();
+  }
+
+  @Test
+  void connections_count_before_the_tls_handshake() throws Exception {
+    KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
+    keys.init(null, null);
+    serve(
+        new HttpServerOptions()
+            .setSsl(true)
+            .setSslHandshakeTimeout(3_600)
+            .setKeyCertOptions(KeyCertOptions.wrap(keys)));
+
+    for (int i = 0; i < ConnectionLimit.RESERVED; i++) {
+      connect("");
+    }
+
+    assertThat(rest(clients.get(0))).isEmpty();
+    assertThat(overloaded("connections")).isEqualTo(1);
+  }
+
+  @Test
+  void unknown_methods_share_one_label() throws IOException {
+    connect("BREW" + GET.substring(3));
+    assertThat(next().method().name()).isEqualTo("OTHER");
+
+    registry.config().meterFilter(MethodLabels.filter());
+    assertThat(registry.counter("requests", "method", "BREW"))
+        .isSameAs(registry.counter("requests", "method", "POUR"))
+        .isNotSameAs(registry.counter("requests", "method", "GET"));
+  }
+}
