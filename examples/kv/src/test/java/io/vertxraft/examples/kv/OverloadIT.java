@@ -35,6 +35,9 @@ class OverloadIT extends ProcessStory {
   private static final Path PRLIMIT = Path.of("/usr/bin/prlimit");
   private static final int MIB = 1 << 20;
 
+  /** More than the kernel buffers for a connection. */
+  private static final int VALUE_BYTES = 7 * MIB;
+
   private final List<Socket> sockets = new ArrayList<>();
   private final Vertx vertx = Vertx.vertx();
   private final HttpClient grpc =
@@ -49,7 +52,7 @@ class OverloadIT extends ProcessStory {
 
   private void serve(String... more) throws IOException {
     describe("n1");
-    addArguments("--serve-clients", "1", "--cluster-id", "c");
+    addArguments("--serve-clients", "1", "--cluster-id", "c", "--value-bytes-max", "7MiB");
     addArguments(more);
     String members = arguments.get("n1")[3];
     peerPort = Integer.parseInt(members.substring(members.lastIndexOf(':') + 1));
@@ -57,7 +60,7 @@ class OverloadIT extends ProcessStory {
     server = ChildProcess.start(directory, httpPorts.get("n1"), jvm, arguments.get("n1"));
     running.put("n1", server);
     server.awaitHealthy();
-    assertThat(served(() -> server.http().call("PUT", "/kv/large", new byte[MIB])).status())
+    assertThat(served(() -> server.http().call("PUT", "/kv/large", new byte[VALUE_BYTES])).status())
         .isEqualTo(200);
   }
 
@@ -92,19 +95,19 @@ class OverloadIT extends ProcessStory {
   }
 
   private void burstOfSlowReaders() throws Exception {
-    for (int i = 0; i < 900; i++) {
+    for (int i = 0; i < 200; i++) {
       connect(httpPorts.get("n1"));
     }
-    // All requests arrive in one batch, and ask for more than the kernel buffers.
+    // All requests arrive in one batch.
     server.signal("STOP");
     for (Socket socket : sockets) {
-      HttpStory.send(socket, "GET /kv/large HTTP/1.1\r\nHost: localhost\r\n\r\n".repeat(6));
+      HttpStory.send(socket, "GET /kv/large HTTP/1.1\r\nHost: localhost\r\n\r\n");
     }
     server.signal("CONT");
 
     server.awaitOutput("HTTP responses are overloaded");
     assertServes();
-    assertThat(served(() -> server.http().get("/kv/large")).bytes()).hasSize(MIB);
+    assertThat(served(() -> server.http().get("/kv/large")).bytes()).hasSize(VALUE_BYTES);
   }
 
   @Test
@@ -156,7 +159,7 @@ class OverloadIT extends ProcessStory {
     serve();
     Buffer reads = Buffer.buffer();
     Buffer query = KvCodec.encode(new KvQuery.Get(KvKey.of("large")));
-    for (int id = 1; id <= 700; id++) {
+    for (int id = 1; id <= 100; id++) {
       byte[] call =
           ClientCall.newBuilder()
               .setClusterId("c")
@@ -174,7 +177,7 @@ class OverloadIT extends ProcessStory {
     stream(reads);
     Buffer incomplete =
         Buffer.buffer().appendByte((byte) 0).appendInt(7 * MIB).appendBytes(new byte[6 * MIB]);
-    for (int i = 0; i < 100; i++) {
+    for (int i = 0; i < 40; i++) {
       stream(incomplete);
     }
 
