@@ -43,6 +43,19 @@ class HealthLogTest {
   }
 
   @Test
+  void aSlowFirstElectionIsNoWarning() {
+    Views campaign =
+        Views.of(
+            Reports.lost("n1", RaftRole.CANDIDATE, 1),
+            Reports.lost("n2", RaftRole.FOLLOWER, 1),
+            Reports.lost("n3", RaftRole.FOLLOWER, 1));
+
+    see(campaign, campaign, campaign);
+
+    assertThat(lines).singleElement().asString().startsWith("INFO");
+  }
+
+  @Test
   void whatTheMemberHasLoggedAsAnAlarmIsNoSecondWarning() {
     RaftAlarm alarm = new RaftAlarm().setCode(RaftAlarm.NO_LEADER).setText("no leader is known");
     Views views =

@@ -55,7 +55,8 @@ public final class HealthLog {
       seen = health;
       seenSinceMs = nowMs;
     }
-    isStarting &= health != ClusterHealth.HEALTHY && frame.term() == 0;
+    boolean isFirstElection = frame.term() == 1 && health == ClusterHealth.NO_LEADER;
+    isStarting &= health != ClusterHealth.HEALTHY && (frame.term() == 0 || isFirstElection);
     if (health == told || nowMs - seenSinceMs < LASTS_MS) {
       return;
     }
