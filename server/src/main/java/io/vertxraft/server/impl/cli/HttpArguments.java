@@ -6,18 +6,14 @@ import static io.vertxraft.server.impl.cli.TextFlags.addPath;
 
 import io.vertxraft.console.AccessControlOptions;
 import io.vertxraft.console.impl.access.TrustedProxies;
+import io.vertxraft.impl.tls.Pem;
 import io.vertxraft.options.OptionText;
-import io.vertxraft.options.TextFile;
 import io.vertxraft.server.impl.config.HttpOptions;
 import io.vertxraft.server.impl.config.ServerOptions;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.PublicKey;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.util.Collections;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
@@ -188,13 +184,8 @@ final class HttpArguments {
   private static List<PublicKey> keys(GivenOptions given, String option) {
     Path file = given.path(option);
     try {
-      byte[] pem = TextFile.read(file).getBytes(StandardCharsets.UTF_8);
-      return CertificateFactory.getInstance("X.509")
-          .generateCertificates(new ByteArrayInputStream(pem))
-          .stream()
-          .map(Certificate::getPublicKey)
-          .toList();
-    } catch (IOException | CertificateException e) {
+      return Pem.read(file).certificates().stream().map(Certificate::getPublicKey).toList();
+    } catch (IOException | IllegalArgumentException e) {
       throw new IllegalArgumentException(
           format("%s is '%s'; expected PEM certificates: %s", option, file, e.getMessage()), e);
     }
