@@ -193,7 +193,7 @@ public final class OptionLoader {
         continue;
       }
       Known known = schema.find(name, text);
-      if (text.isBlank()) {
+      if (text.isBlank() && !mayBeBlank(known)) {
         warnings.accept(format("%s is empty, and therefore unused: set or remove it", where));
       } else if (known == null) {
         unknown(where, name, spelling);
@@ -221,6 +221,11 @@ public final class OptionLoader {
       return text;
     }
     return isPassword(known) ? text.replaceFirst("\\R\\z", "") : text.strip();
+  }
+
+  /** A store may have the empty password, which differs from none. */
+  private static boolean mayBeBlank(Known known) {
+    return known != null && known.kind() == Kind.TLS && isPassword(known);
   }
 
   private static boolean isPassword(Known known) {
@@ -367,7 +372,8 @@ public final class OptionLoader {
       }
       String name = parent + key;
       Known known = schema.find(name, value);
-      boolean isUnset = value == null || (value instanceof String text && text.isBlank());
+      boolean isUnset =
+          value == null || (value instanceof String text && text.isBlank() && !mayBeBlank(known));
       if (known != null && isUnset) {
         requireNotCleared(name, known);
       } else if (known != null && known.kind() == Kind.GROUP) {

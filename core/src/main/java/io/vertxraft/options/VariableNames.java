@@ -20,7 +20,7 @@ final class VariableNames {
   private static final Pattern SECURITY =
       Pattern.compile(
           ".*(tls|cert|keystore|trust|credential|passw|passphrase|secret|token|secur|encrypt).*"
-              + "|(use)?ssl.*|https|keys?|keyfile|ca|cafile|crl|crt|pem|jks|pfx|p12|pkcs\\d*"
+              + "|(use)?ssl.*|https|(api|private)?keys?|key(file|path)|ca(file|path)?|crl|crt|pem|jks|pfx|p12|pkcs\\d*"
               + "|auth[nz]?|authentic.*|authori[sz].*|deny.*|allow.*|prox(y|ies)|actions|acl");
 
   private VariableNames() {}
