@@ -29,6 +29,9 @@ final class ClientConnection implements ConnectionLimit.Slot {
   /** A client that transfers less falls behind. */
   static final int BYTES_PER_SECOND_MIN = 4 * 1024;
 
+  /** The kernel takes up to this much at once, and reports nothing until a large part is sent. */
+  private static final int KERNEL_BYTES_MAX = 4 * 1024 * 1024;
+
   /** Vert.x queues every request of one socket read, which can be thousands. */
   static final int PIPELINED_MAX = 128;
 
@@ -48,6 +51,10 @@ final class ClientConnection implements ConnectionLimit.Slot {
   private long countedRequestBytes;
   private long sentBytes;
   private long missingBytes;
+  private long seconds;
+
+  /** Like {@link #missingBytes}, but negative while the kernel may still hold bytes to send. */
+  private long balanceBytes;
 
   /**
    * Starts to measure.
@@ -82,6 +89,7 @@ final class ClientConnection implements ConnectionLimit.Slot {
     countedRequestBytes = 0;
     if (unsentBytes == 0) {
       missingBytes = 0;
+      balanceBytes = 0;
     }
     if (channel == null || channel.isWritable()) {
       handler.handle(next);
@@ -122,7 +130,22 @@ final class ClientConnection implements ConnectionLimit.Slot {
     sentBytes = 0;
     missingBytes =
         phase() == Phase.WAITING ? 0 : Math.max(0, missingBytes + BYTES_PER_SECOND_MIN - moved);
+    balanceBytes =
+        isReading()
+            ? Math.max(-KERNEL_BYTES_MAX, balanceBytes + BYTES_PER_SECOND_MIN - moved)
+            : missingBytes;
+    seconds++;
     return missingBytes / BYTES_PER_SECOND_MIN;
+  }
+
+  /** Like the result of {@link #tick}, but allows for the bytes that may be in the kernel. */
+  long secondsSurelyBehind() {
+    return balanceBytes / BYTES_PER_SECOND_MIN;
+  }
+
+  @Override
+  public long seconds() {
+    return seconds;
   }
 
   @Override

@@ -28,6 +28,9 @@ public final class ConnectionLimit<C extends ConnectionLimit.Slot> {
   /** This many of the newest silent connections are spared, as a request may be in flight. */
   private static final int NEWCOMERS = RESERVED / 2;
 
+  /** A connection that is silent for longer is closed before an idle one. */
+  static final int HANDSHAKE_SECONDS = 3;
+
   /** The state of a connection. */
   enum Phase {
     /** Without a request or unsent bytes. */
@@ -43,6 +46,9 @@ public final class ConnectionLimit<C extends ConnectionLimit.Slot> {
     String host();
 
     Phase phase();
+
+    /** Returns how long it has been open. */
+    long seconds();
 
     void abort();
   }
@@ -68,11 +74,11 @@ public final class ConnectionLimit<C extends ConnectionLimit.Slot> {
   void arrived(C connection) {
     int limit = max.getAsInt();
     silent.add(connection);
-    while (size() > limit && silent.size() > NEWCOMERS) {
-      evict(silent.iterator().next());
-    }
     if (size() > limit + RESERVED) {
-      first(used, other -> other.phase() == Phase.IDLE)
+      // Silent connections may be a burst of handshakes, as after a failover.
+      first(silent, other -> other.seconds() >= HANDSHAKE_SECONDS)
+          .or(() -> first(used, other -> other.phase() == Phase.IDLE))
+          .or(() -> first(silent, other -> silent.size() > NEWCOMERS))
           .or(() -> first(used, other -> other.phase() == Phase.TRANSFER))
           .or(() -> first(silent, other -> !other.equals(connection)))
           .or(() -> first(used, other -> !data.contains(other)))

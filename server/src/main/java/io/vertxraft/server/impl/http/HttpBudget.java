@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 
 /**
  * Limits what the clients of an HTTP/1 server hold, from {@code accept} to the last byte of a
@@ -54,6 +55,7 @@ public final class HttpBudget {
   /** The connections with unsent bytes, in the order of their last completed write. */
   private final Set<ClientConnection> readers = new LinkedHashSet<>();
 
+  private UnaryOperator<String> wording = UnaryOperator.identity();
   private Vertx vertx;
   private HttpServer server;
   private Acceptor acceptor;
@@ -78,10 +80,12 @@ public final class HttpBudget {
   /**
    * Creates a budget in which responses may take an eighth of the heap's size.
    *
+   * @param wording adapts the names of options in an alarm
    * @param whenWarningsChange called on the HTTP context after {@link #warnings()} has changed
    */
-  public HttpBudget(int connectionsMax, Runnable whenWarningsChange) {
+  HttpBudget(int connectionsMax, UnaryOperator<String> wording, Runnable whenWarningsChange) {
     this(connectionsMax, Runtime.getRuntime().maxMemory() / HEAP_DIVISOR, whenWarningsChange);
+    this.wording = wording;
   }
 
   HttpBudget(int connectionsMax, long responseBytesMax, Runnable whenWarningsChange) {
@@ -97,7 +101,7 @@ public final class HttpBudget {
   }
 
   private void log(Level level, String line) {
-    LOG.log(level, line);
+    LOG.log(level, wording.apply(line));
     whenWarningsChange.run();
   }
 
@@ -108,7 +112,7 @@ public final class HttpBudget {
 
   /** Returns a description of each raised alarm. Thread-safe. */
   public List<String> warnings() {
-    return alarms.stream().map(Overload::warning).filter(Objects::nonNull).toList();
+    return alarms.stream().map(Overload::warning).filter(Objects::nonNull).map(wording).toList();
   }
 
   /**
@@ -296,7 +300,7 @@ public final class HttpBudget {
   void tick() {
     for (ClientConnection client : limit.all()) {
       long behind = client.tick();
-      if (behind >= BEHIND_SECONDS_MAX
+      if (client.secondsSurelyBehind() >= BEHIND_SECONDS_MAX
           || (behind >= OVERLOADED_BEHIND_SECONDS_MAX && sheds(client))) {
         client.abort();
       }

@@ -26,6 +26,7 @@ import io.vertxraft.server.impl.config.ServerOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** Serves the requests of the {@link OperationsPort}. */
 public final class HttpVerticle extends VerticleBase {
@@ -68,8 +69,9 @@ public final class HttpVerticle extends VerticleBase {
     this.options = options;
     this.backend = backend;
     this.registry = registry;
-    this.budget = new HttpBudget(options.http().connectionsMax(), this::overloadChanged);
-    this.responses = new Responses(backend::leaderId, OperationsPort.wording(application), budget);
+    UnaryOperator<String> wording = OperationsPort.wording(application);
+    this.budget = new HttpBudget(options.http().connectionsMax(), wording, this::overloadChanged);
+    this.responses = new Responses(backend::leaderId, wording, budget);
   }
 
   /** Returns the bound port. */
@@ -107,8 +109,7 @@ public final class HttpVerticle extends VerticleBase {
   }
 
   private void overloadChanged() {
-    overloadHandler.accept(
-        budget.warnings().stream().map(OperationsPort.wording(application)).toList());
+    overloadHandler.accept(budget.warnings());
   }
 
   /**

@@ -19,6 +19,12 @@ class ConnectionLimitTest {
 
   private record Client(int number, String host, Phase phase, List<Integer> closed)
       implements ConnectionLimit.Slot {
+    /** The connections from 10.0.0.7 have been leaked long ago. */
+    @Override
+    public long seconds() {
+      return host.equals("10.0.0.7") ? ConnectionLimit.HANDSHAKE_SECONDS : 0;
+    }
+
     @Override
     public void abort() {
       closed.add(number);
@@ -57,7 +63,7 @@ class ConnectionLimitTest {
   void the_log_names_the_leaking_address_once_and_the_end_once() {
     requests(-1, Phase.IDLE);
     List<Client> leaked = new ArrayList<>();
-    for (int i = 0; i < MAX + 100; i++) {
+    for (int i = 0; i < ALL + 100; i++) {
       leaked.add(arrives(i, "10.0.0.7", Phase.IDLE));
     }
     passQuietPeriod();
@@ -66,7 +72,10 @@ class ConnectionLimitTest {
     assertThat(logged)
         .singleElement()
         .asString()
-        .startsWith("WARNING HTTP connections are overloaded: 1001 are open, most from 10.0.0.7");
+        .startsWith(
+            "WARNING HTTP connections are overloaded: "
+                + (ALL + 1)
+                + " are open, most from 10.0.0.7");
 
     leaked.forEach(limit::left);
     passQuietPeriod();
@@ -75,6 +84,19 @@ class ConnectionLimitTest {
         .endsWith(
             "INFO HTTP connections are no longer overloaded after 11 s; 101 requests or"
                 + " connections were shed");
+  }
+
+  @Test
+  void a_burst_of_handshakes_replaces_idle_connections() {
+    for (int i = 0; i < MAX; i++) {
+      requests(i, Phase.IDLE);
+    }
+
+    for (int i = 0; i < 300; i++) {
+      arrives(MAX + i, "10.0.0.2", Phase.IDLE);
+    }
+
+    assertThat(closed).hasSize(300 - ConnectionLimit.RESERVED).allMatch(number -> number < MAX);
   }
 
   @Test
