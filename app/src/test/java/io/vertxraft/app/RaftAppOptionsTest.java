@@ -176,4 +176,13 @@ class RaftAppOptionsTest {
                   .toList());
     }
   }
+
+  @Test
+  void theEmptyPasswordOfAStoreSurvivesItsJsonForm() {
+    JsonObject store = JsonObject.of("type", "pfx", "path", "a.p12", "password", "");
+    RaftAppOptions first = new RaftAppOptions(JsonObject.of("transport.keyCertOptions", store));
+
+    assertThat(new RaftAppOptions(first.toJson()).getTransport().getKeyCertOptions())
+        .hasFieldOrPropertyWithValue("password", "");
+  }
 }

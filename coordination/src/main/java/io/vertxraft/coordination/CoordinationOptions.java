@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -126,7 +127,7 @@ public class CoordinationOptions {
    * @throws IllegalArgumentException for an unknown key or a value that cannot be read
    */
   public CoordinationOptions(JsonObject typed) {
-    JsonObject json = loader().add(typed).toJson();
+    JsonObject json = loader(CoordinationOptions::warn).add(typed).toJson();
     JsonArray listed = json.getJsonArray("members", new JsonArray());
     for (int i = 0; i < listed.size(); i++) {
       members.add(new Member(listed.getJsonObject(i)));
@@ -170,7 +171,8 @@ public class CoordinationOptions {
 
   static Optional<CoordinationOptions> load(
       Map<String, String> environment, Map<String, String> properties, ClassLoader classPath) {
-    OptionLoader given = loader();
+    List<String> unused = new ArrayList<>();
+    OptionLoader given = loader(unused::add);
     String file = properties.getOrDefault(CONFIG_PROPERTY, "").strip();
     file = file.isEmpty() ? environment.getOrDefault(CONFIG_VARIABLE, "").strip() : file;
     if (file.isEmpty()) {
@@ -185,7 +187,19 @@ public class CoordinationOptions {
               file, CONFIG_PROPERTY, CONFIG_VARIABLE));
     }
     given.addEnvironment(environment, CONFIG_VARIABLE).addProperties(properties, CONFIG_PROPERTY);
-    return given.sources().isEmpty() ? Optional.empty() : Optional.of(of(given));
+    if (given.sources().isEmpty()) {
+      return Optional.empty();
+    }
+    if (given.toJson().isEmpty()) {
+      warn(
+          format(
+              "no option is set, but development mode is off because of the %s: set members, or"
+                  + " remove that",
+              String.join(" and the ", given.sources())));
+    } else {
+      unused.forEach(CoordinationOptions::warn);
+    }
+    return Optional.of(of(given));
   }
 
   private static CoordinationOptions of(OptionLoader given) {
@@ -220,13 +234,13 @@ public class CoordinationOptions {
     return differs.keySet().stream().filter(differs::get).sorted().toList();
   }
 
-  private static OptionLoader loader() {
+  private static OptionLoader loader(Consumer<String> warnings) {
     OptionSchema schema =
         OptionSchema.of(CoordinationOptions.class, "raft")
             .alias("nodeId", "voterId")
             .alias("data", "directory")
             .verbatim("clusterName");
-    return new OptionLoader(schema, "VERTX_RAFT_", Strictness.STRICT, CoordinationOptions::warn);
+    return new OptionLoader(schema, "VERTX_RAFT_", Strictness.STRICT, warnings);
   }
 
   private static void warn(String message) {

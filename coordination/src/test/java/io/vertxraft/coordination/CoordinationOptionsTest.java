@@ -11,9 +11,11 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -202,5 +204,31 @@ class CoordinationOptionsTest {
     joining.getRaft().setAddress("10.0.0.4:7101");
     assertThat(Voter.raftOptions(joining.validate()).getSessions().getOverflowPolicy())
         .isEqualTo(OverflowPolicy.REJECT);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", " ", "\r"})
+  void aBlankClusterNameIsRefused(String name) throws IOException {
+    for (CoordinationOptions options :
+        List.of(
+            new CoordinationOptions(JsonObject.of("members", MEMBERS, "clusterName", name)),
+            load(Map.of("VERTX_RAFT_CLUSTER_NAME", name), Map.of("vertx.raft.members", MEMBERS))
+                .orElseThrow())) {
+      assertThatThrownBy(options::validate).hasMessageStartingWith("clusterName is empty");
+    }
+  }
+
+  @Test
+  void aVariableThatEndsDevelopmentModeIsNotCalledUnused() throws IOException {
+    List<String> logged = new ArrayList<>();
+    Logger logger = Logger.getLogger(CoordinationOptions.class.getName());
+    logger.setFilter(entry -> !logged.add(entry.getMessage()));
+    try {
+      assertThat(load(Map.of("VERTX_RAFT_HOME", "/opt"), Map.of())).isPresent();
+    } finally {
+      logger.setFilter(null);
+    }
+
+    assertThat(logged).singleElement().asString().contains("development mode", "VERTX_RAFT_HOME");
   }
 }

@@ -28,9 +28,9 @@ import java.util.regex.Pattern;
  * as unset.
  *
  * <p>An unknown key in JSON or in a file is an error. A variable with the prefix takes effect, is
- * an error, or is reported as unused; an unknown one that concerns security is always an error. All
- * errors are {@link IllegalArgumentException}s with the source, the problem and the remedy. Not
- * thread-safe.
+ * an error, or is reported as unused; an unknown or empty one that concerns security is always an
+ * error. All errors are {@link IllegalArgumentException}s with the source, the problem and the
+ * remedy. Not thread-safe.
  */
 public final class OptionLoader {
   /** The treatment of an unknown variable that resembles an option, or begins with a nested one. */
@@ -194,6 +194,11 @@ public final class OptionLoader {
       }
       Known known = schema.find(name, text);
       if (text.isBlank() && !mayBeBlank(known)) {
+        if (VariableNames.concernsSecurity(name)
+            || (known != null && VariableNames.concernsSecurity(known.path()))) {
+          throw new IllegalArgumentException(
+              format("%s is empty, but concerns security: set or remove it", where));
+        }
         warnings.accept(format("%s is empty, and therefore unused: set or remove it", where));
       } else if (known == null) {
         unknown(where, name, spelling);
@@ -224,8 +229,9 @@ public final class OptionLoader {
   }
 
   /** A store may have the empty password, which differs from none. */
-  private static boolean mayBeBlank(Known known) {
-    return known != null && known.kind() == Kind.TLS && isPassword(known);
+  private boolean mayBeBlank(Known known) {
+    return known != null
+        && (schema.isVerbatim(known) || (known.kind() == Kind.TLS && isPassword(known)));
   }
 
   private static boolean isPassword(Known known) {
@@ -267,11 +273,18 @@ public final class OptionLoader {
     return List.copyOf(sources);
   }
 
-  /** Returns the options with exact names and plain values, nested as the root class nests them. */
+  /**
+   * Returns the options other than flags, with exact names and plain values, nested as the root
+   * class nests them.
+   */
   public JsonObject toJson() {
+    List.copyOf(given.values()).forEach(this::inferPem);
     tlsVariables.forEach(this::requireRead);
     JsonObject result = new JsonObject();
     for (Given value : given.values()) {
+      if (value.known().kind() == Kind.FLAG) {
+        continue;
+      }
       JsonObject parent = result;
       String[] path = value.known().path().split("\\.", -1);
       int parents = value.known().kind() == Kind.GROUP ? path.length : path.length - 1;
@@ -287,14 +300,37 @@ public final class OptionLoader {
     return result.copy();
   }
 
+  private void inferPem(Given value) {
+    Known known = value.known();
+    if (known.kind() == Kind.TLS && TlsNames.isOfPem(known.name()) && typeOf(known) == null) {
+      Known type = schema.find(known.parent() + "." + TlsNames.TYPE);
+      given.put(type.path(), new Given(type, "pem", value.origin(), value.entry()));
+    }
+  }
+
+  /** Returns the type of the store that has this property, or null. */
+  private String typeOf(Known property) {
+    String implied = storeOf(property).type();
+    Given typed = given.get(property.parent() + "." + TlsNames.TYPE);
+    return implied != null || typed == null ? implied : (String) typed.value();
+  }
+
+  private TlsNames.Store storeOf(Known property) {
+    return TlsNames.STORES.get(schema.find(property.parent()).name());
+  }
+
   /** Vert.x ignores the properties of other types of store, such as the password of a PEM key. */
   private void requireRead(Given variable) {
-    String path = variable.known().path();
-    String parent = path.substring(0, path.lastIndexOf('.'));
-    TlsNames.Store store = TlsNames.STORES.get(parent.substring(parent.lastIndexOf('.') + 1));
-    Given typed = given.get(parent + "." + TlsNames.TYPE);
-    String type = store.type() != null || typed == null ? store.type() : (String) typed.value();
-    if (type != null && !TlsNames.reads(store, type, path.substring(parent.length() + 1))) {
+    Known known = variable.known();
+    String path = known.path();
+    String type = typeOf(known);
+    if (type == null) {
+      throw new IllegalArgumentException(
+          format(
+              "%s sets %s, but the store has no type: set %s.type to jks or pfx",
+              variable.origin(), path, known.parent()));
+    }
+    if (!TlsNames.reads(storeOf(known), type, known.name())) {
       throw new IllegalArgumentException(
           format(
               "%s sets %s, which the type %s does not use: remove it, or change the type",
@@ -489,6 +525,9 @@ public final class OptionLoader {
     }
     if (known.isText() && value instanceof Iterable<?>) {
       throw new IllegalArgumentException(format("%s must be a string", name));
+    }
+    if (schema.isVerbatim(known) && value instanceof String) {
+      return value;
     }
     Object typed = value;
     if (known.isList() && value instanceof String text && text.strip().startsWith("{")) {

@@ -35,6 +35,14 @@ public final class OptionSchema {
    * @param owner the class that declares it; null for {@code TLS} and {@code FLAG}
    */
   record Known(String path, Kind kind, Class<?> owner, Option option) {
+    String name() {
+      return path.substring(path.lastIndexOf('.') + 1);
+    }
+
+    String parent() {
+      return path.substring(0, path.lastIndexOf('.'));
+    }
+
     boolean isList() {
       return kind == Kind.PROPERTY && option.element() != null;
     }
@@ -71,8 +79,7 @@ public final class OptionSchema {
   public static OptionSchema of(Class<?> type, String inlined) {
     OptionSchema schema = new OptionSchema();
     schema.learn(type, "", "");
-    schema.learn(OptionShape.of(type).exact(inlined).type(), inlined + ".", "");
-    return schema;
+    return schema.inline(OptionShape.of(type).exact(inlined).type(), inlined);
   }
 
   /** Returns an option for each flag, such as {@code --cluster-id}. */
@@ -85,11 +92,28 @@ public final class OptionSchema {
     return schema;
   }
 
-  private void learn(Class<?> type, String pathPrefix, String namePrefix) {
+  /**
+   * Adds the options of a class below {@code path}. A name that is taken keeps its meaning.
+   *
+   * @param omitted the options that the program sets itself
+   */
+  public OptionSchema include(Class<?> type, String path, String... omitted) {
+    add(path, new Known(path, Kind.GROUP, null, null));
+    learn(type, path + ".", path + ".", omitted);
+    return this;
+  }
+
+  /** Lets the options of a class below {@code path} also be written at the top level. */
+  public OptionSchema inline(Class<?> type, String path) {
+    learn(type, path + ".", "");
+    return this;
+  }
+
+  private void learn(Class<?> type, String pathPrefix, String namePrefix, String... omitted) {
     OptionShape shape = OptionShape.of(type);
     for (String name : shape.names()) {
       Option option = shape.exact(name);
-      if (TlsNames.STORES.containsKey(name)) {
+      if (TlsNames.STORES.containsKey(name) || List.of(omitted).contains(name)) {
         continue;
       }
       Kind kind = option.type() == Map.class ? Kind.MAP : Kind.PROPERTY;
@@ -155,11 +179,12 @@ public final class OptionSchema {
 
   /** Lets a nested option be written as one value, which {@code expand} turns into an object. */
   public OptionSchema shorthand(String path, Function<String, JsonObject> expand) {
+    add(path, new Known(path, Kind.GROUP, null, null));
     shorthands.put(path, expand);
     return this;
   }
 
-  /** Keeps the whitespace around an option's value, so that its class can refuse it. */
+  /** Keeps an option's whitespace, and a blank value, so that its class can refuse them. */
   public OptionSchema verbatim(String path) {
     verbatim.add(path);
     return this;

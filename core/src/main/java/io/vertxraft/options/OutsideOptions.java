@@ -2,6 +2,7 @@ package io.vertxraft.options;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertx.core.json.JsonObject;
 import io.vertxraft.options.OptionLoader.Given;
 import io.vertxraft.options.OptionLoader.Strictness;
 import io.vertxraft.options.OptionSchema.Derived;
@@ -102,6 +103,20 @@ public final class OutsideOptions {
   public String value(String flag, String separator) {
     Given value = loader.given(flag);
     return value == null ? null : OptionLoader.join((List<?>) value.value(), separator);
+  }
+
+  /** Returns the {@linkplain OptionSchema#include included} options below a dotted path. */
+  public JsonObject included(String path) {
+    JsonObject json = loader.toJson();
+    for (String name : path.split("\\.", -1)) {
+      json = json.getJsonObject(name, new JsonObject());
+    }
+    return json;
+  }
+
+  /** Returns the source of an option, such as {@code the environment variable X}, or null. */
+  public String origin(String name) {
+    return loader.origin(name);
   }
 
   /**

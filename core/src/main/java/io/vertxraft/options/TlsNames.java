@@ -4,6 +4,7 @@ import io.vertx.core.json.JsonArray;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -62,15 +63,19 @@ public final class TlsNames {
     return FIELDS.contains(field + "s") ? field + "s" : field;
   }
 
+  /** Returns whether only a PEM store has this property. */
+  static boolean isOfPem(String field) {
+    return field.startsWith("cert") || field.startsWith("key");
+  }
+
   /** Returns whether a store of this type reads a property. */
   static boolean reads(Store store, String type, String field) {
     if (field.equals(TYPE)) {
       return store.type() == null;
     }
-    boolean isOfPem = field.startsWith("cert") || field.startsWith("key");
     return type.equalsIgnoreCase("pem")
-        ? field.startsWith("cert") || (isOfPem && store.option().equals(KEY_CERT))
-        : !isOfPem && !field.equals("provider");
+        ? field.startsWith("cert") || (isOfPem(field) && store.option().equals(KEY_CERT))
+        : !isOfPem(field) && !field.equals("provider");
   }
 
   /**
@@ -80,6 +85,9 @@ public final class TlsNames {
    * @param path the canonical name
    */
   static Object value(String name, String path, Object value) {
+    if (path.endsWith("." + TYPE)) {
+      return value.toString().strip().toLowerCase(Locale.ROOT);
+    }
     if (!path.endsWith("Paths") && !path.endsWith("Values")) {
       return value.toString();
     }

@@ -69,6 +69,9 @@ class OptionLoaderTest {
     "RAFT_DATA_DIR,                  hidden,              logged,  logged",
     "RAFT_AUTHOR,                    hidden,              logged,  logged",
     "RAFT_DATA,                      ' ',                 logged,  logged",
+    "RAFT_CREDENTIALS,               '',                  refused, refused",
+    "RAFT_TRUST_OPTIONS_CERT_PATH,   ' ',                 refused, refused",
+    "RAFT_TRUST_OPTIONS_PATH,        hidden,              refused, refused",
     "RAFT_MEMBER,                    hidden,              refused, logged",
     "RAFT_SNAPSHOTS_COLOUR,          hidden,              refused, logged",
     "RAFT_TLS,                       hidden,              refused, refused",
@@ -117,10 +120,35 @@ class OptionLoaderTest {
 
   @Test
   void aPasswordLosesOnlyItsLineEnd() {
-    JsonObject read =
-        loader().addEnvironment(Map.of("RAFT_TRUST_OPTIONS_PASSWORD", " a \r\n")).toJson();
+    OptionLoader loader = pfx().addEnvironment(Map.of("RAFT_TRUST_OPTIONS_PASSWORD", " a \r\n"));
 
-    assertThat(read).isEqualTo(json("{'trustOptions': {'password': ' a '}}"));
+    assertThat(password(loader)).isEqualTo(" a ");
+  }
+
+  private OptionLoader pfx() {
+    return loader().add(json("{'trustOptions': {'type': 'pfx'}}"));
+  }
+
+  private static String password(OptionLoader loader) {
+    return loader.toJson().getJsonObject("trustOptions").getString("password");
+  }
+
+  @Test
+  void theEmptyPasswordOfAStoreIsKept() throws IOException {
+    Path file = Files.writeString(directory.resolve("options"), "trustOptions.password=\n");
+
+    assertThat(password(pfx().add(json("{'trustOptions': {'password': ''}}")))).isEmpty();
+    assertThat(password(pfx().addFile(file))).isEmpty();
+    assertThat(password(pfx().addEnvironment(Map.of("RAFT_TRUST_OPTIONS_PASSWORD", "")))).isEmpty();
+    assertThat(password(loader().add(pfx().addFile(file).toJson()))).isEmpty();
+    assertThat(password(pfx())).isNull();
+    assertThat(warnings).isEmpty();
+  }
+
+  @Test
+  void aCertificatePathImpliesPem() {
+    assertThat(loader().addEnvironment(Map.of("RAFT_TRUST_OPTIONS_CERT_PATH", "a")).toJson())
+        .isEqualTo(json("{'trustOptions': {'type': 'pem', 'certPaths': ['a']}}"));
   }
 
   @Test
