@@ -89,7 +89,8 @@ record CertificateDates(
     }
     if (begin == null || trusted == null) {
       throw new GeneralSecurityException(
-          "no key with a certificate, or no trusted certificate, was found");
+          "no key with a certificate, or no trusted certificate, was found; a store shows them"
+              + " only with its password, which may be empty");
     }
     return new CertificateDates(begin, end, trusted, List.of(own), isTrusted);
   }

@@ -162,6 +162,7 @@ public final class CertificateWatch {
                 String.join(", ", files), found.problem());
       }
       unfit = found.print();
+      keys.refuse(found.problem());
       return Future.succeededFuture();
     }
     keys.use(found.managers());

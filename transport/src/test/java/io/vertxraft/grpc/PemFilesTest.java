@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.net.JksOptions;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
 import io.vertxraft.examples.harness.Await;
@@ -20,9 +21,11 @@ import io.vertxraft.socket.SocketTransportOptions;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.PeerAddress;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyStore;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -116,5 +119,22 @@ class PemFilesTest {
   private GrpcClientChannel channel(ServingMember member, PemKeyCertOptions key) {
     return GrpcClientChannel.create(
         vertx, client(member.seed()).setKeyCertOptions(key).setTrustOptions(trust()));
+  }
+
+  @Test
+  void a_store_without_a_usable_chain_fails_the_start() throws Exception {
+    KeyStore empty = KeyStore.getInstance("JKS");
+    empty.load(null, null);
+    Path file = directory.resolve("empty.jks");
+    try (OutputStream out = Files.newOutputStream(file)) {
+      empty.store(out, new char[0]);
+    }
+    JksOptions key = new JksOptions().setPath(file.toString()).setPassword("");
+
+    assertThatThrownBy(
+            () ->
+                new ServingMember(
+                    vertx, serving().setKeyCertOptions(key).setTrustOptions(trust()), n1))
+        .hasMessageContainingAll("no key with a certificate", file.toString());
   }
 }

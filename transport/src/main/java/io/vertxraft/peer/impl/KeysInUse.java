@@ -9,6 +9,7 @@ import io.vertx.core.net.PemTrustOptions;
 import io.vertx.core.net.TrustOptions;
 import io.vertxraft.impl.tls.Pem;
 import io.vertxraft.impl.tls.TlsManagers;
+import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -26,6 +27,7 @@ public final class KeysInUse implements KeyCertOptions, TrustOptions {
   private final KeyCertOptions key;
   private final TrustOptions trust;
   private volatile Managers inUse;
+  private volatile String refusal;
 
   /** The content of the files at one time. */
   public record Managers(KeyManagerFactory keys, TrustManagerFactory trust) {}
@@ -79,6 +81,11 @@ public final class KeysInUse implements KeyCertOptions, TrustOptions {
     inUse = managers;
   }
 
+  /** Keeps servers and clients from being set up until there is content to {@link #use}. */
+  public void refuse(String problem) {
+    refusal = problem;
+  }
+
   // Subclasses and other options load themselves, as copies, because Vert.x caches per object.
 
   private KeyManagerFactory readKeys(Vertx vertx) throws Exception {
@@ -114,6 +121,10 @@ public final class KeysInUse implements KeyCertOptions, TrustOptions {
   @Override
   public KeyManagerFactory getKeyManagerFactory(Vertx vertx) throws Exception {
     Managers managers = inUse;
+    String problem = refusal;
+    if (managers == null && problem != null) {
+      throw new GeneralSecurityException(problem);
+    }
     return managers == null ? readKeys(vertx) : managers.keys();
   }
 
