@@ -25,7 +25,7 @@ public final class NameLookup implements Closeable {
   /** Streams to one peer that are opened together share an answer. */
   private static final int KEPT_SECONDS = 1;
 
-  private static final Map<Vertx, NameLookup> LOOKUPS = new ConcurrentHashMap<>();
+  static final Map<Vertx, NameLookup> LOOKUPS = new ConcurrentHashMap<>();
 
   private final VertxInternal vertx;
   private final NameResolver resolver;
@@ -43,7 +43,12 @@ public final class NameLookup implements Closeable {
             .put("hostsRefreshPeriod", KEPT_SECONDS * 1_000_000_000)
             .put("hostsRefreshPeriodUnit", "NANOSECONDS");
     this.resolver = new NameResolver(vertx, new AddressResolverOptions(options));
-    vertx.addCloseHook(this);
+  }
+
+  /** Returns null once Vert.x is closing, as nothing would close the lookup. */
+  private static NameLookup open(VertxInternal vertx) {
+    NameLookup lookup = new NameLookup(vertx);
+    return vertx.closeFuture().add(lookup) ? lookup : null;
   }
 
   /**
@@ -58,11 +63,9 @@ public final class NameLookup implements Closeable {
       return Future.succeededFuture(SocketAddress.inetSocketAddress(port, host));
     }
     VertxInternal internal = (VertxInternal) vertx;
-    return LOOKUPS
-        .computeIfAbsent(vertx, key -> new NameLookup(internal))
-        .resolver
-        .resolve(host)
-        .compose(found -> named(host, found, port));
+    NameLookup lookup = LOOKUPS.computeIfAbsent(vertx, key -> open(internal));
+    NameResolver current = lookup == null ? internal.nameResolver() : lookup.resolver;
+    return current.resolve(host).compose(found -> named(host, found, port));
   }
 
   /** The resolver's own name for the address may include a search domain. */
