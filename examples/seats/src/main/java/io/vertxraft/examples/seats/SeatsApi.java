@@ -3,6 +3,7 @@ package io.vertxraft.examples.seats;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.streams.ReadStream;
@@ -21,6 +22,7 @@ import io.vertxraft.examples.seats.Theatre.Plan;
 import io.vertxraft.examples.seats.Theatre.Status;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /** The HTTP API and the page. Every node serves both. */
 final class SeatsApi extends VerticleBase {
@@ -29,6 +31,7 @@ final class SeatsApi extends VerticleBase {
   private final RaftApp<Theatre> app;
   private final int port;
   private final List<String> servers;
+  private HttpServer server;
 
   /** Creates the API of one node; {@code servers} are the URLs that the page may fail over to. */
   SeatsApi(RaftApp<Theatre> app, int port, List<String> servers) {
@@ -61,7 +64,14 @@ final class SeatsApi extends VerticleBase {
                     .map(ticket -> JsonObject.of("ticket", ticket)));
     router.get().handler(StaticHandler.create("io/vertxraft/examples/seats/page"));
     router.route().failureHandler(SeatsApi::badRequest).failureHandler(HttpFailures::respond);
-    return vertx.createHttpServer().requestHandler(router).listen(port, "127.0.0.1");
+    server = vertx.createHttpServer().requestHandler(router);
+    return server.listen(port, "127.0.0.1");
+  }
+
+  /** Answers the requests in flight while the member stops. */
+  @Override
+  public Future<?> stop() {
+    return server.shutdown(10, TimeUnit.SECONDS);
   }
 
   private static String token(RoutingContext http) {

@@ -1,0 +1,181 @@
+package io.vertxraft.examples.guide;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertxraft.examples.harness.Await;
+import io.vertxraft.examples.harness.FreePorts;
+import io.vertxraft.examples.harness.Launcher;
+import io.vertxraft.examples.harness.ManagedProcess;
+import java.io.File;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Restarts three processes of the runbook's {@code RaftApp} with SIGTERM, under load. */
+@Tag("long")
+@Tag("extended")
+class RollingRestartTest {
+  private static final String CLASS_PATH = System.getProperty("java.class.path");
+  private static final int NO_RESPONSE = 0;
+
+  private final List<Integer> ports = Stream.generate(FreePorts::next).limit(3).toList();
+  private final List<Integer> consoles = Stream.generate(FreePorts::next).limit(3).toList();
+  private final String members =
+      IntStream.range(0, 3)
+          .mapToObj(node -> "n" + node + "=127.0.0.1:" + FreePorts.next())
+          .collect(Collectors.joining(","));
+  private final Map<Integer, ManagedProcess> processes = new HashMap<>();
+  private final Map<Integer, Integer> statusByKey = new ConcurrentHashMap<>();
+  private final AtomicInteger keys = new AtomicInteger();
+  private final AtomicInteger acknowledged = new AtomicInteger();
+  private volatile boolean loadEnds;
+  @TempDir private Path directory;
+
+  @AfterEach
+  void stop() {
+    loadEnds = true;
+    processes.values().forEach(ManagedProcess::close);
+  }
+
+  @Test
+  @Timeout(value = 15, unit = TimeUnit.MINUTES)
+  void theStopIsAnnouncedAtOnceAndGivesNoUnknownOutcome() throws Exception {
+    compile();
+    for (int node = 0; node < 3; node++) {
+      start(node);
+    }
+    List<Thread> writers =
+        IntStream.range(0, 6).mapToObj(n -> new Thread(() -> write(n % 3))).toList();
+    writers.forEach(Thread::start);
+
+    for (int node = 0; node < 3; node++) {
+      restart(node);
+    }
+    awaitWrites();
+    loadEnds = true;
+    for (Thread writer : writers) {
+      writer.join();
+    }
+
+    assertThat(statusByKey.values()).isSubsetOf(200, 503, NO_RESPONSE);
+    // A connection may close before its request is read, but never after its write is applied.
+    statusByKey.forEach(
+        (key, status) ->
+            assertThat(
+                    Await.value(
+                        "a read",
+                        () -> call(ports.get(0), "GET /kv/" + key),
+                        code -> code == 200 || code == 204))
+                .as("the key %d, whose write got %d", key, status)
+                .isEqualTo(status == 200 ? 200 : 204));
+  }
+
+  private void restart(int node) throws Exception {
+    for (int console : consoles) {
+      Await.until("health", () -> call(console, "GET /health") == 200);
+    }
+    try (Socket upload = send(ports.get(node), "PUT /kv/slow", 2)) {
+      awaitWrites();
+      processes.get(node).terminate();
+      Await.until("the announcement", () -> call(consoles.get(node), "GET /health") != 200);
+      upload.getOutputStream().write('x');
+      assertThat(status(upload)).isIn(200, 503);
+    }
+    processes.get(node).awaitExit(Await.TIMEOUT);
+    awaitWrites();
+    start(node);
+  }
+
+  /** Lengthens the wait for requests, so that the held upload outlasts any pause. */
+  private void compile() throws IOException {
+    String page = Files.readString(Path.of("../../docs/guide/operations.md"));
+    String code = page.replaceFirst("(?s).*cat >Kv.java <<'END'\n(.*?)\nEND\n.*", "$1");
+    assertThat(code).contains("shutdown(10,");
+    Path file = directory.resolve("Kv.java");
+    Files.writeString(file, code.replace("shutdown(10,", "shutdown(3600,"));
+    String[] line = {"-proc:none", "-cp", CLASS_PATH, file.toString()};
+    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, line)).isZero();
+  }
+
+  private void start(int node) throws IOException {
+    String id = "n" + node;
+    processes.put(
+        node,
+        Launcher.jdkTool("java")
+            .arguments(Launcher.LIGHT_JVM)
+            .arguments("-cp", directory + File.pathSeparator + CLASS_PATH)
+            .arguments("Kv", ports.get(node).toString())
+            .environment(
+                Map.of(
+                    "RAFT_MEMBERS",
+                    members,
+                    "RAFT_NODE_ID",
+                    id,
+                    "RAFT_DATA",
+                    id,
+                    "RAFT_CONSOLE",
+                    consoles.get(node).toString()))
+            .directory(directory)
+            .start(Files.createTempFile(directory, id, ".log")));
+    Await.until("the port of " + id, () -> call(ports.get(node), "GET /") != NO_RESPONSE);
+  }
+
+  private void write(int firstNode) {
+    int node = firstNode;
+    while (!loadEnds) {
+      int key = keys.incrementAndGet();
+      int status = call(ports.get(node), "PUT /kv/" + key);
+      statusByKey.put(key, status);
+      if (status == 200) {
+        acknowledged.incrementAndGet();
+      }
+      node = (node + 1) % 3;
+    }
+  }
+
+  private void awaitWrites() {
+    int goal = acknowledged.get() + 50;
+    Await.until("more writes", () -> acknowledged.get() >= goal);
+  }
+
+  private static int call(int port, String request) {
+    try (Socket socket = send(port, request, 1)) {
+      return status(socket);
+    } catch (IOException closed) {
+      return NO_RESPONSE;
+    }
+  }
+
+  /** Sends the head and the first byte of the body. */
+  private static Socket send(int port, String request, int length) throws IOException {
+    Socket socket = new Socket(InetAddress.getByName("127.0.0.1"), port);
+    socket.setSoTimeout(Await.TIMEOUT_MS);
+    String text =
+        request + " HTTP/1.1\r\nHost: localhost\r\nContent-Length: " + length + "\r\n\r\nx";
+    socket.getOutputStream().write(text.getBytes(US_ASCII));
+    return socket;
+  }
+
+  private static int status(Socket socket) throws IOException {
+    String start = new String(socket.getInputStream().readNBytes(12), US_ASCII);
+    return start.length() < 12 ? NO_RESPONSE : Integer.parseInt(start.substring(9));
+  }
+}
