@@ -1,5 +1,6 @@
 package io.vertxraft.examples.kv;
 
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -46,8 +47,7 @@ final class KvAnswers {
       return "not_modified";
     }
     if (!request.method().equals(HttpMethod.HEAD)) {
-      // Once written, the value is counted without the reservation.
-      responses.budget().reserveResponse(reply.value().length()).run();
+      responses.budget().admitResponse(reply.value().length());
     }
     // The value is untrusted: browsers must not render it as a page of this server.
     request
@@ -73,7 +73,10 @@ final class KvAnswers {
               .put("index", info.index())
               .put("bytes", info.bytes()));
     }
-    responses.json(request, 200, new JsonObject().put("keys", keys).put("more", reply.more()));
+    Buffer page = JsonObject.of("keys", keys, "more", reply.more()).toBuffer().appendString("\n");
+    responses.budget().admitResponse(page.length());
+    request.response().putHeader(HttpHeaders.CONTENT_TYPE, "application/json");
+    responses.bytes(request, 200, page);
     return "ok";
   }
 

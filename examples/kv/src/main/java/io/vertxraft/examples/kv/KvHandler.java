@@ -13,7 +13,6 @@ import io.vertxraft.server.impl.http.Responses;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Function;
 
 /**
  * The resources {@code /kv} and {@code /kv/{key}}. It takes the key from the path as the client
@@ -38,6 +37,7 @@ final class KvHandler implements Handler<RoutingContext> {
   private final KvAnswers answers;
   private final BodyReader bodies;
   private final long groupBytesMax;
+  private final ListingQueue listings = new ListingQueue();
 
   KvHandler(HttpServices services, KvApplication options, KvStore store) {
     this.store = store;
@@ -134,7 +134,7 @@ final class KvHandler implements Handler<RoutingContext> {
   private Future<String> get(HttpServerRequest request, KvKey key) {
     Consistency consistency = consistency(parameters(request, GET_PARAMETERS));
     Preconditions.requireReadable(request);
-    return read(consistency, new KvQuery.Get(key), reply -> answers.value(request, reply));
+    return read(consistency, new KvQuery.Get(key)).map(reply -> answers.value(request, reply));
   }
 
   private Future<String> list(HttpServerRequest request) {
@@ -144,13 +144,10 @@ final class KvHandler implements Handler<RoutingContext> {
     KvKey limit = parameters.get("limit");
     int keysMax = limit == null ? LIST_LIMIT_DEFAULT : parseLimit(limit.toString());
     Consistency consistency = consistency(parameters);
-    // Unlike a value, a page is copied before its size is known here.
-    Runnable release = responses.budget().reserveResponse((long) keysMax * KvKey.BYTES_MAX);
-    return read(
-            consistency,
-            new KvQuery.List(prefix, after, keysMax),
-            reply -> answers.listing(request, reply))
-        .andThen(answered -> release.run());
+    KvQuery query = new KvQuery.List(prefix, after, keysMax);
+    return listings
+        .run(keysMax, request.response()::closed, () -> read(consistency, query))
+        .map(reply -> answers.listing(request, reply));
   }
 
   private static Map<String, KvKey> parameters(HttpServerRequest request, List<String> known) {
@@ -182,12 +179,10 @@ final class KvHandler implements Handler<RoutingContext> {
     return limit;
   }
 
-  private Future<String> read(
-      Consistency consistency, KvQuery query, Function<KvReply, String> answer) {
+  private Future<KvReply> read(Consistency consistency, KvQuery query) {
     return store
         .read(consistency, query)
-        .recover(failure -> Future.failedFuture(Problem.ofRead(failure)))
-        .map(answer);
+        .recover(failure -> Future.failedFuture(Problem.ofRead(failure)));
   }
 
   /** An operation that sends the response and returns the outcome label for metrics. */

@@ -8,6 +8,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertxraft.Member;
 import io.vertxraft.RaftOptions;
+import io.vertxraft.RaftStatus;
 import io.vertxraft.examples.harness.Await;
 import io.vertxraft.examples.kv.Http.Answer;
 import io.vertxraft.server.impl.config.HttpOptions;
@@ -68,6 +69,8 @@ abstract class HttpStory {
             await(HttpSecurity.open(vertx, shared.http())),
             new MemberBackend(node),
             new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
+    verticle.overloadHandler(
+        warnings -> node.advertise(RaftStatus.WARNING, String.join(" ", warnings)));
     await(vertx.deployVerticle(verticle));
     http = new Http(verticle.port());
   }

@@ -249,21 +249,16 @@ public final class HttpBudget {
   }
 
   /**
-   * Reserves memory for a data response that is yet to be produced. Written bytes are counted
-   * without a reservation.
+   * Admits a data response that is written next.
    *
-   * @return releases the reservation; call it once
    * @throws Problem with status 503 if the request must be rejected
    */
-  public Runnable reserveResponse(long bytes) {
+  public void admitResponse(long bytes) {
     // A response of any size must be possible.
-    long cost = Math.min(bytes, responses.max / 2);
-    if (!responses.fits(cost, bytes)) {
+    if (!responses.fits(Math.min(bytes, responses.max / 2), bytes)) {
       shedResponse();
       throw Problem.rejected(503, "too many bytes of responses are in flight; retry with backoff");
     }
-    responses.used += cost;
-    return () -> responses.used -= cost;
   }
 
   private void shedResponse() {

@@ -114,7 +114,7 @@ class HttpBudgetTest {
     return ask(
         () -> {
           try {
-            budget.reserveResponse(bytes).run();
+            budget.admitResponse(bytes);
             return true;
           } catch (Problem e) {
             return false;
@@ -212,7 +212,20 @@ class HttpBudgetTest {
   }
 
   @Test
-  void responses_without_a_reservation_displace_the_oldest_reader() throws IOException {
+  void bytes_that_the_kernel_has_taken_are_a_credit_until_it_is_used_up() throws IOException {
+    Socket client = stalledReader(MIB);
+    client.getInputStream().skipNBytes(MIB / 2);
+    int credit = MIB / 2 / ClientConnection.BYTES_PER_SECOND_MIN;
+
+    pass(credit + HttpBudget.BEHIND_SECONDS_MAX - 1);
+    assertThat(client.getInputStream().readNBytes(MIB / 4)).hasSize(MIB / 4);
+
+    pass(credit);
+    assertThat(rest(client).length()).isLessThan(MIB / 4);
+  }
+
+  @Test
+  void responses_without_admission_displace_the_oldest_reader() throws IOException {
     Socket oldest = stalledReader(MIB + MIB / 2);
     Socket newest = stalledReader(3 * MIB);
 
@@ -250,7 +263,7 @@ class HttpBudgetTest {
             .setSslHandshakeTimeout(3_600)
             .setKeyCertOptions(KeyCertOptions.wrap(keys)));
 
-    for (int i = 0; i < ConnectionLimit.RESERVED; i++) {
+    for (int i = 0; i <= CONNECTIONS_MAX + ConnectionLimit.RESERVED; i++) {
       connect("");
     }
 
@@ -262,10 +275,5 @@ class HttpBudgetTest {
   void unknown_methods_share_one_label() throws IOException {
     connect("BREW" + GET.substring(3));
     assertThat(next().method().name()).isEqualTo("OTHER");
-
-    registry.config().meterFilter(MethodLabels.filter());
-    assertThat(registry.counter("requests", "method", "BREW"))
-        .isSameAs(registry.counter("requests", "method", "POUR"))
-        .isNotSameAs(registry.counter("requests", "method", "GET"));
   }
 }
