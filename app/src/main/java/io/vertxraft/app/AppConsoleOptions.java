@@ -81,20 +81,6 @@ public class AppConsoleOptions {
     page = new RaftConsoleOptions(json.getJsonObject("page", new JsonObject()));
   }
 
-  /** Expands the short forms {@code port} and {@code host:port}. */
-  static JsonObject expand(String text) {
-    int colon = text.lastIndexOf(':');
-    String host = colon < 0 ? null : text.substring(0, colon).replaceAll("^\\[|]$", "");
-    String port = text.substring(colon + 1);
-    if (!port.matches("\\d{1,5}") || (host != null && !OptionText.isHost(host))) {
-      throw new IllegalArgumentException(
-          format(
-              "console is '%s': give a port, host:port or an object, or omit it for no console",
-              text));
-    }
-    return new JsonObject().put("host", host).put("port", Integer.parseInt(port));
-  }
-
   /** Returns the JSON form that {@link #AppConsoleOptions(JsonObject)} reads. */
   public JsonObject toJson() {
     JsonObject json =

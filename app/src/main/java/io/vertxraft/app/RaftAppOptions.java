@@ -14,6 +14,7 @@ import io.vertxraft.options.ConfiguredPath;
 import io.vertxraft.options.OptionLoader;
 import io.vertxraft.options.OptionLoader.Strictness;
 import io.vertxraft.options.OptionSchema;
+import io.vertxraft.server.impl.config.OptionKeys;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -95,7 +96,7 @@ public class RaftAppOptions {
   private static OptionLoader loader() {
     OptionSchema schema =
         OptionSchema.of(RaftAppOptions.class, "raft")
-            .shorthand("console", AppConsoleOptions::expand);
+            .shorthand("console", OptionKeys::expandConsole);
     return new OptionLoader(
         schema,
         PREFIX,

@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.net.SocketAddress;
+import io.vertx.core.net.impl.SocketAddressImpl;
 import io.vertxraft.impl.net.Hosts;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -16,9 +17,6 @@ import java.util.concurrent.atomic.AtomicLong;
  * socket for each, and the operating system refuses the second.
  */
 public final class OwnPort {
-  /** Separates the host from the unique suffix, which Vert.x shows in the metric tag "local". */
-  public static final String MARK = "#raft-";
-
   private static final AtomicLong LISTENERS = new AtomicLong();
 
   private OwnPort() {}
@@ -37,16 +35,29 @@ public final class OwnPort {
         literal == null
             ? ((VertxInternal) vertx).nameResolver().resolve(host)
             : Future.succeededFuture(literal);
-    return resolved.compose(ip -> named(host + MARK + LISTENERS.incrementAndGet(), ip, port));
+    return resolved.compose(ip -> named(host, ip, port));
   }
 
   private static Future<SocketAddress> named(String name, InetAddress ip, int port) {
     try {
-      InetAddress unique = InetAddress.getByAddress(name, ip.getAddress());
-      return Future.succeededFuture(
-          SocketAddress.inetSocketAddress(new InetSocketAddress(unique, port)));
+      InetAddress address = InetAddress.getByAddress(name, ip.getAddress());
+      return Future.succeededFuture(new Unique(new InetSocketAddress(address, port)));
     } catch (UnknownHostException e) {
       return Future.failedFuture(e);
+    }
+  }
+
+  /** Vert.x shares ports by {@code host()}, and labels its metrics with {@code toString()}. */
+  private static final class Unique extends SocketAddressImpl {
+    private final long number = LISTENERS.incrementAndGet();
+
+    Unique(InetSocketAddress address) {
+      super(address);
+    }
+
+    @Override
+    public String host() {
+      return super.host() + "#raft-" + number;
     }
   }
 }

@@ -24,8 +24,10 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -81,7 +83,7 @@ class EveryFlagTest {
       for (Map.Entry<String, String> needs : NEEDS.entrySet()) {
         for (String needed :
             name.matches(needs.getKey()) ? needs.getValue().split(" ", -1) : new String[0]) {
-          others.put(needed, TEXTS.containsKey(needed) ? TEXTS.get(needed) : file(needed, ""));
+          others.put(needed, TEXTS.containsKey(needed) ? TEXTS.get(needed) : pem(needed, "sec1"));
         }
       }
       String without = run(server, others, Map.of());
@@ -143,9 +145,62 @@ class EveryFlagTest {
     flags.put("node-id", flags.remove("id"));
     assertThat(run(server, flags, Map.of())).isEqualTo(expected);
     names.put("transport.trustOptions.type", "pfx");
-    assertThat(run(server, Map.of(), variables(server, names))).contains("reads only pem");
+    assertThat(run(server, Map.of(), variables(server, names))).contains("use one form");
     names.put("http", "127.0.0.1:8102");
     assertThat(run(server, Map.of(), variables(server, names))).contains("both set --http");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "applyEntriesMax, 4321",
+    "raft.snapshots.chunkBytes, 54321",
+    "sessions.countMax, 4321",
+    "transport.connectTimeoutMs, 4321",
+    "transport.clientLimits.watchesMax, 4321",
+    "storage.batchWritesMax, 4321",
+    "console.page.eventsMax, 4321",
+    "multiRaft.groupsMax, 4321",
+    "metrics.groups, s0"
+  })
+  void an_option_without_a_flag_has_its_effect(String name, String value) throws Exception {
+    Map<String, String> flags = new TreeMap<>(REQUIRED);
+    flags.put("shards", "2");
+    String with = run("raft-kv", flags, variables("raft-kv", Map.of(name, value)));
+
+    assertThat(with)
+        .startsWith("started")
+        .contains(name.replaceAll(".*\\.", "") + "=")
+        .contains(value);
+    assertThat(run("raft-kv", flags, Map.of())).isNotEqualTo(with);
+    assertSameFromEachSource("raft-kv", flags, Map.of(name, value), with);
+  }
+
+  @Test
+  void a_key_store_works_beside_a_ca_file() throws Exception {
+    Map<String, String> names =
+        Map.of("transport.pfxKeyCertOptions.path", "n1.p12", "tls-ca", file("ca", ""));
+
+    assertThat(run("raft-kv", REQUIRED, variables("raft-kv", names)))
+        .startsWith("started")
+        .contains("n1.p12");
+  }
+
+  @Test
+  void an_option_that_the_server_would_ignore_is_refused() throws Exception {
+    assertThat(run("raft-kv", REQUIRED, Map.of("RAFT_KV_COMMAND_BYTES_MAX", "5M")))
+        .contains("RAFT_KV_COMMAND_BYTES_MAX sets raft.commandBytesMax");
+    assertThat(run("raft-kv", REQUIRED, Map.of("RAFT_KV_MULTI_RAFT_GROUPS_MAX", "5")))
+        .contains("this server runs one");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"RAFT_KV_CONSOLE", "RAFT_KV_CONSOLE_PORT"})
+  void a_console_port_alone_is_on_loopback(String variable) throws Exception {
+    Map<String, String> flags = new TreeMap<>(REQUIRED);
+    flags.remove("http");
+
+    assertThat(run("raft-kv", flags, Map.of(variable, "8101")))
+        .isEqualTo(run("raft-kv", REQUIRED, Map.of()));
   }
 
   private void assertSameFromEachSource(
@@ -178,7 +233,12 @@ class EveryFlagTest {
     } else if (label.contains("|")) {
       return label.substring(label.indexOf('|') + 1).split("[|>]", -1)[0];
     }
-    return option.type() == Path.class ? file("other-" + name, "") : "other";
+    return option.type() == Path.class ? pem("other-" + name, "pkcs8") : "other";
+  }
+
+  private String pem(String name, String certificate) throws IOException {
+    return file(
+        name, Files.readString(Path.of("../../core/src/test/resources/pem", certificate + ".crt")));
   }
 
   private String file(String name, String content) throws IOException {

@@ -1,6 +1,5 @@
 package io.vertxraft.server.impl;
 
-import io.micrometer.core.instrument.config.MeterFilter;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Context;
@@ -14,12 +13,10 @@ import io.vertx.micrometer.MetricsDomain;
 import io.vertx.micrometer.MicrometerMetricsFactory;
 import io.vertx.micrometer.MicrometerMetricsOptions;
 import io.vertxraft.RaftHost;
-import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.grpc.GrpcTransportOptions;
 import io.vertxraft.impl.context.Contexts;
-import io.vertxraft.impl.context.OwnPort;
 import io.vertxraft.leveldb.LevelDbOptions;
 import io.vertxraft.metrics.RaftMetricsOptions;
 import io.vertxraft.server.impl.config.Exposure;
@@ -28,7 +25,6 @@ import io.vertxraft.server.impl.http.Backend;
 import io.vertxraft.server.impl.http.HostBackend;
 import io.vertxraft.server.impl.http.HostedGroups;
 import io.vertxraft.server.impl.http.MemberBackend;
-import io.vertxraft.server.impl.http.MethodLabels;
 import io.vertxraft.server.impl.http.OperationsPort;
 import io.vertxraft.server.impl.member.MemberAssembly;
 import io.vertxraft.spi.StorageException;
@@ -67,12 +63,6 @@ public final class RaftServer {
     this.application = application;
     RaftOptions raft = new RaftOptions(options.raft()).validate();
     transportOptions(options).validate();
-    registry
-        .config()
-        .meterFilter(
-            MeterFilter.replaceTagValues(
-                "local", address -> address.replaceFirst(OwnPort.MARK + "\\d+", "")));
-    registry.config().meterFilter(MethodLabels.filter());
     // Registry names are global to the process.
     MicrometerMetricsOptions metrics =
         new MicrometerMetricsOptions()
@@ -127,7 +117,7 @@ public final class RaftServer {
 
   private Future<Void> assemble() {
     LevelDbOptions storage =
-        new LevelDbOptions()
+        new LevelDbOptions(options.library().storage())
             .setDirectory(options.dataDirectory().toString())
             .setEngine(options.storageEngine());
     member.warn(Exposure.warnings(options)).open(storage, transportOptions(options));
@@ -148,14 +138,15 @@ public final class RaftServer {
 
   private Future<Backend> startMember() {
     // Each scrape takes its own sample, so the timer is not needed.
-    RaftMetricsOptions metrics = new RaftMetricsOptions().setSampleIntervalMs(0);
+    RaftMetricsOptions metrics =
+        new RaftMetricsOptions(options.library().metrics()).setSampleIntervalMs(0);
     HostedGroups groups = application.groups();
     return groups == null
         ? member
             .startNode(application.createStateMachine())
             .map(running -> new MemberBackend(member.node()))
         : member
-            .startHost(new RaftHostOptions(), groups::createStateMachine)
+            .startHost(options.library().multiRaft(), groups::createStateMachine)
             .map(running -> new HostBackend(member.host(), groups, refused::tryFail, metrics));
   }
 

@@ -109,6 +109,7 @@ public final class ServerMain {
       }
       outside.warnings().forEach(warnings);
       configured = ServerArguments.parse(program, new GivenOptions(line, outside, warnings));
+      requireGroups(configured.application(), outside);
     } catch (ParameterException | IllegalArgumentException e) {
       String origins = outside == null ? "" : outside.origins(e.getMessage());
       err.println(name + ": " + e.getMessage() + meant(e) + origins);
@@ -122,6 +123,15 @@ public final class ServerMain {
     }
     out.println(name + ": " + serving(configured.options(), configured.application()));
     return STOPPED;
+  }
+
+  private static void requireGroups(ServerApplication application, OutsideOptions outside) {
+    for (String path : List.of("multiRaft", "metrics")) {
+      if (application.groups() == null && !outside.included(path).isEmpty()) {
+        throw new IllegalArgumentException(
+            path + " has options for many groups, but this server runs one: remove them");
+      }
+    }
   }
 
   private static String serving(ServerOptions options, ServerApplication application) {

@@ -75,12 +75,17 @@ public final class Acceptor {
    * Starts to report the connections of an {@code HttpServer} or {@code NetServer} that listens.
    */
   public Future<Void> attach(Object server) {
+    return attach(server, channel -> {});
+  }
+
+  /** Like {@link #attach(Object)}, and passes this server's connections to {@code prepare}. */
+  public Future<Void> attach(Object server, Consumer<Channel> prepare) {
     String trouble = "this version of Vert.x is not supported";
     try {
       ServerChannel listener = listenerOf(server);
       if (listener != null) {
         Promise<Void> attached = context.promise();
-        listener.pipeline().addFirst(new Listener());
+        listener.pipeline().addFirst(new Listener(prepare));
         // The handler takes effect in a task of that event loop.
         listener.eventLoop().execute(attached::complete);
         return attached.future();
@@ -162,7 +167,12 @@ public final class Acceptor {
   /** Runs on the thread that accepts. */
   private final class Listener extends ChannelInboundHandlerAdapter {
     private final AtomicInteger uncounted = new AtomicInteger();
+    private final Consumer<Channel> prepare;
     private boolean failing;
+
+    Listener(Consumer<Channel> prepare) {
+      this.prepare = prepare;
+    }
 
     @Override
     public void channelRead(ChannelHandlerContext listener, Object message) {
@@ -179,6 +189,7 @@ public final class Acceptor {
                   if (uncounted.decrementAndGet() == 0) {
                     listener.channel().config().setAutoRead(true);
                   }
+                  prepare.accept(channel);
                   report(channel);
                 }
               });

@@ -53,7 +53,7 @@ class ConsoleExposureTest {
     assertThat(OptionKeys.inPlaceOfFlags(Exposure.ofPeerPort(raft, new GrpcTransportOptions())))
         .singleElement()
         .asString()
-        .endsWith("Set transport.keyCertOptions and transport.trustOptions.");
+        .endsWith("transport.keyCertOptions.keyPath and transport.trustOptions.certPath.");
   }
 
   @ParameterizedTest

@@ -167,10 +167,15 @@ final class HttpArguments {
     if (!given.has(CREDENTIALS) || !options.peers().isServeClients()) {
       return;
     }
-    if (!given.has(PeerArguments.TLS_CA) || options.peers().isTlsOptional()) {
+    if (!options.peers().isTls() || options.peers().isTlsOptional()) {
       throw new IllegalArgumentException(
           "--serve-clients without TLS would let anyone bypass --credentials through the peer port:"
               + " set --tls-cert, --tls-key and --tls-ca without --tls-optional, or --serve-clients=false");
+    }
+    if (given.has(CLIENT_CA) && !given.has(PeerArguments.TLS_CA)) {
+      throw new IllegalArgumentException(
+          "--serve-clients needs another CA than --http-client-ca, and only a PEM file can be"
+              + " compared with it: set --tls-ca instead of the trust store");
     }
     if (given.has(CLIENT_CA)
         && !Collections.disjoint(keys(given, CLIENT_CA), keys(given, PeerArguments.TLS_CA))) {

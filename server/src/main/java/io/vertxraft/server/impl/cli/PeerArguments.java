@@ -3,11 +3,13 @@ package io.vertxraft.server.impl.cli;
 import static io.vertxraft.server.impl.cli.TextFlags.add;
 import static io.vertxraft.server.impl.cli.TextFlags.addPath;
 
+import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
 import io.vertxraft.Member;
 import io.vertxraft.grpc.GrpcTransportOptions;
 import io.vertxraft.options.OptionText;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -22,6 +24,7 @@ final class PeerArguments {
   static final String TLS_CA = "--tls-ca";
   static final String TLS_DENY = "--tls-deny";
   static final String TLS_OPTIONAL = "--tls-optional";
+  static final List<String> PEM_FILES = List.of(TLS_CERT, TLS_KEY, TLS_CA);
 
   /** {@code 0.0.0.0:7101}, {@code 0.0.0.0}, {@code :7101}, {@code [::]:7101} or {@code ::}. */
   private static final Pattern ADDRESS =
@@ -80,8 +83,11 @@ final class PeerArguments {
    * @throws IllegalArgumentException naming the option, its value and the remedy
    */
   static GrpcTransportOptions parse(GivenOptions given) {
-    GrpcTransportOptions options = new GrpcTransportOptions();
-    applyTls(given, options);
+    JsonObject transport = given.outside().included("transport");
+    // The paths of PEM files are names of flags, so only their type is left here.
+    boolean wantsPem = transport.getMap().values().removeIf(JsonObject.of("type", "pem")::equals);
+    GrpcTransportOptions options = new GrpcTransportOptions(transport);
+    applyTls(given, options, wantsPem);
     String typed = given.text(BIND, "").strip();
     if (typed.isEmpty()) {
       return options;
@@ -102,13 +108,20 @@ final class PeerArguments {
     return options.setBindHost(host.isEmpty() ? null : HostAndPort.plain(host)).setBindPort(port);
   }
 
-  private static void applyTls(GivenOptions given, GrpcTransportOptions options) {
-    LibraryNames.requirePem(given);
-    List<String> all = List.of(TLS_CERT, TLS_KEY, TLS_CA);
-    List<String> missing = all.stream().filter(option -> given.text(option, null) == null).toList();
+  private static void applyTls(GivenOptions given, GrpcTransportOptions options, boolean wanted) {
+    List<String> missing = new ArrayList<>();
+    for (String flag : PEM_FILES) {
+      Object store = flag.equals(TLS_CA) ? options.getTrustOptions() : options.getKeyCertOptions();
+      if (store != null && given.has(flag)) {
+        throw new IllegalArgumentException(
+            flag + " is set beside another form of its store in transport: use one form");
+      } else if (store == null && !given.has(flag)) {
+        missing.add(flag);
+      }
+    }
     boolean isOptional = OptionText.bool(TLS_OPTIONAL, given.text(TLS_OPTIONAL, "0"));
     boolean denies = given.text(TLS_DENY, null) != null;
-    if (missing.size() == all.size() && !isOptional && !denies) {
+    if (missing.equals(PEM_FILES) && !wanted && !isOptional && !denies) {
       return;
     }
     if (!missing.isEmpty()) {
@@ -117,14 +130,18 @@ final class PeerArguments {
               Locale.ROOT,
               "%s missing: TLS needs %s; 'raftctl certs' creates these files",
               String.join(" and ", missing),
-              String.join(", ", all)));
+              String.join(", ", PEM_FILES)));
+    }
+    if (given.has(TLS_CERT)) {
+      options.setKeyCertOptions(
+          new PemKeyCertOptions()
+              .setCertPath(file(given, TLS_CERT))
+              .setKeyPath(file(given, TLS_KEY)));
+    }
+    if (given.has(TLS_CA)) {
+      options.setTrustOptions(new PemTrustOptions().addCertPath(file(given, TLS_CA)));
     }
     options
-        .setKeyCertOptions(
-            new PemKeyCertOptions()
-                .setCertPath(file(given, TLS_CERT))
-                .setKeyPath(file(given, TLS_KEY)))
-        .setTrustOptions(new PemTrustOptions().addCertPath(file(given, TLS_CA)))
         .setTlsOptional(isOptional)
         .setDenyListPath(
             denies

@@ -3,6 +3,7 @@ package io.vertxraft.server.impl.cli;
 import static io.vertxraft.server.impl.cli.TextFlags.add;
 import static io.vertxraft.server.impl.cli.TextFlags.addPath;
 
+import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.grpc.GrpcTransportOptions;
@@ -221,14 +222,19 @@ public final class ServerArguments {
             peers,
             HttpArguments.parse(http, given),
             Setting.STOP_DELAY_MS.flag().valueIn(given),
-            Setting.START_TIMEOUT_S.flag().valueIn(given));
+            Setting.START_TIMEOUT_S.flag().valueIn(given),
+            LibraryNames.parse(given.outside()));
+    JsonObject raftBefore = raft.toJson();
+    JsonObject peersBefore = peers.toJson();
     A application = program.configure(options, given);
+    LibraryNames.requireKept(given.outside(), "raft", raftBefore, raft.toJson());
+    LibraryNames.requireKept(given.outside(), "transport", peersBefore, peers.toJson());
     HttpArguments.requireNoBypass(options, given);
     return new Configured<>(options, application);
   }
 
   private static RaftOptions raft(GivenOptions given) {
-    RaftOptions raft = new RaftOptions();
+    RaftOptions raft = new RaftOptions(given.outside().included("raft"));
     String id = id(given, ID, null);
     raft.setNodeId(id).setClusterId(id(given, CLUSTER_ID, RaftOptions.DEFAULT_CLUSTER_ID));
     for (Setting setting : Setting.values()) {

@@ -1,39 +1,70 @@
 package io.vertxraft.server.impl.config;
 
+import static io.vertxraft.impl.text.Text.format;
 import static java.util.Map.entry;
 
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.options.OptionText;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
-/** Rewrites a server's messages for a member inside an application, which has no command line. */
+/** The keys that the servers' flags have in an application, which has no command line. */
 public final class OptionKeys {
-  private static final List<Map.Entry<String, String>> KEYS =
-      List.of(
-          entry(
-              "--tls-cert, --tls-key and --tls-ca",
-              "transport.keyCertOptions and transport.trustOptions"),
+  /** The key of each flag that differs from it by more than the spelling. */
+  public static final Map<String, String> BY_FLAG =
+      Map.ofEntries(
+          entry("--id", "nodeId"),
+          entry("--snapshot-entries", "snapshots.entries"),
+          entry("--snapshot-log-bytes", "snapshots.logBytes"),
+          entry("--snapshots-kept", "snapshots.kept"),
+          entry("--snapshot-retain-entries", "snapshots.retainEntries"),
+          entry("--snapshot-compressed", "snapshots.compressed"),
+          entry("--storage-engine", "storage.engine"),
+          entry("--serve-clients", "transport.serveClients"),
+          entry("--snapshot-bytes-per-second-max", "transport.snapshotBytesPerSecondMax"),
           entry("--tls-optional", "transport.tlsOptional"),
+          entry("--tls-deny", "transport.denyListPath"),
+          entry("--tls-cert", "transport.keyCertOptions.certPath"),
+          entry("--tls-key", "transport.keyCertOptions.keyPath"),
+          entry("--tls-ca", "transport.trustOptions.certPath"),
           entry("--credentials", "console.credentials"),
           entry("--http-tls-cert", "console.tlsCert"),
           entry("--http-tls-key", "console.tlsKey"),
           entry("--http-client-ca", "console.clientCa"),
+          entry("--trusted-proxies", "console.trustedProxies"),
+          entry("--proxy-user-header", "console.proxyUserHeader"),
+          entry("--console-url", "console.url"),
           entry("--http-connections-max", "console.connectionsMax"),
           entry("--admin-actions", "console.actions"),
           entry("--allowed-hosts", "console.page.allowedHosts"));
+
+  private static final Pattern FLAG = Pattern.compile("--[a-z][a-z-]*");
 
   private OptionKeys() {}
 
   /** Replaces each flag in a message by the key of its option. */
   public static String inPlaceOfFlags(String message) {
-    String text = message;
-    for (Map.Entry<String, String> key : KEYS) {
-      text = text.replace(key.getKey(), key.getValue());
-    }
-    return text;
+    return FLAG.matcher(message)
+        .replaceAll(flag -> BY_FLAG.getOrDefault(flag.group(), flag.group()));
   }
 
   /** Replaces the flags in each message. */
   public static List<String> inPlaceOfFlags(List<String> messages) {
     return messages.stream().map(OptionKeys::inPlaceOfFlags).toList();
+  }
+
+  /** Expands the short forms of {@code console}: {@code port} and {@code host:port}. */
+  public static JsonObject expandConsole(String text) {
+    int colon = text.lastIndexOf(':');
+    String host = colon < 0 ? null : text.substring(0, colon).replaceAll("^\\[|]$", "");
+    String port = text.substring(colon + 1);
+    if (!port.matches("\\d{1,5}") || (host != null && !OptionText.isHost(host))) {
+      throw new IllegalArgumentException(
+          format(
+              "console is '%s': give a port, host:port or an object, or omit it for no console",
+              text));
+    }
+    return new JsonObject().put("host", host).put("port", Integer.parseInt(port));
   }
 }

@@ -3,10 +3,14 @@ package io.vertxraft.server.impl.config;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.Member;
+import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftOptions;
+import io.vertxraft.console.RaftConsoleOptions;
 import io.vertxraft.grpc.GrpcTransportOptions;
 import io.vertxraft.impl.net.Hosts;
+import io.vertxraft.leveldb.LevelDbOptions;
 import io.vertxraft.leveldb.StorageEngine;
+import io.vertxraft.metrics.RaftMetricsOptions;
 import io.vertxraft.spi.PeerResolver;
 import java.nio.file.Path;
 
@@ -22,6 +26,7 @@ import java.nio.file.Path;
  * @param stopDelayMs how long the server keeps running after {@code /health} reports the shutdown;
  *     data requests are rejected during the last quarter
  * @param startTimeoutSeconds how long the process waits for the server to start
+ * @param library the options without a flag, other than those in {@code raft} and {@code peers}
  */
 public record ServerOptions(
     RaftOptions raft,
@@ -30,13 +35,45 @@ public record ServerOptions(
     GrpcTransportOptions peers,
     HttpOptions http,
     long stopDelayMs,
-    long startTimeoutSeconds) {
+    long startTimeoutSeconds,
+    Library library) {
+
+  /** Options of the libraries. The other components override their counterparts here. */
+  public record Library(
+      LevelDbOptions storage,
+      RaftConsoleOptions page,
+      RaftMetricsOptions metrics,
+      RaftHostOptions multiRaft) {}
 
   /** Default of the command line for {@link #stopDelayMs()}: {@value}. */
   public static final long DEFAULT_STOP_DELAY_MS = 1_000;
 
   /** Default {@link #startTimeoutSeconds()}: {@value}. */
   public static final long DEFAULT_START_TIMEOUT_SECONDS = 600;
+
+  /** Creates options with the defaults of the libraries. */
+  public ServerOptions(
+      RaftOptions raft,
+      Path dataDirectory,
+      StorageEngine storageEngine,
+      GrpcTransportOptions peers,
+      HttpOptions http,
+      long stopDelayMs,
+      long startTimeoutSeconds) {
+    this(
+        raft,
+        dataDirectory,
+        storageEngine,
+        peers,
+        http,
+        stopDelayMs,
+        startTimeoutSeconds,
+        new Library(
+            new LevelDbOptions(),
+            new RaftConsoleOptions(),
+            new RaftMetricsOptions(),
+            new RaftHostOptions()));
+  }
 
   /** Returns this member with its advertised peer address. */
   public Member self() {

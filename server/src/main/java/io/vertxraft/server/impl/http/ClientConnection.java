@@ -8,7 +8,6 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelProgressiveFuture;
 import io.netty.channel.ChannelProgressiveFutureListener;
 import io.netty.channel.ChannelPromise;
-import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpRequestDecoder;
 import io.netty.util.ReferenceCountUtil;
@@ -19,6 +18,7 @@ import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertxraft.peer.impl.Acceptor;
+import io.vertxraft.peer.impl.MethodLabels;
 import io.vertxraft.server.impl.http.ConnectionLimit.Phase;
 import java.util.function.ObjLongConsumer;
 
@@ -72,6 +72,7 @@ final class ClientConnection implements ConnectionLimit.Slot {
 
   void established(HttpConnection established) {
     connection = established;
+    MethodLabels.connected(channel);
     ChannelHandlerContext decoder =
         channel == null ? null : channel.pipeline().context(HttpRequestDecoder.class);
     if (decoder != null) {
@@ -211,13 +212,12 @@ final class ClientConnection implements ConnectionLimit.Slot {
     }
   }
 
-  /** Sees decoded requests before Vert.x and its metrics do. */
+  /** Sees decoded requests before Vert.x queues them. */
   private final class Requests extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext handler, Object message) {
-      if (message instanceof HttpRequest head) {
+      if (message instanceof HttpRequest) {
         pipelined++;
-        head.setMethod(HttpMethod.valueOf(MethodLabels.of(head.method().name())));
       }
       if (pipelined > PIPELINED_MAX) {
         ReferenceCountUtil.release(message);

@@ -104,7 +104,7 @@ public final class HttpVerticle extends VerticleBase {
   }
 
   /** Sets the receiver of the current overload warnings. Call it before the start. */
-  void overloadHandler(Consumer<List<String>> handler) {
+  public void overloadHandler(Consumer<List<String>> handler) {
     overloadHandler = handler;
   }
 
@@ -208,7 +208,9 @@ public final class HttpVerticle extends VerticleBase {
     RaftConsoleBuilder builder =
         backend
             .console(vertx)
-            .options(new RaftConsoleOptions().setAllowedHosts(options.http().allowedHosts()))
+            .options(
+                new RaftConsoleOptions(options.library().page())
+                    .setAllowedHosts(options.http().allowedHosts()))
             .accessControl(security.access());
     if (options.auditFile() != null) {
       builder.auditFile(options.auditFile());

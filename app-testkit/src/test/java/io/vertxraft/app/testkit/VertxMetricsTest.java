@@ -1,0 +1,83 @@
+package io.vertxraft.app.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpVersion;
+import io.vertx.core.json.JsonObject;
+import io.vertx.micrometer.Label;
+import io.vertx.micrometer.MicrometerMetricsFactory;
+import io.vertx.micrometer.MicrometerMetricsOptions;
+import io.vertxraft.app.RaftApp;
+import io.vertxraft.app.RaftAppOptions;
+import io.vertxraft.testkit.FreePorts;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The ports of a member in the metrics of the application's Vert.x. */
+class VertxMetricsTest {
+  private final MeterRegistry registry = new SimpleMeterRegistry();
+  private final MicrometerMetricsOptions metrics =
+      new MicrometerMetricsOptions()
+          .setEnabled(true)
+          .setRegistryName("ports")
+          .addLabels(Label.LOCAL);
+  private final Vertx vertx =
+      Vertx.builder()
+          .with(new VertxOptions().setMetricsOptions(metrics))
+          .withMetrics(new MicrometerMetricsFactory(registry))
+          .build();
+
+  @AfterEach
+  void close() {
+    vertx.close().await();
+  }
+
+  private void send(int port, HttpVersion version, boolean upgrades) {
+    HttpClient client =
+        vertx.createHttpClient(
+            new HttpClientOptions().setProtocolVersion(version).setHttp2ClearTextUpgrade(upgrades));
+    for (String method : new String[] {"BREW", "PRIME"}) {
+      client
+          .request(HttpMethod.valueOf(method), port, "127.0.0.1", "/")
+          .compose(HttpClientRequest::send)
+          .await();
+    }
+    client.close().await();
+  }
+
+  @Test
+  void unknownMethodsShareOneLabelAndPortsHaveTheirPlainAddress(@TempDir Path data) {
+    int peers = FreePorts.next();
+    int console = FreePorts.next();
+    JsonObject config =
+        JsonObject.of(
+            "nodeId",
+            "n1",
+            "members",
+            "n1=127.0.0.1:" + peers,
+            "data",
+            data.toString(),
+            "console",
+            console);
+    vertx.deployVerticle(new RaftApp<>(Shop.MODEL, new RaftAppOptions(config))).await();
+
+    send(console, HttpVersion.HTTP_1_1, false);
+    send(peers, HttpVersion.HTTP_1_1, false);
+    send(peers, HttpVersion.HTTP_2, false);
+    send(peers, HttpVersion.HTTP_2, true);
+
+    assertThat(registry.find("vertx.http.server.active.requests").meters())
+        .extracting(meter -> meter.getId().getTag("method") + " " + meter.getId().getTag("local"))
+        .containsOnly("OTHER 127.0.0.1:" + peers, "OTHER 127.0.0.1:" + console);
+  }
+}
