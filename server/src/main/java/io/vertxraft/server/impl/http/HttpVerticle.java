@@ -198,7 +198,7 @@ public final class HttpVerticle extends VerticleBase {
     router.route(SnapshotRoute.PATH).handler(roles.require(AccessRole.ADMIN, snapshot));
     router.route("/raft/*").subRouter(console.router());
     if (application.isEmbedded()) {
-      router.get("/").handler(request -> request.redirect("raft/"));
+      readOnly(router, "/", request -> request.redirect("raft/"));
     }
     addFallbacks(router);
     return router;
