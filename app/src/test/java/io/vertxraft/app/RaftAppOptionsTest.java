@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.net.PemKeyCertOptions;
+import io.vertx.core.net.PemTrustOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,6 +50,20 @@ class RaftAppOptionsTest {
     assertThat(options.getConsole().isActions()).isTrue();
     assertThat(new RaftAppOptions(options.toJson()).toJson()).isEqualTo(options.toJson());
     assertThat(new RaftAppOptions(options).toJson()).isEqualTo(options.toJson());
+  }
+
+  @Test
+  void acceptsTheTlsNamesOfVertx() {
+    RaftAppOptions options =
+        new RaftAppOptions(
+            with(
+                "{'transport': {'pemKeyCertOptions': {'keyPath': 'n1.key', 'certPath': 'n1.crt'},"
+                    + " 'pemTrustOptions': {'certPaths': ['ca.crt']}}}"));
+
+    assertThat(((PemKeyCertOptions) options.getTransport().getKeyCertOptions()).getKeyPath())
+        .endsWith("n1.key");
+    assertThat(((PemTrustOptions) options.getTransport().getTrustOptions()).getCertPaths())
+        .hasSize(1);
   }
 
   @Test
