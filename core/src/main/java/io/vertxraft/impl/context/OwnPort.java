@@ -19,6 +19,10 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class OwnPort {
   private static final AtomicLong LISTENERS = new AtomicLong();
 
+  /** On the module path, Vert.x does not export the class that {@link Unique} extends. */
+  private static final boolean CAN_EXTEND =
+      Vertx.class.getModule().isExported("io.vertx.core.net.impl", OwnPort.class.getModule());
+
   private OwnPort() {}
 
   /**
@@ -40,24 +44,35 @@ public final class OwnPort {
 
   private static Future<SocketAddress> named(String name, InetAddress ip, int port) {
     try {
-      InetAddress address = InetAddress.getByAddress(name, ip.getAddress());
-      return Future.succeededFuture(new Unique(new InetSocketAddress(address, port)));
+      String unique = CAN_EXTEND ? name : name + suffix();
+      InetSocketAddress address =
+          new InetSocketAddress(InetAddress.getByAddress(unique, ip.getAddress()), port);
+      return Future.succeededFuture(
+          CAN_EXTEND ? Unique.of(address) : SocketAddress.inetSocketAddress(address));
     } catch (UnknownHostException e) {
       return Future.failedFuture(e);
     }
   }
 
+  private static String suffix() {
+    return "#raft-" + LISTENERS.incrementAndGet();
+  }
+
   /** Vert.x shares ports by {@code host()}, and labels its metrics with {@code toString()}. */
   private static final class Unique extends SocketAddressImpl {
-    private final long number = LISTENERS.incrementAndGet();
+    private final String suffix = suffix();
 
-    Unique(InetSocketAddress address) {
+    private Unique(InetSocketAddress address) {
       super(address);
+    }
+
+    static SocketAddress of(InetSocketAddress address) {
+      return new Unique(address);
     }
 
     @Override
     public String host() {
-      return super.host() + "#raft-" + number;
+      return super.host() + suffix;
     }
   }
 }
