@@ -28,8 +28,11 @@ async function put(path) {
     const options = { method: 'PUT', headers: { 'Buyer-Token': token }, signal: AbortSignal.timeout(5_000) };
     const response = await fetch(url + path, options).catch(() => null);
     if (response && response.status < 500) {
-      const body = response.status === 204 ? {} : await response.json();
-      return { ok: response.ok, ...body };
+      // The timeout and a failed node can also interrupt the body.
+      const body = response.status === 204 ? {} : await response.json().catch(() => null);
+      if (body) {
+        return { ok: response.ok, ...body };
+      }
     }
     await pause();
   }
