@@ -58,6 +58,10 @@ class LargeStateTest {
           .collect(Collectors.joining(File.pathSeparator));
 
   private static final int BATCH = 500;
+
+  /** Below the limit at which the client rejects calls. */
+  private static final int IN_FLIGHT_MAX = 500;
+
   private static final Duration WAIT = Duration.ofMinutes(4);
 
   /** The map's node and slot, the key and the record. */
@@ -130,6 +134,9 @@ class LargeStateTest {
     for (int i = 0; i < Integer.getInteger("app.seconds") * 200; i++) {
       long due = begun + TimeUnit.MILLISECONDS.toNanos(5L * i);
       LockSupport.parkNanos(due - System.nanoTime());
+      if (i >= IN_FLIGHT_MAX) {
+        writes.get(i - IN_FLIGHT_MAX).await();
+      }
       writes.add(
           bank.apply(new Open(id(i % ENTRIES), account(i)), patient)
               .map(size -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - due)));
