@@ -252,9 +252,7 @@ public final class OptionReader {
     /** A strict reader also accepts a duration without its suffix, if the value has a unit. */
     private Option similar(String key) {
       Option option = shape().similar(key);
-      boolean hasUnit =
-          typed.getValue(key) instanceof String text && text.strip().matches(".*[a-zA-Z]");
-      return option == null && mode == Mode.STRICT && hasUnit
+      return option == null && mode == Mode.STRICT && OptionText.hasUnit(typed.getValue(key))
           ? shape().similar(key + "Ms")
           : option;
     }

@@ -206,8 +206,7 @@ public final class OptionSchema {
   /** Like {@link #find(String)}, but a duration with a unit may lack the suffix of its name. */
   Known find(String name, Object value) {
     Known known = find(name);
-    boolean hasUnit = value instanceof String text && text.strip().matches(".*[a-zA-Z]");
-    return known == null && hasUnit ? find(name + "Ms") : known;
+    return known == null && OptionText.hasUnit(value) ? find(name + "Ms") : known;
   }
 
   /** Returns whether the names of other options begin with this name and a dot. */

@@ -183,6 +183,11 @@ public final class OptionText {
     return Arrays.stream(text.split("[,;\\s]+")).filter(part -> !part.isEmpty()).toList();
   }
 
+  /** Returns whether a value is text that ends in a unit, such as {@code 2s}. */
+  static boolean hasUnit(Object value) {
+    return value instanceof String text && text.strip().matches(".*[a-zA-Z]");
+  }
+
   /** Flattens JSON to the text of a flag: <code>{"n1": 2}</code> becomes {@code n1=2}. */
   static List<String> parts(String key, Object value) {
     List<String> parts = new ArrayList<>();
