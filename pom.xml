@@ -864,7 +864,7 @@
                 <configuration>
                   <oldVersion>
                     <file>
-                      <path>${compatibility.directory}/9bddcff8/${project.artifactId}.jar</path>
+                      <path>${compatibility.directory}/4886cf37/${project.artifactId}.jar</path>
                     </file>
                   </oldVersion>
                 </configuration>

@@ -13,7 +13,7 @@ import picocli.CommandLine;
 /** Scripts of operators go on working. */
 class EarlierReleaseTest {
   @ParameterizedTest
-  @ValueSource(strings = {"1dc2ad6", "bac874ae", "9bddcff8"})
+  @ValueSource(strings = {"1dc2ad6", "bac874ae", "9bddcff8", "4886cf37"})
   void everyCommandAndFlagOfAnEarlierReleaseIsThere(String release) throws Exception {
     CommandLine raftctl = RaftCtl.commandLine();
     List<String> gone = new ArrayList<>();

@@ -101,6 +101,10 @@ abstract class Cluster {
     return running.get(id).http();
   }
 
+  final List<String> runningIds() {
+    return List.copyOf(running.keySet());
+  }
+
   final List<Http> ports() {
     return running.values().stream().map(Running::http).toList();
   }
@@ -145,7 +149,11 @@ abstract class Cluster {
 
   /** Makes the resolver answer for a member, until {@link #withdraw}. */
   final void announce(String id) {
-    listening(id).complete(new PeerAddress(id, "127.0.0.1", peerPort(id)));
+    listening(id).complete(peerAddress(id));
+  }
+
+  final PeerAddress peerAddress(String id) {
+    return new PeerAddress(id, "127.0.0.1", peerPort(id));
   }
 
   final void withdraw(String id) {
@@ -163,8 +171,18 @@ abstract class Cluster {
   /** Starts a new group from the newest snapshot of n1 in an archive. */
   final void restore(Path archive, Path newDirectory) throws Exception {
     Path old = newDirectory.resolve("old");
-    Path backup = newDirectory.resolve("backup.zip");
     unzip(archive, old);
+    restoreFrom(old, newDirectory);
+  }
+
+  /** Replaces the running group by a new one that starts from the newest snapshot of n1. */
+  final void restoreInPlace() throws Exception {
+    stop(INITIAL_MEMBERS);
+    restoreFrom(Files.move(directory, directory.resolveSibling("replaced")), directory);
+  }
+
+  private void restoreFrom(Path old, Path newDirectory) throws Exception {
+    Path backup = old.resolve("backup.zip");
     SnapshotManifest manifest;
     try (SnapshotInspector inspector = SnapshotInspector.open(old.resolve("n1"))) {
       SnapshotInspector.Snapshot newest =
@@ -202,7 +220,7 @@ abstract class Cluster {
 
   final void close() {
     try {
-      stop(List.copyOf(running.keySet()));
+      stop(runningIds());
     } finally {
       result(vertx.close());
     }

@@ -12,6 +12,7 @@ import io.vertxraft.examples.kv.Condition;
 import io.vertxraft.examples.kv.KvCodec;
 import io.vertxraft.examples.kv.KvCommand;
 import io.vertxraft.examples.kv.KvKey;
+import io.vertxraft.protocol.IndexGap;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -88,6 +89,29 @@ class EarlierKeyValueTest {
     // The other two form a quorum only if both still count as voters.
     group.stop(List.of("n1"));
     group.http("n2").served("PUT", "/kv/key-7", "again");
+  }
+
+  @ParameterizedTest
+  @MethodSource("io.vertxraft.compatibility.EarlierRelease#sinceIndexGaps")
+  void a_restored_group_continues_after_its_gap(EarlierRelease release) throws Exception {
+    assertContinuesAfterGap(open(new RestoredGroup(), release), release);
+  }
+
+  @ParameterizedTest
+  @MethodSource("io.vertxraft.compatibility.EarlierRelease#sinceIndexGaps")
+  void a_force_recovered_group_continues_after_its_gap(EarlierRelease release) throws Exception {
+    assertContinuesAfterGap(open(new ForcedGroup(), release), release);
+  }
+
+  private static void assertContinuesAfterGap(KeyValueGroup group, EarlierRelease release)
+      throws Exception {
+    JsonObject values = group.assertContent(release).getJsonObject("values");
+    group.assertRoutesAndMetrics(release);
+
+    String index = group.http("n1").served("PUT", "/kv/key", "again").header("ETag");
+    assertThat(Long.parseLong(index.replace("\"", "")))
+        .isGreaterThan(values.getJsonObject("key").getLong("index"))
+        .isGreaterThan(IndexGap.INDEXES_MIN);
   }
 
   @ParameterizedTest

@@ -11,11 +11,17 @@ import java.util.Locale;
 enum EarlierRelease {
   COMMIT_1DC2AD6,
   COMMIT_BAC874AE,
-  COMMIT_9BDDCFF8;
+  COMMIT_9BDDCFF8,
+  COMMIT_4886CF37;
 
   /** Returns the releases whose baselines have hosts, applications, coordination and variables. */
   static List<EarlierRelease> sinceHosts() {
     return List.of(values()).subList(COMMIT_9BDDCFF8.ordinal(), values().length);
+  }
+
+  /** Returns the releases whose baselines have a restored and a force-recovered group. */
+  static List<EarlierRelease> sinceIndexGaps() {
+    return List.of(values()).subList(COMMIT_4886CF37.ordinal(), values().length);
   }
 
   JsonObject json(String name) throws IOException {

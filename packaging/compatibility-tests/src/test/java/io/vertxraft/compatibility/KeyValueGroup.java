@@ -33,9 +33,13 @@ class KeyValueGroup extends Servers {
     writeKeys("snapshot");
     JsonObject inSnapshot = createInSession("snapshot-session");
     snapshot();
+    afterSnapshot();
     writeKeys("log");
     return JsonArray.of(inSnapshot, createInSession("log-session"));
   }
+
+  /** Runs between the writes that the snapshot holds and those that only the log holds. */
+  void afterSnapshot() throws Exception {}
 
   /** The second call overwrites and deletes keys of the first. */
   final void writeKeys(String part) {

@@ -96,6 +96,8 @@ public final class Recorder {
     Recorder recorder = new Recorder(Path.of(arguments[0]));
     recorder.recordFlagsAndVariables(recorder.recordOptions());
     recorder.recordCluster(KeyValueGroup::new);
+    recorder.recordCluster(RestoredGroup::new);
+    recorder.recordCluster(ForcedGroup::new);
     recorder.recordCluster(KeyValueShards::new);
     recorder.recordCluster(OrderApps::new);
     recorder.recordCluster(Coordinators::new);
@@ -188,12 +190,14 @@ public final class Recorder {
     writer.start(written, Cluster.INITIAL_MEMBERS);
     JsonArray sessions = writer.write();
     try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(archive))) {
+      List<String> ids = writer.runningIds();
       // The copy of an idle member is what a kill would leave.
-      add(zip, written, "n3");
-      writer.stop(Cluster.INITIAL_MEMBERS);
+      add(zip, written, ids.get(ids.size() - 1));
+      writer.stop(ids);
       assertThat(writer.timersArePending()).as("timers are pending; use an idle machine").isTrue();
-      add(zip, written, "n1");
-      add(zip, written, "n2");
+      for (String id : ids.subList(0, ids.size() - 1)) {
+        add(zip, written, id);
+      }
     }
     writer.close();
 

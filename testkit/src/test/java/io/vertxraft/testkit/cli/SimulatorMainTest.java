@@ -144,7 +144,7 @@ class SimulatorMainTest {
     assertThat(run("--help")).isZero();
 
     assertThat(output()).contains("an invariant was violated");
-    for (String release : List.of("1dc2ad6", "bac874ae", "9bddcff8")) {
+    for (String release : List.of("1dc2ad6", "bac874ae", "9bddcff8", "4886cf37")) {
       // Whole words, because one flag can be a prefix of another.
       assertThat(output().split("[^a-z-]+", -1)).containsAll(earlierFlags(release));
     }

@@ -72,7 +72,7 @@ class TimeTravelTest {
 
   /** Those releases wrote the files, for a group whose leader had been killed. */
   @ParameterizedTest
-  @CsvSource({"1dc2ad6, Unreachable", "bac874ae, Unreachable", "9bddcff8, Down"})
+  @CsvSource({"1dc2ad6, Unreachable", "bac874ae, Unreachable", "9bddcff8, Down", "4886cf37, Down"})
   void a_bundle_of_an_earlier_release_opens_on_every_tab(
       String release, String condition, Visitor visitor, PageServer server) {
     visitor.opens(server.preview("healthy", 5));

@@ -72,7 +72,7 @@ class DemoOptionsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1dc2ad6", "bac874ae", "9bddcff8"})
+  @CsvSource({"1dc2ad6", "bac874ae", "9bddcff8", "4886cf37"})
   void everyFlagOfAnEarlierReleaseIsThere(String release) throws IOException {
     assertThat(run("--help")).isZero();
     Path flags = Path.of("../../packaging/compatibility", release, "flags.txt");
