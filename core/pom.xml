@@ -170,7 +170,7 @@
       </build>
     </profile>
 
-    <!-- Mutation testing of the consensus package; not part of CI. See docs/guide/mutation-testing.md. -->
+    <!-- Mutation testing of the consensus package; not part of CI. See src/test/README.md. -->
     <profile>
       <id>mutation</id>
       <properties>

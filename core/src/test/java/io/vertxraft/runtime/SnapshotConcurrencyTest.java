@@ -10,9 +10,6 @@ import io.vertxraft.SnapshotResult;
 import io.vertxraft.protocol.Heartbeat;
 import io.vertxraft.protocol.InstallSnapshotReply;
 import io.vertxraft.runtime.NodeFixture.Sent;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -22,8 +19,24 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Plays every cell of the table in the guide: what is said there is what happens. */
+/** Checks how a save, a download and a load react to each event that can overlap them. */
 class SnapshotConcurrencyTest {
+  /**
+   * The reaction of each activity to each event. An offer's snapshot is compared with that of the
+   * activity; "answers installed" means that the activity continues and the offer needs no work.
+   */
+  private static final String TABLE =
+      """
+      event | SAVING | DOWNLOADING | LOADING
+      save | SKIPPED_SAVING | SKIPPED_INSTALLING | SKIPPED_LOADING
+      same offer | answers installed | continues | answers installed
+      newer offer | aborts and downloads | downloads the newer | continues, then downloads
+      newer offer, older suffices | aborts and downloads | continues | answers installed
+      older offer | answers installed | continues | answers installed
+      higher term | continues | aborts and keeps the chunks | continues
+      close | aborts without waiting | aborts and keeps the chunks | closes without waiting
+      """;
+
   /** The snapshot at hand ends here, in each of the three states. */
   private static final long HERE = 10;
 
@@ -35,18 +48,14 @@ class SnapshotConcurrencyTest {
   private List<Sent> openQuestions;
   private SnapshotActivity activity;
 
-  static List<List<String>> table() throws IOException {
-    Path root = Path.of(System.getProperty("user.dir")).toAbsolutePath();
-    while (!Files.isDirectory(root.resolve(".mvn"))) {
-      root = root.getParent();
-    }
-    return Files.readAllLines(root.resolve("docs/guide/snapshots-concurrency.md")).stream()
-        .filter(line -> line.startsWith("| "))
-        .map(line -> Arrays.stream(line.split("\\|")).skip(1).map(String::trim).toList())
+  static List<List<String>> table() {
+    return TABLE
+        .lines()
+        .map(line -> Arrays.stream(line.split("\\|")).map(String::trim).toList())
         .toList();
   }
 
-  static Stream<Arguments> cells() throws IOException {
+  static Stream<Arguments> cells() {
     List<List<String>> rows = table();
     List<Arguments> cells = new ArrayList<>();
     for (List<String> row : rows.subList(1, rows.size())) {
@@ -58,10 +67,10 @@ class SnapshotConcurrencyTest {
   }
 
   @Test
-  void theTableHasEveryStateAndEveryEvent() throws IOException {
+  void theTableHasEveryStateAndEveryEvent() {
     List<List<String>> rows = table();
 
-    assertThat(rows.get(0)).containsExactly("arriving", "SAVING", "DOWNLOADING", "LOADING");
+    assertThat(rows.get(0)).containsExactly("event", "SAVING", "DOWNLOADING", "LOADING");
     assertThat(rows).extracting(row -> row.get(0)).hasSize(8).doesNotHaveDuplicates();
     assertThat(rows).allMatch(row -> row.size() == 4);
   }
@@ -109,18 +118,18 @@ class SnapshotConcurrencyTest {
 
   private void arrive(String event) {
     switch (event) {
-      case "a save" -> asked = fixture.save();
-      case "an install of the same" -> fixture.offer(HERE, HERE);
-      case "an install of a newer one" -> {
+      case "save" -> asked = fixture.save();
+      case "same offer" -> fixture.offer(HERE, HERE);
+      case "newer offer" -> {
         fixture.leaderHas(HERE + 2);
         fixture.offer(HERE + 2, HERE + 2);
       }
-      case "an install of a newer one, while an older one will do" -> {
+      case "newer offer, older suffices" -> {
         fixture.leaderHas(HERE + 2);
         fixture.offer(HERE + 2, activity == SnapshotActivity.SAVING ? HERE + 1 : HERE);
       }
-      case "an install of an older one" -> fixture.offer(HERE - 2, HERE - 2);
-      case "a higher term" -> {
+      case "older offer" -> fixture.offer(HERE - 2, HERE - 2);
+      case "higher term" -> {
         fixture.leader = "n3";
         fixture.term = 2;
         fixture.base.receiver.receive("n3", new Heartbeat(2, 0, 0, 0, 0));
@@ -130,50 +139,47 @@ class SnapshotConcurrencyTest {
         closed = fixture.node.close();
         fixture.run();
       }
-      default -> throw new IllegalArgumentException("nobody knows how to play: " + event);
+      default -> throw new IllegalArgumentException("unknown event: " + event);
     }
   }
 
   private void check(String said) {
     switch (said) {
-      case "skipped as SKIPPED_SAVING",
-          "skipped as SKIPPED_INSTALLING",
-          "skipped as SKIPPED_LOADING" -> {
-        assertThat(asked.result().getOutcome())
-            .isEqualTo(SnapshotOutcome.valueOf(said.substring("skipped as ".length())));
+      case "SKIPPED_SAVING", "SKIPPED_INSTALLING", "SKIPPED_LOADING" -> {
+        assertThat(asked.result().getOutcome()).isEqualTo(SnapshotOutcome.valueOf(said));
         goesOn();
       }
-      case "goes on" -> goesOn();
-      case "goes on, and the offer is answered as installed" -> {
+      case "continues" -> goesOn();
+      case "answers installed" -> {
         assertThat(fixture.base.sent).contains(InstallSnapshotReply.installed(1, HERE));
         assertThat(fixture.questions()).isEmpty();
         goesOn();
       }
-      case "is given up, and the download begins" -> {
+      case "aborts and downloads" -> {
         assertThat(saving.cause()).hasMessage("it is superseded by the snapshot that n2 offers");
         newerIsInstalled();
         held.complete();
         fixture.run();
         assertThat(fixture.base.snapshots.published).containsOnlyKeys(HERE + 2);
       }
-      case "ends, and a new one begins" -> newerIsInstalled();
-      case "goes on, and an offer after it begins the download" -> {
+      case "downloads the newer" -> newerIsInstalled();
+      case "continues, then downloads" -> {
         assertThat(fixture.questions()).isEmpty();
         goesOn();
         fixture.ledger.loading = fixture.ledger::read;
         fixture.offer(HERE + 2, HERE + 2);
         newerIsInstalled();
       }
-      case "ends, and what is here stays" -> endsAndStays();
-      case "is given up, and close does not wait" -> {
+      case "aborts and keeps the chunks" -> endsAndStays();
+      case "aborts without waiting" -> {
         assertThat(closed.succeeded()).isTrue();
         assertThat(saving.cause()).hasMessage("n1 is closed");
         held.complete();
         fixture.run();
         assertThat(fixture.base.snapshots.published).isEmpty();
       }
-      case "close does not wait" -> assertThat(closed.succeeded()).isTrue();
-      default -> throw new IllegalArgumentException("nobody knows how to check: " + said);
+      case "closes without waiting" -> assertThat(closed.succeeded()).isTrue();
+      default -> throw new IllegalArgumentException("unknown reaction: " + said);
     }
   }
 
