@@ -90,7 +90,7 @@ final class HeartbeatRounds {
       return;
     }
     boolean wasSuspect = follower.isClockSuspect();
-    follower.heard(reply.sentAtNanos(), reply.clockNanos(), reply.promiseNanos(), now);
+    follower.heard(reply, now);
     if (!wasSuspect && follower.isClockSuspect()) {
       state.reached(Mark.CLOCK_SUSPECTED);
     }

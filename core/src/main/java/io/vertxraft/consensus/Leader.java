@@ -259,8 +259,6 @@ final class Leader extends Role {
     if (follower == null) {
       return;
     }
-    follower.reported(reply);
-    follower.advertises(reply.windowBytes());
     if (reply.damagedTerm() == state.term()) {
       // Its acknowledgements in this term may be invalid, and only a new term distinguishes them
       // from later ones.

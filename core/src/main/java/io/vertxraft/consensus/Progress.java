@@ -157,16 +157,6 @@ public final class Progress {
     return replaced ? other.incarnation() : -1;
   }
 
-  /** See {@link HeartbeatReply#windowBytes()}. */
-  void advertises(long windowBytes) {
-    inflights.limit(windowBytes);
-  }
-
-  void reported(HeartbeatReply reply) {
-    features = reply.features();
-    applicationVersion = reply.applicationVersion();
-  }
-
   /**
    * Returns the newest application version that the follower supports; -1 before it reports one.
    */
@@ -438,15 +428,17 @@ public final class Progress {
         && lastProgress + largeBytes * LARGE_NANOS_PER_BYTE - since <= 0;
   }
 
-  /**
-   * Records a reply to the heartbeat sent at {@code sentAt}; {@code clock} is the follower's time.
-   */
-  void heard(long sentAt, long clock, long promised, long now) {
+  /** Records a heartbeat reply. One that a newer reply has overtaken reports an outdated state. */
+  void heard(HeartbeatReply reply, long now) {
+    long sentAt = reply.sentAtNanos();
     if (sentAt - lastContact >= 0 || !contacted) {
       lastContact = sentAt;
-      promiseNanos = promised;
+      promiseNanos = reply.promiseNanos();
+      features = reply.features();
+      applicationVersion = reply.applicationVersion();
+      inflights.limit(reply.windowBytes());
       roundTripNanos = Math.max(0, now - sentAt);
-      clockDrift.sample(sentAt, now, clock);
+      clockDrift.sample(sentAt, now, reply.clockNanos());
     }
     if (sentAt - toldAt >= 0) {
       knownCommit = Math.max(knownCommit, toldCommit);

@@ -2,6 +2,7 @@ package io.vertxraft.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertxraft.protocol.HeartbeatReply;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -46,5 +47,17 @@ class ProgressTest {
     assertThat(follower.keepsUp(6, timeout, 10 * timeout + 1)).isFalse();
     assertThat(follower.lags(6, timeout, 10 * timeout + 1)).isTrue();
     assertThat(follower.lags(5, timeout, 10 * timeout + 1)).isFalse();
+  }
+
+  @Test
+  void anOvertakenHeartbeatReplyDoesNotHideAFailure() {
+    Progress follower = sent(1);
+
+    follower.heard(new HeartbeatReply(1, 20, 0, 0, HeartbeatReply.NOT_SERVING), 30);
+    follower.heard(new HeartbeatReply(1, 10, 0, 0, 0), 40);
+    assertThat(follower.isServing()).isFalse();
+
+    follower.heard(new HeartbeatReply(1, 50, 0, 0, 0), 60);
+    assertThat(follower.isServing()).isTrue();
   }
 }
