@@ -35,6 +35,9 @@ final class Follower extends Role {
   /** The log is known to match that of this term's leader up to this index. */
   private long verifiedIndex;
 
+  /** Whether this term's leader has named its own commit index, which its heartbeats cap. */
+  private boolean knowsLeaderCommit;
+
   /** The first index that this term's leader has required of a corrupt log; 0 for none. */
   private long healIndex;
 
@@ -207,7 +210,10 @@ final class Follower extends Role {
   @Override
   void onAppendEntries(String from, AppendEntries message, long now) {
     heardLeader(from, now);
-    state.peerHasCommitted(message.leaderCommit(), false);
+    if (!knowsLeaderCommit) {
+      knowsLeaderCommit = true;
+      state.peerHasCommitted(message.leaderCommit());
+    }
     LogView log = state.log();
     long prev = message.prevLogIndex();
     if (prev > log.lastIndex()) {

@@ -109,11 +109,12 @@ public final class Introductions {
   /** Processes a peer's reply. */
   public void answered(String from, Origin origin, IntroductionReply reply, long now) {
     boolean wasOver = isOver(now);
-    answers.add(from);
+    if (answers.add(from) && origin.groupId() != 0) {
+      state.peerHasCommitted(reply.commitIndex());
+    }
     state.bootstrap().heard(from, origin, reply.founded(), now);
     if (!wasOver) {
       learn(from, reply, now);
-      state.peerHasCommitted(origin.groupId() == 0 ? 0 : reply.commitIndex(), true);
     }
     lookAround(now);
     state.stepped(Probe.Step.INTRODUCED);

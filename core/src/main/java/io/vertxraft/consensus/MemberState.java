@@ -40,7 +40,7 @@ final class MemberState {
   /** The first commit index that a leader has confirmed in its own term; 0 until then. */
   private long recoveryIndex;
 
-  /** The group's commit index by the startup handshake, or else by the first entries; or 0. */
+  /** The highest commit index that a peer has named at its first contact; or 0. */
   private long catchUpIndex;
 
   private long writeSeq;
@@ -50,6 +50,9 @@ final class MemberState {
 
   /** The term in which this node was elected with an empty log since it started; or 0. */
   private long bootstrapTerm;
+
+  /** The first term that this member has won since it started. */
+  private long firstWonTerm = Long.MAX_VALUE;
 
   /** The origin of the message being processed. */
   private Origin sender = Origin.NONE;
@@ -161,9 +164,12 @@ final class MemberState {
         && snapshots.gapEnd() == 0;
   }
 
-  /** Records a peer's commit index, which unlike a heartbeat's may be beyond this log. */
-  void peerHasCommitted(long index, boolean inHandshake) {
-    if ((inHandshake || catchUpIndex == 0) && !isRecovered()) {
+  /**
+   * Records a peer's commit index, which unlike a heartbeat's may be beyond this log. Call only at
+   * the first contact, because a member under steady load never reaches a target that moves.
+   */
+  void peerHasCommitted(long index) {
+    if (!isRecovered()) {
       catchUpIndex = Math.max(catchUpIndex, index);
     }
   }
@@ -179,6 +185,10 @@ final class MemberState {
    */
   boolean mayHoldAcknowledged() {
     return commitIndex > 0 || (log.lastIndex() > 1 && log.lastTerm() != bootstrapTerm);
+  }
+
+  long firstWonTerm() {
+    return firstWonTerm;
   }
 
   long electionsStarted() {
@@ -509,6 +519,7 @@ final class MemberState {
 
   void becomeLeader(long now) {
     readyAnnounced = false;
+    firstWonTerm = Math.min(firstWonTerm, term);
     if (log.lastIndex() == 0) {
       bootstrapTerm = term;
     }

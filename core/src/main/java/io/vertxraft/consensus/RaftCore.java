@@ -342,6 +342,14 @@ public final class RaftCore {
     return state.isLeader();
   }
 
+  /**
+   * Returns whether this member has won a term since it started, given that it has led that term.
+   * Neither its storage nor its peers can tell: the one may be an older copy, the others silent.
+   */
+  public boolean hasWonSinceStart(long ledTerm) {
+    return ledTerm >= state.firstWonTerm();
+  }
+
   /** Returns whether this member leads and has applied the first entry of its term. */
   public boolean isReady() {
     return state.isReady();
@@ -427,9 +435,9 @@ public final class RaftCore {
   }
 
   /**
-   * Returns whether this member has applied all entries up to the first commit index that a leader
-   * has confirmed in its own term since this member started, and has no {@linkplain
-   * Snapshots#gapEnd gap} ahead.
+   * Returns whether this member has applied an entry of a leader's own term, and all that the
+   * leader had committed at their first contact, and has no {@linkplain Snapshots#gapEnd gap}
+   * ahead.
    */
   public boolean isRecovered() {
     return state.isRecovered();

@@ -194,15 +194,15 @@ final class MessageReceiver {
 
   /**
    * Handles a forwarded request. Duplicates are not answered, and neither are requests for a term
-   * that this node may have led before a restart, because it may have appended them then. Without a
-   * reply, the sender reports an unknown outcome.
+   * that this node led before a restart, because it may have appended them then. Without a reply,
+   * the sender reports an unknown outcome.
    */
   private void forwarded(String from, Origin origin, ForwardRequest request) {
     if (!peers.calls().isNew(from, request)) {
       parts.probe().reached(Mark.FORWARD_REPEATED);
       return;
     }
-    if (!AdminRequests.isAdmin(request) && handshake.mayHaveLed(request.term())) {
+    if (!AdminRequests.isAdmin(request) && !parts.core().hasWonSinceStart(request.term())) {
       return;
     }
     if (!parts.core().takesCommandsOf(from, origin)) {

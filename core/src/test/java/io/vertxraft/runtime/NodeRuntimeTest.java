@@ -22,7 +22,6 @@ import io.vertxraft.protocol.AppendEntriesReply;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.Envelope;
-import io.vertxraft.protocol.ForwardReply;
 import io.vertxraft.protocol.ForwardRequest;
 import io.vertxraft.protocol.Heartbeat;
 import io.vertxraft.protocol.LogEntry;
@@ -288,24 +287,6 @@ class NodeRuntimeTest {
     fixture.scheduler.run();
 
     assertThat(seen).hasSize(2);
-  }
-
-  @Test
-  void aForwardIsAppendedOnlyByTheLeaderOfItsTermAndOnlyOnce() {
-    NodeRuntime node = fixture.start(NodeFixture.options(3));
-    fixture.receiver.receive("n2", new Heartbeat(3, 0, 0, 0, 0));
-    fixture.scheduler.run();
-    fixture.sent.clear();
-
-    fixture.receiver.receive("n2", new ForwardRequest(77, 3, new byte[] {1}));
-    fixture.receiver.receive("n2", new ForwardRequest(77, 3, new byte[] {1}));
-    fixture.scheduler.run();
-
-    assertThat(fixture.sent).hasSize(1).first().isInstanceOf(ForwardReply.class);
-    ForwardReply reply = (ForwardReply) fixture.sent.get(0);
-    assertThat(reply.outcome()).isEqualTo(ForwardReply.Outcome.REJECTED);
-    assertThat(reply.leaderId()).isEqualTo("n2");
-    assertThat(node.core().log().lastIndex()).isZero();
   }
 
   @Test

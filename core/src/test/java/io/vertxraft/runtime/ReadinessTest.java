@@ -11,6 +11,8 @@ import io.vertxraft.RaftException;
 import io.vertxraft.protocol.AppendEntries;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One wait for a member that can be used. */
 class ReadinessTest {
@@ -87,5 +89,40 @@ class ReadinessTest {
 
     assertThat(waiting.cause()).isInstanceOf(RaftException.class);
     assertThat(whenReady().cause()).isInstanceOf(RaftException.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {0, 5_000})
+  void aRestartedMemberCatchesUpWithTheLeaderHoweverLateTheyMeet(long apartMs) {
+    DirectoryGroup group = new DirectoryGroup("n1", "n2", "n3").startAll();
+    group.increment("n1");
+    group.advance(500);
+    group.crash("n3");
+    group.increment("n1");
+    long acknowledged = group.increment("n1");
+    group.partition("n3");
+    group.start("n3");
+    Future<Long> countWhenReady = group.node("n3").whenReady().map(v -> group.counter("n3").count);
+    group.advance(apartMs);
+
+    group.drops = packet -> packet.message() instanceof AppendEntries;
+    group.advance(500);
+    assertThat(group.node("n3").core().leaderId()).isEqualTo("n1");
+    group.heal();
+
+    assertThat(group.await(countWhenReady)).isEqualTo(acknowledged);
+  }
+
+  @Test
+  void aLeaderThatIsElectedDuringItsHandshakeAcceptsForwardedCommands() {
+    DirectoryGroup group = new DirectoryGroup("n1", "n2", "n3", "n4", "n5").startAll();
+    group.crash("n2", "n5");
+    group.start("n2");
+    group.until(() -> group.node("n2").core().isRecovered());
+    group.await(group.node("n1").transferLeadership("n2"));
+    long now = group.directory("n2").scheduler.nanoTime();
+    assertThat(group.node("n2").core().introductions().isOver(now)).isFalse();
+
+    assertThat(group.increment("n3")).isEqualTo(1);
   }
 }

@@ -74,9 +74,6 @@ public final class StartupHandshake {
 
   private final Promise<Void> done = Promise.promise();
 
-  /** The highest term known to the storage or to peers before this run of the member took part. */
-  private long earlierTerm;
-
   /** Whether the member started with log entries to compare. */
   private boolean compares;
 
@@ -112,7 +109,6 @@ public final class StartupHandshake {
     this.claimed = claimed;
     this.parts = parts;
     this.core = parts.core();
-    this.earlierTerm = core.term();
     this.identity = identity;
     this.failureSink = failureSink;
   }
@@ -144,14 +140,6 @@ public final class StartupHandshake {
    */
   public Future<Void> done() {
     return done.future();
-  }
-
-  /**
-   * Returns whether this member may have led a term before its restart. The storage alone cannot
-   * rule that out, because it may have been restored from an older copy.
-   */
-  public boolean mayHaveLed(long term) {
-    return !done.future().isComplete() || term <= earlierTerm;
   }
 
   public void stop() {
@@ -277,11 +265,6 @@ public final class StartupHandshake {
     long now = parts.scheduler().nanoTime();
     known.add(member);
     comparedAt.remove(member);
-    // A late answer may report a term that this run has begun, whose commands it must not drop.
-    boolean isOwnTerm = answer.term() == core.term() && core.nodeId().equals(core.votedFor());
-    if (!done.future().isComplete() && !isOwnTerm) {
-      earlierTerm = Math.max(earlierTerm, answer.term());
-    }
     isLed |= answer.leads();
     strangers.remove(member);
     accusedAt.remove(member);

@@ -46,6 +46,8 @@ final class Fingerprint {
           "MemberState.recoveryIndex",
           "MemberState.catchUpIndex",
           "MemberState.commitTold",
+          "MemberState.firstWonTerm",
+          "Follower.knowsLeaderCommit",
           "MemberState.introductions",
           "MemberState.heldEntries",
           "MemberState.receiveWindow",

@@ -38,6 +38,7 @@ final class InvariantNames {
       case "I24" -> "No False Conflict";
       case "I25" -> "Healthy Promotion";
       case "I26" -> "Backup Completeness";
+      case "I27" -> "Ready after Catching Up";
       case "L1" -> "Linearizability";
       case "L2" -> "Liveness";
       case "L3" -> "Membership Progress";

@@ -80,6 +80,8 @@ public enum Rule {
   I25("no member gets a vote after it has failed to apply the log", null),
   /** Backups. */
   I26("an online backup is a valid archive with every write acknowledged before it", null),
+  /** Readiness. */
+  I27("a ready member has applied all that its leader had committed when it started", null),
   /** Liveness under load. */
   L6("under load, every healthy member becomes ready, and no request times out", null);
 

@@ -201,6 +201,7 @@ public final class Simulation {
               new GuardedCommands(cluster, coverage),
               origin);
       HealthyMembers.watch(cluster, plan);
+      ReadyMembers.watch(cluster);
       if (origin != null) {
         origin.prepare(cluster, run.operator());
       }
