@@ -35,7 +35,7 @@ class CounterGroupTest {
   }
 
   @Test
-  void aMemberThatWasDownLearnsWhatItMissed() {
+  void aRestartedMemberCatchesUp() {
     TypedCommands<Integer, Long> counter = counter(nodes.get(0));
     counter.apply(1).await();
     nodes.get(2).close().await();
@@ -47,7 +47,7 @@ class CounterGroupTest {
   }
 
   @Test
-  void twoGoOnWithoutTheThirdWhoeverLeads() {
+  void theMajorityServesDuringAPartition() {
     counter(nodes.get(0)).apply(1).await();
 
     group.network().isolate("n1");

@@ -18,7 +18,7 @@ class Stock implements TypedStateMachine<Integer, Long> {
   @Override
   public Long apply(Integer wanted, long index) {
     if (wanted < 1) {
-      throw new CommandRefusedException("SENSELESS", "nobody can buy " + wanted);
+      throw new CommandRefusedException("INVALID_AMOUNT", "the amount must be positive: " + wanted);
     }
     if (wanted > left) {
       throw new CommandRefusedException("SOLD_OUT", left + " are left");
