@@ -347,13 +347,14 @@ class SnapshotCommandTest {
   void anArchiveOfANewerVersionIsNotCalledDamaged() throws Exception {
     try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(archive))) {
       zip.putNextEntry(new ZipEntry("manifest"));
-      zip.write("vertx-raft-snapshot 3 abc\n{}".getBytes(StandardCharsets.US_ASCII));
+      String sha256 = "44136fa355b3678a1146ad16f7e8649e94fb4fc21fe77e8310c060f61caaff8a";
+      zip.write(("vertx-raft-snapshot 9 " + sha256 + "\n{}").getBytes(StandardCharsets.US_ASCII));
     }
 
     assertThat(importFor("a")).isEqualTo(2);
     assertThat(out.toString()).isEmpty();
     assertThat(err.toString())
-        .contains("was written by a newer version, in format 3; this one reads 2");
+        .contains("was written by a newer version: the manifest has format version 9, but");
   }
 
   @Test

@@ -141,7 +141,7 @@ public final class EntryCodec {
       throw new CorruptEntryException("entry of " + length + " bytes is shorter than its header");
     }
     if (bytes[from] != VERSION) {
-      throw new CorruptEntryException("entry format version " + bytes[from] + " is not known");
+      throw unknownVersion(bytes, from, length);
     }
     int headerLength = headerLength(bytes, from);
     if (headerLength < HEADER_BYTES || headerLength > length) {
@@ -155,6 +155,15 @@ public final class EntryCodec {
               "entry checksum mismatch: stored %08x, computed %08x, claimed index %d",
               expected, actual, index(bytes, from)));
     }
+  }
+
+  private CorruptEntryException unknownVersion(byte[] bytes, int from, int length) {
+    int version = Byte.toUnsignedInt(bytes[from]);
+    boolean isLater =
+        version > VERSION && intAt(bytes, from + CRC_AT) == checksum(bytes, from, length);
+    return new CorruptEntryException(
+        "entry format version " + bytes[from] + " is not known",
+        isLater ? new UnknownFormatException("a log entry", version, VERSION) : null);
   }
 
   /** Returns the index of the verified entry at offset {@code from}. */

@@ -227,7 +227,9 @@ public final class MembershipCodec {
 
   private static CorruptEntryException newer(String what) {
     return new CorruptEntryException(
-        format("it was written by a newer version (%s): update this member", what));
+        format("it was written by a newer version (%s): update this member", what),
+        new UnknownFormatException(
+            format("a membership record has %s, which this release does not know", what)));
   }
 
   private static void putText(ByteBuffer out, String text) {

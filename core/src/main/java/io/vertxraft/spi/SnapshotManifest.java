@@ -11,6 +11,7 @@ import io.vertxraft.protocol.CorruptEntryException;
 import io.vertxraft.protocol.IndexGap;
 import io.vertxraft.protocol.MembershipCodec;
 import io.vertxraft.protocol.MembershipEntry;
+import io.vertxraft.protocol.UnknownFormatException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -235,7 +236,8 @@ public record SnapshotManifest(
   /**
    * Decodes the output of {@link #encode()}.
    *
-   * @throws IllegalArgumentException if the bytes are corrupt or have an unsupported version
+   * @throws UnknownFormatException if the bytes are intact, and a later release has written them
+   * @throws IllegalArgumentException if the bytes are corrupt
    */
   public static SnapshotManifest decode(Buffer encoded) {
     byte[] bytes = encoded.getBytes();
@@ -244,19 +246,19 @@ public record SnapshotManifest(
       end++;
     }
     String[] head = new String(bytes, 0, end, StandardCharsets.US_ASCII).split(" ", -1);
-    if (head.length != 3 || !MAGIC.trim().equals(head[0]) || end == bytes.length) {
+    if (head.length != 3
+        || !MAGIC.trim().equals(head[0])
+        || !head[1].matches("[1-9][0-9]{0,8}")
+        || end == bytes.length) {
       throw new IllegalArgumentException("this is not a snapshot manifest");
-    }
-    if (!Integer.toString(FORMAT_VERSION).equals(head[1])
-        && !Integer.toString(FORMAT_WITH_GAP).equals(head[1])) {
-      throw new IllegalArgumentException(
-          format(
-              "the manifest has format version %s, this version reads up to %d: use a newer version",
-              head[1], FORMAT_WITH_GAP));
     }
     Buffer json = encoded.slice(end + 1, encoded.length());
     if (!sha256(json).equals(head[2])) {
       throw new IllegalArgumentException("the manifest's checksum does not match");
+    }
+    int version = Integer.parseInt(head[1]);
+    if (version > FORMAT_WITH_GAP) {
+      throw new UnknownFormatException("the manifest", version, FORMAT_WITH_GAP);
     }
     requireFewValues(bytes);
     try {
@@ -265,6 +267,7 @@ public record SnapshotManifest(
         | ClassCastException
         | NullPointerException
         | CorruptEntryException e) {
+      UnknownFormatException.rethrowCauseOf(e);
       throw new IllegalArgumentException("the manifest cannot be read: " + e.getMessage(), e);
     }
   }

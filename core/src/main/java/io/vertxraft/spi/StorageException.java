@@ -18,7 +18,10 @@ public final class StorageException extends VertxException {
     LOCKED,
     /** Stored data is corrupt: an entry is unreadable, or term and vote cannot be recovered. */
     CORRUPT,
-    /** A read or write failed in the operating system. */
+    /**
+     * A read or write failed in the operating system, or the data has a format that this release
+     * does not know. The data may be intact, and must not be discarded.
+     */
     IO_ERROR,
     /** Disk space is too low, so nothing was written. */
     DISK_FULL,

@@ -76,6 +76,9 @@ public final class LevelDbStorage implements RaftStorage {
 
   private volatile Room room = Room.UNLIMITED;
 
+  /** A format that the directory has durably. It may have a later one. */
+  private volatile int durableFormat;
+
   /** Confined to the writer thread. */
   private OpenStorage opened;
 
@@ -166,6 +169,7 @@ public final class LevelDbStorage implements RaftStorage {
   private void openDirectory(String clusterId, String nodeId) {
     if (opened == null) {
       opened = OpenStorage.open(home, options, freeSpace, clusterId, nodeId, () -> closing);
+      durableFormat = opened.directory().formatVersion();
       opened.checkDiskSpace();
       room = opened.room();
     }
@@ -182,8 +186,8 @@ public final class LevelDbStorage implements RaftStorage {
   /**
    * {@inheritDoc}
    *
-   * <p>The first {@code create}, {@code bury} or {@code discard} converts the directory to format
-   * 7, which older releases refuse. Opening the catalogue and updating records do not.
+   * <p>The first {@code create}, {@code bury} or {@code discard} converts the directory to format 7
+   * or later, which older releases refuse. Opening the catalogue and updating records do not.
    */
   @Override
   public Future<GroupCatalog> catalog(String clusterId, String nodeId, Executor context) {
@@ -225,7 +229,21 @@ public final class LevelDbStorage implements RaftStorage {
         identity.clusterId(),
         snapshotThread,
         new SnapshotSpaceGuard(home, options.settings(), freeSpace, this::room),
+        manifest -> raiseFormat(RequiredFormat.of(manifest), context),
         context);
+  }
+
+  /** Completes on {@code context} once the directory durably has at least the given format. */
+  private Future<Void> raiseFormat(int required, Executor context) {
+    if (required <= durableFormat) {
+      return Future.succeededFuture();
+    }
+    Change<Integer> raise =
+        storage -> {
+          storage.directory().raiseFormat(required);
+          return storage.directory().formatVersion();
+        };
+    return change(null, context, raise).onSuccess(format -> durableFormat = format).mapEmpty();
   }
 
   /** Runs a task on the snapshot thread. Returns false after {@link #close}. */

@@ -18,7 +18,6 @@ import io.vertxraft.leveldb.impl.log.WatermarkEntry;
 import io.vertxraft.leveldb.impl.recovery.BadSectors;
 import io.vertxraft.leveldb.impl.recovery.DatabaseRecovery;
 import io.vertxraft.logging.Logs;
-import io.vertxraft.protocol.EntryType;
 import io.vertxraft.spi.Room;
 import io.vertxraft.spi.StorageException;
 import java.io.IOException;
@@ -70,6 +69,7 @@ final class OpenStorage implements AutoCloseable {
     Closer closer = new Closer();
     try {
       DataDirectory directory = closer.register(DataDirectory.open(home, clusterId, nodeId));
+      int formatOfSnapshots = FormatScan.run(home);
       DiskSpaceGuard room = new DiskSpaceGuard(home, options.settings(), freeSpace);
       room.requireLargeEnough();
       StorageException full = room.refusal(0);
@@ -79,6 +79,13 @@ final class OpenStorage implements AutoCloseable {
       StorageSettings settings = EngineSelection.resolve(home, options);
       DatabaseRecovery.Opened opened =
           opened(closer, home, () -> new DatabaseRecovery(directory, settings, room, cancelled));
+      // One release has stored the data of restores and forced recoveries in an older format.
+      directory.raiseFormat(formatOfSnapshots);
+      for (GroupState group : opened.groups().values()) {
+        if (group.found != null) {
+          directory.raiseFormat(RequiredFormat.of(group.found.configurations()));
+        }
+      }
       OpenStorage storage = new OpenStorage(directory, opened, room);
       storage.groups.start();
       return storage;
@@ -152,10 +159,12 @@ final class OpenStorage implements AutoCloseable {
     }
     long bytes = 0;
     boolean removes = false;
+    int format = 0;
     for (List<WriteJob> ofGroup : jobs.values()) {
       for (WriteJob job : ofGroup) {
         bytes += job.bytes();
         removes |= job.discardsLog() || job.truncateFrom() > 0;
+        format = Math.max(format, RequiredFormat.of(job.entries()));
       }
     }
     try {
@@ -167,9 +176,7 @@ final class OpenStorage implements AutoCloseable {
         // The entries to remove are looked up in the database.
         store.settle();
       }
-      if (!directory.hasMembers() && containsConfiguration(jobs)) {
-        directory.expectMembers();
-      }
+      directory.raiseFormat(format);
       // The format and the metadata of groups are durable no later than these writes.
       groups.flush();
       // Build the changes before writing anything, so that a shortage can be retried.
@@ -194,13 +201,6 @@ final class OpenStorage implements AutoCloseable {
       // The write must not be repeated. Instead, every read waits until the database has it.
       written.forEach(group -> group.settled(0));
     }
-  }
-
-  private static boolean containsConfiguration(Map<LevelDbGroup, List<WriteJob>> jobs) {
-    return jobs.values().stream()
-        .flatMap(List::stream)
-        .flatMap(job -> job.entries().stream())
-        .anyMatch(entry -> entry.type() == EntryType.CONFIGURATION);
   }
 
   private ChangeBatch changes(Map<LevelDbGroup, List<WriteJob>> jobs) throws IOException {

@@ -10,6 +10,7 @@ import io.vertxraft.leveldb.impl.snapshot.FileHash;
 import io.vertxraft.leveldb.impl.snapshot.FileNames;
 import io.vertxraft.leveldb.impl.snapshot.SnapshotPaths;
 import io.vertxraft.leveldb.impl.snapshot.Verification;
+import io.vertxraft.protocol.UnknownFormatException;
 import io.vertxraft.spi.SnapshotFile;
 import io.vertxraft.spi.SnapshotManifest;
 import io.vertxraft.spi.StorageException;
@@ -22,15 +23,12 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
@@ -66,9 +64,6 @@ public final class SnapshotArchive {
           // Only the checksum matters.
         }
       };
-
-  /** The start of a manifest: its magic word and format version. */
-  private static final Pattern VERSION = Pattern.compile("\\S+ (\\d{1,9}) ");
 
   private static final int PIECE_BYTES = 1024 * 1024;
 
@@ -107,7 +102,7 @@ public final class SnapshotArchive {
     ArchiveEnd end = new ArchiveEnd(in);
     try (ZipInputStream zip = new ZipInputStream(new BufferedInputStream(end, PIECE_BYTES))) {
       requireEntry(zip, name, SnapshotPaths.MANIFEST);
-      SnapshotManifest manifest = manifest(zip, name);
+      SnapshotManifest manifest = manifest(zip);
       FileNames names = new FileNames();
       manifest.files().forEach(file -> names.add(file.name()));
       sink.manifest(manifest);
@@ -123,6 +118,14 @@ public final class SnapshotArchive {
         throw damaged(name, "it is truncated, or has bytes after its end", null);
       }
       return manifest;
+    } catch (UnknownFormatException e) {
+      // Not CORRUPT, so that an intact archive is not discarded.
+      throw new StorageException(
+          Kind.IO_ERROR,
+          format(
+              "'%s' was written by a newer version: %s. Use raftctl of that version or a later one",
+              name, e.getMessage()),
+          e);
     } catch (ZipException | EOFException | IllegalArgumentException e) {
       throw damaged(name, String.valueOf(e.getMessage()), e);
     }
@@ -136,7 +139,7 @@ public final class SnapshotArchive {
     }
   }
 
-  private static SnapshotManifest manifest(ZipInputStream zip, String name) throws IOException {
+  private static SnapshotManifest manifest(ZipInputStream zip) throws IOException {
     // Parsing takes several times the size of the text, which may be compressed a thousandfold.
     int bytesMax =
         (int) Math.min(SnapshotManifest.ENCODED_BYTES_MAX, Runtime.getRuntime().maxMemory() / 12);
@@ -148,24 +151,7 @@ public final class SnapshotArchive {
               : format(
                   "its manifest is too long for this heap (over %d bytes; see -Xmx)", bytesMax));
     }
-    requireKnownVersion(encoded, name);
     return SnapshotManifest.decode(Buffer.buffer(encoded));
-  }
-
-  /** Reports a newer format as such, so that an intact archive is not discarded as corrupt. */
-  private static void requireKnownVersion(byte[] manifest, String name) {
-    String head =
-        new String(manifest, 0, Math.min(manifest.length, 200), StandardCharsets.US_ASCII);
-    Matcher version = VERSION.matcher(head);
-    if (version.lookingAt()
-        && Integer.parseInt(version.group(1)) > SnapshotManifest.FORMAT_WITH_GAP) {
-      throw new StorageException(
-          Kind.IO_ERROR,
-          format(
-                  "'%s' was written by a newer version, in format %s; this one reads %d: use raftctl of that",
-                  name, version.group(1), SnapshotManifest.FORMAT_WITH_GAP)
-              + " version or a later one");
-    }
   }
 
   private static void readFile(ZipInputStream zip, String name, SnapshotFile file, Sink sink)

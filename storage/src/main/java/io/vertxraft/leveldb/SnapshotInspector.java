@@ -6,10 +6,12 @@ import io.vertxraft.leveldb.impl.directory.FileCalls.Kind;
 import io.vertxraft.leveldb.impl.directory.Identity;
 import io.vertxraft.leveldb.impl.directory.OwnerLock;
 import io.vertxraft.leveldb.impl.directory.Presence;
+import io.vertxraft.leveldb.impl.directory.StorageErrors;
 import io.vertxraft.leveldb.impl.snapshot.ManifestFile;
 import io.vertxraft.leveldb.impl.snapshot.SnapshotErrors;
 import io.vertxraft.leveldb.impl.snapshot.SnapshotPaths;
 import io.vertxraft.leveldb.impl.snapshot.Verification;
+import io.vertxraft.protocol.UnknownFormatException;
 import io.vertxraft.spi.SnapshotManifest;
 import io.vertxraft.spi.StorageException;
 import java.io.IOException;
@@ -83,6 +85,8 @@ public final class SnapshotInspector implements AutoCloseable {
   /**
    * Returns the published snapshots by group, newest first. Use {@link #verify} to check their
    * files.
+   *
+   * @throws StorageException IO_ERROR if a later release has written one of them
    */
   public List<Snapshot> snapshots() throws IOException {
     List<Snapshot> found = new ArrayList<>();
@@ -108,6 +112,8 @@ public final class SnapshotInspector implements AutoCloseable {
       SnapshotManifest manifest =
           ManifestFile.read(files, directory, identity.clusterId(), groupId, index);
       return new Snapshot(groupId, index, directory, manifest, "");
+    } catch (UnknownFormatException e) {
+      throw StorageErrors.newer(home, e);
     } catch (StorageException e) {
       return new Snapshot(groupId, index, directory, null, e.getMessage());
     } catch (FileSystemException e) {

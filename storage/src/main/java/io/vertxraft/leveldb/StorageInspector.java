@@ -26,6 +26,7 @@ import io.vertxraft.leveldb.impl.recovery.TornTail;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.HardState;
 import io.vertxraft.protocol.LogEntry;
+import io.vertxraft.protocol.UnknownFormatException;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.RecoveredLog;
 import io.vertxraft.spi.SnapshotManifest;
@@ -110,6 +111,7 @@ public final class StorageInspector implements AutoCloseable {
     try {
       catalog = Catalog.read(home, identity);
       this.identity = identity.withVotersOf(catalog);
+      int unusedFormat = FormatScan.run(home);
       Path files = DataDirectory.databaseOfNextStart(home);
       List<BadSectors.Found> bad = new BadSectors(new DiskFiles()).find(home);
       if (!bad.isEmpty()) {
@@ -180,7 +182,7 @@ public final class StorageInspector implements AutoCloseable {
     }
     try {
       return new StorageInspector(home, identity, scratch, lock, engine);
-    } catch (IOException e) {
+    } catch (IOException | UnknownFormatException e) {
       // The message of an operating system error is often just a path.
       throw StorageErrors.of(home, "Inspection", e);
     }

@@ -74,8 +74,8 @@ public record StorageOwner(
    * @param identity 16 hexadecimal digits that distinguish it from other groups with the same id;
    *     null if it has none yet
    * @param voters the initial members, sorted by id
-   * @param incarnation the 16 hexadecimal digits of the replica's incarnation; null before format
-   *     7, where it is that of the directory
+   * @param incarnation the 16 hexadecimal digits of the replica's incarnation; null until a
+   *     catalogue lists the groups, because it is that of the directory
    */
   public record Group(String groupId, String identity, List<String> voters, String incarnation) {
     /** Copies the members. */

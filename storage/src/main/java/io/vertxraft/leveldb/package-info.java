@@ -37,8 +37,9 @@
  *     identity.json     format version, cluster id, node id, creating or ready, initial voters;
  *                       duplicated in identity.json.copy
  *     incarnation.json  random identities of the directory and its groups
- *     catalog           the host's records; from format 7 on, also the replicas and tombstones,
- *                       in place of the groups in the JSON files; duplicated in catalog.copy
+ *     catalog           the host's records; once a host has changed the groups, also the replicas
+ *                       and tombstones, in place of the groups in the JSON files; duplicated in
+ *                       catalog.copy
  *     owner.lock        locked while the storage is open
  *     watermark         per group: the exact term and vote, and a lower bound of the
  *                       acknowledged log

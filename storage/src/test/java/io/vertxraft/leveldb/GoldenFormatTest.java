@@ -109,6 +109,7 @@ class GoldenFormatTest {
     Path home = directory.resolve("member");
     SnapshotManifest imported =
         SnapshotImport.run(archive, home, new GroupIdentity("c", "g1", "n1"), Set.of("n1"));
+    assertThat(StorageOwner.of(home).formatVersion()).isEqualTo(8);
     assertThat(imported.files()).isEqualTo(Exported.MANIFEST.files());
     assertThat(imported.skippedIndexes()).isGreaterThanOrEqualTo(IndexGap.INDEXES_MIN);
     Path snapshot = new SnapshotPaths(home, "g1").snapshot(4_711 + imported.skippedIndexes());

@@ -17,6 +17,7 @@ import io.vertxraft.protocol.CorruptEntryException;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.HardState;
 import io.vertxraft.protocol.LogEntry;
+import io.vertxraft.protocol.UnknownFormatException;
 import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.RecoveredLog;
 import io.vertxraft.spi.StorageException;
@@ -99,7 +100,7 @@ class StorageFuzzTest {
   void aMetaRecordDecodesToItselfOrIsRefused(byte[] bytes) {
     try {
       assertThat(GroupMeta.decode("g1", bytes).encode("g1")).isEqualTo(bytes);
-    } catch (CorruptEntryException e) {
+    } catch (CorruptEntryException | UnknownFormatException e) {
       assertThat(e).hasMessageNotContaining("null");
     }
   }
@@ -108,7 +109,7 @@ class StorageFuzzTest {
   void aGroupRecordDecodesToItselfOrIsRefused(byte[] bytes) {
     try {
       assertThat(GroupRecord.encode(3, GroupRecord.decode(3, bytes))).isEqualTo(bytes);
-    } catch (CorruptEntryException e) {
+    } catch (CorruptEntryException | UnknownFormatException e) {
       assertThat(e).hasMessageContaining("group number 3");
     }
   }

@@ -12,6 +12,7 @@ import io.vertxraft.examples.kv.Condition;
 import io.vertxraft.examples.kv.KvCodec;
 import io.vertxraft.examples.kv.KvCommand;
 import io.vertxraft.examples.kv.KvKey;
+import io.vertxraft.leveldb.StorageOwner;
 import io.vertxraft.protocol.IndexGap;
 import java.nio.file.Path;
 import java.util.List;
@@ -112,6 +113,9 @@ class EarlierKeyValueTest {
     assertThat(Long.parseLong(index.replace("\"", "")))
         .isGreaterThan(values.getJsonObject("key").getLong("index"))
         .isGreaterThan(IndexGap.INDEXES_MIN);
+    for (String id : group.runningIds()) {
+      assertThat(StorageOwner.of(group.data(id)).formatVersion()).as(id).isEqualTo(8);
+    }
   }
 
   @ParameterizedTest

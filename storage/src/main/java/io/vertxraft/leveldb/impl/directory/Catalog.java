@@ -3,6 +3,7 @@ package io.vertxraft.leveldb.impl.directory;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.leveldb.impl.directory.ReplicaRecord.State;
+import io.vertxraft.protocol.UnknownFormatException;
 import io.vertxraft.spi.StorageException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,8 +21,8 @@ import java.util.TreeSet;
  * The replicas and tombstones of a directory, and the host's record. Changes are made in memory and
  * become durable together in {@link #flush}. Not thread-safe.
  *
- * <p>Before the directory has {@linkplain Identity#FORMAT_WITH_CATALOG the format} for it, the
- * catalogue holds only the records that the host has given it, in files that older releases ignore.
+ * <p>Until the identity {@linkplain Identity#hasCatalog refers to it}, the catalogue holds only the
+ * records that the host has given it, in files that older releases ignore.
  */
 public final class Catalog {
   private final Path home;
@@ -51,12 +52,18 @@ public final class Catalog {
   /**
    * Reads the catalogue of a directory without changing it.
    *
-   * @throws StorageException CORRUPT if neither copy is complete
+   * @throws StorageException CORRUPT if neither copy is complete; IO_ERROR if a later release has
+   *     written one
    */
   public static Catalog read(Path home, Identity identity) throws IOException {
     Catalog catalog = new Catalog(home);
     catalog.listsGroups = identity.hasCatalog();
-    CatalogFiles.Copy copy = catalog.files.read(catalog.listsGroups);
+    CatalogFiles.Copy copy;
+    try {
+      copy = catalog.files.read(catalog.listsGroups);
+    } catch (UnknownFormatException e) {
+      throw StorageErrors.newer(home, e);
+    }
     catalog.hostRecord = copy.hostRecord;
     copy.records.forEach(catalog::index);
     // The first flush rewrites both copies: what was read may exist only in the page cache.

@@ -2,6 +2,7 @@ package io.vertxraft.leveldb.impl.directory;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.protocol.UnknownFormatException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -49,6 +50,12 @@ public final class CatalogFiles {
     long sequence;
     boolean exists;
     boolean intact;
+
+    /** The first four bytes of the file if an intact frame follows them, and otherwise 0. */
+    int magic;
+
+    /** The rest of the file. */
+    ByteBuffer frames;
   }
 
   private final Path home;
@@ -69,6 +76,7 @@ public final class CatalogFiles {
    *
    * @param required whether the directory must have a catalogue
    * @throws io.vertxraft.spi.StorageException CORRUPT if acknowledged changes may be missing
+   * @throws UnknownFormatException if a later release has written a copy
    */
   Copy read(boolean required) throws IOException {
     Copy first = read(home.resolve(NAMES.get(0)));
@@ -76,6 +84,8 @@ public final class CatalogFiles {
     if (!required && !first.exists && !second.exists) {
       return first;
     }
+    requireKnownFormat(NAMES.get(0), first, second);
+    requireKnownFormat(NAMES.get(1), second, first);
     boolean isFirst = first.intact && first.sequence >= second.sequence;
     Copy best = isFirst ? first : second;
     Copy other = isFirst ? second : first;
@@ -92,6 +102,13 @@ public final class CatalogFiles {
     }
     sequence = best.sequence;
     return best;
+  }
+
+  /** No checksum covers the version, so it is corrupt if the other copy has the same frames. */
+  private static void requireKnownFormat(String name, Copy copy, Copy other) {
+    if (!other.intact || !other.frames.equals(copy.frames)) {
+      Magic.requireNotLater(format("'%s'", name), copy.magic, MAGIC_AND_VERSION);
+    }
   }
 
   /** Returns the copy that was missing, corrupt or outdated when it was read, or null. */
@@ -114,7 +131,13 @@ public final class CatalogFiles {
       }
       throw e;
     }
-    if (content.remaining() >= Integer.BYTES && content.getInt() == MAGIC_AND_VERSION) {
+    if (content.remaining() < Integer.BYTES) {
+      return copy;
+    }
+    int magic = content.getInt();
+    copy.frames = content.slice();
+    copy.magic = frameLength(content.duplicate()) < 0 ? 0 : magic;
+    if (magic == MAGIC_AND_VERSION) {
       do {
         copy.intact = readFrame(content, copy);
       } while (copy.intact && content.hasRemaining());
@@ -122,18 +145,26 @@ public final class CatalogFiles {
     return copy;
   }
 
-  private static boolean readFrame(ByteBuffer content, Copy copy) {
+  /** Reads the header of a frame. Returns the length of its body, or -1 if it is corrupt. */
+  private static int frameLength(ByteBuffer content) {
     if (content.remaining() < FRAME_HEADER_BYTES) {
-      return false;
+      return -1;
     }
     int length = content.getInt();
     int checksum = content.getInt();
-    int at = content.position();
-    if (length < 0
-        || length > content.remaining()
-        || checksum != checksum(content.array(), at, length)) {
+    boolean intact =
+        length > 0
+            && length <= content.remaining()
+            && checksum == checksum(content.array(), content.position(), length);
+    return intact ? length : -1;
+  }
+
+  private static boolean readFrame(ByteBuffer content, Copy copy) {
+    int length = frameLength(content);
+    if (length < 0) {
       return false;
     }
+    int at = content.position();
     content.position(at + length);
     DataInputStream in = new DataInputStream(new ByteArrayInputStream(content.array(), at, length));
     try {

@@ -106,7 +106,7 @@ public final class DataDirectory implements AutoCloseable {
               home));
     }
     Identity identity =
-        new Identity(Identity.FORMAT_VERSION, clusterId, nodeId, false, new TreeMap<>());
+        new Identity(Identity.FORMAT_VERSION, false, clusterId, nodeId, false, new TreeMap<>());
     identity.write(home);
     return identity;
   }
@@ -233,14 +233,16 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
-  /** Returns whether the format excludes releases that do not know configuration entries. */
-  public boolean hasMembers() {
-    return identities.identity().formatVersion() >= Identity.FORMAT_WITH_MEMBERS;
+  /** Returns the format of the directory, which is durable after {@link #flushIdentity}. */
+  public int formatVersion() {
+    return identities.identity().formatVersion();
   }
 
-  /** Upgrades the format, which must be flushed before the first configuration entry is written. */
-  public void expectMembers() {
-    identities.replace(identities.identity().withMembers());
+  /** Raises the format, which must be flushed before the data that requires it is written. */
+  public void raiseFormat(int required) {
+    if (required > formatVersion()) {
+      identities.replace(identities.identity().withFormat(required));
+    }
   }
 
   /**

@@ -3,8 +3,10 @@ package io.vertxraft.leveldb.impl.directory;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertxraft.logging.Logs;
+import io.vertxraft.protocol.UnknownFormatException;
 import io.vertxraft.spi.EventStore;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -38,6 +40,9 @@ import java.util.zip.CRC32C;
 public final class EventFiles implements EventStore {
   /** The maximum size of a member's event history. */
   public static final int BYTES_MAX = 1 << 20;
+
+  /** The name of the directory that holds the events of all groups. */
+  public static final String DIRECTORY = "events";
 
   private static final System.Logger LOG = Logs.of(EventFiles.class);
   private static final int MAGIC_AND_VERSION = 0x52455601;
@@ -99,7 +104,7 @@ public final class EventFiles implements EventStore {
   }
 
   EventFiles(Path home, int group, int bytesMax, Executor context, BooleanSupplier isDiskSpaceLow) {
-    this.directory = home.resolve("events");
+    this.directory = home.resolve(DIRECTORY);
     this.files = List.of(directory.resolve(group + ".a"), directory.resolve(group + ".b"));
     this.markFile = directory.resolve(group + ".mark");
     this.group = group;
@@ -275,13 +280,38 @@ public final class EventFiles implements EventStore {
     }
   }
 
-  /** Reads the records of a file up to the first corrupt one. */
+  /**
+   * Checks the version of a file in {@link #DIRECTORY}, which a running group would overwrite.
+   *
+   * @throws UnknownFormatException if a later release has written it
+   */
+  public static void requireKnownFormat(Path file) {
+    try (InputStream in = Files.newInputStream(file)) {
+      if (file.endsWith(MarkFile.NAME)) {
+        MarkFile.requireKnownFormat(file, in.readAllBytes());
+        return;
+      }
+      byte[] start = in.readNBytes(Integer.BYTES);
+      int magic = start.length < Integer.BYTES ? 0 : ByteBuffer.wrap(start).getInt();
+      if (Magic.isLater(magic, MAGIC_AND_VERSION) && !content(file, magic).events().isEmpty()) {
+        Magic.requireNotLater("'" + file + "'", magic, MAGIC_AND_VERSION);
+      }
+    } catch (IOException e) {
+      LOG.log(System.Logger.Level.DEBUG, "cannot read " + file, e);
+    }
+  }
+
   private static Content content(Path file) throws IOException {
+    return content(file, MAGIC_AND_VERSION);
+  }
+
+  /** Reads the records of a file up to the first corrupt one. */
+  private static Content content(Path file, int magic) throws IOException {
     if (!Files.exists(file)) {
       return new Content(0, 0, List.of());
     }
     ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));
-    if (bytes.remaining() < HEADER_BYTES || bytes.getInt() != MAGIC_AND_VERSION) {
+    if (bytes.remaining() < HEADER_BYTES || bytes.getInt() != magic) {
       return new Content(0, 0, List.of());
     }
     long turn = bytes.getLong();

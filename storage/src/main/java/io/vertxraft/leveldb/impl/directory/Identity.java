@@ -24,22 +24,27 @@ import java.util.TreeSet;
  *
  * @param formatVersion {@link #FORMAT_VERSION}, or {@link #FORMAT_WITH_MEMBERS} from the first
  *     configuration entry on, which older releases would not recognize, or {@link
- *     #FORMAT_WITH_CATALOG} once a host has changed the set of groups
+ *     #FORMAT_WITH_CATALOG} once a host has changed the set of groups, or {@link #FORMAT_WITH_GAPS}
+ *     from the first data of a restore or a forced recovery on
+ * @param hasCatalog whether a {@link Catalog} lists the groups: always in format 7, and in later
+ *     formats if the file says so
  * @param ready whether the database was ever created completely
- * @param voters the initial voters of each group that has been opened; empty in the format with a
- *     catalogue
+ * @param voters the initial voters of each group that has been opened; empty with a catalogue
  */
 public record Identity(
     int formatVersion,
+    boolean hasCatalog,
     String clusterId,
     String nodeId,
     boolean ready,
     SortedMap<String, SortedSet<String>> voters) {
-  static final int FORMAT_VERSION = 5;
-  static final int FORMAT_WITH_MEMBERS = 6;
+  public static final int FORMAT_VERSION = 5;
+  public static final int FORMAT_WITH_MEMBERS = 6;
   static final int FORMAT_WITH_CATALOG = 7;
+  public static final int FORMAT_WITH_GAPS = 8;
   static final String VOTERS = "voters";
 
+  private static final String CATALOG = "catalog";
   private static final String CREATING = "creating";
   private static final String READY = "ready";
 
@@ -97,20 +102,26 @@ public record Identity(
     Object version = identity.getValue("formatVersion");
     if (!(version instanceof Integer number)
         || number < FORMAT_VERSION
-        || number > FORMAT_WITH_CATALOG) {
+        || number > FORMAT_WITH_GAPS) {
       throw new StorageException(
           // Not CORRUPT: the directory is intact and must not be discarded.
           Kind.IO_ERROR,
           format(
               "'%s' has formatVersion %s, this version reads %d to %d: use the version that wrote it",
-              file, version, FORMAT_VERSION, FORMAT_WITH_CATALOG));
+              file, version, FORMAT_VERSION, FORMAT_WITH_GAPS));
     }
     Object state = identity.getValue("state");
     if (!CREATING.equals(state) && !READY.equals(state)) {
       throw StorageErrors.corrupt(home, format("identity.json has state '%s'", state));
     }
+    Object catalog =
+        number > FORMAT_WITH_CATALOG ? identity.getValue(CATALOG) : number == FORMAT_WITH_CATALOG;
+    if (!(catalog instanceof Boolean hasCatalog)) {
+      throw StorageErrors.corrupt(home, format("identity.json has catalog '%s'", catalog));
+    }
     return new Identity(
-        (Integer) version,
+        number,
+        hasCatalog,
         String.valueOf(identity.getValue("clusterId")),
         String.valueOf(identity.getValue("nodeId")),
         READY.equals(state),
@@ -153,20 +164,16 @@ public record Identity(
   }
 
   Identity markedReady() {
-    return new Identity(formatVersion, clusterId, nodeId, true, voters);
+    return new Identity(formatVersion, hasCatalog, clusterId, nodeId, true, voters);
   }
 
-  Identity withMembers() {
-    return new Identity(FORMAT_WITH_MEMBERS, clusterId, nodeId, ready, voters);
+  Identity withFormat(int format) {
+    return new Identity(format, hasCatalog, clusterId, nodeId, ready, voters);
   }
 
   Identity withCatalog() {
-    return new Identity(FORMAT_WITH_CATALOG, clusterId, nodeId, ready, new TreeMap<>());
-  }
-
-  /** Returns whether a {@link Catalog} lists the groups of the directory. */
-  public boolean hasCatalog() {
-    return formatVersion >= FORMAT_WITH_CATALOG;
+    int format = Math.max(formatVersion, FORMAT_WITH_CATALOG);
+    return new Identity(format, true, clusterId, nodeId, ready, new TreeMap<>());
   }
 
   /** Returns a copy that also has the initial voters of the catalogue's replicas. */
@@ -177,7 +184,7 @@ public record Identity(
         all.put(record.groupId(), new TreeSet<>(record.voters()));
       }
     }
-    return new Identity(formatVersion, clusterId, nodeId, ready, all);
+    return new Identity(formatVersion, hasCatalog, clusterId, nodeId, ready, all);
   }
 
   /** Returns whether the file itself, as opposed to its copy, is intact. */
@@ -201,9 +208,11 @@ public record Identity(
   }
 
   JsonObject toJson() {
-    return new JsonObject()
-        .put("formatVersion", formatVersion)
-        .put("clusterId", clusterId)
+    JsonObject json = new JsonObject().put("formatVersion", formatVersion);
+    if (formatVersion > FORMAT_WITH_CATALOG) {
+      json.put(CATALOG, hasCatalog);
+    }
+    return json.put("clusterId", clusterId)
         .put("nodeId", nodeId)
         .put("state", ready ? READY : CREATING)
         .put(VOTERS, votersOf(voters.keySet()));

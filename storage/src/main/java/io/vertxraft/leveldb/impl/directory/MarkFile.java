@@ -1,5 +1,6 @@
 package io.vertxraft.leveldb.impl.directory;
 
+import io.vertxraft.protocol.UnknownFormatException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -17,10 +18,11 @@ import java.util.Arrays;
  * </pre>
  */
 final class MarkFile {
-  private static final String NAME = "marks";
+  static final String NAME = "marks";
   private static final int OWN_FILES = 16;
   private static final byte VERSION = 1;
   private static final int SLOT_BYTES = 64;
+  private static final int CRC_AT = 5;
   private static final int HEADER_BYTES = 10;
 
   private MarkFile() {}
@@ -55,10 +57,23 @@ final class MarkFile {
       channel.read(slot, position(group));
     }
     slot.clear();
-    if (slot.get() != VERSION || slot.getInt() != group) {
-      return null;
+    return slot.get(0) == VERSION && slot.getInt(1) == group ? mark(slot) : null;
+  }
+
+  /** Fails if a slot of the file has an intact mark of a later version. */
+  static void requireKnownFormat(Path file, byte[] content) {
+    for (int at = 0; at + SLOT_BYTES <= content.length; at += SLOT_BYTES) {
+      ByteBuffer slot = ByteBuffer.wrap(Arrays.copyOfRange(content, at, at + SLOT_BYTES));
+      int version = Byte.toUnsignedInt(slot.get(0));
+      if (version > VERSION && position(slot.getInt(1)) == at && mark(slot) != null) {
+        throw new UnknownFormatException("a slot of '" + file + "'", version, VERSION);
+      }
     }
-    int checksum = slot.getInt();
+  }
+
+  /** Returns the mark in a slot, or null if it is corrupt. */
+  private static byte[] mark(ByteBuffer slot) {
+    int checksum = slot.position(CRC_AT).getInt();
     int length = Byte.toUnsignedInt(slot.get());
     byte[] mark = Arrays.copyOfRange(slot.array(), HEADER_BYTES, HEADER_BYTES + length);
     return EventFiles.checksum(mark) == checksum ? mark : null;

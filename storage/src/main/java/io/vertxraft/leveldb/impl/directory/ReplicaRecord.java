@@ -1,5 +1,6 @@
 package io.vertxraft.leveldb.impl.directory;
 
+import io.vertxraft.protocol.UnknownFormatException;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -62,13 +63,14 @@ public record ReplicaRecord(
       return this == BURIED || this == DELETED;
     }
 
-    private static State of(int code) throws IOException {
+    private static State of(int code) {
       for (State state : values()) {
         if (state.code == code) {
           return state;
         }
       }
-      throw new IOException("unknown replica state " + code);
+      throw new UnknownFormatException(
+          "a replica in the catalogue has state " + code + ", which this release does not know");
     }
   }
 

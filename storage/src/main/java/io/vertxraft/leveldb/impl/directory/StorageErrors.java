@@ -2,6 +2,7 @@ package io.vertxraft.leveldb.impl.directory;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.protocol.UnknownFormatException;
 import io.vertxraft.spi.StorageException;
 import io.vertxraft.spi.StorageException.Kind;
 import java.io.File;
@@ -91,6 +92,18 @@ public final class StorageErrors {
         cause);
   }
 
+  /** Returns the error for intact data that a later release has written. */
+  public static StorageException newer(Path directory, UnknownFormatException cause) {
+    return new StorageException(
+        // Not CORRUPT: the data is intact and must not be discarded.
+        Kind.IO_ERROR,
+        format(
+            "storage directory '%s' has data of a later release: %s. Nothing was changed. Use the"
+                + " release that wrote it, or a later one",
+            directory, cause.getMessage()),
+        cause);
+  }
+
   public static StorageException closed(Path directory) {
     return new StorageException(Kind.CLOSED, format("storage '%s' is closed", directory));
   }
@@ -103,6 +116,9 @@ public final class StorageErrors {
   public static StorageException of(Path directory, String what, Throwable cause) {
     if (cause instanceof StorageException known) {
       return known;
+    }
+    if (cause instanceof UnknownFormatException unknown) {
+      return newer(directory, unknown);
     }
     // Remove the directory name, which could match one of the patterns.
     String text =

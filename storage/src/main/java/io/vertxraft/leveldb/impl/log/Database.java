@@ -182,7 +182,7 @@ public final class Database implements AutoCloseable {
       RunPointer place = RunPointer.decode(now);
       byte[] run = runs.read(place);
       if (run != null && place.holds(run)) {
-        return run;
+        return RunPointer.requireKnown(key, run);
       }
       runs.forget();
       byte[] before = now;
@@ -202,7 +202,7 @@ public final class Database implements AutoCloseable {
         return run;
       }
     }
-    return now;
+    return RunPointer.requireKnown(key, now);
   }
 
   private void scan(

@@ -6,6 +6,7 @@ import io.vertxraft.leveldb.impl.directory.StorageErrors;
 import io.vertxraft.protocol.CorruptEntryException;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.LogEntry;
+import io.vertxraft.protocol.UnknownFormatException;
 import io.vertxraft.spi.RecoveredLog.TermRun;
 import io.vertxraft.spi.StorageException;
 import io.vertxraft.spi.StorageException.Kind;
@@ -138,6 +139,7 @@ public final class GroupCheck implements Database.Visitor, RunCodec.Checker {
     try {
       RunCodec.check(run, start, codec, this);
     } catch (CorruptEntryException e) {
+      UnknownFormatException.rethrowCauseOf(e);
       problem(format("entry %d is corrupt (%s)", nextInRuns, e.getMessage()));
     }
     if (cancelled.getAsBoolean()) {

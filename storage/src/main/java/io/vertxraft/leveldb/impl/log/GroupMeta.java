@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.protocol.CorruptEntryException;
 import io.vertxraft.protocol.HardState;
+import io.vertxraft.protocol.UnknownFormatException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -113,6 +114,7 @@ public record GroupMeta(
    * Decodes a record.
    *
    * @throws CorruptEntryException if it is not an intact record of this group
+   * @throws UnknownFormatException if a later release has written it
    */
   public static GroupMeta decode(String groupId, byte[] bytes) {
     if (Arrays.equals(bytes, REVOKED)) {
@@ -122,15 +124,20 @@ public record GroupMeta(
       throw new CorruptEntryException(
           format("meta record of %d bytes is shorter than %d", bytes.length, FIXED_BYTES));
     }
-    if (bytes[0] != VERSION) {
-      throw new CorruptEntryException("meta record format version " + bytes[0] + " is not known");
-    }
     ByteBuffer buffer = ByteBuffer.wrap(bytes);
     int expected = buffer.getInt(CRC_AT);
     int actual = checksum(groupId, bytes);
     if (expected != actual) {
       throw new CorruptEntryException(
           format("meta record checksum mismatch: stored %08x, computed %08x", expected, actual));
+    }
+    int version = Byte.toUnsignedInt(bytes[0]);
+    if (version > VERSION) {
+      throw new UnknownFormatException(
+          format("the meta record of group '%s'", groupId), version, VERSION);
+    }
+    if (version != VERSION) {
+      throw new CorruptEntryException("meta record format version " + version + " is not known");
     }
     int voteBytes = Short.toUnsignedInt(buffer.getShort(2));
     if (voteBytes != NO_VOTE && voteBytes != bytes.length - FIXED_BYTES) {

@@ -3,6 +3,7 @@ package io.vertxraft.leveldb.impl.log;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.protocol.CorruptEntryException;
+import io.vertxraft.protocol.UnknownFormatException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32C;
@@ -30,12 +31,17 @@ public final class GroupRecord {
    * Returns the group id.
    *
    * @throws CorruptEntryException if the record is corrupt
+   * @throws UnknownFormatException if a later release has written it
    */
   public static String decode(int number, byte[] bytes) {
-    if (bytes.length > HEADER_BYTES && bytes[0] == VERSION) {
+    if (bytes.length > HEADER_BYTES && bytes[0] != 0) {
       byte[] id = new byte[bytes.length - HEADER_BYTES];
       ByteBuffer.wrap(bytes).position(HEADER_BYTES).get(id);
       if (ByteBuffer.wrap(bytes).getInt(1) == checksum(number, id)) {
+        if (bytes[0] != VERSION) {
+          throw new UnknownFormatException(
+              "the record of group number " + number, Byte.toUnsignedInt(bytes[0]), VERSION);
+        }
         return new String(id, StandardCharsets.UTF_8);
       }
     }

@@ -1,5 +1,6 @@
 package io.vertxraft.leveldb.impl.log;
 
+import io.vertxraft.protocol.UnknownFormatException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
@@ -57,16 +58,22 @@ public record JournalSegment(
     return header.clear();
   }
 
-  /** Decodes a header. Returns null if it is missing or corrupt. */
+  /**
+   * Decodes a header. Returns null if it is missing or corrupt.
+   *
+   * @throws UnknownFormatException if a later release has written it
+   */
   public static JournalSegment decode(byte[] file) {
     if (file.length < HEADER_BYTES) {
       return null;
     }
     ByteBuffer header = ByteBuffer.wrap(file);
-    if (header.getInt() != MAGIC
-        || header.getInt() != VERSION
-        || header.getInt(CRC_AT) != headerChecksum(file)) {
+    if (header.getInt() != MAGIC || header.getInt(CRC_AT) != headerChecksum(file)) {
       return null;
+    }
+    int version = header.getInt();
+    if (version != VERSION) {
+      throw new UnknownFormatException("a segment in db/journal", version, VERSION);
     }
     return new JournalSegment(
         header.getLong(), header.getLong(), header.getLong(), header.getLong(), header.getLong());

@@ -1,5 +1,6 @@
 package io.vertxraft.leveldb.impl.log;
 
+import io.vertxraft.protocol.UnknownFormatException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
@@ -30,6 +31,20 @@ record RunPointer(long segment, int at, int length, int checksum) {
   /** Returns whether a database record is a pointer. */
   static boolean is(byte[] key, byte[] value) {
     return Keys.isType(key, Keys.RUN) && value.length == BYTES && value[0] == VERSION;
+  }
+
+  /**
+   * Returns a record that has passed the checksum of LevelDB or of its pointer.
+   *
+   * @throws UnknownFormatException if it is a run or a pointer of a later release
+   */
+  static byte[] requireKnown(byte[] key, byte[] value) {
+    int version = value.length == 0 ? 0 : Byte.toUnsignedInt(value[0]);
+    if (version > VERSION && Keys.isType(key, Keys.RUN)) {
+      throw new UnknownFormatException(
+          "the run of entries at index " + Keys.index(key), version, VERSION);
+    }
+    return value;
   }
 
   /** Decodes a record for which {@link #is} returned true. */

@@ -1,6 +1,7 @@
 package io.vertxraft.leveldb.impl.log;
 
 import io.vertxraft.leveldb.impl.directory.GroupNumbers;
+import io.vertxraft.leveldb.impl.directory.Magic;
 import io.vertxraft.leveldb.impl.directory.Presence;
 import io.vertxraft.leveldb.impl.directory.ShortageException;
 import io.vertxraft.leveldb.impl.log.WatermarkEntry.Mark;
@@ -161,12 +162,12 @@ public final class Watermark implements AutoCloseable {
     while (bytes.hasRemaining() && channel.read(bytes, at + bytes.position()) >= 0) {
       // A read may return fewer bytes than requested.
     }
-    boolean intact =
-        !bytes.hasRemaining()
-            && bytes.getInt(0) == magic
-            && GroupNumbers.slot(bytes.getInt(NUMBER_AT)) == slot
-            && bytes.getInt(CRC_AT) == checksum(bytes.array());
-    return intact ? bytes : null;
+    if (bytes.hasRemaining() || bytes.getInt(CRC_AT) != checksum(bytes.array())) {
+      return null;
+    }
+    Magic.requireNotLater("a sector of the watermark", bytes.getInt(0), magic);
+    boolean fits = bytes.getInt(0) == magic && GroupNumbers.slot(bytes.getInt(NUMBER_AT)) == slot;
+    return fits ? bytes : null;
   }
 
   private static Promise promise(ByteBuffer sector) {

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 
 /**
  * Stores the snapshots of one group as directories. Methods are called on the group's context, and
@@ -36,6 +37,7 @@ public final class GroupSnapshots implements SnapshotStorage {
   private final String clusterId;
   private final SnapshotThread thread;
   private final SnapshotSpaceGuard room;
+  private final Function<SnapshotManifest, Future<Void>> raiseFormat;
   private final Executor context;
   private final PublishedSnapshots registry = new PublishedSnapshots();
 
@@ -54,14 +56,20 @@ public final class GroupSnapshots implements SnapshotStorage {
   private DraftDirectory received;
   private boolean closed;
 
-  /** Creates the storage. Call {@link #look} to load the existing snapshots. */
+  /**
+   * Creates the storage. Call {@link #look} to load the existing snapshots.
+   *
+   * @param raiseFormat completes on the context once the directory's format allows for a manifest
+   */
   public GroupSnapshots(
       FileCalls files,
       SnapshotPaths paths,
       String clusterId,
       SnapshotThread thread,
       SnapshotSpaceGuard room,
+      Function<SnapshotManifest, Future<Void>> raiseFormat,
       Executor context) {
+    this.raiseFormat = raiseFormat;
     this.files = files;
     this.paths = paths;
     this.clusterId = clusterId;
@@ -143,7 +151,10 @@ public final class GroupSnapshots implements SnapshotStorage {
     work.then(() -> thread.opened(content));
     work.result(draft);
     saved = draft;
-    return submit(saving, "Saving a snapshot", work).onFailure(failure -> draft.close());
+    return raiseFormat
+        .apply(head)
+        .compose(raised -> submit(saving, "Saving a snapshot", work))
+        .onFailure(failure -> draft.close());
   }
 
   @Override
@@ -159,15 +170,24 @@ public final class GroupSnapshots implements SnapshotStorage {
     } catch (IllegalArgumentException | IllegalStateException e) {
       return Future.failedFuture(e);
     }
+    received = draft;
+    return raiseFormat
+        .apply(manifest)
+        .compose(
+            raised ->
+                submit(receiving, "Receiving a snapshot", new ReceiveTask(this, draft, holdAll())))
+        .onFailure(failure -> draft.close());
+  }
+
+  /** Pins the published snapshots, and returns them. */
+  private List<SnapshotManifest> holdAll() {
     List<SnapshotManifest> held = new ArrayList<>();
     for (SnapshotManifest published : registry.list()) {
       if (registry.hold(published.lastIndex()) != null) {
         held.add(published);
       }
     }
-    received = draft;
-    return submit(receiving, "Receiving a snapshot", new ReceiveTask(this, draft, held))
-        .onFailure(failure -> draft.close());
+    return held;
   }
 
   private void require(SnapshotManifest manifest, DraftDirectory before) {

@@ -7,6 +7,7 @@ import io.vertxraft.leveldb.impl.directory.FileCalls;
 import io.vertxraft.leveldb.impl.directory.FileCalls.Kind;
 import io.vertxraft.leveldb.impl.directory.FileCalls.OpenFile;
 import io.vertxraft.leveldb.impl.directory.FileTrees;
+import io.vertxraft.protocol.UnknownFormatException;
 import io.vertxraft.spi.SnapshotManifest;
 import io.vertxraft.spi.StorageException;
 import java.io.IOException;
@@ -21,6 +22,7 @@ public final class ManifestFile {
    * Reads the manifest of a snapshot or draft.
    *
    * @throws StorageException CORRUPT if it is missing or not intact
+   * @throws UnknownFormatException if a later release has written it
    * @throws IOException if it cannot be read
    */
   public static SnapshotManifest read(FileCalls files, Path directory) throws IOException {
@@ -42,6 +44,8 @@ public final class ManifestFile {
       ByteBuffer content = ByteBuffer.allocate((int) bytes);
       FileTrees.read(open, content, 0);
       return SnapshotManifest.decode(Buffer.buffer(content.array()).slice(0, content.position()));
+    } catch (UnknownFormatException e) {
+      throw new UnknownFormatException(format("in '%s', %s", directory, e.getMessage()));
     } catch (IllegalArgumentException e) {
       throw SnapshotErrors.corrupt(file, e.getMessage());
     }

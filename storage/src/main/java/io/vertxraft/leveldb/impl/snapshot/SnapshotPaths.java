@@ -31,6 +31,7 @@ public record SnapshotPaths(Path home, String groupId) {
   public static final String ROOT = "snapshots";
   public static final String MANIFEST = "manifest";
   public static final String FILES = "files";
+  public static final String RECEIVING = "receiving";
 
   private static final Pattern NAME = Pattern.compile("snapshot_([0-9]{20})");
 
@@ -66,7 +67,7 @@ public record SnapshotPaths(Path home, String groupId) {
   }
 
   public Path receiving() {
-    return group().resolve("receiving");
+    return group().resolve(RECEIVING);
   }
 
   public Path trash(long lastIndex) {

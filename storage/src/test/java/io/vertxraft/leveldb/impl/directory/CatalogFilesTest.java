@@ -81,7 +81,7 @@ class CatalogFilesTest {
   @Test
   void theFilesDoNotGrowWithTheNumberOfChanges() throws IOException {
     write(home);
-    Identity identity = new Identity(7, "c", "n1", true, new TreeMap<>());
+    Identity identity = new Identity(7, true, "c", "n1", true, new TreeMap<>());
     Catalog catalog = Catalog.read(home, identity);
     for (int i = 0; i < 20; i++) {
       catalog.putHostRecord(new byte[100_000 + i]);

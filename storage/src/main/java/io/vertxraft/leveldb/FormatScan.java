@@ -1,0 +1,59 @@
+package io.vertxraft.leveldb;
+
+import io.vertxraft.leveldb.impl.directory.DiskFiles;
+import io.vertxraft.leveldb.impl.directory.EventFiles;
+import io.vertxraft.leveldb.impl.directory.FileCalls;
+import io.vertxraft.leveldb.impl.directory.Identity;
+import io.vertxraft.leveldb.impl.snapshot.ManifestFile;
+import io.vertxraft.leveldb.impl.snapshot.SnapshotPaths;
+import io.vertxraft.protocol.UnknownFormatException;
+import io.vertxraft.spi.StorageException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Checks the versions of the files that are otherwise read only when their group runs: snapshot
+ * manifests and events. Runs before the recovery of a directory, and changes nothing. Corrupt and
+ * unreadable files are left to their readers, which know the consequences.
+ */
+final class FormatScan {
+  private static final FileCalls FILES = new DiskFiles();
+
+  private FormatScan() {}
+
+  /**
+   * Scans a directory.
+   *
+   * @return the format that its snapshots {@linkplain RequiredFormat require}
+   * @throws UnknownFormatException if a later release has written one of the files
+   */
+  static int run(Path home) {
+    list(home.resolve(EventFiles.DIRECTORY)).forEach(EventFiles::requireKnownFormat);
+    int format = Identity.FORMAT_VERSION;
+    for (Path group : list(home.resolve(SnapshotPaths.ROOT))) {
+      for (Path snapshot : list(group)) {
+        if (SnapshotPaths.index(snapshot) > 0 || snapshot.endsWith(SnapshotPaths.RECEIVING)) {
+          format = Math.max(format, requiredBy(snapshot));
+        }
+      }
+    }
+    return format;
+  }
+
+  private static int requiredBy(Path snapshot) {
+    try {
+      return RequiredFormat.of(ManifestFile.read(FILES, snapshot));
+    } catch (StorageException | IOException e) {
+      return Identity.FORMAT_VERSION;
+    }
+  }
+
+  private static List<Path> list(Path directory) {
+    try {
+      return FILES.list(directory);
+    } catch (IOException e) {
+      return List.of();
+    }
+  }
+}

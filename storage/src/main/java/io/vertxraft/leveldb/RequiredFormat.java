@@ -1,0 +1,77 @@
+package io.vertxraft.leveldb;
+
+import io.vertxraft.leveldb.impl.directory.Identity;
+import io.vertxraft.protocol.CorruptEntryException;
+import io.vertxraft.protocol.EntryType;
+import io.vertxraft.protocol.LogEntry;
+import io.vertxraft.protocol.MembershipCodec;
+import io.vertxraft.protocol.MembershipEntry;
+import io.vertxraft.protocol.MembershipEntry.Ancestry;
+import io.vertxraft.protocol.MembershipEntry.Member;
+import io.vertxraft.spi.SnapshotManifest;
+import java.util.List;
+
+/**
+ * Determines the directory format that excludes every release that would misread some data. The
+ * directory must have that format durably before the data is stored.
+ *
+ * <p>A value is compared with a copy of the fields that the releases of formats 6 and 7 all know.
+ * So any further field requires format 8 as soon as it differs from its default.
+ */
+final class RequiredFormat {
+  private RequiredFormat() {}
+
+  static int of(SnapshotManifest manifest) {
+    SnapshotManifest understood =
+        new SnapshotManifest(
+            manifest.clusterId(),
+            manifest.groupId(),
+            manifest.lastIndex(),
+            manifest.lastTerm(),
+            manifest.term(),
+            manifest.configuration(),
+            manifest.sessions(),
+            manifest.savedAtMs(),
+            manifest.files(),
+            manifest.membership());
+    if (!understood.equals(manifest)) {
+      return Identity.FORMAT_WITH_GAPS;
+    }
+    return manifest.membership().isKnown() ? of(manifest.membership()) : Identity.FORMAT_VERSION;
+  }
+
+  static int of(List<LogEntry> entries) {
+    int format = Identity.FORMAT_VERSION;
+    for (LogEntry entry : entries) {
+      if (entry.type() == EntryType.CONFIGURATION) {
+        format = Math.max(format, ofConfiguration(entry));
+      }
+    }
+    return format;
+  }
+
+  private static int ofConfiguration(LogEntry entry) {
+    try {
+      return of(MembershipCodec.decode(entry));
+    } catch (CorruptEntryException e) {
+      // Every release of this format stops at a configuration that it cannot decode.
+      return Identity.FORMAT_WITH_MEMBERS;
+    }
+  }
+
+  private static int of(MembershipEntry membership) {
+    MembershipEntry understood =
+        new MembershipEntry(
+            membership.groupId(),
+            membership.change(),
+            membership.ended(),
+            membership.members(),
+            new Ancestry(membership.ancestry().from(), membership.ancestry().formerIds()));
+    boolean awaitsImport =
+        membership.members().stream()
+            .anyMatch(member -> member.isAbsent() && member.incarnation() != Member.ABSENT);
+    return understood.equals(membership) && !awaitsImport
+        ? Identity.FORMAT_WITH_MEMBERS
+        : Identity.FORMAT_WITH_GAPS;
+  }
+}
