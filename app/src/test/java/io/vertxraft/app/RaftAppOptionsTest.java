@@ -101,7 +101,7 @@ class RaftAppOptionsTest {
           {'nodeId': '', 'members': null}       | the configuration lacks nodeId and members;
           {'nodeId': 'n3'}                      | nodeId 'n3' is not among the members
           """)
-  void rejectsWhatItCannotUse(String more, String message) {
+  void rejectsUnusableValues(String more, String message) {
     assertThatThrownBy(() -> new RaftAppOptions(with(more)).validate())
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining(message);

@@ -54,7 +54,7 @@ class NodeListenerTest extends ClusterTestBase {
   }
 
   @Test
-  void aListenerThatIsSetLateHearsWhatHasChangedSinceTheJoin() {
+  void aLateListenerReceivesTheChangesSinceTheJoin() {
     TestNode stays = node();
     TestNode goes = node();
     TestNode node = node();
@@ -71,7 +71,7 @@ class NodeListenerTest extends ClusterTestBase {
   }
 
   @Test
-  void aSuspendedNodeSeesNoNodesAndHearsTheOthersLeaveAndReturn() {
+  void aSuspendedNodeSeesNoNodesAndIsNotifiedThatTheOthersLeaveAndReturn() {
     TestNode other = node();
     TestNode node = node(shortLived(), new VertxOptions());
     await(other.consume("orders").completion());

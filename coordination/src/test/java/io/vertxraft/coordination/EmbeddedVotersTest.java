@@ -79,7 +79,7 @@ class EmbeddedVotersTest {
 
   @Test
   @Tag("long")
-  void aProcessWhoseVoterWasRemovedGoesOnAsAClient() {
+  void aProcessWhoseVoterWasRemovedContinuesAsAClient() {
     CoordinationOptions group = group(3);
     Coordination first = voter(group, "n1");
     Coordination second = voter(group, "n2");

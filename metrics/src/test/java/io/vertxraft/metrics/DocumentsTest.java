@@ -71,12 +71,12 @@ class DocumentsTest {
   }
 
   @Test
-  void alerts_in_the_guide_ask_for_metrics_that_exist() throws IOException {
+  void alerts_in_the_guide_query_metrics_that_exist() throws IOException {
     assertThat(names).containsAll(namesIn(Files.readString(DOCS.resolve("guide/monitoring.md"))));
   }
 
   @Test
-  void alert_rules_ask_for_metrics_and_labels_that_exist() throws IOException {
+  void alert_rules_query_metrics_and_labels_that_exist() throws IOException {
     String rules = Files.readString(DOCS.resolve("grafana/vertx-raft-alerts.yml"));
     assertThat(namesIn(rules)).hasSizeGreaterThan(10);
     assertThat(names).containsAll(namesIn(rules));
@@ -87,7 +87,7 @@ class DocumentsTest {
   }
 
   @Test
-  void the_dashboard_asks_for_metrics_and_labels_that_exist() throws IOException {
+  void the_dashboard_queries_metrics_and_labels_that_exist() throws IOException {
     JsonObject dashboard =
         new JsonObject(Files.readString(DOCS.resolve("grafana/vertx-raft.json")));
     Set<String> asked = new TreeSet<>();

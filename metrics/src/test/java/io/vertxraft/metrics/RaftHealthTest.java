@@ -172,7 +172,7 @@ class RaftHealthTest {
   }
 
   @Test
-  void the_data_names_the_member_and_what_is_wrong_with_it() {
+  void the_data_names_the_member_and_its_problem() {
     Status status =
         ask(
             RaftHealth::liveness,

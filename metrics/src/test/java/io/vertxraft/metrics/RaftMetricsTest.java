@@ -42,7 +42,7 @@ class RaftMetricsTest {
   }
 
   @Test
-  void a_scrape_shows_what_the_member_reports_of_itself() throws Exception {
+  void a_scrape_shows_the_status_of_the_member() throws Exception {
     bind();
 
     assertThat(registry.scrape().lines())
@@ -74,7 +74,7 @@ class RaftMetricsTest {
   }
 
   @Test
-  void a_leader_tells_of_each_follower_and_knows_nothing_of_one_that_never_answered()
+  void a_leader_reports_each_follower_and_has_no_data_for_one_that_never_answered()
       throws Exception {
     bind();
 
@@ -160,7 +160,7 @@ class RaftMetricsTest {
   }
 
   @Test
-  void samples_are_taken_at_the_interval_without_anybody_asking() throws Exception {
+  void samples_are_taken_at_the_interval_without_a_scrape() throws Exception {
     RaftMetrics.bind(
             vertx, member.node(), registry, new RaftMetricsOptions().setSampleIntervalMs(50))
         .await();
@@ -197,7 +197,7 @@ class RaftMetricsTest {
   }
 
   @Test
-  void a_closed_member_makes_room_for_the_next_one_of_its_name() throws Exception {
+  void a_closed_member_frees_its_name_for_the_next_one() throws Exception {
     bind();
 
     member.end();
@@ -219,7 +219,7 @@ class RaftMetricsTest {
   }
 
   @Test
-  void without_vertx_metrics_the_error_says_what_to_build() {
+  void without_vertx_metrics_the_error_names_the_remedy() {
     assertThatThrownBy(
             () ->
                 RaftMetrics.bind(
@@ -251,7 +251,7 @@ class RaftMetricsTest {
   }
 
   @Test
-  void the_age_of_the_report_tells_that_a_member_has_stopped_to_answer() throws Exception {
+  void the_age_of_the_report_shows_that_a_member_has_stopped_answering() throws Exception {
     RaftMetrics metrics = bind();
     double before = age();
     long until = System.nanoTime() + 2_000_000;

@@ -221,7 +221,7 @@ class ClientServiceTest {
   }
 
   @Test
-  void aStreamWithAsMuchUnderWayAsAllowedIsNotReadAnyFurther() {
+  void aStreamAtItsInFlightLimitIsNotRead() {
     ServingMember n1 = member(new ClientLimits().setCallsInFlightMax(2));
     RawClient busy = new RawClient(n1);
     for (int i = 1; i <= 20; i++) {
@@ -245,7 +245,7 @@ class ClientServiceTest {
   }
 
   @Test
-  void aMemberThatReadsNoFurtherHoldsUpTheClientAndWhatItHeldBackIsCertainlyNotDelivered() {
+  void aMemberThatStopsReadingBlocksTheClientAndUnsentCallsAreCertainlyNotDelivered() {
     ServingMember n1 =
         new ServingMember(
             vertx,
@@ -336,7 +336,7 @@ class ClientServiceTest {
   }
 
   @Test
-  void peersAreHeardWhileAClientIsHeldUp() {
+  void peersAreServedWhileAClientIsBlocked() {
     PeerAddress n2 = address("n2");
     ServingMember n1 =
         new ServingMember(
@@ -361,7 +361,7 @@ class ClientServiceTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
-  void thereIsRoomForSoManyClientsAndWhoeverLeavesMakesRoom(int callsInFlightMax) {
+  void clientsAreLimitedAndAClosedOneFreesItsSlot(int callsInFlightMax) {
     // With one call under way the first client is held up in one case, and not in the other.
     ServingMember n1 =
         member(new ClientLimits().setStreamsMax(1).setCallsInFlightMax(callsInFlightMax));

@@ -53,7 +53,7 @@ class ClientTlsTest {
   }
 
   @Test
-  void aClientWithACertificateThatNobodyTrustsOrWithoutTlsGetsNowhere() {
+  void aClientWithAnUntrustedCertificateOrWithoutTlsIsRefused() {
     ServingMember member = member();
     for (GrpcClientChannelOptions stranger :
         new GrpcClientChannelOptions[] {

@@ -74,7 +74,7 @@ class ClientWireTest {
   }
 
   @Test
-  void whatWasAlwaysSentIsRead() throws IOException {
+  void recordedMessagesAreStillDecoded() throws IOException {
     List<String> lines = golden();
     assertThat(lines).hasSize(REQUESTS.size() + REPLIES.size());
     for (int i = 0; i < REQUESTS.size(); i++) {
@@ -117,7 +117,7 @@ class ClientWireTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void damagedCallsAndAnswersAreWithinTheirBoundsOrNamed(long seed) {
+  void corruptCallsAndAnswersStayWithinTheirBoundsOrAreReported(long seed) {
     RandomMessages random = new RandomMessages(seed, "g");
     int read = 0;
     int refused = 0;
@@ -153,7 +153,7 @@ class ClientWireTest {
   }
 
   @Test
-  void whatIsOutOfRangeIsNamed() {
+  void aFieldOutOfRangeIsNamed() {
     ClientCall call = ClientCodec.encode("c", "g", 1, REQUESTS.get(0));
     refused(call.toBuilder().setSessionId(-1), "session_id 18446744073709551615 is out of range");
     refused(call.toBuilder().setSequence(-2), "sequence 18446744073709551614 is out of range");

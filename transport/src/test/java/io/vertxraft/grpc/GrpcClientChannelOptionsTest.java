@@ -88,7 +88,7 @@ class GrpcClientChannelOptionsTest {
   }
 
   @Test
-  void whatIsMissingOrDoesNotFitIsNamed() {
+  void missingOrInconsistentOptionsAreNamed() {
     refused(options -> options.setClusterId(null), "clusterId");
     refused(options -> options.setGroupId(" "), "groupId");
     refused(options -> options.setMembers(List.of()), "members is empty");

@@ -164,7 +164,7 @@ class GrpcClientChannelTest {
   }
 
   @Test
-  void nobodyThereIsARejectionThatNamesEachMemberAndItsTrouble() {
+  void unreachableMembersCauseARejectionThatNamesEachAndItsProblem() {
     GrpcClientChannel channel =
         channel(new Member("n1", HOST, FreePorts.next()), new Member("n2", HOST, FreePorts.next()));
     Rejected rejected = rejected(channel.send("n1", command("put"), LONG_MS));
@@ -175,7 +175,7 @@ class GrpcClientChannelTest {
   }
 
   @Test
-  void aMemberThatLetsNoClientsInSaysSoAndDoesNotAnswer() {
+  void aMemberThatServesNoClientsRefusesWithTheReason() {
     ServingMember n1 = new ServingMember(vertx, new GrpcTransportOptions(), address("n1"));
     Rejected rejected = rejected(channel(n1.seed()).send(null, command("put"), LONG_MS));
     assertThat(rejected.reason()).isEqualTo(Rejected.Reason.NOT_LEADER);
@@ -245,7 +245,7 @@ class GrpcClientChannelTest {
   }
 
   @Test
-  void moreThanTheChannelMayHaveUnderWayIsOverload() {
+  void callsBeyondTheInFlightLimitOfTheChannelAreOverload() {
     ServingMember n1 = member("n1");
     GrpcClientChannel channel =
         GrpcClientChannel.create(
@@ -275,7 +275,7 @@ class GrpcClientChannelTest {
   }
 
   @Test
-  void whatIsTooLargeForTheClientOrTheMemberIsRejectedAndNothingElseSuffers() {
+  void aCallTooLargeForTheClientOrTheMemberIsRejectedAndAffectsNoOther() {
     ServingMember n1 =
         new ServingMember(vertx, serving().setMessageBytesMax(100_000), address("n1"));
     GrpcClientChannel channel =
@@ -293,7 +293,7 @@ class GrpcClientChannelTest {
   }
 
   @Test
-  void anAnswerThatIsTooLargeIsSaidToBeSo() {
+  void anAnswerThatIsTooLargeIsReported() {
     ServingMember n1 =
         new ServingMember(vertx, serving().setMessageBytesMax(100_000), address("n1"));
     GrpcClientChannel channel = channel(n1.seed());
@@ -311,7 +311,7 @@ class GrpcClientChannelTest {
   }
 
   @Test
-  void anAnswerAboveTheClientsOwnLimitIsRejectedAndFeedsAskForLess() {
+  void anAnswerAboveTheClientsOwnLimitIsRejectedAndFeedsRequestLess() {
     ServingMember n1 = member("n1");
     GrpcClientChannel channel =
         GrpcClientChannel.create(vertx, client(n1.seed()).setMessageBytesMax(100_000));
@@ -325,7 +325,7 @@ class GrpcClientChannelTest {
   }
 
   @Test
-  void closingEndsWhatIsUnderWayAndTakesNothingMore() {
+  void closingEndsTheCallsInFlightAndRejectsNewOnes() {
     ServingMember n1 = member("n1");
     GrpcClientChannel channel = channel(n1.seed());
     Future<ClientReply> sent = channel.send(null, command("put"), LONG_MS);

@@ -61,7 +61,7 @@ class GrpcTransportOptionsTest {
   }
 
   @Test
-  void whatDoesNotFitIsNamed() {
+  void inconsistentOptionsAreNamed() {
     assertThatThrownBy(() -> new GrpcTransportOptions().setMessageBytesMax(10).validate())
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("messageBytesMax is 10; expected 65536 to");

@@ -59,7 +59,7 @@ class PeerIdentityTest {
   }
 
   @Test
-  void nodesOfDifferentClustersRefuseEachOtherAndSayWhy() {
+  void nodesOfDifferentClustersRefuseEachOtherWithTheReason() {
     try (LogCapture log = new LogCapture(GrpcTransport.class)) {
       TestNode a = join("red", "n1");
       TestNode b = join("blue", "n2");
@@ -131,7 +131,7 @@ class PeerIdentityTest {
   }
 
   @Test
-  void aCallerIsToldWhyItIsRefused() {
+  void aRefusedCallerGetsTheReason() {
     join("c", "n1");
     refused(RawCaller.metadata("x", "n2", "n1"), GrpcStatus.PERMISSION_DENIED, "cluster is 'x'");
     refused(
@@ -197,7 +197,7 @@ class PeerIdentityTest {
   }
 
   @Test
-  void whatIsForAGroupThatIsNotJoinedHereIsDropped() {
+  void messagesForAGroupThatHasNotJoinedAreDropped() {
     TestNode a = join("c", "n1");
     RawCaller n2Caller =
         RawCaller.open(vertx, n1.port(), StreamKind.CONTROL, RawCaller.metadata("c", "n2", "n1"));

@@ -46,7 +46,7 @@ class PeerTrafficTest extends PeerTrafficContract {
   }
 
   @Test
-  void damagedMessagesAreDroppedAndLoggedOnceAndTheStreamGoesOn() {
+  void corruptMessagesAreDroppedAndLoggedOnceAndTheStreamContinues() {
     TestNode a = join("n1", o -> {});
     RawCaller bulk =
         RawCaller.open(vertx, n1.port(), StreamKind.BULK, RawCaller.metadata("c", "n2", "n1"));
@@ -124,7 +124,7 @@ class PeerTrafficTest extends PeerTrafficContract {
   }
 
   @Test
-  void aMemberThatDoesNotSayWhatItTakesNarrowsWhatIsNew() {
+  void aMemberThatAnnouncesNoLimitRestrictsNewEntries() {
     fakePeer(call -> {}, call -> {});
     TestNode a = join("n1", o -> o.setMessageBytesMax(16_000_000));
     assertThat(a.endpoint.entryLimit().bytesMax()).isGreaterThan(15_000_000);

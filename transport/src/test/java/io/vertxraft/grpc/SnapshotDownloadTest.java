@@ -75,7 +75,7 @@ class SnapshotDownloadTest {
   }
 
   @Test
-  void aDownloadGoesOnWhereItWasWhenItsConnectionIsCut() {
+  void aDownloadResumesAfterItsConnectionIsCut() {
     Future<Void> whole = download.start();
     for (int cut = 1; cut <= 5; cut++) {
       int times = cut;

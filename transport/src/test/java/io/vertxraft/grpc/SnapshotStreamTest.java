@@ -39,7 +39,7 @@ class SnapshotStreamTest extends SnapshotStreamContract {
   }
 
   @Test
-  void aPeerThatDoesNotKnowTheStreamIsNamedOnceAndLeftInPeace() {
+  void aPeerWithoutTheStreamIsLoggedOnceAndNotRetriedAtOnce() {
     AtomicInteger attempts = new AtomicInteger();
     olderVersion(attempts);
     try (LogCapture log = new LogCapture(GrpcTransport.class)) {
@@ -87,7 +87,7 @@ class SnapshotStreamTest extends SnapshotStreamContract {
   }
 
   @Test
-  void whoAsksAndDoesNotReadFillsItsOwnQueueOnly() throws Exception {
+  void aPeerThatRequestsButDoesNotReadFillsOnlyItsOwnQueue() throws Exception {
     TestNode a = join("n1", o -> {});
     var metadata = RawCaller.metadata("c", "n2", "n1");
     RawCaller asker = RawCaller.open(vertx, n1.port(), StreamKind.SNAPSHOT, metadata);

@@ -43,7 +43,7 @@ class UpgradingTest {
   }
 
   @Test
-  void membersThatKnowPlainSocketsSpeakNothingElse() {
+  void membersThatSupportPlainSocketsUseNothingElse() {
     proxy(true);
     assertMeet(new GrpcTransportOptions(), new GrpcTransportOptions());
     assertThat(openings).allMatch(opening -> opening.startsWith("GET /vertx-raft HTTP/1.1\r\n"));
@@ -72,7 +72,7 @@ class UpgradingTest {
   }
 
   @Test
-  void aProxyThatKnowsHttp2OnlyLetsMembersMeetAllTheSame() {
+  void membersConnectThroughAProxyThatSupportsOnlyHttp2() {
     proxy(false);
     assertMeet(new GrpcTransportOptions(), new GrpcTransportOptions());
     assertThat(openings).anyMatch(opening -> opening.startsWith("PRI * HTTP/2"));

@@ -19,7 +19,7 @@ class BandwidthTest {
   private final Bandwidth bandwidth = Bandwidth.of(1_000, time, delayed);
 
   @Test
-  void queuesTakeTurnsInTheOrderInWhichTheyAsk() {
+  void queuesTakeTurnsInTheOrderOfTheirRequests() {
     Queue greedy = new Queue("greedy", bandwidth, 300, 300, 300);
     Queue modest = new Queue("modest", bandwidth, 10, 10);
     greedy.drain();
@@ -57,7 +57,7 @@ class BandwidthTest {
   }
 
   @Test
-  void whoLeavesGivesItsTurnBackAndIsNotCalledAgain() {
+  void aQueueThatLeavesReturnsItsTurnAndIsNotCalledAgain() {
     Queue gone = new Queue("gone", bandwidth, 250, 50, 5_000);
     gone.drain();
     gone.lane.leave();
@@ -80,7 +80,7 @@ class BandwidthTest {
   }
 
   @Test
-  void withoutALimitNobodyWaits() {
+  void withoutALimitNoQueueWaits() {
     Bandwidth unlimited = Bandwidth.of(0, time, delayed);
     new Queue("q", unlimited, 1_000_000, 1_000_000, 1_000_000).drain();
     assertThat(sent).hasSize(3);

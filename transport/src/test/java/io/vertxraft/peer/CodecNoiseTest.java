@@ -26,7 +26,7 @@ public class CodecNoiseTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void damagedFramesAreMessagesOrDrops(long seed) {
+  void corruptFramesAreMessagesOrDrops(long seed) {
     ReceivingGroup group = new ReceivingGroup("g");
     RandomMessages messages = new RandomMessages(seed, "g");
     Random random = new Random(seed);

@@ -34,7 +34,7 @@ class GoldenWireTest {
   }
 
   @Test
-  void whatWasAlwaysSentIsRead() throws IOException {
+  void recordedMessagesAreStillDecoded() throws IOException {
     List<String> lines = golden().lines().toList();
     assertThat(lines).hasSameSizeAs(SAMPLES);
     for (int i = 0; i < lines.size(); i++) {

@@ -88,7 +88,7 @@ class MessageCodecTest {
   }
 
   @Test
-  void piecesOfSnapshotsAreNotCopiedForSending() {
+  void snapshotChunksAreNotCopiedForSending() {
     byte[] piece = new byte[100];
     Envelope envelope =
         MessageCodec.encode(
@@ -107,7 +107,7 @@ class MessageCodecTest {
   }
 
   @Test
-  void aDamagedEntryIsRefused() {
+  void aCorruptEntryIsRefused() {
     LogEntry entry = entry(8, 3);
     Envelope envelope = MessageCodec.encode(GROUP, new AppendEntries(3, 7, 3, 7, List.of(entry)));
     entry.encoded()[EntryCodec.HEADER_BYTES] ^= 1;
@@ -163,7 +163,7 @@ class MessageCodecTest {
   }
 
   @Test
-  void requestsForWhatNoSnapshotHasAreRefused() {
+  void impossibleSnapshotRequestsAreRefused() {
     int most = CallCodec.PIECE_BYTES_MAX;
     refused(new SnapshotRequest(1, -1, "f", 0, 1, false), "last_index");
     refused(new SnapshotRequest(1, 1, "f", -1, 1, false), "offset 18446744073709551615");
@@ -181,7 +181,7 @@ class MessageCodecTest {
   }
 
   @Test
-  void piecesLargerThanAnybodyAsksForAreRefused() {
+  void oversizedChunksAreRefused() {
     byte[] little = new byte[10];
     byte[] much = new byte[CallCodec.PIECE_BYTES_MAX + 1];
     refused(new SnapshotReply(1, SnapshotReply.Outcome.OK, little, true, -1), "length 4294967295");
@@ -192,7 +192,7 @@ class MessageCodecTest {
   }
 
   @Test
-  void anOutcomeThatThisVersionDoesNotKnowIsRefused() {
+  void anOutcomeUnknownToThisVersionIsRefused() {
     for (int unknown : new int[] {0, 4, -1}) {
       Envelope.Builder snapshot = Envelope.newBuilder().setGroupId(GROUP);
       snapshot.getSnapshotReplyBuilder().setOutcomeValue(unknown);

@@ -40,7 +40,7 @@ class RefusedTasksTest {
   }
 
   @Test
-  void aGroupHearsAgainOnceItsContextTakesTasks() {
+  void aGroupReceivesAgainOnceItsContextAcceptsTasks() {
     AtomicBoolean stopped = new AtomicBoolean(true);
     List<Message> received = new ArrayList<>();
     group("g", refuse(stopped), received);

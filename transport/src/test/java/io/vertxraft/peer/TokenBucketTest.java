@@ -15,7 +15,7 @@ class TokenBucketTest {
   private final TokenBucket bucket = new TokenBucket(1_000, START);
 
   @Test
-  void whatAQuietTimeHasSavedUpGoesAtOnceAndOneMessageMore() {
+  void tokensSavedWhileIdleAllowABurstAndOneMoreMessage() {
     assertThat(take(200, 0)).isZero();
     assertThat(take(50, 0)).isZero();
     assertThat(take(1, 0)).as("the one more").isZero();
@@ -31,14 +31,14 @@ class TokenBucketTest {
   }
 
   @Test
-  void timePaysWhatIsOwed() {
+  void elapsedTimeRepaysTheDebt() {
     take(350, 0);
     assertThat(take(10, 60)).isEqualTo(40);
     assertThat(take(10, 110)).isZero();
   }
 
   @Test
-  void noMoreIsSavedUpHoweverLongNobodySends() {
+  void savedTokensAreCappedHoweverLongTheIdleTime() {
     take(250, 0);
     assertThat(take(250, 1_000_000)).isZero();
     assertThat(take(1, 1_000_000)).isZero();
@@ -46,7 +46,7 @@ class TokenBucketTest {
   }
 
   @Test
-  void whatIsReturnedIsThereForOthers() {
+  void returnedTokensAreAvailableToOthers() {
     take(250, 0);
     take(400, 0);
     assertThat(take(10, 0)).isEqualTo(400);

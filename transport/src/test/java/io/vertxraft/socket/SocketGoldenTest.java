@@ -35,7 +35,7 @@ class SocketGoldenTest {
   }
 
   @Test
-  void whatWasAlwaysSentIsRead() throws IOException {
+  void recordedMessagesAreStillDecoded() throws IOException {
     List<String> lines = golden().lines().toList();
     assertThat(lines).hasSameSizeAs(GoldenMessages.ALL);
     ReceivingGroup group = new ReceivingGroup(GoldenMessages.GROUP);
@@ -66,7 +66,7 @@ class SocketGoldenTest {
   }
 
   @Test
-  void theGreetingIsWhatItWasAlways() {
+  void theGreetingIsUnchanged() {
     MultiMap greeting = MultiMap.caseInsensitiveMultiMap();
     Handshake.putRequest(greeting, new GroupIdentity("c", "g", "n1"), "n2");
     greeting.set(Greeting.STREAM, "BULK");

@@ -46,7 +46,7 @@ class SocketIdentityTest {
   }
 
   @Test
-  void aCallerIsToldWhyItIsRefused() {
+  void aRefusedCallerGetsTheReason() {
     TestNode a = join("c", "n1");
     refused(RawSocket.greeting("x", "n2", "n1"), "PERMISSION_DENIED", "cluster is 'x'");
     refused(RawSocket.greeting("c", "n1", "n1"), "PERMISSION_DENIED", "claims to be node 'n1'");
@@ -164,7 +164,7 @@ class SocketIdentityTest {
   }
 
   @Test
-  void whatIsForAGroupThatIsNotJoinedHereIsDropped() {
+  void messagesForAGroupThatHasNotJoinedAreDropped() {
     TestNode a = join("c", "n1");
     RawSocket peer = peer(StreamKind.CONTROL);
     peer.write("nowhere", new Heartbeat(2, 2, 1, 2, 0));

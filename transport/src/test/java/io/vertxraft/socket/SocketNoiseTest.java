@@ -31,7 +31,7 @@ class SocketNoiseTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void damagedFramesAreMessagesDropsOrTheEnd(long seed) {
+  void corruptFramesAreMessagesDropsOrTheEnd(long seed) {
     ReceivingGroup group = new ReceivingGroup("g");
     RandomMessages messages = new RandomMessages(seed, "g");
     Random random = new Random(seed);

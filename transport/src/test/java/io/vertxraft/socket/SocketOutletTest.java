@@ -73,7 +73,7 @@ class SocketOutletTest {
   }
 
   @Test
-  void whatStillWaitsWhenTheConnectionEndsIsGivenBack() {
+  void queuedMessagesAreReturnedWhenTheConnectionEnds() {
     for (int i = 0; i < 3; i++) {
       send(60 * KIB);
     }
@@ -107,7 +107,7 @@ class SocketOutletTest {
   }
 
   @Test
-  void aLargeMessageIsWrittenInPiecesAndEachThatLeavesShowsThatThePeerIsThere() {
+  void aLargeMessageIsWrittenInChunksAndEachSentOneShowsThatThePeerIsAlive() {
     send(10 * KIB * KIB);
     assertThat(writes).hasSizeGreaterThan(100);
     assertThat(allocator.metric().usedDirectMemory()).isZero();

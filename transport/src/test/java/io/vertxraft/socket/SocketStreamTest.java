@@ -56,7 +56,7 @@ class SocketStreamTest {
   }
 
   @Test
-  void damagedFramesAreDroppedAndLoggedOnceAndTheStreamGoesOn() {
+  void corruptFramesAreDroppedAndLoggedOnceAndTheStreamContinues() {
     TestNode a = join("n1", new SocketTransportOptions());
     RawSocket bulk = peer(StreamKind.BULK);
     AppendEntries append = new RandomMessages(1, "g").append(3, 100);
@@ -157,7 +157,7 @@ class SocketStreamTest {
   }
 
   @Test
-  void aMemberThatDoesNotSayWhatItTakesNarrowsWhatIsNew() {
+  void aMemberThatAnnouncesNoLimitRestrictsNewEntries() {
     fakePeer(new ConcurrentHashMap<>());
     TestNode a = join("n1", new SocketTransportOptions().setMessageBytesMax(16_000_000));
     Await.until(() -> a.endpoint.entryLimit().bytesMax() < 8 * 1024 * 1024);
@@ -190,7 +190,7 @@ class SocketStreamTest {
   }
 
   @Test
-  void whoAsksAndDoesNotReadFillsItsOwnQueueOnly() throws Exception {
+  void aPeerThatRequestsButDoesNotReadFillsOnlyItsOwnQueue() throws Exception {
     TestNode a = join("n1", new SocketTransportOptions());
     RawSocket asker = peer(StreamKind.SNAPSHOT);
     RawSocket control = peer(StreamKind.CONTROL);
@@ -221,7 +221,7 @@ class SocketStreamTest {
   }
 
   @Test
-  void aPeerThatDoesNotKnowTheSnapshotStreamIsNamedOnceAndLeftInPeace() {
+  void aPeerWithoutTheSnapshotStreamIsLoggedOnceAndNotRetriedAtOnce() {
     Map<String, RawSocket> streams = new ConcurrentHashMap<>();
     fakePeer(streams);
     try (LogCapture log = new LogCapture(SocketTransport.class)) {

@@ -47,7 +47,7 @@ class SocketTransportOptionsTest {
   }
 
   @Test
-  void whatDoesNotFitIsNamed() {
+  void inconsistentOptionsAreNamed() {
     assertThatThrownBy(() -> new SocketTransportOptions().setMessageBytesMax(10).validate())
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("messageBytesMax is 10; expected 65536 to");

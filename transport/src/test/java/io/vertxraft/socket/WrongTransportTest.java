@@ -33,12 +33,12 @@ class WrongTransportTest {
   }
 
   @Test
-  void bothAreToldThatTheyNeedTheSame() {
+  void bothSidesReportTheTransportMismatch() {
     assertToldOf(new SocketTransportOptions(), new GrpcTransportOptions());
   }
 
   @Test
-  void bothAreToldInSpiteOfEncryption() {
+  void bothSidesReportTheMismatchWithTls() {
     var trust = Certificates.trust("n1", "cn");
     assertToldOf(
         new SocketTransportOptions()

@@ -153,7 +153,7 @@ class AccessControlTest {
   }
 
   @Test
-  void onlyAnAdminSeesPayloadsAndNobodySeesTokens() {
+  void onlyAnAdminSeesPayloadsAndNoRoleSeesTokens() {
     serve();
     List<Buffer> commands = List.of(Buffer.buffer("salary"));
     server.node.log =

@@ -83,7 +83,7 @@ class ConsoleActionsTest {
   }
 
   @Test
-  void capabilitiesListWhatCanBeDoneAndWithWhat() {
+  void capabilitiesListTheActionsAndTheirParameters() {
     JsonObject capabilities = server.get("/raft/api/v1/capabilities").json();
     assertThat(capabilities.getBoolean("readOnly")).isFalse();
     assertThat(capabilities.getJsonArray("endpoints")).contains("actions", "audit");
@@ -180,7 +180,7 @@ class ConsoleActionsTest {
   }
 
   @Test
-  void aDryRunTellsTheEffectAndDoesNothing() {
+  void aDryRunReportsTheEffectAndDoesNothing() {
     n1Leads();
     ConsoleServer.Answer answer = act("transfer?dryRun=true", new JsonObject().put("target", "n3"));
     assertThat(answer.status()).isEqualTo(200);
@@ -237,7 +237,7 @@ class ConsoleActionsTest {
   }
 
   @Test
-  void whoIsNotInStepDoesNotTakeOver() {
+  void aMemberThatIsNotInSyncDoesNotTakeOver() {
     n1Leads();
     RaftStatus leader = leaderHearingNot("n3");
     leader.getFollowers().get(0).setDamaged(true);
@@ -260,7 +260,7 @@ class ConsoleActionsTest {
   }
 
   @Test
-  void whatTheMemberRefusesHasChangedNothingAndWhatFailsMayHave() {
+  void aRefusedActionHasNoEffectAndAFailedOneMayHave() {
     n1Leads();
     server.node.transfer =
         target ->
@@ -283,7 +283,7 @@ class ConsoleActionsTest {
   }
 
   @Test
-  void aSnapshotTellsWhatCameOfIt() {
+  void aSnapshotReportsItsOutcome() {
     assertThat(act("snapshot", new JsonObject()).json().getString("text"))
         .isEqualTo("n1 has a snapshot up to index 900, 2.0 KiB, after 0 ms");
     server.node.snapshot =
@@ -307,7 +307,7 @@ class ConsoleActionsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void whoWasElectedSinceTheLastPictureCanHandOver(boolean wasBeingElected) {
+  void aLeaderElectedSinceTheLastStatusCanTransferLeadership(boolean wasBeingElected) {
     try (ConsoleServer slow = thatLooksSeldom()) {
       slow.says(
           wasBeingElected
@@ -331,7 +331,7 @@ class ConsoleActionsTest {
   /** The console's own member may hear of a change later than whoever has asked for it. */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void whoHasJoinedSinceTheLastPictureCanBeNamed(boolean onlyTheLeaderKnows) {
+  void aMemberThatJoinedSinceTheLastStatusCanBeNamed(boolean onlyTheLeaderKnows) {
     List<Member> members = new ArrayList<>(Reports.MEMBERS);
     members.add(new Member("n4", "127.0.0.1", 7004));
     try (ConsoleServer slow = thatLooksSeldom().saysThatAllIsWell()) {
@@ -380,7 +380,7 @@ class ConsoleActionsTest {
   }
 
   @Test
-  void aBodyWithoutEndIsCutOff() {
+  void anEndlessBodyIsAborted() {
     ConsoleServer.Answer answer =
         server.send(
             server.action("snapshot"), new JsonObject().put("x", "y".repeat(20_000)).encode());
@@ -389,7 +389,7 @@ class ConsoleActionsTest {
   }
 
   @Test
-  void aForeignPageCannotAsk() {
+  void aPageOfAnotherOriginCannotRequestAnAction() {
     assertThat(refusal(server.action("snapshot").putHeader("X-Raft-Console", "")))
         .isEqualTo(
             "403 the header 'X-Raft-Console: 1' is missing; it is required to prevent"
@@ -429,7 +429,7 @@ class ConsoleActionsTest {
   }
 
   @Test
-  void whoMayNotIsToldWhyAndKeptInMind() {
+  void aDeniedUserGetsTheReasonAndIsAudited() {
     who = null;
     ConsoleServer.Answer answer = act("snapshot?dryRun=true", new JsonObject());
     assertThat(answer.status()).isEqualTo(403);
@@ -467,7 +467,7 @@ class ConsoleActionsTest {
   }
 
   @Test
-  void whatWouldLoseTheMajorityIsRefused() {
+  void anActionThatWouldLoseTheQuorumIsRefused() {
     n1Leads();
     server.node.says(leaderHearingNot("n2"));
     Await.until(
@@ -516,7 +516,7 @@ class ConsoleActionsTest {
   }
 
   @Test
-  void aConsoleIsNotSetUpWithNamesThatClashOrActionsThatNobodyMayDo() {
+  void aConsoleRefusesClashingNamesAndActionsWithoutAnAuthorizer() {
     RaftConsoleBuilder builder = RaftConsole.builder(server.vertx, server.node);
     builder.action(unplug);
     assertThatThrownBy(() -> builder.action(new Unplug()))

@@ -42,7 +42,7 @@ class ConsoleHistoryTest {
   }
 
   @Test
-  void nothingIsRecordedUntilSomebodyLooks() {
+  void nothingIsRecordedBeforeTheFirstViewer() {
     server = ConsoleServer.healthy(fast());
     JsonObject overview = overview();
     assertThat(overview.getJsonArray("moments")).isEmpty();
@@ -54,7 +54,7 @@ class ConsoleHistoryTest {
   }
 
   @Test
-  void recordAlwaysRecordsWhileNobodyLooks() {
+  void recordAlwaysRecordsWithoutViewers() {
     server = ConsoleServer.healthy(fast().setRecordAlways(true));
     Await.until(() -> overview().getJsonArray("moments").size() > 3);
     assertThat(overview().getBoolean("recording")).isTrue();
@@ -222,7 +222,7 @@ class ConsoleHistoryTest {
   }
 
   @Test
-  void whatIfCountsForWhoeverAsks() {
+  void whatIfComputesTheQuorumWithoutAMember() {
     server = ConsoleServer.healthy(fast());
     JsonObject answer = server.get("/raft/api/v1/what-if?down=n3").json();
     assertThat(answer.getBoolean("hasMajority")).isTrue();
@@ -231,7 +231,7 @@ class ConsoleHistoryTest {
   }
 
   @Test
-  void aBundleHoldsThePictureItsPastAndNoSecret() throws Exception {
+  void aBundleHoldsTheStatusItsHistoryAndNoSecret() throws Exception {
     server =
         ConsoleServer.healthy(
             builder ->

@@ -72,7 +72,7 @@ class ConsoleLogTest {
   }
 
   @Test
-  void theLastPageComesFirstAndEveryEntrySaysHowFarItGot() {
+  void theLastPageComesFirstAndEveryEntryShowsItsProgress() {
     serve(Buffer::toJsonObject);
     JsonObject page = log("?limit=4");
     assertThat(page.getLong("from")).isEqualTo(17);
@@ -104,7 +104,7 @@ class ConsoleLogTest {
   }
 
   @Test
-  void whatTheDecoderThrowsIsShownAtItsEntryAlone() {
+  void aDecoderFailureIsShownOnlyAtItsEntry() {
     serve(
         command -> {
           if (command.toString().contains("19")) {
@@ -120,7 +120,7 @@ class ConsoleLogTest {
   }
 
   @Test
-  void whatIsGoneOrNotThereIsSaid() {
+  void compactedAndMissingEntriesAreReported() {
     serve(null);
     server.node.log = (from, max) -> Future.failedFuture(new LogCompactedException("n1", from, 10));
     ConsoleServer.Answer gone = server.get("/raft/api/v1/log?from=3");

@@ -81,7 +81,7 @@ class ConsoleRoutesTest {
 
   /** So that a browser fetches all at once, and not one row of imports after the other. */
   @Test
-  void everyModuleThatAModuleImportsIsServedAndToldToTheBrowserBeforehand() {
+  void everyImportedModuleIsServedAndPreloaded() {
     String directory = "/raft/assets/" + Assets.get().hash() + "/";
     Set<String> modules = new TreeSet<>(Set.of("console.js"));
     Deque<String> unread = new ArrayDeque<>(modules);
@@ -140,7 +140,7 @@ class ConsoleRoutesTest {
         "/raft/api/v1/actions/step-down",
         "/raft/api/v1/state/deeper"
       })
-  void whatIsNotListedDoesNotExist(String path) {
+  void unlistedPathsDoNotExist(String path) {
     ConsoleServer.Answer answer = server.get(path.replace("HASH", Assets.get().hash()));
     assertThat(answer.status()).isEqualTo(404);
     assertThat(answer.json().getString("error")).startsWith("the console has nothing at '/raft/");
@@ -210,7 +210,7 @@ class ConsoleRoutesTest {
   }
 
   @Test
-  void aNodeThatThrowsOrCannotTellItsStatusIsShownAsSuch() {
+  void aNodeThatThrowsOrCannotReportItsStatusIsShownAsSuch() {
     server.node.answers(
         "n1",
         () -> {
@@ -245,7 +245,7 @@ class ConsoleRoutesTest {
   }
 
   @Test
-  void capabilitiesSayThatNothingCanBeChanged() {
+  void capabilitiesReportThatNothingCanBeChanged() {
     JsonObject capabilities = server.get("/raft/api/v1/capabilities").json();
     assertThat(capabilities.getBoolean("readOnly")).isTrue();
     assertThat(capabilities.getJsonArray("actions")).isEmpty();
@@ -330,7 +330,7 @@ class ConsoleRoutesTest {
   }
 
   @Test
-  void aClosedConsoleSaysSoAndLeavesTheNodeAlone() {
+  void aClosedConsoleReportsItAndDoesNotAffectTheNode() {
     server.console.close().await();
     ConsoleServer.Answer answer = server.get("/raft/api/v1/state");
     assertThat(answer.status()).isEqualTo(503);

@@ -40,7 +40,7 @@ class ConsoleStreamTest {
   }
 
   @Test
-  void aNewStreamStartsWithASnapshotAndGoesOnWithNumberedFrames() throws Exception {
+  void aNewStreamStartsWithASnapshotAndContinuesWithNumberedFrames() throws Exception {
     server = ConsoleServer.healthy(fast());
     emit("before anybody looked");
     EventReader reader = server.stream("", null);
@@ -60,7 +60,7 @@ class ConsoleStreamTest {
   }
 
   @Test
-  void aFrameBringsOnlyWhatHappenedSinceTheOneBefore() throws Exception {
+  void aFrameHoldsOnlyTheChangesSinceThePreviousOne() throws Exception {
     server = ConsoleServer.healthy(fast());
     EventReader reader = server.stream("", null);
     reader.next();
@@ -126,7 +126,7 @@ class ConsoleStreamTest {
   }
 
   @Test
-  void aStreamWhoseLastFrameIsNotKnownStartsAnew() throws Exception {
+  void aStreamWhoseLastFrameIsUnknownStartsAgain() throws Exception {
     server = ConsoleServer.healthy(fast().setFramesMax(2));
     EventReader other = server.stream("", null);
     EventReader.Event old = other.next();
@@ -154,7 +154,7 @@ class ConsoleStreamTest {
   }
 
   @Test
-  void oneStreamTooManyIsToldToComeBackLater() throws Exception {
+  void aStreamBeyondTheLimitIsRejectedForALaterRetry() throws Exception {
     server = ConsoleServer.healthy(fast().setClientsMax(2));
     EventReader first = server.stream("", null);
     EventReader second = server.stream("", null);
@@ -176,7 +176,7 @@ class ConsoleStreamTest {
 
   @ParameterizedTest
   @EnumSource
-  void aViewerThatIsGoneWhenItIsLetInTakesNoPlace(Meanwhile meanwhile) throws Exception {
+  void aViewerThatDisconnectsBeforeItsAdmissionTakesNoSlot(Meanwhile meanwhile) throws Exception {
     server = ConsoleServer.healthy(fast().setClientsMax(1));
     CompletableFuture<RoutingContext> asked = new CompletableFuture<>();
     CompletableFuture<Context> own = new CompletableFuture<>();
@@ -241,7 +241,7 @@ class ConsoleStreamTest {
   }
 
   @Test
-  void nobodyIsAskedWhileNobodyLooks() throws Exception {
+  void noMemberIsPolledWithoutViewers() throws Exception {
     server = ConsoleServer.healthy(fast());
     assertThat(server.isSampling()).isFalse();
     assertThat(server.node.questions).hasValue(0);
@@ -256,7 +256,7 @@ class ConsoleStreamTest {
   }
 
   @Test
-  void whoLooksAgainAfterARestGetsAPictureThoughAnotherMemberAnswersFirst() {
+  void aReturningViewerGetsAStatusEvenIfAnotherMemberAnswersFirst() {
     server = ConsoleServer.healthy(fast());
     server.get("/raft/api/v1/state");
     Await.until(() -> !server.isSampling());

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DiagnosticBundleTest {
 
   @Test
-  void aRunTellsHowItCameToItsEnd(@TempDir Path directory) throws Exception {
+  void aBundleReportsHowARunEnded(@TempDir Path directory) throws Exception {
     DiagnosticBundle bundle = new DiagnosticBundle("n1", "seed 17 lost its leader");
     List<RaftStatus> well =
         List.of(

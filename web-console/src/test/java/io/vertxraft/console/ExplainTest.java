@@ -332,7 +332,7 @@ class ExplainTest {
   }
 
   @Test
-  void silenceIsToldWithTheErrorOfTheCollector() {
+  void silenceIsReportedWithTheErrorOfTheCollector() {
     Explanation explanation =
         Views.of(n1(), n2()).silent("n3", 12_000, "connection refused").explain();
     assertThat(explanation.sentences())
@@ -367,7 +367,7 @@ class ExplainTest {
   }
 
   @Test
-  void whoHasYetToHearOfAChangeOfMembersContradictsNobody() {
+  void aMemberThatHasNotLearnedOfAMembershipChangeIsNoContradiction() {
     RaftStatus late = n3().setMembers(Reports.MEMBERS.subList(1, 3));
     assertThat(Views.of(n1().setMembersIndex(90), n2().setMembersIndex(90), late).explain())
         .extracting(Explanation::disagreements)
@@ -378,7 +378,7 @@ class ExplainTest {
   }
 
   @Test
-  void aSingleMemberThatLeadsIsHealthyAndSaysThatItSurvivesNothing() {
+  void aSingleLeadingMemberIsHealthyAndToleratesNoFailure() {
     RaftStatus alone =
         Reports.leader("n1", 3).setMembers(Reports.MEMBERS.subList(0, 1)).setFollowers(List.of());
     MemberReport report = new MemberReport("n1", "127.0.0.1", 7001, alone, 0, null);

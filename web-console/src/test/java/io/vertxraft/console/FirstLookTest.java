@@ -33,7 +33,7 @@ class FirstLookTest {
   }
 
   @Test
-  void theOwnReportKnowsOfTheAnswersThatItIsShownWith() {
+  void theLocalReportReflectsTheAnswersThatItIsShownWith() {
     server.says(Reports.leader("n2", 7));
     server.node.answers("n3", this::third);
     server.node.answers("n1", () -> Future.succeededFuture(own()));

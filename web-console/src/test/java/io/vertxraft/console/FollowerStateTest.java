@@ -46,7 +46,7 @@ class FollowerStateTest {
   }
 
   @Test
-  void theTrackerTellsHowOldTheMissingEntriesAre() {
+  void theTrackerReportsTheAgeOfTheMissingEntries() {
     FollowerTracker tracker = new FollowerTracker(3_000, 1_000);
     tracker.add(leader(1_000, 1_000), 0);
     tracker.add(leader(2_000, 1_500), 1_000);
@@ -70,7 +70,7 @@ class FollowerStateTest {
   }
 
   @Test
-  void aNewTermStartsTheTrackerAnew() {
+  void aNewTermResetsTheTracker() {
     FollowerTracker tracker = new FollowerTracker(3_000, 1_000);
     tracker.add(leader(1_000, 10), 0);
     tracker.add(leader(9_000, 10), 3_500);
@@ -91,7 +91,7 @@ class FollowerStateTest {
   }
 
   @Test
-  void aFollowerThatSaysThatItHasFailedIsStalledEvenIfItAnswers() {
+  void aFollowerThatReportsAFailureIsStalledEvenIfItAnswers() {
     FollowerTracker tracker = new FollowerTracker(3_000, 1_000);
     RaftStatus now = leader(1_000, 1_000);
     tracker.add(now, 0);
@@ -99,7 +99,7 @@ class FollowerStateTest {
   }
 
   @Test
-  void whatAFollowerHoldsThatNeverAnsweredIsNotKnown() {
+  void theLogOfAFollowerThatNeverAnsweredIsUnknown() {
     FollowerTracker tracker = new FollowerTracker(3_000, 1_000);
     RaftStatus now = leader(197_013, 0);
     now.getFollowers().get(0).setLastContactAgeMs(-1);
@@ -111,7 +111,7 @@ class FollowerStateTest {
   }
 
   @Test
-  void whatAFollowerHoldsThatIsStillProbedIsNotKnownEither() {
+  void theLogOfAFollowerThatIsStillProbedIsUnknown() {
     FollowerTracker tracker = new FollowerTracker(3_000, 1_000);
     RaftStatus now = leader(197_013, 0);
     now.getFollowers().get(0).setReplication("PROBE");
@@ -122,7 +122,7 @@ class FollowerStateTest {
   }
 
   @Test
-  void theTrackerTellsForHowLongASnapshotStandsStill() {
+  void theTrackerReportsHowLongASnapshotHasStalled() {
     FollowerTracker tracker = new FollowerTracker(3_000, 1_000);
     tracker.add(reseeding(10_000, 100), 0);
     tracker.add(reseeding(10_000, 200), 10_000);

@@ -118,7 +118,7 @@ class GroupsConsoleTest {
   }
 
   @Test
-  void whatIsNotThereIsSaidToBeMissing() {
+  void aMissingGroupIsReported() {
     serve(1, fast());
     ConsoleServer.Answer unknown = server.get("/raft/groups/nope/api/v1/state");
     assertThat(unknown.status()).isEqualTo(404);
@@ -174,7 +174,7 @@ class GroupsConsoleTest {
   }
 
   @Test
-  void aNodeThatCannotTellIsLeftOut() {
+  void aNodeWithoutAStatusIsLeftOut() {
     serve(2, fast());
     nodes.get("g0000").answers("n1", () -> Future.failedFuture("node n1 is closed"));
     assertThat(ids(server.get("/raft/api/v1/groups").json())).containsExactly("g0001");

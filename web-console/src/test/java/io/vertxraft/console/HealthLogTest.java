@@ -20,7 +20,7 @@ class HealthLogTest {
   private final HealthLog log = new HealthLog((level, line) -> lines.add(level + " " + line));
 
   @Test
-  void worseIsAWarningAndRecoveryIsNewsAndEachIsToldOnce() {
+  void degradationIsAWarningAndRecoveryIsInfoAndEachIsLoggedOnce() {
     see(well(), well(), well());
     assertThat(lines).isEmpty();
     see(leaderless(), leaderless(), leaderless());
@@ -56,7 +56,7 @@ class HealthLogTest {
   }
 
   @Test
-  void whatTheMemberHasLoggedAsAnAlarmIsNoSecondWarning() {
+  void anAlarmThatTheMemberHasLoggedIsNotLoggedAgain() {
     RaftAlarm alarm = new RaftAlarm().setCode(RaftAlarm.NO_LEADER).setText("no leader is known");
     Views views =
         Views.of(
@@ -79,7 +79,7 @@ class HealthLogTest {
   }
 
   @Test
-  void whatDoesNotLastIsNotTold() {
+  void aBriefChangeIsNotLogged() {
     stepMs = 400;
     see(well(), leaderless(), leaderless(), leaderless(), well(), leaderless(), failing(), well());
     assertThat(lines).isEmpty();

@@ -39,7 +39,7 @@ class HistoryRingTest {
   }
 
   @Test
-  void whatIsOlderThanTheLimitGoes() {
+  void framesOlderThanTheLimitAreDropped() {
     HistoryRing ring = new HistoryRing(1_000, PLENTY);
     for (long timeMs = 0; timeMs <= 5_000; timeMs += 500) {
       ring.add(healthy(timeMs));
@@ -70,7 +70,7 @@ class HistoryRingTest {
   }
 
   @Test
-  void aClockThatIsSetBackTakesWhatSeemsToLieInTheFuture() {
+  void aClockThatIsSetBackDropsFramesFromTheFuture() {
     HistoryRing ring = ring(1_000, 2_000, 3_000);
     ring.add(healthy(1_500));
     assertThat(times(ring)).containsExactly(1_000L, 1_500L);

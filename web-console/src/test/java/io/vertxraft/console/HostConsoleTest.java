@@ -177,7 +177,7 @@ class HostConsoleTest {
   }
 
   @Test
-  void aNodeThatReachesNoOtherCannotTellWhetherStoppingOneIsSafe() {
+  void aNodeThatReachesNoOtherCannotDecideWhetherStoppingOneIsSafe() {
     serve(0, builder -> builder);
     host.down.addAll(List.of("n2", "n3", "n4", "n5"));
 

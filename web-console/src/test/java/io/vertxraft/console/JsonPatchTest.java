@@ -55,7 +55,7 @@ class JsonPatchTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("table")
-  void thePatchSaysWhatDiffersAndLeadsFromOneToTheOther(
+  void thePatchHoldsTheDifferencesAndTransformsOneIntoTheOther(
       String story, JsonObject before, JsonObject after, JsonObject patch) {
     assertThat(JsonPatch.between(before, after)).isEqualTo(patch);
     assertThat(Patched.of(before, JsonPatch.between(before, after)))

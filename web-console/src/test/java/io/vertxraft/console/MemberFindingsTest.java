@@ -143,14 +143,14 @@ class MemberFindingsTest {
   }
 
   @Test
-  void followersThatNeitherLeadNorAskAreNotJudgedByTheirSilence() {
+  void followersThatNeitherLeadNorCampaignAreNotJudgedByTheirSilence() {
     RaftStatus second = Reports.hearing(Reports.follower("n2", "n1", 7), "n3", 9_000);
     Explanation explanation = Views.of(Reports.leader("n1", 7), second, follower3()).explain();
     assertThat(explanation.disagreements()).isEmpty();
   }
 
   @Test
-  void whoAsksHearsWhoAnswersHoweverLongBothWereSilentBefore() {
+  void aRequesterCountsAReplyHoweverLongBothWereSilentBefore() {
     RaftStatus asker = Reports.hearing(n1(), "n3", 60_000);
     assertThat(Views.of(asker, n2(), n3()).explain().health()).isEqualTo(HEALTHY);
     RaftStatus asked = Reports.hearing(n3(), "n1", -1);
@@ -158,7 +158,7 @@ class MemberFindingsTest {
   }
 
   @Test
-  void whoHasJustBegunToCampaignIsNotDeafBecauseNobodyHadAReasonToSpeak() {
+  void aNewCandidateIsNotReportedAsDeafBeforeAnyReplyIsDue() {
     RaftStatus candidate = Reports.lost("n2", RaftRole.PRE_CANDIDATE, 9);
     Views views =
         Views.of(
@@ -169,7 +169,7 @@ class MemberFindingsTest {
   }
 
   @Test
-  void whatAMembersLogSaysIsWrongIsAFindingInTheSameWords() {
+  void anAlarmOfAMemberIsAFindingWithTheSameText() {
     RaftAlarm unreachable =
         new RaftAlarm()
             .setCode(RaftAlarm.PEER_UNREACHABLE)
@@ -196,7 +196,7 @@ class MemberFindingsTest {
   }
 
   @Test
-  void aCertificateThatExpiresInWeeksIsToldAndTheGroupIsHealthyAllTheSame() {
+  void aCertificateThatExpiresInWeeksIsReportedAndTheGroupStaysHealthy() {
     RaftAlarm expiry =
         new RaftAlarm()
             .setCode(RaftAlarm.CERTIFICATE_EXPIRES)
@@ -210,7 +210,7 @@ class MemberFindingsTest {
   }
 
   @Test
-  void aOneWayLinkCarriesWhatBothEndsSay() {
+  void aOneWayLinkHasTheEvidenceOfBothEnds() {
     Explanation explanation = Views.of(n1(), Reports.hearing(n2(), "n3", 8_000), n3()).explain();
     assertThat(explanation.disagreements().get(0).evidence())
         .containsExactly(
@@ -219,7 +219,7 @@ class MemberFindingsTest {
   }
 
   @Test
-  void damageIsToldWithoutALeaderToo() {
+  void corruptionIsReportedEvenWithoutALeader() {
     RaftStatus damaged = Reports.lost("n2", RaftRole.FOLLOWER, 9).setDamage("gone: 40 to 90");
     assertThat(Views.of(Reports.lost("n1", RaftRole.FOLLOWER, 9), damaged).explain().sentences())
         .anySatisfy(
@@ -231,7 +231,7 @@ class MemberFindingsTest {
   }
 
   @Test
-  void theLeaseIsToldWithItsStateAndIsNoWarning() {
+  void theLeaseIsReportedWithItsStateAndIsNoWarning() {
     assertThat(lease(n2()))
         .isEqualTo("INFO The lease of n2 is valid: expires in 900 ms unless renewed");
     RaftStatus notReady =

@@ -60,7 +60,7 @@ class OutagesTest {
   }
 
   @Test
-  void theReportHasItsTimesCauseAndStory() {
+  void theReportHasItsTimesCauseAndNarrative() {
     JsonObject outage = outage();
     assertThat(outage.getLong("durationMs")).isEqualTo(634);
     assertThat(outage.getString("cause")).isEqualTo("ENDED");

@@ -108,7 +108,7 @@ class OverviewTest {
   }
 
   @Test
-  void aRemovedNodeSaysSo() {
+  void aRemovedNodeIsShownAsRemoved() {
     Views views = Views.of(n1.setState(NodeState.REMOVED), n2, n3);
 
     assertThat(frame(views).toJson().getJsonObject("banner").getMap())

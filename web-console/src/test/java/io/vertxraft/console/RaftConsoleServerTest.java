@@ -56,7 +56,7 @@ class RaftConsoleServerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"0.0.0.0", "::", "console.example", "192.0.2.1"})
-  void otherAddressesNeedSomebodyAtTheDoor(String host) {
+  void otherAddressesNeedAuthentication(String host) {
     RaftConsoleServer server =
         RaftConsoleServer.create(vertx, new HttpServerOptions().setHost(host).setPort(0))
             .show("/", console);
@@ -81,7 +81,7 @@ class RaftConsoleServerTest {
   }
 
   @Test
-  void whoeverStandsAtTheDoorSeesEveryRequestFirst() {
+  void theAuthenticationHandlerSeesEveryRequestFirst() {
     RaftConsoleServer server =
         RaftConsoleServer.create(vertx, new HttpServerOptions().setHost("0.0.0.0").setPort(0))
             .authenticate(

@@ -27,7 +27,7 @@ class SituationsTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("all")
-  void itIsToldInOrderWithEvidenceAndWithoutSurprises(String story, Views views) {
+  void theIncidentIsReportedInOrderWithEvidenceAndWithoutSurprises(String story, Views views) {
     Explanation explanation = views.explain();
     assertThat(explanation.sentences()).isNotEmpty();
     assertThat(explanation.sentences()).extracting(Sentence::severity).isSorted();

@@ -155,7 +155,7 @@ class SnapshotFindingsTest {
   }
 
   @Test
-  void theEvidenceTellsReasonAndProgress() {
+  void theEvidenceGivesReasonAndProgress() {
     assertThat(evidence(Views.of(n1(), n2(), member(s -> s.setLastFailure("no\nspace")))))
         .contains("no space");
     assertThat(evidence(Views.of(n1(), n2(), member(s -> loading(s, 7)))))

@@ -49,7 +49,7 @@ class WhatIfTest {
 
   @ParameterizedTest(name = "{3}")
   @MethodSource("table")
-  void theArithmeticIsToldInWords(Views views, List<String> down, int tolerates, String text) {
+  void theArithmeticIsExplainedInWords(Views views, List<String> down, int tolerates, String text) {
     WhatIf whatIf = WhatIf.without(views.view(), down);
     assertThat(whatIf.text()).isEqualTo(text);
     assertThat(whatIf.faultTolerance()).isEqualTo(tolerates);

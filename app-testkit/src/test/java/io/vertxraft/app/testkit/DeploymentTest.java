@@ -257,7 +257,7 @@ class DeploymentTest {
   }
 
   @Test
-  void aRemoteCallerIsToldToEnableClients() {
+  void aRemoteCallerGetsTheAdviceToEnableClients() {
     deploy(config());
     RemoteApp remote =
         RaftApp.connect(

@@ -96,7 +96,7 @@ class CoreArchitectureTest {
   }
 
   @Test
-  void the_spi_knows_the_protocol_and_of_vertx_only_futures_and_plain_data() {
+  void the_spi_uses_the_protocol_and_of_vertx_only_futures_and_plain_data() {
     classes()
         .that()
         .resideInAPackage(SPI)
@@ -109,7 +109,7 @@ class CoreArchitectureTest {
   }
 
   @Test
-  void the_api_does_not_know_the_consensus() {
+  void the_api_does_not_depend_on_the_consensus() {
     noClasses()
         .that()
         .resideInAPackage(API)

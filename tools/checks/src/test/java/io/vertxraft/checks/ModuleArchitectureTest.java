@@ -200,7 +200,7 @@ class ModuleArchitectureTest {
   }
 
   @Test
-  void the_coordination_client_does_not_know_the_state() {
+  void the_coordination_client_does_not_depend_on_the_state() {
     noClasses()
         .that()
         .resideInAnyPackage("..impl.client", "..impl.api")

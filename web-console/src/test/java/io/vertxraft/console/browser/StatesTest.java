@@ -94,7 +94,7 @@ class StatesTest {
   }
 
   @Test
-  void a_disconnected_page_says_so_and_links_to_the_other_consoles(
+  void a_disconnected_page_shows_it_and_links_to_the_other_consoles(
       Visitor visitor, PageServer server) {
     PageServer.Mount mount = server.mountPreview("leaving", "healthy", 3, 250);
     visitor.opens(mount.path() + "#admin");

@@ -69,7 +69,7 @@ class CampaignsTest {
   }
 
   @Test
-  void aPausedSingletonIsToldToStopAtOnce() {
+  void aPausedSingletonIsStoppedAtOnce() {
     long wakesMs = group.nowMs() + 30_000;
 
     first.node.pause(30_000);

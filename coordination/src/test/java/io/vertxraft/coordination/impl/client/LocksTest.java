@@ -79,7 +79,7 @@ class LocksTest {
   }
 
   @Test
-  void aPartitionedHolderIsToldBeforeTheLockPassesOn() {
+  void aPartitionedHolderIsNotifiedBeforeTheLockIsGrantedAgain() {
     Future<Grant> next = waiter();
     Future<Void> lost = a.on(client -> held.lost());
 
@@ -138,7 +138,7 @@ class LocksTest {
   }
 
   @Test
-  void aCallerThatWasToldTimedOutNeverKeepsTheLock() {
+  void aCallerThatTimedOutNeverKeepsTheLock() {
     Future<Grant> next = b.lock("l", 1_000);
     group.run(100);
     b.requestsLost = true;

@@ -34,7 +34,7 @@ class SessionsTest {
   }
 
   @Test
-  void aFullSessionTableRefusesTheNewcomerUntilThereIsRoom() {
+  void aFullSessionTableRefusesANewSessionUntilOneEnds() {
     group.raft.getSessions().setCountMax(1);
     SimGroup.Node a = group.join("a");
     Grant held = group.await(a.lock("l", 0));

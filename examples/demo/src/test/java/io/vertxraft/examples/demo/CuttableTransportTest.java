@@ -33,7 +33,7 @@ class CuttableTransportTest {
   }
 
   @Test
-  void whatIsNotCutPassesBothWays() {
+  void uncutLinksDeliverInBothDirections() {
     endpoint.send("n2", new StatusRequest(1));
     wire.receiver.receive("n2", new StatusRequest(2));
     assertThat(wire.sent).containsExactly(new StatusRequest(1));
@@ -53,7 +53,7 @@ class CuttableTransportTest {
   }
 
   @Test
-  void oneWayOnlyWhatIsSaidToThatPeerIsLost() {
+  void aOneWayCutDropsOnlyTheMessagesToThatPeer() {
     transport.cutTo("n2");
     endpoint.send("n2", new StatusRequest(1));
     endpoint.send("n3", new StatusRequest(2));

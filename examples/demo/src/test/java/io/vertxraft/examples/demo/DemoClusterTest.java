@@ -128,7 +128,7 @@ class DemoClusterTest {
   }
 
   @Test
-  void aLeaderThatIsCutOffIsReplacedAndAgreesAfterHealing() {
+  void aPartitionedLeaderIsReplacedAndAgreesAfterHealing() {
     DemoMember cut =
         await(
             () -> {

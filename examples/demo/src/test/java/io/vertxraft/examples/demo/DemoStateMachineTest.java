@@ -54,7 +54,7 @@ class DemoStateMachineTest {
   }
 
   @Test
-  void whoWaitsForAnIndexHearsWhenItIsApplied() {
+  void aWaitForAnIndexCompletesWhenItIsApplied() {
     Future<Void> reached = state.reached(2);
     state.apply(List.of(write(RUN, 0, 1)));
     assertThat(reached.isComplete()).isFalse();
@@ -64,7 +64,7 @@ class DemoStateMachineTest {
   }
 
   @Test
-  void whoWaitsForAMemberThatStopsIsToldSo() {
+  void aWaitFailsWhenItsMemberStops() {
     Future<Void> before = state.reached(2);
     state.close();
     assertThat(before.failed()).isTrue();
@@ -90,7 +90,7 @@ class DemoStateMachineTest {
   }
 
   @Test
-  void aSnapshotIsNotChangedByWhatIsAppliedLater() {
+  void aSnapshotIsNotChangedByLaterCommands() {
     Buffer saved = saved(state);
     state.apply(List.of(write(RUN, 0, 1)));
     DemoStateMachine other = new DemoStateMachine(RUN);

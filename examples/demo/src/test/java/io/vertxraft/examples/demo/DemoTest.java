@@ -40,7 +40,7 @@ class DemoTest {
   }
 
   @Test
-  void aKilledLeaderIsReplacedNothingIsLostAndTheExitCodeSaysSo() throws Exception {
+  void aKilledLeaderIsReplacedWithoutLossAndTheExitCodeReportsIt() throws Exception {
     Demo demo = demo("--script", "300ms k, 301ms k, 302ms q", "--election-timeout-ms", "2000");
     vertx.deployVerticle(demo).await();
     assertThat(demo.ended().await()).isZero();
@@ -91,7 +91,7 @@ class DemoTest {
   }
 
   @Test
-  void onTheDataOfAnEarlierRunTheLossCheckSaysWhatItCovers() throws Exception {
+  void onTheDataOfAnEarlierRunTheLossCheckStatesItsScope() throws Exception {
     earlierData = true;
     Demo demo = demo("--script", "1ms v, 2ms q", "--election-timeout-ms", "500");
     vertx.deployVerticle(demo).await();
@@ -118,7 +118,7 @@ class DemoTest {
 
   @Test
   @Tag("long")
-  void theConsoleBreaksAndMendsTheGroup() throws Exception {
+  void theConsoleInjectsAndRepairsFaults() throws Exception {
     Demo demo = demo("--election-timeout-ms", "2000");
     vertx.deployVerticle(demo).await();
     String address = demo.consoleAddress();

@@ -24,7 +24,7 @@ class IdSetTest {
   }
 
   @Test
-  void aFullPageStillKnowsItsIds() {
+  void aFullPageStillContainsItsIds() {
     IdSet ids = range(0, PAGE + 3);
     assertThat(ids.size()).isEqualTo(PAGE + 3);
     assertThat(ids.add(0)).isFalse();
@@ -67,7 +67,7 @@ class IdSetTest {
   }
 
   @Test
-  void whatIsEncodedIsReadBackAndCanBeAddedTo() {
+  void aDecodedSetIsEqualAndAcceptsMoreIds() {
     IdSet ids = range(0, 2 * PAGE);
     ids.addAll(range(3 * PAGE + 5, 3 * PAGE + 9));
     Buffer encoded = Buffer.buffer("head").appendBuffer(ids.encode());

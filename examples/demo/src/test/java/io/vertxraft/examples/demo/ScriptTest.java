@@ -40,7 +40,7 @@ class ScriptTest {
         "9999999999s k  | step '9999999999s k'",
         "20s k, 10s r   | step '10s r' is earlier than the one before it",
       })
-  void whatIsWrongIsNamed(String text, String message) {
+  void errorsNameTheInvalidInput(String text, String message) {
     assertThatThrownBy(() -> Script.parse(text))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining(message);

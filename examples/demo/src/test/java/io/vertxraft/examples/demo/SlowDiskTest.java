@@ -34,7 +34,7 @@ class SlowDiskTest {
   }
 
   @Test
-  void aWriteOfASlowDiskIsToldLaterAndNoneOvertakesIt() {
+  void aWriteToASlowDiskCompletesLateAndInOrder() {
     SlowDisk disk = new SlowDisk(vertx, new Watched());
     GroupStorage group =
         await(

@@ -39,7 +39,7 @@ class StatusLineTest {
   }
 
   @Test
-  void aGroupWithoutLeaderSaysForHowLongAndWhoIsMissing() {
+  void aLeaderlessGroupShowsTheDurationAndTheMissingMembers() {
     StatusLine line =
         new StatusLine(null, 3, 1_250, 0, 0, 0, members(Condition.DOWN), LOG, 1, ADDRESS);
     assertThat(line.render(false, WIDE))
@@ -53,7 +53,7 @@ class StatusLineTest {
   }
 
   @Test
-  void whatAMemberDoesAboutASnapshotIsTold() {
+  void theSnapshotActivityOfAMemberIsShown() {
     List<MemberState> fetching =
         List.of(
             new MemberState("n1", Condition.UP, null),

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class TerminalLogTest {
   @Test
-  void whatIsLoggedGoesToTheScreenAloneUntilTheEnd() {
+  void logRecordsGoOnlyToTheScreenUntilTheEnd() {
     Logger root = LogManager.getLogManager().getLogger("");
     List<Handler> before = List.of(root.getHandlers());
     List<String> printed = new ArrayList<>();

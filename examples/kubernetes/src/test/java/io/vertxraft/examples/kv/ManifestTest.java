@@ -52,7 +52,7 @@ class ManifestTest {
   }
 
   @Test
-  void every_pod_finds_the_founders_by_the_headless_service() {
+  void every_pod_finds_the_initial_members_by_the_headless_service() {
     String service = manifest.statefulSet().getString("serviceName");
     JsonObject spec = manifest.object("Service", service).getJsonObject("spec");
     int port = spec.getJsonArray("ports").getJsonObject(0).getInteger("port");

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Snapshots as an operator asks for them and watches them. */
 class KvAdminTest extends HttpStory {
   @Test
-  void a_snapshot_that_was_taken_is_told_with_its_index_and_size() throws IOException {
+  void a_saved_snapshot_is_reported_with_its_index_and_size() throws IOException {
     node.snapshot =
         Future.succeededFuture(
             new SnapshotResult()
@@ -53,7 +53,7 @@ class KvAdminTest extends HttpStory {
   }
 
   @Test
-  void a_snapshot_that_was_skipped_is_no_success_and_says_why() throws IOException {
+  void a_skipped_snapshot_is_no_success_and_gives_the_reason() throws IOException {
     node.snapshot =
         Future.succeededFuture(
             new SnapshotResult()
@@ -65,7 +65,7 @@ class KvAdminTest extends HttpStory {
   }
 
   @Test
-  void a_snapshot_that_failed_is_told_with_the_cause() throws IOException {
+  void a_failed_snapshot_is_reported_with_the_cause() throws IOException {
     node.snapshot = Future.failedFuture("the disk is full");
     assertProblem(post(), 500, "rejected", "no snapshot was taken: the disk is full");
 
@@ -77,7 +77,7 @@ class KvAdminTest extends HttpStory {
   }
 
   @Test
-  void a_page_of_another_origin_cannot_ask_for_one() throws IOException {
+  void a_page_of_another_origin_cannot_request_a_snapshot() throws IOException {
     node.snapshot = Future.succeededFuture(new SnapshotResult());
 
     assertProblem(
@@ -90,7 +90,7 @@ class KvAdminTest extends HttpStory {
   }
 
   @Test
-  void metrics_tell_of_the_newest_snapshot_and_of_what_is_under_way() throws IOException {
+  void metrics_report_the_newest_snapshot_and_the_one_in_progress() throws IOException {
     node.snapshots =
         new SnapshotStatus()
             .setLastIndex(4_711)

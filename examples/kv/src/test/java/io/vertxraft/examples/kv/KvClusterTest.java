@@ -49,7 +49,7 @@ class KvClusterTest {
   }
 
   @Test
-  void what_one_member_acknowledges_every_member_reads() throws IOException {
+  void every_member_reads_a_write_that_one_has_acknowledged() throws IOException {
     awaitLastingLeader();
     int written = 0;
     for (KvServer server : running.values()) {
@@ -131,7 +131,7 @@ class KvClusterTest {
   }
 
   @Test
-  void a_member_without_a_majority_says_what_it_can_not_do() throws IOException {
+  void a_member_without_a_quorum_reports_the_unavailable_operations() throws IOException {
     awaitLeader();
     stop("n2");
     stop("n3");

@@ -65,7 +65,7 @@ class KvCodecTest {
   }
 
   @Test
-  void the_bytes_of_version_1_stay_what_they_are() {
+  void the_encoding_of_version_1_is_unchanged() {
     KvCommand put =
         new KvCommand.Put(KvKey.of("ab"), Buffer.buffer("xyz"), Condition.index(258), 65_536);
 
@@ -125,7 +125,7 @@ class KvCodecTest {
   }
 
   @Test
-  void a_later_version_is_told_apart_from_nonsense() {
+  void a_later_version_is_distinguished_from_malformed_bytes() {
     Buffer later = Buffer.buffer(new byte[] {2, 2, 0, 1, 'a'});
 
     assertThatThrownBy(() -> KvCodec.decodeCommand(later))

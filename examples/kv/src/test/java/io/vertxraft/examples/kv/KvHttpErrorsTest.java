@@ -153,8 +153,8 @@ class KvHttpErrorsTest extends HttpStory {
         "PUT /kv/a HTTP/1.1\\r\\nHost: x\\r\\nContent-Length: abc\\r\\n\\r\\n|400",
         "PUT /kv/a HTTP/1.1\\r\\nHost: x\\r\\nContent-Length: 1\\r\\nContent-Length: 2\\r\\n\\r\\nab|400",
       })
-  void what_is_no_http_gets_a_short_answer_and_the_server_lives_on(String escaped, int status)
-      throws IOException {
+  void a_request_that_is_not_http_gets_a_short_answer_and_the_server_continues(
+      String escaped, int status) throws IOException {
     String request =
         escaped
             .replace("\\r", "\r")
@@ -204,7 +204,7 @@ class KvHttpErrorsTest extends HttpStory {
             + " add it to --allowed-hosts",
         "Host: 10.0.0.1|403|host '10.0.0.1' is not allowed here; add it to --allowed-hosts",
       })
-  void a_request_for_somebody_else_or_of_unclear_extent_is_refused(
+  void a_request_for_another_host_or_of_ambiguous_length_is_refused(
       String headers, int status, String error) throws IOException {
     String answer =
         http.raw(
@@ -367,7 +367,7 @@ class KvHttpErrorsTest extends HttpStory {
   }
 
   @Test
-  void a_client_that_leaks_connections_shuts_nobody_out() throws IOException {
+  void a_client_that_leaks_connections_blocks_no_other_client() throws IOException {
     List<Socket> leaked = new ArrayList<>();
     try {
       for (int i = 0; i < CONNECTIONS_MAX + 2 * ConnectionLimit.RESERVED; i++) {
@@ -422,8 +422,7 @@ class KvHttpErrorsTest extends HttpStory {
   }
 
   @Test
-  void a_server_that_is_to_stop_says_so_first_then_refuses_and_loses_no_request()
-      throws IOException {
+  void a_stopping_server_announces_it_then_rejects_and_loses_no_request() throws IOException {
     verticle.retire();
 
     Answer health = untilStatus(503, () -> http.get("/health"));
@@ -514,7 +513,7 @@ class KvHttpErrorsTest extends HttpStory {
 
   @ParameterizedTest
   @MethodSource("failures")
-  void the_outcome_of_a_failed_command_is_told_as_it_is(
+  void the_outcome_of_a_failed_command_is_reported_accurately(
       Throwable cause, int status, String outcome, String leader) throws IOException {
     node.answer(Future.failedFuture(cause));
 

@@ -175,7 +175,7 @@ class KvHttpTest extends HttpStory {
   }
 
   @Test
-  void a_reader_that_has_the_value_already_is_told_so() throws IOException {
+  void a_reader_that_already_has_the_value_gets_not_modified() throws IOException {
     http.put("/kv/a", "one");
 
     Answer known = http.get("/kv/a", "If-None-Match", "\"0\", W/\"1\"");
@@ -188,7 +188,7 @@ class KvHttpTest extends HttpStory {
   }
 
   @Test
-  void a_reader_that_expects_another_value_is_told_so() throws IOException {
+  void a_reader_that_expects_another_value_gets_precondition_failed() throws IOException {
     http.put("/kv/a", "one");
 
     Answer other = http.get("/kv/a", "If-Match", "\"7\"");
@@ -213,7 +213,7 @@ class KvHttpTest extends HttpStory {
     "/kv,linearizable",
     "/kv?prefix=a&consistency=lease,lease"
   })
-  void a_read_asks_for_the_freshness_wanted_and_leaves_the_log_alone(
+  void a_read_uses_the_requested_consistency_and_writes_no_log_entry(
       String target, String consistency) throws IOException {
     http.put("/kv/a", "x");
 
@@ -250,7 +250,7 @@ class KvHttpTest extends HttpStory {
   }
 
   @Test
-  void health_is_down_until_the_member_has_applied_what_its_log_held() throws IOException {
+  void health_is_down_until_the_member_has_replayed_its_log() throws IOException {
     node.recovering = true;
     Answer early = http.get("/health");
     node.recovering = false;
@@ -261,7 +261,7 @@ class KvHttpTest extends HttpStory {
   }
 
   @Test
-  void metrics_tell_the_members_state_and_count_outcomes() throws IOException {
+  void metrics_report_the_members_state_and_count_outcomes() throws IOException {
     http.put("/kv/a", "x");
     http.put("/kv/a", "x", "If-None-Match", "*");
     http.put("/kv/a", "x", "If-Match", "nonsense");

@@ -66,7 +66,7 @@ class KvMainTest {
   }
 
   @Test
-  void a_heap_of_the_size_that_is_asked_for_gives_no_warning() {
+  void a_heap_of_the_recommended_size_gives_no_warning() {
     KvApplication store = new KvApplication(1 << 20, 256L << 20, 8L << 20);
     assertThat(store.heapWarning(300L << 20)).endsWith("use -Xmx512m");
     // What the serial collector makes of it.
@@ -179,7 +179,7 @@ class KvMainTest {
   }
 
   @Test
-  void a_small_map_takes_small_values_unless_somebody_asks_for_longer_ones() {
+  void a_small_map_limits_values_to_its_own_size() {
     assertThat(run(Map.of("--store-bytes-max", "1000000"))).isEqualTo(ServerMain.STOPPED);
     assertThat(limits.valueBytesMax()).isEqualTo(1_000_000);
     assertThat(started.get().raft().getCommandBytesMax())
@@ -193,7 +193,7 @@ class KvMainTest {
   }
 
   @Test
-  void there_is_always_room_on_the_way_in_for_a_longest_value() {
+  void the_upload_budget_always_fits_the_largest_value() {
     assertThat(run(Map.of("--value-bytes-max", "16777216"))).isEqualTo(ServerMain.STOPPED);
 
     assertThat(limits.httpBytesInFlightMax()).isEqualTo(16_777_216);
@@ -262,7 +262,7 @@ class KvMainTest {
 
   @ParameterizedTest
   @MethodSource("numberFlags")
-  void each_number_is_refused_beyond_both_ends_of_the_range_that_help_tells(NumberFlag setting) {
+  void each_number_is_refused_beyond_both_ends_of_its_documented_range(NumberFlag setting) {
     var range =
         java.util.regex.Pattern.compile("Default: (\\d+)\\. Allowed: (\\d+) to (\\d+)\\.")
             .matcher(setting.help());
@@ -431,7 +431,7 @@ class KvMainTest {
   }
 
   @Test
-  void a_wrong_value_from_elsewhere_is_told_with_its_place() {
+  void an_invalid_value_is_reported_with_its_source() {
     environment.put("RAFT_KV_ELECTION_TIMEOUT_MS", "fast");
 
     assertThat(run(Map.of())).isEqualTo(ServerMain.USAGE);

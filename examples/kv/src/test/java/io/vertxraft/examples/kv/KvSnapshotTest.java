@@ -41,7 +41,7 @@ class KvSnapshotTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 500, 5_000})
-  void a_map_is_what_it_was_after_saving_and_loading(int entries) throws Exception {
+  void a_map_is_unchanged_by_saving_and_loading(int entries) throws Exception {
     fill(entries);
     MemorySnapshot snapshot = save(machine);
 
@@ -79,7 +79,7 @@ class KvSnapshotTest {
   }
 
   @Test
-  void what_is_written_while_saving_goes_on_is_not_in_the_snapshot() throws Exception {
+  void writes_during_a_save_are_not_in_the_snapshot() throws Exception {
     fill(3_000);
     Map<String, KvReply> before = everything(machine);
     MemorySnapshot snapshot = new MemorySnapshot();
@@ -118,7 +118,7 @@ class KvSnapshotTest {
   }
 
   @Test
-  void a_snapshot_that_is_given_up_is_written_no_further() throws Exception {
+  void an_aborted_snapshot_is_written_no_further() throws Exception {
     fill(5_000);
     MemorySnapshot snapshot = new MemorySnapshot();
 
@@ -151,7 +151,7 @@ class KvSnapshotTest {
   }
 
   @Test
-  void files_that_hold_what_has_not_changed_are_the_same_in_the_next_snapshot() throws Exception {
+  void files_of_unchanged_data_are_the_same_in_the_next_snapshot() throws Exception {
     fill(5_000);
     MemorySnapshot first = save(machine);
     machine.apply(++index, 7, put("key-2500-and-a-new-one", "between the others"));
@@ -217,7 +217,7 @@ class KvSnapshotTest {
   }
 
   @Test
-  void damaged_entries_are_refused_with_their_place() {
+  void corrupt_entries_are_refused_with_their_position() {
     assertRefused(
         snapshot -> cut(snapshot, "entries-000001", 1),
         "'entries-000001'",

@@ -50,7 +50,7 @@ class KvStateMachineTest {
   }
 
   @Test
-  void a_write_can_ask_that_the_key_is_absent_or_present() {
+  void a_write_can_require_that_the_key_is_absent_or_present() {
     assertThat(put("a", "x", Condition.PRESENT).status()).isEqualTo(Status.PRECONDITION_FAILED);
     assertThat(put("a", "x", Condition.ABSENT).status()).isEqualTo(Status.OK);
     assertThat(put("a", "y", Condition.ABSENT))
@@ -85,7 +85,7 @@ class KvStateMachineTest {
   }
 
   @Test
-  void a_listing_stops_at_its_limit_and_says_so() {
+  void a_listing_stops_at_its_limit_and_reports_more_keys() {
     put("a", "12345", Condition.NONE);
     put("b", "", Condition.NONE);
     put("c", "", Condition.NONE);
@@ -99,7 +99,7 @@ class KvStateMachineTest {
   }
 
   @Test
-  void a_full_map_refuses_what_would_make_it_larger_but_not_what_makes_it_smaller() {
+  void a_full_map_refuses_growth_but_accepts_shrinking() {
     long room = 2 * (1 + 10 + KvStateMachine.ENTRY_OVERHEAD_BYTES);
     assertThat(putLimited("a", "0123456789", room).status()).isEqualTo(Status.OK);
     assertThat(putLimited("b", "0123456789", room).status()).isEqualTo(Status.OK);
@@ -199,7 +199,7 @@ class KvStateMachineTest {
   }
 
   @Test
-  void the_map_does_what_a_plain_map_does() {
+  void the_map_behaves_like_a_plain_map() {
     Random random = new Random(11);
     TreeMap<String, String> model = new TreeMap<>();
     for (int round = 0; round < 3_000; round++) {

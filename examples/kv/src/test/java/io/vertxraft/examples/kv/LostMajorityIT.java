@@ -53,7 +53,8 @@ class LostMajorityIT extends ProcessStory {
   }
 
   @Test
-  void a_survivor_goes_on_alone_and_who_returns_with_old_data_is_refused() throws Exception {
+  void a_survivor_continues_alone_and_a_member_that_returns_with_old_data_is_refused()
+      throws Exception {
     describe("n1", "n2", "n3");
     startAll();
     write("n1", 0);

@@ -25,8 +25,7 @@ class PausedLeaderIT extends ProcessStory {
   private static final int READERS = 24;
 
   @Test
-  void a_leader_that_wakes_up_serves_nothing_older_than_what_others_acknowledged()
-      throws Exception {
+  void a_resumed_leader_serves_nothing_older_than_the_acknowledged_writes() throws Exception {
     describe("n1", "n2", "n3");
     startAll();
     for (int round = 1; round <= 3; round++) {

@@ -42,7 +42,7 @@ class PercentTest {
         "%C0%AF|key: not valid UTF-8",
         "%ED%A0%80|key: not valid UTF-8",
       })
-  void what_is_no_percent_encoded_utf8_is_refused(String raw, String message) {
+  void invalid_percent_encoded_utf8_is_refused(String raw, String message) {
     assertThatThrownBy(() -> Percent.decodeSegment("key", raw)).hasMessage(message);
   }
 

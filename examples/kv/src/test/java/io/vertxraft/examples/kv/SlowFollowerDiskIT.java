@@ -53,7 +53,7 @@ class SlowFollowerDiskIT extends ProcessStory {
   private long term;
 
   @Test
-  void a_follower_with_a_slow_disk_holds_nobody_up_is_not_given_up_and_catches_up()
+  void a_follower_with_a_slow_disk_delays_no_writes_stays_a_member_and_catches_up()
       throws Exception {
     String library = faultyDisk();
     applyTimeoutMs = 30_000;

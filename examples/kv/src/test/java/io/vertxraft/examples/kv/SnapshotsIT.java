@@ -75,7 +75,7 @@ class SnapshotsIT extends ProcessStory {
   }
 
   @Test
-  void a_damaged_newest_snapshot_is_told_and_an_older_one_takes_its_place() throws Exception {
+  void a_corrupt_newest_snapshot_is_reported_and_an_older_one_is_used() throws Exception {
     describe("n1");
     addArguments("--snapshot-entries", "0");
     start("n1");

@@ -23,7 +23,7 @@ class StartTroubleTest {
   @TempDir Path directory;
 
   @Test
-  void the_directory_of_another_member_is_told_with_all_three_options_that_may_be_wrong()
+  void the_directory_of_another_member_is_reported_with_all_three_options_that_may_be_wrong()
       throws IOException {
     KvServer first = KvServer.create(options("n1", "127.0.0.1", FreePorts.next(), "127.0.0.1"));
     first.start().await();
@@ -40,8 +40,7 @@ class StartTroubleTest {
   }
 
   @Test
-  void a_directory_that_cannot_be_made_is_told_without_the_names_of_exceptions()
-      throws IOException {
+  void a_directory_that_cannot_be_created_is_reported_without_exception_names() throws IOException {
     Path file = Files.writeString(directory.resolve("file"), "x");
     KvServerOptions beneathFile =
         options("n1", "127.0.0.1", FreePorts.next(), "127.0.0.1", file.resolve("data"));
@@ -53,7 +52,7 @@ class StartTroubleTest {
   }
 
   @Test
-  void a_file_in_the_place_of_the_directory_is_told() throws IOException {
+  void a_file_in_place_of_the_directory_is_reported() throws IOException {
     Path file = Files.writeString(directory.resolve("file"), "x");
 
     assertThat(trouble(options("n1", "127.0.0.1", FreePorts.next(), "127.0.0.1", file)))
@@ -62,7 +61,7 @@ class StartTroubleTest {
   }
 
   @Test
-  void a_peer_port_that_is_taken_is_told_with_a_remedy() throws IOException {
+  void a_peer_port_in_use_is_reported_with_a_remedy() throws IOException {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       int port = taken.getLocalPort();
 
@@ -79,7 +78,7 @@ class StartTroubleTest {
   }
 
   @Test
-  void hosts_that_nobody_knows_are_told_by_the_option_that_names_them() throws IOException {
+  void unresolvable_hosts_are_reported_with_their_option() throws IOException {
     int port = FreePorts.next();
 
     assertThat(trouble(options("n1", UNKNOWN_HOST, port, "127.0.0.1")))

@@ -44,7 +44,7 @@ class ClosingSequenceTest {
   }
 
   @Test
-  void whatFailsKeepsNothingOpenAndIsTold() {
+  void aFailingStepLeavesNothingOpenAndIsReported() {
     sequence
         .then(
             "a",

@@ -41,7 +41,7 @@ class PeersCommandTest {
         "--dir /no/such/place | --dir is /no/such/place, which is not a directory: create it first",
         "--fast | Unknown option: '--fast'",
       })
-  void whatIsWrongIsNamed(String arguments, String message) {
+  void errorsNameTheInvalidInput(String arguments, String message) {
     StringWriter errors = new StringWriter();
     CommandLine command = BenchMain.commandLine().setErr(new PrintWriter(errors));
     int code = command.execute((arguments + " --out " + out).split(" ", -1));

@@ -235,7 +235,7 @@ class AtRealSizeTest {
   }
 
   @Test
-  void locksAreHeldUntilTheirHolderIsGone() throws Exception {
+  void locksAreHeldUntilTheirSessionEnds() throws Exception {
     long[] tokens = new long[COMMANDS + 3];
     play(
         id -> new Locks(),

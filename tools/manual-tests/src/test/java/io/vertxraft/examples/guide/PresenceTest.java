@@ -21,7 +21,7 @@ class PresenceTest {
   }
 
   @Test
-  void aWakeUpExpiresWhatIsDue() {
+  void aWakeUpExpiresDueEntries() {
     checkIn(1, 1_000, "ann");
     checkIn(2, 5_000, "bob");
     assertThat(presence.wakeAtMs()).isEqualTo(31_000);

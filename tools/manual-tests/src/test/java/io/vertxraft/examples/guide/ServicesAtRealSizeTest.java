@@ -211,7 +211,7 @@ class ServicesAtRealSizeTest {
   }
 
   @Test
-  void aCacheHoldsWhatWasSetLast() throws Exception {
+  void aCacheHoldsTheLatestValues() throws Exception {
     Buffer query = new JsonObject().toBuffer();
     SettingsCache cache = new SettingsCache();
     try (RealGroup group =

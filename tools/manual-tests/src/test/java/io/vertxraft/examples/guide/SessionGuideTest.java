@@ -72,7 +72,7 @@ class SessionGuideTest {
   }
 
   @Test
-  void whoIsGoneHoldsNothing() throws Exception {
+  void anEndedSessionHoldsNoLock() throws Exception {
     RaftSession first = node.session().await();
     RaftSession second = node.session().await();
     call(first, "lock door");

@@ -47,7 +47,7 @@ class SnapshotGuideTest {
   }
 
   @Test
-  void aCounterGoesOnFromItsSnapshot() throws Exception {
+  void aCounterContinuesFromItsSnapshot() throws Exception {
     RaftNode node = start(new Counter());
     assertThat(add(node, 40)).isEqualTo(40);
     node.snapshot().await();

@@ -177,7 +177,7 @@ class StreamsGuideTest {
   }
 
   @Test
-  void aLoadEndsWhenNobodyTakesItsReplies() throws Exception {
+  void aLoadEndsWhenItsRepliesCannotBeDelivered() throws Exception {
     RaftNode node = start(StateMachine.of(Command::payload));
     Path lines = directory.resolve("commands");
     Files.writeString(lines, "command\n".repeat(49_999) + "command");

@@ -22,7 +22,7 @@ class EventRingTest {
   }
 
   @Test
-  void itTellsWhenTheNodeLostItsLeaderUntilItFindsOne() {
+  void itReportsWhenTheNodeLostItsLeaderUntilItFindsOne() {
     EventRing ring = new EventRing(10);
     assertThat(ring.leaderLostTimeMs()).isZero();
     ring.add(leaderChanged(null, 1_000));
@@ -33,7 +33,7 @@ class EventRingTest {
   }
 
   @Test
-  void whatOthersTellIsTakenOnceAndChangesNothingOfTheNodesOwn() {
+  void eventsOfOtherNodesAreTakenOnceAndDoNotChangeTheNodesOwn() {
     EventRing ring = new EventRing(10);
     JsonArray told =
         JsonArray.of(

@@ -24,7 +24,7 @@ class MemberPollerTest {
   }
 
   @Test
-  void silenceCountsFromTheFirstQuestionThatIsNotAnswered() {
+  void silenceCountsFromTheFirstUnansweredRequest() {
     ask(60_000, 60_002);
     answer.complete(new RaftStatus());
     assertThat(at(75_000).unansweredMs()).as("nobody has asked since").isZero();
@@ -39,7 +39,7 @@ class MemberPollerTest {
   }
 
   @Test
-  void whoIsFarAwayMayTakeFourTimesAsLongAsUsual() {
+  void aDistantMemberMayTakeFourTimesAsLongAsUsual() {
     ask(1_000, 1_400);
     answer.complete(new RaftStatus());
     ask(2_000, 0);
@@ -48,7 +48,7 @@ class MemberPollerTest {
   }
 
   @Test
-  void whatFailsAtOnceIsNoAnswerEither() {
+  void anImmediateFailureIsNoAnswer() {
     poller.ask(5_000, () -> Future.failedFuture("cut"), () -> 5_000L, () -> {});
     assertThat(at(5_500).unansweredMs()).isEqualTo(500);
     assertThat(at(5_500).error()).isEqualTo("cut");

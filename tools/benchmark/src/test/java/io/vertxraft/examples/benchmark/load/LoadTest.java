@@ -112,7 +112,7 @@ class LoadTest {
   }
 
   @Test
-  void aClosedLoopKeepsItsNumberUnderWayAndNoMore() throws Exception {
+  void aClosedLoopKeepsExactlyItsNumberInFlight() throws Exception {
     Seen seen =
         runUntil(
             s -> s.gauge().most() >= 7 && s.result().acknowledged() > 0,
@@ -149,7 +149,7 @@ class LoadTest {
   }
 
   @Test
-  void failuresAreCountedAndTheFirstIsTold() throws Exception {
+  void failuresAreCountedAndTheFirstIsReported() throws Exception {
     LoadResult result =
         runUntil(
                 s -> s.result().failed() > 0,
@@ -161,7 +161,7 @@ class LoadTest {
   }
 
   @Test
-  void anOpenLoopNeverHasMoreUnderWayThanItMay() throws Exception {
+  void anOpenLoopNeverExceedsItsLimitInFlight() throws Exception {
     Seen seen =
         runUntil(s -> s.result().acknowledged() > 0, gauge -> run(new Slow(gauge), 1, 10_000));
     assertThat(seen.gauge().most()).isEqualTo(1);

@@ -32,7 +32,7 @@ class ClusterTest {
 
   @ParameterizedTest
   @CsvSource({"OURS, 1", "OURS, 3", "MICRORAFT, 1", "ETCD, 1"})
-  void threeMembersInOneProcessTakeALoadAndSayWhatItTook(Library library, int groups)
+  void threeMembersInOneProcessServeALoadAndReportItsCost(Library library, int groups)
       throws Exception {
     assumeThat(library.missing()).isEmpty();
     try (Cluster cluster = Cluster.start(spec(library, groups))) {
@@ -46,7 +46,7 @@ class ClusterTest {
 
   @ParameterizedTest
   @EnumSource(names = {"OURS", "ETCD"})
-  void whatWasKilledRunsAgainWithAllThatItHad(Library library) throws Exception {
+  void killedMembersRestartWithAllTheirData(Library library) throws Exception {
     assumeThat(library.missing()).isEmpty();
     try (Cluster cluster = Cluster.start(spec(library, 1))) {
       long before = measure(cluster).applied();

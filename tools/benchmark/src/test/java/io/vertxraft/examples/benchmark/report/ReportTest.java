@@ -111,7 +111,7 @@ class ReportTest {
   }
 
   @Test
-  void thePageIsWholeByItselfAndEscapesWhatItIsGiven() {
+  void thePageIsSelfContainedAndEscapesItsInput() {
     String page = HtmlReport.of(report);
     assertThat(page)
         .startsWith("<!doctype html>")

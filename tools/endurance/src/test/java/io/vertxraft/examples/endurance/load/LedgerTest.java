@@ -41,7 +41,7 @@ class LedgerTest {
   }
 
   @Test
-  void a_write_that_is_acknowledged_while_a_read_is_under_way_may_be_seen_or_not() {
+  void a_write_that_is_acknowledged_during_a_read_may_be_seen_or_not() {
     acknowledge(7);
     int promised = ledger.promised(KEY);
     acknowledge(8);
@@ -82,7 +82,7 @@ class LedgerTest {
   }
 
   @Test
-  void values_that_nobody_has_written_are_reported() {
+  void values_that_were_never_written_are_reported() {
     acknowledge(7);
 
     assertThat(read(Reading.DAMAGED, 7)).isEqualTo("key 3 holds a value that was never written");
@@ -90,7 +90,7 @@ class LedgerTest {
   }
 
   @Test
-  void a_copy_holds_what_was_promised_when_it_was_made() {
+  void a_copy_holds_the_writes_that_were_acknowledged_when_it_was_made() {
     acknowledge(7);
     int[] promises = ledger.promises();
     acknowledge(8);

@@ -106,7 +106,7 @@ class LoadTest {
   }
 
   @Test
-  void writes_whose_answers_are_lost_are_told_from_lost_writes() {
+  void writes_with_lost_replies_are_distinguished_from_lost_writes() {
     answersToDrop = 10;
     await(load.fill());
 

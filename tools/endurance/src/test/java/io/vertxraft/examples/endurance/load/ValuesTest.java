@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ValuesTest {
   @ParameterizedTest
   @EnumSource
-  void a_value_tells_its_version_and_whether_it_is_whole(Workload workload) {
+  void a_value_reveals_its_version_and_whether_it_is_intact(Workload workload) {
     Values values = new Values(workload);
     for (int key = 0; key < 10; key++) {
       Buffer value = values.of(key, 5);
