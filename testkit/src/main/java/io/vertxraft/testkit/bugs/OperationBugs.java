@@ -57,6 +57,25 @@ final class OperationBugs {
           () -> play(false, at(0, FaultKind.SERVE_UNDER_LOAD, 200, "n1")),
           "L6");
 
+  private static final PlantedBug READY_BY_CAPPED_HEARTBEAT =
+      new PlantedBug(
+          "ready-by-capped-heartbeat",
+          SOURCE,
+          "A member that meets its leader late takes a heartbeat's commit index for the leader's.",
+          List.of(
+              consensus(
+                  "Introductions",
+                  "state.peerHasCommitted(reply.commitIndex());",
+                  "state.peerHasCommitted(wasOver ? 0 : reply.commitIndex());")),
+          () ->
+              play(
+                  false,
+                  at(1_000, FaultKind.KILL, 0, "n3"),
+                  at(1_900, FaultKind.PARTITION, 0, "n3"),
+                  at(2_000, FaultKind.RESTART, 0, "n3"),
+                  at(3_500, FaultKind.HEAL, 0, "n3")),
+          "I27");
+
   private static final PlantedBug FIGURE_EIGHT_TAKEN_FOR_RESTORE =
       new PlantedBug(
           "figure-eight-taken-for-restore",
@@ -112,6 +131,7 @@ final class OperationBugs {
     return Stream.of(
             RESTORED_GROUP_UNBOUND,
             READINESS_CHASES_COMMIT_INDEX,
+            READY_BY_CAPPED_HEARTBEAT,
             FIGURE_EIGHT_TAKEN_FOR_RESTORE,
             WAITING_READS_FORGOTTEN,
             FAILED_MEMBER_PROMOTED,
