@@ -145,6 +145,12 @@ final class StuckMember {
 
   /** Makes the group skip the entry, provided that this leader has failed at it. */
   Future<Void> skip(long index, long term) {
+    if (entry.index() == 0) {
+      return refused(
+          format(
+              "the failure of the leader %s names no entry: %s",
+              options.getNodeId(), entry.detail()));
+    }
     if (entry.index() != index || entry.term() != term) {
       return refused(
           format(

@@ -8,10 +8,17 @@ import io.vertxraft.Member;
 import io.vertxraft.MembershipChange;
 import io.vertxraft.MembershipReport;
 import io.vertxraft.RaftAlarm;
+import io.vertxraft.RaftStatus;
 import io.vertxraft.SnapshotOutcome;
+import io.vertxraft.protocol.EntryCodec;
+import io.vertxraft.protocol.EntryType;
+import io.vertxraft.protocol.Envelope;
+import io.vertxraft.protocol.HardState;
 import io.vertxraft.protocol.IndexGap;
+import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.runtime.MemorySnapshots.Fault;
 import io.vertxraft.runtime.MemorySnapshots.Step;
+import io.vertxraft.spi.StorageWrite;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -254,5 +261,36 @@ class ForcedRecoveryTest {
     group.advance(5_000);
 
     assertThat(group.increment("n4")).isEqualTo(COMMANDS + 2);
+  }
+
+  @Test
+  void aFailureThatNamesNoEntryCannotBeSkipped() {
+    loseQuorum();
+    group.stateMachines = counter -> counter.failure = "a bug";
+    group.start("n1");
+    group.until(() -> group.status("n1").getFailure() != null && !group.leaders().isEmpty());
+    RaftStatus failed = group.status("n1");
+    assertThat(failed.getStuckIndex()).isZero();
+
+    assertThat(
+            group.failureOf(
+                group.node("n1").skipEntry(failed.getStuckIndex(), failed.getStuckTerm())))
+        .hasMessageContaining("names no entry")
+        .hasMessageContaining("applyEntriesMax = 1");
+  }
+
+  @Test
+  void aDecisionOfAnEarlierReleaseToSkipEntryZeroHasNoEffect() {
+    loseQuorum();
+    NodeFixture directory = group.directory("n1");
+    long term = directory.disk.get(directory.disk.size() - 1).term() + 1;
+    LogEntry decision =
+        new EntryCodec("default")
+            .seal(Envelope.skip(0, 0), directory.diskLast() + 1, term, EntryType.ENVELOPE);
+    directory.store(new StorageWrite(new HardState(term, "n1"), null, 0, List.of(decision)));
+
+    group.start("n1");
+
+    assertThat(incrementWhenReady("n1")).isEqualTo(continued + 1);
   }
 }

@@ -23,8 +23,11 @@ public final class EntrySkips {
   /** The index of each skipped entry, by the index of the decision. */
   private final TreeMap<Long, Long> decisions = new TreeMap<>();
 
-  /** The skipped entries that this member's state does not include. */
-  private final Set<Long> omitted = new HashSet<>();
+  /**
+   * The skipped entries that this member's state does not include. No state includes entry 0, which
+   * earlier releases agreed to skip.
+   */
+  private final Set<Long> omitted = new HashSet<>(Set.of(0L));
 
   /** The last index in the state machine's own durable state at startup. */
   private final long keptIndex;
