@@ -92,6 +92,7 @@ public final class Effects {
           TransferEnded,
           DamageFound,
           Healed,
+          StateAhead,
           OlderCopyFound {}
 
   /** The member's role or term changed. */
@@ -124,6 +125,9 @@ public final class Effects {
 
   /** This member's corrupt log is repaired: it holds every entry that it may have acknowledged. */
   public record Healed(long index) implements Notice {}
+
+  /** The durable state includes entries that the group has not committed, so it is another's. */
+  public record StateAhead(long stateIndex, long commitIndex) implements Notice {}
 
   /**
    * The result of {@link Leadership#read}.

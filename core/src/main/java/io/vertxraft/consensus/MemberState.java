@@ -40,8 +40,11 @@ final class MemberState {
   /** The first commit index that a leader has confirmed in its own term; 0 until then. */
   private long recoveryIndex;
 
-  /** The highest commit index that a peer has named at its first contact; or 0. */
+  /** The highest index that a peer has named as committed at its first contact; or 0. */
   private long catchUpIndex;
+
+  /** The last index in the state machine's own durable state at the start; or 0. */
+  private long keptIndex;
 
   private long writeSeq;
   private boolean readyAnnounced;
@@ -172,6 +175,12 @@ final class MemberState {
     if (!isRecovered()) {
       catchUpIndex = Math.max(catchUpIndex, index);
     }
+  }
+
+  /** See {@link RaftCore#stateIncludes}. */
+  void stateIncludes(long index) {
+    keptIndex = index;
+    catchUpIndex = Math.max(catchUpIndex, index);
   }
 
   /** See {@link RaftCore#hasCommitted()}. */
@@ -382,9 +391,13 @@ final class MemberState {
 
   /**
    * Ends the repair of a corrupt log once {@code heldIndex} reaches the index that a leader of a
-   * later term requires.
+   * later term requires. That index covers all that this member can have applied in this group.
    */
   void healBy(long index, long heldIndex) {
+    if (eligibility.isDamaged() && term > eligibility.damagedTerm() && index < keptIndex) {
+      effects.notice(new Effects.StateAhead(keptIndex, index));
+      return;
+    }
     if (eligibility.isDamaged() && term > eligibility.damagedTerm() && heldIndex >= index) {
       reached(Mark.HEALED);
       eligibility.heal();

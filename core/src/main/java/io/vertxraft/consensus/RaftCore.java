@@ -385,6 +385,14 @@ public final class RaftCore {
     return state.appliedIndex();
   }
 
+  /**
+   * Reports the last index in the state machine's own durable state; call before the first turn.
+   * The member is neither recovered nor repaired until the group has committed that index.
+   */
+  public void stateIncludes(long index) {
+    state.stateIncludes(index);
+  }
+
   /** Sets the newest versions that this member's state machine supports; leaders learn them. */
   public void versions(int application, int format) {
     state.eligibility().versions(application, format);

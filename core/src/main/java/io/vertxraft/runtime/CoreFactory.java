@@ -49,8 +49,10 @@ final class CoreFactory {
             opened.storage().groupIdentity(),
             opened.storage().idleNanos(),
             opened.metadata().facts(opened.isFenced()));
-    return new RaftCore(
-        settings(options, probe), recovery, scheduler::random, scheduler.nanoTime());
+    RaftCore core =
+        new RaftCore(settings(options, probe), recovery, scheduler::random, scheduler.nanoTime());
+    core.stateIncludes(opened.state().stateIndex());
+    return core;
   }
 
   private static CoreSettings settings(RaftOptions options, Probe probe) {

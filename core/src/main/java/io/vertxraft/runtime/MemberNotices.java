@@ -1,5 +1,7 @@
 package io.vertxraft.runtime;
 
+import static io.vertxraft.impl.text.Text.format;
+
 import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftEventType;
 import io.vertxraft.RaftOptions;
@@ -130,7 +132,19 @@ final class MemberNotices {
           null,
           "the lost entries are restored, up to index " + healed.index());
       storage.healed().onFailure(storageFailed::accept);
+    } else if (notice instanceof Effects.StateAhead ahead) {
+      // Deferred, because a turn is not reentrant.
+      scheduler.execute(() -> storageFailed.accept(foreignState(ahead)));
     }
+  }
+
+  private static IllegalStateException foreignState(Effects.StateAhead ahead) {
+    return new IllegalStateException(
+        format(
+            "the state machine has durably applied up to index %d, but the group has committed only"
+                + " %d: its database belongs to another group, or to this one before a restore;"
+                + " move the database away, and restart this member with an empty one",
+            ahead.stateIndex(), ahead.commitIndex()));
   }
 
   private void leaderChanged(String newLeaderId) {

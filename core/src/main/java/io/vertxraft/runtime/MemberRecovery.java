@@ -348,7 +348,18 @@ final class MemberRecovery {
 
   private Future<Opened> stand(Long durable) {
     requireMatch(durable, Long.MAX_VALUE);
-    return choose(storage.snapshots().list().iterator(), durable);
+    List<SnapshotManifest> snapshots = storage.snapshots().list();
+    boolean isReplaced = !snapshots.isEmpty() && replacesState(snapshots.get(0), durable);
+    return choose(snapshots.iterator(), isReplaced ? 0 : durable);
+  }
+
+  /**
+   * Returns whether the newest snapshot is an import that the durable state cannot descend from.
+   * Such a state is left over from a former group, whose indexes mean nothing here.
+   */
+  private boolean replacesState(SnapshotManifest newest, long durable) {
+    boolean isImport = newest.skippedIndexes() > 0 && !newest.membership().isKnown();
+    return isImport && (durable > log.lastIndex() || log.lastIndex() == newest.lastIndex());
   }
 
   /**

@@ -10,6 +10,8 @@ import io.vertxraft.StateMachine;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A state that outlives the process never gets ahead of the log on its own member's disk. */
 class KeptStateTest {
@@ -111,5 +113,36 @@ class KeptStateTest {
     assertThat(startFailing().cause()).hasMessageContaining("durably applied up to index 6");
     assertThat(fixture.base.snapshots.openReaders()).isZero();
     assertThat(fixture.base.diskFirst).as("nothing is changed").isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {5, 1L << 44})
+  void aMemberWhoseStateIsAheadOfTheGroupFailsWithoutServing(long ahead) {
+    DirectoryGroup group = new DirectoryGroup("n1", "n2", "n3");
+    group.stateMachines = counter -> counter.isDurable = true;
+    group.startAll().increment("n3");
+    group.crash("n3");
+    group.counter("n3").index += ahead;
+
+    group.start("n3");
+
+    assertThat(group.failureOf(group.node("n3").whenReady()))
+        .hasMessageContaining("but the group has committed only")
+        .hasMessageContaining("restart this member with an empty one");
+    assertThat(group.node("n3").core().eligibility().isDamaged()).isTrue();
+    group.await(group.node("n1").whenReady());
+    assertThat(group.increment("n1")).isEqualTo(2);
+  }
+
+  @Test
+  void aMemberIsNotReadyBeforeTheLogHasReachedItsState() {
+    fixture.diskHas(1, 3);
+    stateIsAt(6);
+    fixture.start().commands(4, 5);
+    assertThat(fixture.node.core().isRecovered()).isFalse();
+
+    fixture.commands(6, 6);
+
+    assertThat(fixture.node.core().isRecovered()).isTrue();
   }
 }

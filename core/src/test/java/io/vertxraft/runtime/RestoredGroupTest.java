@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A group that starts from a backup has the protection of a bootstrapped one. */
 class RestoredGroupTest {
@@ -231,5 +232,45 @@ class RestoredGroupTest {
 
     group.advance(1_500);
     assertThat(group.alarms("n4")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {-1, 0, 1, 1L << 44})
+  void anImportReplacesTheDatabaseOfAFormerGroup(long ahead) {
+    group.restore(BACKUP, "n1", "n2", "n3");
+    long imported = group.directory("n3").diskLast();
+    group.stateMachines =
+        counter -> {
+          counter.isDurable = true;
+          counter.count = -100;
+          counter.index = imported + ahead;
+        };
+
+    assertThat(group.startAll().increment("n3")).isEqualTo(imported + 1);
+    assertThat(group.alarms("n3")).isEmpty();
+  }
+
+  @Test
+  void aDatabaseIsReplacedAlsoAfterACrashBeforeTheImportWasLoaded() {
+    group.stateMachines = counter -> counter.isDurable = true;
+    group.restore(BACKUP, "n1", "n2", "n3");
+    long acknowledged = group.startAll().increment("n1");
+    group.crash("n1", "n2", "n3");
+    List.of("n1", "n2", "n3").forEach(id -> group.counter(id).index += 1L << 44);
+
+    assertThat(group.startAll().increment("n3")).isEqualTo(acknowledged + 1);
+  }
+
+  @Test
+  void aDatabaseThatDescendsFromTheImportIsKept() {
+    group.stateMachines = counter -> counter.isDurable = true;
+    group.restore(BACKUP, "n1", "n2", "n3");
+    group.startAll().increment("n3");
+    group.crash("n3");
+
+    group.start("n3");
+    group.await(group.node("n3").whenReady());
+
+    assertThat(group.counter("n3").applied).containsExactly("+");
   }
 }

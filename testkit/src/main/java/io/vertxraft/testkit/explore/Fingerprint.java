@@ -45,6 +45,7 @@ final class Fingerprint {
           "MemberState.electionsStarted",
           "MemberState.recoveryIndex",
           "MemberState.catchUpIndex",
+          "MemberState.keptIndex",
           "MemberState.commitTold",
           "MemberState.firstWonTerm",
           "Follower.knowsLeaderCommit",
