@@ -33,7 +33,7 @@ public interface SnapshotReader {
    * #lastIndex()}. That is 0, except in the first snapshot after a restore or a forced recovery,
    * where it exceeds the number of commands that can have been lost. A state machine that issues
    * ids or versions from a counter of its own adds it to that counter, so that none is issued
-   * twice.
+   * twice; see also {@link io.vertxraft.protocol.IndexGap#counterFloor}.
    */
   default long skippedIndexes() {
     return 0;

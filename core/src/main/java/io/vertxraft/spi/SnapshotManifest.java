@@ -52,14 +52,20 @@ public record SnapshotManifest(
     List<SnapshotFile> files,
     MembershipEntry membership,
     long skippedIndexes) {
-  /** The version of the encoded form, unless the snapshot skips indexes. */
+  /** The version of the encoded form in a group that was never restored or force-recovered. */
   public static final int FORMAT_VERSION = 1;
 
   /**
-   * The version of a snapshot that skips indexes, and the newest that is read. Releases that would
-   * ignore the skipped indexes, and so diverge, refuse it.
+   * The version of a snapshot that skips indexes. Releases that would ignore the skipped indexes,
+   * and so diverge, refuse it.
    */
   public static final int FORMAT_WITH_GAP = 2;
+
+  /**
+   * The version of a snapshot whose term has a {@linkplain IndexGap#counterFloor floor for
+   * counters}, and the newest that is read. Releases that would ignore the floor refuse it.
+   */
+  public static final int FORMAT_WITH_FLOOR = 3;
 
   /** The maximum size in bytes of a manifest that is read: {@value}. */
   public static final int ENCODED_BYTES_MAX = 64 * 1024 * 1024;
@@ -158,7 +164,8 @@ public record SnapshotManifest(
 
   /**
    * Returns the manifest with which each member of a new group starts from this backup. It has the
-   * same state and sessions, no membership, and an index and a term beyond an {@link IndexGap}.
+   * same state and sessions, no membership, and an index and a term beyond an {@link IndexGap}. The
+   * index identifies the new group and the backup's content; the term follows the system clock.
    *
    * <p>The directory needs an {@linkplain MembershipEntry.Member#imported imported incarnation} to
    * count in the first election.
@@ -166,19 +173,46 @@ public record SnapshotManifest(
    * @param voters the ids of the new group's members
    */
   public SnapshotManifest restoredAs(String newClusterId, String newGroupId, Set<String> voters) {
-    long gap = IndexGap.afterRestore(newClusterId + "/" + newGroupId + "/" + lastIndex);
+    return restoredAs(newClusterId, newGroupId, voters, System.currentTimeMillis());
+  }
+
+  /**
+   * Does the same as {@link #restoredAs(String, String, Set)} at a given time, which may differ
+   * between the members.
+   *
+   * @param nowMs the wall-clock time in milliseconds since the epoch
+   */
+  public SnapshotManifest restoredAs(
+      String newClusterId, String newGroupId, Set<String> voters, long nowMs) {
+    long gap = IndexGap.afterRestore(newClusterId + "/" + newGroupId + "/" + contentDigest());
     return new SnapshotManifest(
         newClusterId,
         newGroupId,
         lastIndex + gap,
         lastTerm,
-        term + IndexGap.terms(gap),
+        Math.max(term + IndexGap.terms(gap), IndexGap.restoredTerm(lastIndex, nowMs)),
         Configuration.of(voters),
         sessions,
         savedAtMs,
         files,
         MembershipEntry.UNKNOWN,
         skippedIndexes + gap);
+  }
+
+  /** Leaves out what differs between two members that have saved the same state. */
+  private String contentDigest() {
+    StringBuilder content = new StringBuilder(lastIndex + "/" + lastTerm + "/" + sha256(sessions));
+    files.forEach(
+        file -> content.append('/').append(file.name()).append('/').append(file.sha256()));
+    return sha256(Buffer.buffer(content.toString()));
+  }
+
+  /** Returns the version of the encoded form: the lowest whose readers continue correctly. */
+  public int formatVersion() {
+    if (IndexGap.counterFloor(term) > 0) {
+      return FORMAT_WITH_FLOOR;
+    }
+    return skippedIndexes > 0 ? FORMAT_WITH_GAP : FORMAT_VERSION;
   }
 
   /** Returns the total size of all files in bytes. */
@@ -229,8 +263,7 @@ public record SnapshotManifest(
       json.put("skippedIndexes", skippedIndexes);
     }
     Buffer text = json.toBuffer();
-    int version = skippedIndexes > 0 ? FORMAT_WITH_GAP : FORMAT_VERSION;
-    return Buffer.buffer(MAGIC + version + " " + sha256(text) + "\n").appendBuffer(text);
+    return Buffer.buffer(MAGIC + formatVersion() + " " + sha256(text) + "\n").appendBuffer(text);
   }
 
   /**
@@ -257,8 +290,8 @@ public record SnapshotManifest(
       throw new IllegalArgumentException("the manifest's checksum does not match");
     }
     int version = Integer.parseInt(head[1]);
-    if (version > FORMAT_WITH_GAP) {
-      throw new UnknownFormatException("the manifest", version, FORMAT_WITH_GAP);
+    if (version > FORMAT_WITH_FLOOR) {
+      throw new UnknownFormatException("the manifest", version, FORMAT_WITH_FLOOR);
     }
     requireFewValues(bytes);
     try {

@@ -69,18 +69,34 @@ public record Survivor(GroupIdentity owner, RecoveredLog log, SnapshotManifest s
             formerId,
             newId,
             Member.voter(owner.nodeId(), incarnation, address.host(), address.port(), priority),
-            // An earlier recovery may not have skipped its indexes yet.
-            Math.max(lastIndex(), membership().ancestry().continuesAfter())
-                + IndexGap.afterForcedRecovery(newId));
+            issuedIndex() + IndexGap.afterForcedRecovery(newId));
+  }
+
+  /** An earlier recovery may not have skipped its indexes yet. */
+  private long issuedIndex() {
+    return Math.max(lastIndex(), membership().ancestry().continuesAfter());
   }
 
   /**
    * Returns the write that appends the entry in a new term, in which the member votes for itself.
-   * If the entry skips indexes, the term is above any that the former group can have reached.
+   * If the entry skips indexes, the term is above any that the former group can have reached, and
+   * follows the system clock; see {@link IndexGap}.
    */
   public StorageWrite write(MembershipEntry alone) {
+    return write(alone, System.currentTimeMillis());
+  }
+
+  /**
+   * Does the same as {@link #write(MembershipEntry)} at a given time.
+   *
+   * @param nowMs the wall-clock time in milliseconds since the epoch
+   */
+  public StorageWrite write(MembershipEntry alone, long nowMs) {
     long term = 1 + Math.max(log.hardState().term(), snapshot == null ? 0 : snapshot.term());
-    term += IndexGap.terms(Math.max(0, alone.ancestry().continuesAfter() - lastIndex()));
+    long gap = alone.ancestry().continuesAfter() - lastIndex();
+    if (gap > 0) {
+      term = Math.max(term + IndexGap.terms(gap), IndexGap.recoveredTerm(issuedIndex(), nowMs));
+    }
     LogEntry entry =
         new EntryCodec(owner.groupId())
             .encode(lastIndex() + 1, term, EntryType.CONFIGURATION, MembershipCodec.encode(alone));

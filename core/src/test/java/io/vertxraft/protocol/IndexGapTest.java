@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.spi.SnapshotFile;
 import io.vertxraft.spi.SnapshotManifest;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
@@ -12,24 +13,25 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Members of different releases must compute the same gap, and read each other's records of it. */
+/** All members of a successor group skip the same indexes, and later successors continue higher. */
 class IndexGapTest {
   private static final SnapshotManifest BACKUP =
       new SnapshotManifest(
           "former", "g", 100, 2, 3, Configuration.of(Set.of("f")), Buffer.buffer(), 0, List.of());
 
-  @ParameterizedTest
-  @CsvSource({
-    "restored/g/100, 32695843720334, 31181186",
-    "42, 23535660991674, 22445355",
-    "köln/default/1, 23057644246113, 21989483"
-  })
-  void theGapOfANameIsFixed(String successor, long indexes, long terms) {
-    assertThat(IndexGap.afterRestore(successor)).isEqualTo(indexes);
-    assertThat(IndexGap.terms(indexes)).isEqualTo(terms);
+  private static final long GAP = 9140659723843L;
+  private static final long NOW_MS = 1_800_000_000_000L;
+
+  private static SnapshotManifest restored(SnapshotManifest backup, String cluster, long nowMs) {
+    return backup.restoredAs(cluster, "g", Set.of("n1"), nowMs);
+  }
+
+  private static SnapshotManifest backup(String sessions, String content, long term, long atMs) {
+    List<SnapshotFile> files = List.of(new SnapshotFile("state", 1, content.repeat(64)));
+    return new SnapshotManifest(
+        "former", "g", 100, 2, term, BACKUP.configuration(), Buffer.buffer(sessions), atMs, files);
   }
 
   @Test
@@ -40,9 +42,72 @@ class IndexGapTest {
     }
 
     assertThat(gaps).hasSize(20);
-    assertThat(gaps.first()).isGreaterThanOrEqualTo(1L << 44);
-    assertThat(gaps.last()).isLessThan(1L << 45);
-    assertThat(gaps.tailSet(gaps.first(), false)).allMatch(gap -> gap - gaps.lower(gap) > 1L << 28);
+    assertThat(gaps.first()).isGreaterThanOrEqualTo(8 * IndexGap.INDEXES_MIN);
+    assertThat(gaps.last()).isLessThan(9 * IndexGap.INDEXES_MIN);
+    assertThat(gaps.tailSet(gaps.first(), false)).allMatch(gap -> gap - gaps.lower(gap) > 1L << 24);
+  }
+
+  @Test
+  void theContentOfABackupIdentifiesItsImport() {
+    long index = restored(backup("s", "a", 3, 0), "c", NOW_MS).lastIndex();
+
+    assertThat(restored(backup("s", "b", 3, 0), "c", NOW_MS).lastIndex()).isNotEqualTo(index);
+    assertThat(restored(backup("t", "a", 3, 0), "c", NOW_MS).lastIndex()).isNotEqualTo(index);
+    assertThat(restored(backup("s", "a", 4, 9), "c", NOW_MS + 1).lastIndex())
+        .as("the same state, saved by another member and imported later")
+        .isEqualTo(index);
+  }
+
+  @Test
+  void aLaterRestoreHasAHigherTermAndFloorInEveryGeneration() {
+    SnapshotManifest monday = BACKUP;
+    long nowMs = NOW_MS;
+    long counter = 0;
+    for (int generation = 1; generation <= 40; generation++) {
+      SnapshotManifest first = restored(later(monday), "first" + generation, nowMs += 1_000);
+      SnapshotManifest second = restored(monday, "second" + generation, nowMs += 1_000);
+      long floor = IndexGap.counterFloor(second.term());
+
+      assertThat(second.term()).isEqualTo(first.term() + 1_000);
+      assertThat(floor).isEqualTo(IndexGap.counterFloor(first.term()) + 512_000);
+      assertThat(floor - IndexGap.INDEXES_MIN)
+          .as("the floor, not the gap, decides the counter")
+          .isGreaterThan(counter + second.lastIndex() - monday.lastIndex());
+      counter = floor;
+      monday = second;
+    }
+    assertThat(16 * counter).as("a revision of RaftApp").isLessThan(1L << 53);
+  }
+
+  /** Returns a backup of the same group, many entries and elections later. */
+  private static SnapshotManifest later(SnapshotManifest backup) {
+    long term = backup.term() + 100;
+    return new SnapshotManifest(
+        "former",
+        "g",
+        backup.lastIndex() + 1_000_000,
+        term,
+        term,
+        backup.configuration(),
+        Buffer.buffer(),
+        0,
+        List.of());
+  }
+
+  @Test
+  void aClockThatIsBehindDoesNotShrinkTheGap() {
+    SnapshotManifest backup = restored(BACKUP, "one", NOW_MS);
+
+    SnapshotManifest imported = restored(backup, "two", 0);
+
+    assertThat(imported.lastIndex()).isEqualTo(restored(backup, "two", NOW_MS).lastIndex());
+    assertThat(imported.term()).isGreaterThan(backup.term() + 8_000_000);
+  }
+
+  @Test
+  void termsThatNoClockHasSetHaveNoFloor() {
+    assertThat(IndexGap.counterFloor(1)).isZero();
+    assertThat(IndexGap.counterFloor(1_000 * IndexGap.terms(1L << 45))).isZero();
   }
 
   @Test
@@ -52,17 +117,21 @@ class IndexGapTest {
 
       assertThat(forced).isGreaterThanOrEqualTo(IndexGap.INDEXES_MIN);
       assertThat(IndexGap.afterRestore("shop" + i))
-          .isGreaterThan(7 * forced + IndexGap.INDEXES_MIN);
+          .isGreaterThan(7 * forced + IndexGap.INDEXES_MIN / 8);
+      long backupIndex = IndexGap.INDEXES_MIN / 100 * i;
+      assertThat(IndexGap.restoredTerm(backupIndex, NOW_MS + 1))
+          .isGreaterThan(IndexGap.recoveredTerm(backupIndex + 6 * forced, NOW_MS));
     }
   }
 
   @Test
   void anImportIsLabelledBeyondTheGapOfItsNewGroup() {
-    SnapshotManifest imported = BACKUP.restoredAs("restored", "g", Set.of("n1"));
+    SnapshotManifest imported = restored(BACKUP, "restored", NOW_MS);
 
-    assertThat(imported.lastIndex()).isEqualTo(100 + 32695843720334L);
-    assertThat(imported.skippedIndexes()).isEqualTo(32695843720334L);
-    assertThat(imported.term()).isEqualTo(3 + 31181186);
+    assertThat(imported.lastIndex()).isEqualTo(100 + GAP);
+    assertThat(imported.skippedIndexes()).isEqualTo(GAP);
+    assertThat(imported.term()).isEqualTo(1_824_883_200_000L);
+    assertThat(IndexGap.counterFloor(imported.term())).isEqualTo(45_667_123_200_000L);
     assertThat(imported.lastTerm()).isEqualTo(2);
     assertThat(imported.membership().isKnown()).isFalse();
   }
@@ -76,15 +145,19 @@ class IndexGapTest {
   }
 
   @Test
-  void onlyAManifestWithAGapHasTheFormatThatEarlierReleasesRefuse() {
-    SnapshotManifest imported = BACKUP.restoredAs("restored", "g", Set.of("n1"));
+  void aManifestHasTheLowestVersionWhoseReadersContinueCorrectly() {
+    SnapshotManifest withoutFloor = restored(BACKUP, "restored", 0);
+    SnapshotManifest imported = restored(BACKUP, "restored", NOW_MS);
 
     assertThat(BACKUP.encode().toString()).containsPattern("^\\D+ 1 ").doesNotContain("skipped");
-    assertThat(imported.encode().toString())
+    assertThat(withoutFloor.encode().toString())
         .containsPattern("^\\D+ 2 ")
-        .contains("\"skippedIndexes\":32695843720334");
-    assertThat(SnapshotManifest.decode(BACKUP.encode())).isEqualTo(BACKUP);
-    assertThat(SnapshotManifest.decode(imported.encode())).isEqualTo(imported);
+        .contains("\"skippedIndexes\":" + GAP);
+    assertThat(imported.encode().toString()).containsPattern("^\\D+ 3 ");
+    assertThat(later(imported).encode().toString()).containsPattern("^\\D+ 3 ");
+    for (SnapshotManifest manifest : List.of(BACKUP, withoutFloor, imported, later(imported))) {
+      assertThat(SnapshotManifest.decode(manifest.encode())).isEqualTo(manifest);
+    }
     assertThat(imported.withFiles(List.of())).isEqualTo(imported);
   }
 

@@ -56,6 +56,9 @@ final class DirectoryGroup {
   /** Selects the messages that are lost. */
   Predicate<Packet> drops = packet -> false;
 
+  /** The wall-clock time of imports and forced recoveries. */
+  long wallMs = 1_800_000_000_000L;
+
   /** Runs after every step of time. */
   Runnable load = () -> {};
 
@@ -128,7 +131,7 @@ final class DirectoryGroup {
     for (String id : ids) {
       RaftOptions own = optionsOf(id);
       SnapshotManifest imported =
-          backup.restoredAs(own.getClusterId(), own.getGroupId(), Set.copyOf(initial));
+          backup.restoredAs(own.getClusterId(), own.getGroupId(), Set.copyOf(initial), wallMs);
       directory(id).incarnation =
           MembershipEntry.Member.imported(imported.lastIndex(), ++draws << 32);
       put(id, imported, backup);
@@ -180,7 +183,7 @@ final class DirectoryGroup {
             directory.groupIdentity,
             ++draws,
             new PeerAddress(id, "host-" + id, 7_100));
-    directory.store(survivor.write(alone));
+    directory.store(survivor.write(alone, wallMs));
     directory.groupIdentity = alone.groupId();
     return alone.ancestry().continuesAfter();
   }

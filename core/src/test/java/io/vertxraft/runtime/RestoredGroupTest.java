@@ -9,6 +9,7 @@ import io.vertxraft.MembershipChange;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.protocol.IndexGap;
 import io.vertxraft.protocol.MembershipEntry;
+import io.vertxraft.spi.SnapshotFile;
 import io.vertxraft.spi.SnapshotManifest;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -272,5 +273,32 @@ class RestoredGroupTest {
     group.await(group.node("n3").whenReady());
 
     assertThat(group.counter("n3").applied).containsExactly("+");
+  }
+
+  @Test
+  void aMemberThatImportsLaterJoinsWithItsHigherTerm() {
+    group.restore(BACKUP, "n1", "n2");
+    startWithoutN3();
+    long acknowledged = group.increment("n1");
+    group.wallMs += 60_000;
+    group.restore(BACKUP, "n3");
+
+    group.start("n3");
+    group.untilVotes("n3");
+
+    assertThat(group.increment("n3")).isEqualTo(acknowledged + 1);
+    assertThat(group.alarms("n3")).isEmpty();
+  }
+
+  @Test
+  void aBackupWithOtherContentAtTheSameIndexDoesNotCount() {
+    group.restore(BACKUP, "n1");
+    group.restore(BACKUP.withFiles(List.of(new SnapshotFile("state", 8, "a".repeat(64)))), "n2");
+    group.start("n1", "n2");
+
+    group.advance(10_000);
+
+    assertThat(group.leaders()).isEmpty();
+    assertThat(group.alarms("n1")).contains(RaftAlarm.OTHER_GROUP);
   }
 }

@@ -34,7 +34,8 @@ final class RequiredFormat {
             manifest.savedAtMs(),
             manifest.files(),
             manifest.membership());
-    if (!understood.equals(manifest)) {
+    if (!understood.equals(manifest)
+        || manifest.formatVersion() > SnapshotManifest.FORMAT_VERSION) {
       return Identity.FORMAT_WITH_GAPS;
     }
     return manifest.membership().isKnown() ? of(manifest.membership()) : Identity.FORMAT_VERSION;

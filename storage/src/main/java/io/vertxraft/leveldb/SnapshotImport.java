@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 
 /**
  * Bootstraps a new group from an exported snapshot. Run the import for the directory of each
- * member, with the same archive and the same member list.
+ * member, with the same archive and the same member list, on machines with correct clocks.
  *
  * <p>The new group inherits the state and sessions of the snapshot, but not its membership or
  * cluster id, so members of the old group cannot interfere. Its log continues after an {@link

@@ -114,9 +114,21 @@ class GoldenFormatTest {
     assertThat(imported.skippedIndexes()).isGreaterThanOrEqualTo(IndexGap.INDEXES_MIN);
     Path snapshot = new SnapshotPaths(home, "g1").snapshot(4_711 + imported.skippedIndexes());
     assertThat(snapshot.resolve("files/state")).hasContent("golden");
+    assertThat(snapshot.resolve("manifest")).hasBinaryContent(imported.encode().getBytes());
+    assertThat(IndexGap.counterFloor(imported.term())).isPositive();
+  }
+
+  @Test
+  void theManifestsOfImportsAreWhatTheyWere() throws IOException {
+    SnapshotManifest earlier = SnapshotManifest.decode(Buffer.buffer(golden("manifest-2.bin")));
+    assertThat(earlier.lastIndex() - earlier.skippedIndexes()).isEqualTo(4_711);
+    assertThat(earlier.encode().getBytes()).isEqualTo(golden("manifest-2.bin"));
+
     // Members that different releases have restored must agree on the gap.
-    assertThat(snapshot.resolve("manifest")).hasBinaryContent(golden("manifest-2.bin"));
-    assertThat(SnapshotManifest.decode(Buffer.buffer(golden("manifest-2.bin"))))
+    SnapshotManifest imported =
+        Exported.MANIFEST.restoredAs("c", "g1", Set.of("n1"), 1_800_000_000_000L);
+    assertThat(imported.encode().getBytes()).isEqualTo(golden("manifest-3.bin"));
+    assertThat(SnapshotManifest.decode(Buffer.buffer(golden("manifest-3.bin"))))
         .isEqualTo(imported);
   }
 

@@ -8,6 +8,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.protocol.Configuration;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.EntryType;
+import io.vertxraft.protocol.IndexGap;
 import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.protocol.MembershipCodec;
 import io.vertxraft.protocol.MembershipEntry;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 class RaisedFormatTest {
   private static final String GROUP = "g1";
+  private static final long CLOCK_TERM = IndexGap.restoredTerm(1, 1_800_000_000_000L);
   private static final MembershipEntry PLAIN = membership(5, Ancestry.NONE);
   private static final MembershipEntry FORCED = membership(5, new Ancestry("n1", List.of(7L), 99));
 
@@ -44,6 +46,7 @@ class RaisedFormatTest {
     FORCED_WITHOUT_GAP(6),
     SAVED_GAP(8),
     RECEIVED_GAP(8),
+    RECEIVED_CLOCK_TERM(8),
     RECEIVED_FORCED_MEMBERSHIP(8),
     FORCED_WITH_GAP(8),
     ABSENT_IMPORT(8);
@@ -61,9 +64,13 @@ class RaisedFormatTest {
   }
 
   private static SnapshotManifest manifest(MembershipEntry membership, long skipped) {
+    return manifest(membership, skipped, 1);
+  }
+
+  private static SnapshotManifest manifest(MembershipEntry membership, long skipped, long term) {
     Configuration voters = Configuration.of(Set.of("n1"));
     return new SnapshotManifest(
-        "c", GROUP, 100, 1, 1, voters, Buffer.buffer(), 1, List.of(), membership, skipped);
+        "c", GROUP, 100, 1, term, voters, Buffer.buffer(), 1, List.of(), membership, skipped);
   }
 
   /** Returns the draft of a snapshot, or null after writing an entry. */
@@ -73,6 +80,7 @@ class RaisedFormatTest {
       case SAVED_MEMBERSHIP -> await(group.snapshots().save(manifest(PLAIN, 0)));
       case SAVED_GAP -> await(group.snapshots().save(manifest(PLAIN, 50)));
       case RECEIVED_GAP -> await(group.snapshots().receive(manifest(MembershipEntry.UNKNOWN, 50)));
+      case RECEIVED_CLOCK_TERM -> await(group.snapshots().receive(manifest(PLAIN, 0, CLOCK_TERM)));
       case RECEIVED_FORCED_MEMBERSHIP -> await(group.snapshots().receive(manifest(FORCED, 0)));
       case CONFIGURATION -> append(group, PLAIN);
       case FORCED_WITHOUT_GAP -> append(group, membership(5, new Ancestry("n1", List.of(7L))));

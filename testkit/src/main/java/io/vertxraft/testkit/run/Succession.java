@@ -22,6 +22,7 @@ import io.vertxraft.testkit.LogChain;
 import io.vertxraft.testkit.oracle.CommitLedger;
 import io.vertxraft.testkit.oracle.NodeProbe;
 import io.vertxraft.testkit.oracle.Oracle;
+import io.vertxraft.testkit.sim.NodeClock;
 import io.vertxraft.testkit.sim.SimLoop;
 import io.vertxraft.testkit.sim.SimMachine;
 import io.vertxraft.testkit.sim.WorldMark;
@@ -35,11 +36,13 @@ import java.util.TreeSet;
  * therefore hold for it, and require exactly the surviving state.
  *
  * <p>Also checks Successor Group (I22): the first entry gives the group an identity and binds its
- * voters, and its terms and the indexes of its commands are above all of the former group.
+ * voters, and its terms and the indexes of its commands are above all of the former group. Its
+ * terms also follow the clock.
  */
 final class Succession implements Oracle {
   private static final long DISK_PATIENCE_MS = 60_000;
   private static final long OPERATOR_PAUSE_MS = 500;
+  private static final long IMPORTS_WITHIN_MS = 60_000;
 
   private final SimCluster former;
   private final Fault fault;
@@ -47,6 +50,9 @@ final class Succession implements Oracle {
   private final int generation;
   private final long formerIndex;
   private final long formerTerm;
+
+  /** The wall-clock time at which the operator begins. */
+  private final long startMs;
 
   /** The backup, or null for a forced recovery. */
   private final Archive archive;
@@ -75,6 +81,7 @@ final class Succession implements Oracle {
         former.nodes().stream()
             .mapToLong(node -> node.disk().hardState().term())
             .reduce(0, Math::max);
+    this.startMs = NodeClock.WALL_START_MS + generation * IMPORTS_WITHIN_MS;
     List<Fault> later =
         run.plan().faults().stream().dropWhile(each -> each != fault).skip(1).toList();
     RaftOptions options = new RaftOptions(run.plan().options()).setBootstrap(Bootstrap.NEVER);
@@ -137,15 +144,13 @@ final class Succession implements Oracle {
   /** Does what the storage module's {@code SnapshotImport} does. */
   private void restore(List<SimNode> members) {
     Set<String> voters = new TreeSet<>(plan.nodeIds());
-    SnapshotManifest manifest =
-        archive
-            .manifest()
-            .restoredAs(plan.options().getClusterId(), plan.options().getGroupId(), voters);
+    SnapshotManifest start = imported(members.get(0), voters);
     CommitLedger ledger = cluster.ledger();
     ledger.inherit(former.ledger(), archive.manifest().lastIndex());
-    ledger.skipTo(manifest.lastIndex(), manifest.lastTerm());
-    ledger.startAfter(manifest.lastIndex());
+    ledger.skipTo(start.lastIndex(), start.lastTerm());
+    ledger.startAfter(start.lastIndex());
     for (SimNode node : members) {
+      SnapshotManifest manifest = imported(node, voters);
       node.machine().disk().imported(manifest.lastIndex());
       GroupStorage group = open(node);
       await(group.requireVoters(voters));
@@ -171,6 +176,15 @@ final class Succession implements Oracle {
     }
   }
 
+  /** Each member imports at another time, and so starts in another term. */
+  private SnapshotManifest imported(SimNode node, Set<String> voters) {
+    RaftOptions options = plan.options();
+    long nowMs = startMs + loop().random("import " + node.nodeId()).below(IMPORTS_WITHIN_MS);
+    return archive
+        .manifest()
+        .restoredAs(options.getClusterId(), options.getGroupId(), voters, nowMs);
+  }
+
   /** Does what {@code raftctl force-members} does. */
   private void force(SimNode node) {
     cluster
@@ -192,7 +206,7 @@ final class Succession implements Oracle {
             newId,
             new PeerAddress(node.nodeId(), member.getHost(), member.getPort()));
     cluster.ledger().startAfter(data.lastIndex());
-    await(group.write(data.write(alone)));
+    await(group.write(data.write(alone, startMs)));
     await(group.rememberGroup(newId));
     node.machine().crash();
   }
@@ -244,6 +258,13 @@ final class Succession implements Oracle {
           format(
               "%s leads term %d, but the former group reached term %d",
               node.nodeId(), node.term(), formerTerm));
+    }
+    if (node.isLeader() && node.term() <= startMs) {
+      throw cluster.violation(
+          id(),
+          format(
+              "%s leads term %d, which an earlier successor may have reached",
+              node.nodeId(), node.term()));
     }
     if (!hasFirstEntry && ledger.lastIndex() > ledger.startIndex()) {
       hasFirstEntry = true;

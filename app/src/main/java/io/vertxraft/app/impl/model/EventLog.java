@@ -65,6 +65,11 @@ public final class EventLog {
     return entries.subList(first, entries.size());
   }
 
+  /** Returns the log index of the newest event, even if that was dropped. */
+  long lastIndex() {
+    return entries.isEmpty() ? lost.index() : entries.get(entries.size() - 1).index();
+  }
+
   Lost lost() {
     return lost;
   }

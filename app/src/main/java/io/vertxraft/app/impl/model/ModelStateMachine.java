@@ -96,6 +96,7 @@ public final class ModelStateMachine<S> implements StateMachine {
             command.timeMs(),
             command.applicationVersion(),
             command.formatVersion());
+    replica.enter(command.term());
     replica.advance(at);
     if (command.isSessionEnd()) {
       replica.sessionEnded(at, command.sessionId());

@@ -147,6 +147,13 @@ final class Replica<S> {
     }
   }
 
+  /** Leaves out the revisions of earlier restores, whose readers cannot resume either. */
+  void enter(long term) {
+    if (revisions.raiseTo(term)) {
+      events.dropAll(new EventLog.Lost(revisions.revision(), events.lastIndex()));
+    }
+  }
+
   Revisions revisions() {
     return revisions;
   }

@@ -1,5 +1,7 @@
 package io.vertxraft.app.impl.model;
 
+import io.vertxraft.protocol.IndexGap;
+
 /**
  * Issues the numbers of handler calls, events and timers.
  *
@@ -74,6 +76,19 @@ final class Revisions {
   void skip(long indexes) {
     revision += indexes * PER_SKIPPED_INDEX;
     lastCall += indexes * PER_SKIPPED_INDEX;
+  }
+
+  /**
+   * Continues above the numbers of earlier restores, from the floor of a term.
+   *
+   * @return whether that leaves out at least as many numbers as a gap does
+   */
+  boolean raiseTo(long term) {
+    long floor = IndexGap.counterFloor(term) * PER_SKIPPED_INDEX;
+    boolean isGap = floor - revision >= IndexGap.INDEXES_MIN * PER_SKIPPED_INDEX;
+    revision = Math.max(revision, floor);
+    lastCall = Math.max(lastCall, floor);
+    return isGap;
   }
 
   /** Returns the revision of the state, which is not below that of any call or event. */

@@ -129,8 +129,7 @@ public class SnapshotImportCommand implements Callable<Integer> {
             Locale.ROOT,
             "Import the same file for every member. Then start them with --cluster-id %s and"
                 + " --bootstrap never (RaftOptions: bootstrap NEVER), so that nodes with empty"
-                + " directories cannot create a second group.%n"
-                + "Take a new backup once the group runs: a second restore of this file may not continue above its indexes.%n",
+                + " directories cannot create a second group.%n",
             clusterId);
       }
       return ExitCodes.OK;

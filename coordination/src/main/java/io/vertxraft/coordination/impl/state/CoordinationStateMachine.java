@@ -18,6 +18,7 @@ import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Out;
 import io.vertxraft.coordination.impl.codec.Protocol;
 import io.vertxraft.coordination.impl.codec.Query;
+import io.vertxraft.protocol.IndexGap;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -70,6 +71,7 @@ public final class CoordinationStateMachine implements StateMachine {
     List<Buffer> replies = new ArrayList<>(batch.size());
     for (Command command : batch) {
       index = command.index();
+      store.revision = Math.max(store.revision, IndexGap.counterFloor(command.term()));
       operations.advance(command.timeMs());
       if (command.isSessionEnd()) {
         operations.endSession(command.sessionId());

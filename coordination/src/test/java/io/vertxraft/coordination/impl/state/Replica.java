@@ -24,6 +24,7 @@ final class Replica {
   final CoordinationStateMachine machine;
   long timeMs;
   long index;
+  long term = 1;
 
   Replica() {
     this(new CoordinationStateMachine(1_000));
@@ -42,7 +43,7 @@ final class Replica {
   }
 
   private LogEntry entry() {
-    return ENTRIES.encode(++index, 1, EntryType.COMMAND, new byte[0]);
+    return ENTRIES.encode(++index, term, EntryType.COMMAND, new byte[0]);
   }
 
   private Buffer deliver(Command command) {

@@ -16,6 +16,7 @@ import io.vertxraft.coordination.impl.codec.Registration;
 import io.vertxraft.coordination.impl.codec.Reply;
 import io.vertxraft.coordination.impl.codec.Reply.Status;
 import io.vertxraft.coordination.impl.codec.Views;
+import io.vertxraft.protocol.IndexGap;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -196,5 +197,18 @@ class StateMachineTest {
     replica.wakeUp(1);
 
     assertThat(replica.machine.changes(feed, replica.index, 1 << 20).isGone()).isTrue();
+  }
+
+  @Test
+  void theTokensOfALaterRestoreAreAboveThoseOfAnEarlierOne() {
+    Replica earlier = replica.restored();
+    Replica later = replica.restored();
+    earlier.term = IndexGap.restoredTerm(replica.index, 1_800_000_000_000L);
+    later.term = IndexGap.restoredTerm(replica.index, 1_800_000_001_000L);
+    earlier.apply(1, put("a", 1));
+
+    long token = earlier.apply(1, lock(7, 0)).value();
+
+    assertThat(later.apply(2, lock(7, 0)).value()).isGreaterThan(token);
   }
 }
