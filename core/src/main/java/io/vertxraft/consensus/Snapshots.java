@@ -15,8 +15,8 @@ public final class Snapshots {
   private long bytesDone;
   private long bytesTotal;
 
-  /** Whether the state machine or the storage has turned out to support no snapshots. */
-  private boolean areUnsupported;
+  /** Whether this member has turned out to be unable to save its state. */
+  private boolean isGapWaived;
 
   Snapshots(MemberState state) {
     this.state = state;
@@ -41,13 +41,13 @@ public final class Snapshots {
    */
   public long gapEnd() {
     long end = state.log().memberships().inForce().ancestry().continuesAfter();
-    boolean isAhead = end > state.log().lastIndex() && !areUnsupported;
+    boolean isAhead = end > state.log().lastIndex() && !isGapWaived;
     return isAhead && state.isLoneVoter() && state.configuration().members().size() == 1 ? end : 0;
   }
 
-  /** Records that this member cannot take snapshots, and so cannot skip indexes. */
-  public void unsupported() {
-    areUnsupported = true;
+  /** Continues without skipping indexes until the next start, for lack of a snapshot. */
+  public void waiveGap() {
+    isGapWaived = true;
   }
 
   /** Returns whether there is a snapshot from which the log continues without a gap. */

@@ -25,6 +25,9 @@ final class Counter implements StateMachine {
   boolean hasSnapshots = true;
   int version;
 
+  /** Decides the outcome of a save; null to write the state. */
+  Supplier<Future<Void>> saving;
+
   /** The message with which every batch fails; null if they succeed. */
   String failure;
 
@@ -62,6 +65,9 @@ final class Counter implements StateMachine {
 
   @Override
   public Future<Void> saveSnapshot(SnapshotWriter writer) {
+    if (saving != null) {
+      return saving.get();
+    }
     return hasSnapshots ? writer.write(state()) : StateMachine.super.saveSnapshot(writer);
   }
 

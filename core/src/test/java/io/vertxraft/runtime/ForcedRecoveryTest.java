@@ -3,6 +3,7 @@ package io.vertxraft.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Member;
 import io.vertxraft.MembershipChange;
@@ -10,6 +11,7 @@ import io.vertxraft.MembershipReport;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.SnapshotOutcome;
+import io.vertxraft.SnapshotPostponedException;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.Envelope;
@@ -20,9 +22,13 @@ import io.vertxraft.runtime.MemorySnapshots.Fault;
 import io.vertxraft.runtime.MemorySnapshots.Step;
 import io.vertxraft.spi.StorageWrite;
 import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The survivor of a forced recovery skips the indexes that the former group can have issued. */
@@ -145,6 +151,69 @@ class ForcedRecoveryTest {
 
     snapshots().noFaults();
 
+    assertThat(incrementWhenReady("n1")).isEqualTo(continued + 1);
+  }
+
+  static Stream<Named<Supplier<Future<Void>>>> unsavable() {
+    return Stream.of(
+        Named.of("fails", () -> Future.failedFuture("a shared object")),
+        Named.of("postpones", () -> Future.failedFuture(new SnapshotPostponedException("later"))),
+        Named.of("hangs", () -> Promise.<Void>promise().future()));
+  }
+
+  @ParameterizedTest
+  @MethodSource("unsavable")
+  void aSurvivorThatCannotSaveServesAndSkipsOnceItCan(Supplier<Future<Void>> saving) {
+    group.options = options -> options.getSnapshots().setSaveTimeoutMs(500);
+    loseQuorum();
+    group.stateMachines = counter -> counter.saving = saving;
+    startAndLead();
+    Future<Buffer> held = group.submit("n1", "+");
+    group.until(() -> group.alarms("n1").contains(RaftAlarm.SNAPSHOT_FAILING));
+    assertThat(group.alarmTexts("n1")).contains("the forced recovery waits", "serves without it");
+
+    assertThat(group.await(held).getLong(0)).isEqualTo(COMMANDS + 1);
+    assertThat(incrementWhenReady("n1")).isEqualTo(COMMANDS + 2);
+    group.advance(1_000);
+    assertThat(group.alarmTexts("n1")).doesNotContain("the forced recovery waits");
+    assertThat(group.await(group.node("n1").history()))
+        .anyMatch(event -> String.valueOf(event.getCause()).contains("may issue indexes"));
+
+    group.crash("n1");
+    group.stateMachines = counter -> {};
+    group.start("n1");
+    assertThat(incrementWhenReady("n1")).isEqualTo(continued + 3);
+  }
+
+  @Test
+  void aSaveThatFailsOnlyOnceStillSkips() {
+    loseQuorum();
+    group.stateMachines = counter -> counter.saving = () -> Future.failedFuture("busy");
+    group.start("n1");
+    group.until(() -> group.alarms("n1").contains(RaftAlarm.SNAPSHOT_FAILING));
+
+    group.counter("n1").saving = null;
+
+    assertThat(incrementWhenReady("n1")).isEqualTo(continued + 1);
+  }
+
+  @Test
+  void nothingIsAcknowledgedWhileASnapshotOfTheGapMayStillReachTheDisk() {
+    group.options = options -> options.getSnapshots().setSaveTimeoutMs(500);
+    loseQuorum();
+    snapshots().fault(Step.SYNC, Fault.HANGS);
+    group.start("n1");
+    group.until(() -> group.alarms("n1").contains(RaftAlarm.SNAPSHOT_FAILING));
+    group.counter("n1").saving = () -> Future.failedFuture("busy");
+    Future<Void> ready = group.node("n1").whenReady();
+
+    group.advance(20_000);
+    assertThat(ready.isComplete()).isFalse();
+    assertThat(group.alarmTexts("n1")).contains("the forced recovery waits", "repair the disk");
+
+    group.counter("n1").saving = null;
+    snapshots().noFaults();
+    snapshots().release();
     assertThat(incrementWhenReady("n1")).isEqualTo(continued + 1);
   }
 

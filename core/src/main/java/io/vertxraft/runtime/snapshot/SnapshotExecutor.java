@@ -50,6 +50,7 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
   private final List<String> foundAtStart;
   private final SaveRequests requests = new SaveRequests();
   private final SnapshotReport report;
+  private final GapAttempts gap;
   private final Backups backups;
   private final HostBudgets budgets;
   private final CacheLimit cacheLimit;
@@ -96,6 +97,7 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     this.catalog =
         new SnapshotCatalog(parts.storage().snapshots(), options.getKept(), unreadable.keySet());
     this.report = new SnapshotReport(parts, applier, catalog);
+    this.gap = new GapAttempts(parts, report);
     this.foundAtStart = List.copyOf(unreadable.values());
     this.backups = new Backups(parts, catalog, this::saveForBackup, this::foundUnreadable);
     this.compactor = new LogCompactor(parts, catalog, applier);
@@ -138,16 +140,7 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
 
   private void continueWithoutSnapshots() {
     parts.core().unsaved(false);
-    if (parts.core().snapshots().gapEnd() > 0) {
-      report.failed(
-          null,
-          format(
-              "the group continues at index %d after its forced recovery, and may issue indexes of the"
-                  + " former group again, because skipping them needs a snapshot: %s",
-              parts.core().log().lastIndex() + 1, unsupported));
-    }
-    // Also without a gap ahead: the gap of a forced recovery returns if the group shrinks to one.
-    parts.host().step(raft -> raft.snapshots().unsupported());
+    gap.waive(unsupported);
   }
 
   /** Applies snapshot options that have changed at runtime. */
@@ -380,7 +373,10 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     }
     String what = "no snapshot was saved: " + cause.getMessage();
     report.failed(null, what);
-    if (!(cause instanceof Preempted
+    String gapAlarm = gap.failed(ended, cause);
+    if (gapAlarm != null) {
+      alarm.accept(gapAlarm);
+    } else if (!(cause instanceof Preempted
         || cause instanceof SnapshotPostponedException
         || cause instanceof StorageException)) {
       alarm.accept(

@@ -55,6 +55,7 @@ public final class SimNode implements NodeProbe {
   private final SimRandom pace;
   private long savePauseNanos;
   private double savingHangs;
+  private int failingSaves;
   private long databaseNanos;
   private boolean keepsState;
   private boolean newer;
@@ -114,6 +115,10 @@ public final class SimNode implements NodeProbe {
     @Override
     public void saving(long index, long term, long stateHash) {
       oracles.snapshotSaving(SimNode.this, index, term, stateHash);
+      if (failingSaves > 0) {
+        failingSaves--;
+        throw new IllegalStateException("the simulated state cannot be saved");
+      }
     }
 
     @Override
@@ -142,6 +147,11 @@ public final class SimNode implements NodeProbe {
   public SimNode database(long paceNanos) {
     databaseNanos = paceNanos;
     return this;
+  }
+
+  /** Makes the state machine fail at its next saves. */
+  void failSaves(int count) {
+    failingSaves = count;
   }
 
   /** Returns the options of the node's next lives, to be modified. */

@@ -44,6 +44,9 @@ final class Succession implements Oracle {
   private static final long OPERATOR_PAUSE_MS = 500;
   private static final long IMPORTS_WITHIN_MS = 60_000;
 
+  /** A survivor serves without its gap only after so many attempts to save it. */
+  private static final int GAP_SAVES_MIN = 3;
+
   private final SimCluster former;
   private final Fault fault;
   private final SimulationPlan plan;
@@ -64,7 +67,7 @@ final class Succession implements Oracle {
   private boolean hasFirstEntry;
   private boolean hasSkipped;
   private int survivorStarts;
-  private boolean savesGap;
+  private int gapSaves;
 
   /** Ends the former group at a fault, with either a backup or a survivor. */
   Succession(RunContext run, Fault fault, Archive archive, SimNode survivor) {
@@ -208,6 +211,7 @@ final class Succession implements Oracle {
     cluster.ledger().startAfter(data.lastIndex());
     await(group.write(data.write(alone, startMs)));
     await(group.rememberGroup(newId));
+    node.failSaves(loop().random("unsavable").below(4) == 0 ? GAP_SAVES_MIN : 0);
     node.machine().crash();
   }
 
@@ -240,7 +244,7 @@ final class Succession implements Oracle {
         loop().reached(WorldMark.DISK_LOST_AFTER_RESTORE);
       }
     } else if (node.nodeId().equals(survivor.nodeId()) && survivorStarts++ > 0 && !hasSkipped) {
-      loop().reached(savesGap ? WorldMark.RESTARTED_IN_GAP : WorldMark.RESTARTED_BEFORE_GAP);
+      loop().reached(gapSaves > 0 ? WorldMark.RESTARTED_IN_GAP : WorldMark.RESTARTED_BEFORE_GAP);
     }
   }
 
@@ -300,7 +304,8 @@ final class Succession implements Oracle {
   @Override
   public void applied(NodeProbe node, long index, long term, long payloadHash, long stateHash) {
     CommitLedger ledger = cluster.ledger();
-    if (index > ledger.startIndex() && (index <= formerIndex || ledger.gapAhead() > 0)) {
+    boolean isReissued = ledger.gapAhead() > 0 || index <= formerIndex;
+    if (index > ledger.startIndex() && isReissued && gapSaves < GAP_SAVES_MIN) {
       throw cluster.violation(
           id(),
           format(
@@ -311,7 +316,7 @@ final class Succession implements Oracle {
 
   @Override
   public void snapshotSaving(NodeProbe node, long index, long term, long stateHash) {
-    savesGap |= cluster.ledger().gapAhead() > 0;
+    gapSaves += cluster.ledger().gapAhead() > 0 ? 1 : 0;
   }
 
   private SimLoop loop() {
