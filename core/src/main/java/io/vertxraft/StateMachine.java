@@ -110,7 +110,9 @@ public interface StateMachine {
    * causes a command to be applied twice or not at all.
    *
    * <p>A state machine that overrides this method receives only commands that are on this member's
-   * own disk, so the state is never ahead of the log after a crash or power loss.
+   * own disk, so the state is never ahead of the log after a crash or power loss. A restored backup
+   * replaces the state of a former group; any other state that is ahead of its group fails the
+   * member.
    *
    * @return 0 if nothing is persisted yet. The default, {@link #NOTHING_DURABLE}, declares a state
    *     machine that starts empty and is rebuilt from the log. An instance that an earlier node has

@@ -9,6 +9,7 @@ import io.vertxraft.CommandRefusedException;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.SnapshotWriter;
 import io.vertxraft.StateMachine;
+import io.vertxraft.protocol.IndexGap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ class Locks implements StateMachine {
   private record Holder(long session, long token) {}
 
   private final Map<String, Holder> holders = new TreeMap<>();
+  private long lastToken;
 
   @Override
   public boolean wantsSessionEnds() {
@@ -57,17 +59,19 @@ class Locks implements StateMachine {
   }
 
   private long lock(String name, Command command) {
-    // The log index is the token.
-    Holder first = new Holder(command.sessionId(), command.index());
+    // The floor keeps the tokens rising if the group is restored more than once.
+    long token = Math.max(command.index(), IndexGap.counterFloor(command.term()));
+    lastToken = Math.max(lastToken + 1, token);
+    Holder first = new Holder(command.sessionId(), lastToken);
     Holder holder = holders.computeIfAbsent(name, free -> first);
     return holder.session() == command.sessionId() ? holder.token() : 0;
   }
 
   @Override
   public Future<Void> saveSnapshot(SnapshotWriter writer) {
-    JsonObject state = new JsonObject();
-    holders.forEach((name, holder) -> state.put(name, List.of(holder.session(), holder.token())));
-    return writer.write(state.toBuffer());
+    JsonObject held = new JsonObject();
+    holders.forEach((name, holder) -> held.put(name, List.of(holder.session(), holder.token())));
+    return writer.write(JsonObject.of("lastToken", lastToken, "held", held).toBuffer());
   }
 
   @Override
@@ -76,9 +80,11 @@ class Locks implements StateMachine {
   }
 
   private void load(JsonObject state) {
+    lastToken = state.getLong("lastToken");
     holders.clear();
-    for (String name : state.fieldNames()) {
-      JsonArray holder = state.getJsonArray(name);
+    JsonObject held = state.getJsonObject("held");
+    for (String name : held.fieldNames()) {
+      JsonArray holder = held.getJsonArray(name);
       holders.put(name, new Holder(holder.getLong(0), holder.getLong(1)));
     }
   }
