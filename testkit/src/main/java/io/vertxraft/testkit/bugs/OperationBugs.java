@@ -61,19 +61,20 @@ final class OperationBugs {
       new PlantedBug(
           "ready-by-capped-heartbeat",
           SOURCE,
-          "A member that meets its leader late takes a heartbeat's commit index for the leader's.",
+          "A member that meets its leader late takes a capped commit index for the leader's.",
           List.of(
               consensus(
                   "Introductions",
                   "state.peerHasCommitted(reply.commitIndex());",
-                  "state.peerHasCommitted(wasOver ? 0 : reply.commitIndex());")),
+                  "state.peerHasCommitted(wasOver ? 0 : reply.commitIndex());"),
+              consensus("Follower", "state.peerHasCommitted(message.leaderCommit());", "")),
           () ->
               play(
                   false,
-                  at(1_000, FaultKind.KILL, 0, "n3"),
-                  at(1_900, FaultKind.PARTITION, 0, "n3"),
-                  at(2_000, FaultKind.RESTART, 0, "n3"),
-                  at(3_500, FaultKind.HEAL, 0, "n3")),
+                  at(1_000, FaultKind.KILL, 0, "n1"),
+                  at(1_900, FaultKind.PARTITION, 0, "n1"),
+                  at(2_000, FaultKind.RESTART, 0, "n1"),
+                  at(3_500, FaultKind.HEAL, 0, "n1")),
           "I27");
 
   private static final PlantedBug FIGURE_EIGHT_TAKEN_FOR_RESTORE =
