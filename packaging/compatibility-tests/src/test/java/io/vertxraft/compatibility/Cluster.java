@@ -199,7 +199,7 @@ abstract class Cluster {
     start(newDirectory, INITIAL_MEMBERS);
   }
 
-  private static void unzip(Path archive, Path into) throws IOException {
+  static void unzip(Path archive, Path into) throws IOException {
     try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(archive))) {
       for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
         Path target = into.resolve(entry.getName());
