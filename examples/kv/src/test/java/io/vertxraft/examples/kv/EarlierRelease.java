@@ -13,4 +13,9 @@ enum EarlierRelease {
   List<String> metrics() throws IOException {
     return Files.readAllLines(Path.of("../../packaging/compatibility/1dc2ad6/metrics.txt"));
   }
+
+  /** Returns the server of any release, in the directory that {@code -Dold.servers} names. */
+  static Path server(String commit) {
+    return Path.of(System.getProperty("old.servers", ""), "raft-kv-" + commit + ".jar");
+  }
 }

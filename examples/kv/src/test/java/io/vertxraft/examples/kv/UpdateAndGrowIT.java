@@ -40,10 +40,10 @@ class UpdateAndGrowIT extends ProcessStory {
   @Test
   void a_group_of_an_earlier_release_is_updated_member_by_member_and_grows_to_five()
       throws Exception {
-    String old = System.getProperty("old.kv.jar", "");
+    String old = EarlierRelease.server("1dc2ad6").toString();
     assumeTrue(
         Files.isRegularFile(Path.of(old)),
-        "the server of 1dc2ad6 is not there: build it, and name its jar by -Dold.kv.jar");
+        "the server of 1dc2ad6 is missing: run .ci/run --extended old-servers");
     describe(FOUNDERS.toArray(String[]::new));
     for (String id : FOUNDERS) {
       running.put(id, ChildProcess.ofRelease(old, directory, httpPorts.get(id), arguments.get(id)));
