@@ -19,8 +19,8 @@ import java.util.function.Function;
 
 /**
  * Publishes a member's status through Micrometer: indexes, queues, followers, snapshots and
- * elections. The manual's monitoring page lists the metrics. Each has the tags {@code cluster},
- * {@code group} and {@code node}.
+ * elections. The manual's metrics page lists them. Each has the tags {@code cluster}, {@code group}
+ * and {@code node}.
  *
  * <p>There is no per-command overhead. All metrics are read from one {@link RaftNode#status()}
  * sample, taken periodically, after each event and on {@link #refresh()}. {@code

@@ -61,7 +61,7 @@ class DocumentsTest {
   @Test
   void the_guide_lists_every_metric_and_no_other() throws IOException {
     Set<String> listed = new TreeSet<>();
-    for (String line : Files.readAllLines(DOCS.resolve("guide/monitoring.md"))) {
+    for (String line : Files.readAllLines(DOCS.resolve("guide/metrics.md"))) {
       Matcher row = Pattern.compile("^\\| `(raft_[a-z_]+)` \\|.*").matcher(line);
       if (row.matches()) {
         listed.add(row.group(1));
