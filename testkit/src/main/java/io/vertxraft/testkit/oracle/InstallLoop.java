@@ -8,8 +8,8 @@ import java.util.Map;
 /**
  * Snapshot Installation Progress (R-28): no member installs snapshots repeatedly without applying a
  * command. Within one life, it counts consecutive loads, and consecutive fetches of ever newer
- * snapshots without a load. Loads while the member is low on disk space are exempt, because it then
- * accepts no entries and advances only by snapshots.
+ * snapshots without a load. Loads are exempt while the member is low on disk space, or its replies
+ * cannot reach the leader, because it then advances only by snapshots.
  */
 public final class InstallLoop implements Oracle {
   /** This many can be bad luck: a short log at the leader, and a link that is cut repeatedly. */
@@ -28,6 +28,7 @@ public final class InstallLoop implements Oracle {
     int installs;
     int begun;
     long fetchedIndex;
+    String leader;
   }
 
   @Override
@@ -45,11 +46,12 @@ public final class InstallLoop implements Oracle {
   /** A member reports to its leader which snapshot it fetches. */
   @Override
   public void sent(NodeProbe from, String to, Message message) {
-    if (!(message instanceof InstallSnapshotReply reply) || reply.installed()) {
+    if (!(message instanceof InstallSnapshotReply reply)) {
       return;
     }
     Count count = of(from);
-    if (reply.lastIndex() > count.fetchedIndex) {
+    count.leader = to;
+    if (!reply.installed() && reply.lastIndex() > count.fetchedIndex) {
       count.fetchedIndex = reply.lastIndex();
       count.begun++;
     }
@@ -68,7 +70,7 @@ public final class InstallLoop implements Oracle {
   public void snapshotLoaded(NodeProbe node, long index, long term, long stateHash) {
     Count count = of(node);
     count.begun = 0;
-    if (node.isShortOfRoom()) {
+    if (node.isShortOfRoom() || (count.leader != null && !node.reaches(count.leader))) {
       return;
     }
     count.installs++;

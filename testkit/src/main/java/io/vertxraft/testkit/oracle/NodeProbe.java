@@ -119,6 +119,11 @@ public interface NodeProbe {
     return false;
   }
 
+  /** Returns whether the link from this node to another is intact. */
+  default boolean reaches(String nodeId) {
+    return true;
+  }
+
   /** Returns the index up to which the node considers its log durable. */
   default long durableIndex() {
     return 0;

@@ -113,7 +113,7 @@ public final class SimCluster {
     world = new SimWorld(seed, ids);
     for (SimMachine machine : world.machines()) {
       SimRandom pace = world.loop().random("snapshots of " + machine.nodeId());
-      nodes.add(new SimNode(machine, shared, pace));
+      nodes.add(new SimNode(machine, world.network(), shared, pace));
     }
     List<NodeProbe> probes = new ArrayList<>(nodes);
     Configuration configuration = Configuration.of(new TreeSet<>(ids.subList(0, founders)));

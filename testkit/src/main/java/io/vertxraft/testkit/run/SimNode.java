@@ -33,6 +33,7 @@ import io.vertxraft.testkit.sim.PacedStateMachine;
 import io.vertxraft.testkit.sim.RecordingStateMachine;
 import io.vertxraft.testkit.sim.SimDisk;
 import io.vertxraft.testkit.sim.SimMachine;
+import io.vertxraft.testkit.sim.SimNetwork;
 import io.vertxraft.testkit.sim.SimRandom;
 import io.vertxraft.testkit.sim.SimStateMachine;
 import io.vertxraft.testkit.snapshot.SnapshotShelf;
@@ -52,6 +53,7 @@ public final class SimNode implements NodeProbe {
 
   private final RaftOptions nextOptions;
   private Bootstrap bootstrapOnNewDisk = Bootstrap.AUTO;
+  private final SimNetwork network;
   private final SimRandom pace;
   private long savePauseNanos;
   private double savingHangs;
@@ -73,7 +75,8 @@ public final class SimNode implements NodeProbe {
 
   private long heldIndex;
 
-  SimNode(SimMachine machine, RaftOptions options, SimRandom pace) {
+  SimNode(SimMachine machine, SimNetwork network, RaftOptions options, SimRandom pace) {
+    this.network = network;
     this.machine = machine;
     this.pace = pace;
     this.options = new RaftOptions(options).setNodeId(machine.nodeId());
@@ -525,6 +528,11 @@ public final class SimNode implements NodeProbe {
   @Override
   public boolean isShortOfRoom() {
     return machine.disk().room().low();
+  }
+
+  @Override
+  public boolean reaches(String nodeId) {
+    return !network.link(nodeId(), nodeId).isCut();
   }
 
   @Override

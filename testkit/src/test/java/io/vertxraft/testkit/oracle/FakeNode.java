@@ -32,6 +32,7 @@ final class FakeNode implements NodeProbe {
   long commitIndex;
   long durableIndex;
   boolean shortOfRoom;
+  boolean muted;
   Configuration electorate;
   final Map<String, Long> matchIndexes = new HashMap<>();
 
@@ -172,6 +173,11 @@ final class FakeNode implements NodeProbe {
   @Override
   public boolean isShortOfRoom() {
     return shortOfRoom;
+  }
+
+  @Override
+  public boolean reaches(String nodeId) {
+    return !muted;
   }
 
   @Override

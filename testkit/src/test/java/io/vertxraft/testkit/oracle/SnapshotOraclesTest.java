@@ -258,6 +258,16 @@ class SnapshotOraclesTest {
   }
 
   @Test
+  void r28ExemptsAMemberWhoseRepliesCannotReachTheLeader() {
+    begins(n3, 10, 1);
+    n3.muted = true;
+    lawful(() -> loads(n3, 2 * MANY));
+    n3.muted = false;
+    lawful(() -> loads(n3, MANY - 1));
+    breaks("R-28", "n3 has loaded 21 snapshots", () -> loads(n3, 1));
+  }
+
+  @Test
   void r28FiresWhenOneSnapshotAfterTheOtherIsBegunAndNoneLoaded() {
     lawful(() -> begins(n3, 10, MANY - 1));
     breaks("R-28", "n3 has started to fetch 21 snapshots", () -> begins(n3, 10 + MANY, 1));
