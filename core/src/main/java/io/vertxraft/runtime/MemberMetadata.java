@@ -14,6 +14,7 @@ final class MemberMetadata {
   static final String EXISTING_GROUP = "existingGroup";
   private static final String CLAIMED_BY = "claimedBy";
   private static final String PROMISE_NANOS = "promiseNanos";
+  private static final String REPLACED_INDEX = "replacedIndex";
 
   private final GroupStorage storage;
   private final Map<String, Long> values;
@@ -55,6 +56,16 @@ final class MemberMetadata {
   /** Records the length of the longest lease promise that may hold from now on. */
   Future<Void> promiseNanos(long nanos) {
     return put(PROMISE_NANOS, nanos);
+  }
+
+  /** Returns the durable index of the state that an import had to replace, or 0. */
+  long replacedIndex() {
+    return get(REPLACED_INDEX);
+  }
+
+  /** Records that index, so that the state is recognized if a crash prevents its replacement. */
+  Future<Void> replacedIndex(long index) {
+    return put(REPLACED_INDEX, index);
   }
 
   private long get(String key) {

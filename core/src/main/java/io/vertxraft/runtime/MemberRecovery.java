@@ -349,17 +349,19 @@ final class MemberRecovery {
   private Future<Opened> stand(Long durable) {
     requireMatch(durable, Long.MAX_VALUE);
     List<SnapshotManifest> snapshots = storage.snapshots().list();
-    boolean isReplaced = !snapshots.isEmpty() && replacesState(snapshots.get(0), durable);
-    return choose(snapshots.iterator(), isReplaced ? 0 : durable);
+    return durable > 0 && !snapshots.isEmpty() && replacesState(snapshots.get(0), durable)
+        ? metadata.replacedIndex(durable).compose(recorded -> choose(snapshots.iterator(), 0))
+        : choose(snapshots.iterator(), durable);
   }
 
   /**
-   * Returns whether the newest snapshot is an import that the durable state cannot descend from.
-   * Such a state is left over from a former group, whose indexes mean nothing here.
+   * Returns whether the newest snapshot is an import and the durable state is the one that it
+   * found. That is left over from a former group, whose indexes mean nothing here.
    */
   private boolean replacesState(SnapshotManifest newest, long durable) {
     boolean isImport = newest.skippedIndexes() > 0 && !newest.membership().isKnown();
-    return isImport && (durable > log.lastIndex() || log.lastIndex() == newest.lastIndex());
+    return isImport
+        && (log.lastIndex() == newest.lastIndex() || durable == metadata.replacedIndex());
   }
 
   /**

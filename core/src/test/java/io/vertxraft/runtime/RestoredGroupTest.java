@@ -2,16 +2,19 @@ package io.vertxraft.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.MembershipChange;
 import io.vertxraft.RaftAlarm;
+import io.vertxraft.RaftOptions;
 import io.vertxraft.protocol.IndexGap;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.spi.SnapshotFile;
 import io.vertxraft.spi.SnapshotManifest;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -251,15 +254,50 @@ class RestoredGroupTest {
     assertThat(group.alarms("n3")).isEmpty();
   }
 
-  @Test
-  void aDatabaseIsReplacedAlsoAfterACrashBeforeTheImportWasLoaded() {
-    group.stateMachines = counter -> counter.isDurable = true;
+  @ParameterizedTest
+  @ValueSource(longs = {2, 1L << 44})
+  void aDatabaseIsReplacedAlsoAfterACrashBeforeTheImportWasLoaded(long ahead) {
     group.restore(BACKUP, "n1", "n2", "n3");
-    long acknowledged = group.startAll().increment("n1");
-    group.crash("n1", "n2", "n3");
-    List.of("n1", "n2", "n3").forEach(id -> group.counter(id).index += 1L << 44);
+    long formerIndex = group.directory("n3").diskLast() + ahead;
+    Consumer<Counter> former =
+        counter -> {
+          counter.isDurable = true;
+          counter.count = -100;
+          counter.index = formerIndex;
+        };
+    group.stateMachines = former;
+    group.startAll().increment("n3");
+    long acknowledged = group.increment("n3");
+    group.crash("n3");
+    former.accept(group.counter("n3"));
 
-    assertThat(group.startAll().increment("n3")).isEqualTo(acknowledged + 1);
+    group.start("n3");
+    group.await(group.node("n3").whenReady());
+
+    assertThat(group.increment("n3")).isEqualTo(acknowledged + 1);
+    group.until(() -> group.counter("n3").count == acknowledged + 1);
+  }
+
+  @Test
+  void aSoleMemberKeepsADatabaseThatIsAheadOfALogWhichHasServed() {
+    DirectoryGroup single = new DirectoryGroup("n1");
+    single.stateMachines = counter -> counter.isDurable = true;
+    single.restore(BACKUP, "n1");
+    long acknowledged = single.startAll().increment("n1");
+    single.crash("n1");
+    single.counter("n1").index += 30;
+    single.counter("n1").count += 30;
+    NodeFixture directory = single.directory("n1");
+    directory.stateMachine = single.counter("n1");
+
+    Future<Void> started =
+        directory
+            .create(new RaftOptions().setNodeId("n1").addMember(DirectoryGroup.member("n1")))
+            .start();
+    directory.scheduler.run();
+
+    assertThat(started.cause()).hasMessageContaining("keep both");
+    assertThat(single.counter("n1").count).isEqualTo(acknowledged + 30);
   }
 
   @Test
