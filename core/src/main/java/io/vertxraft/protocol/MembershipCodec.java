@@ -14,7 +14,7 @@ import java.util.List;
  * <p>Format, version 1. Numbers are big-endian; a text is a u16 length followed by UTF-8:
  *
  * <pre>
- * u8   format version (1)
+ * u8   format version: 1, or 2 in the entry of a forced recovery, see {@link #encodeForced}
  * u8   phase: 0 stable, 1 catching up, 2 joint, 3 notifying removed members
  * u16  0
  * u64  index of the entry that began the newest change, u64 id of its request (0: ended),
@@ -35,6 +35,7 @@ import java.util.List;
  */
 public final class MembershipCodec {
   private static final byte VERSION = 1;
+  private static final byte VERSION_WITH_FLOOR = 2;
   private static final byte STABLE = 0;
   private static final byte CATCHING_UP = 1;
   private static final byte JOINT = 2;
@@ -101,6 +102,16 @@ public final class MembershipCodec {
     return payload;
   }
 
+  /**
+   * Returns the payload of a forced recovery's entry. If its term has a {@linkplain
+   * IndexGap#counterFloor floor for counters}, releases that would ignore the floor stop at it.
+   */
+  public static byte[] encodeForced(MembershipEntry membership, long term) {
+    byte[] payload = encode(membership);
+    payload[0] = IndexGap.counterFloor(term) > 0 ? VERSION_WITH_FLOOR : VERSION;
+    return payload;
+  }
+
   private static byte phase(MembershipEntry membership) {
     if (membership.isJoint()) {
       return JOINT;
@@ -148,7 +159,9 @@ public final class MembershipCodec {
     try {
       byte version = in.get();
       byte phase = in.get();
-      if (version != VERSION || phase < STABLE || phase > LEAVING) {
+      if ((version != VERSION && version != VERSION_WITH_FLOOR)
+          || phase < STABLE
+          || phase > LEAVING) {
         throw newer(format("format %d, phase %d", version, phase));
       }
       in.getShort();

@@ -184,13 +184,16 @@ public record SnapshotManifest(
    */
   public SnapshotManifest restoredAs(
       String newClusterId, String newGroupId, Set<String> voters, long nowMs) {
-    long gap = IndexGap.afterRestore(newClusterId + "/" + newGroupId + "/" + contentDigest());
+    // The backup's group may have yet to skip the gap of a forced recovery.
+    long issued = Math.max(lastIndex, membership.ancestry().continuesAfter());
+    String successor = newClusterId + "/" + newGroupId + "/" + contentDigest();
+    long gap = issued - lastIndex + IndexGap.afterRestore(successor);
     return new SnapshotManifest(
         newClusterId,
         newGroupId,
         lastIndex + gap,
         lastTerm,
-        Math.max(term + IndexGap.terms(gap), IndexGap.restoredTerm(lastIndex, nowMs)),
+        Math.max(term + IndexGap.terms(gap), IndexGap.restoredTerm(issued, nowMs)),
         Configuration.of(voters),
         sessions,
         savedAtMs,

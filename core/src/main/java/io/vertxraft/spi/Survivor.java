@@ -99,7 +99,11 @@ public record Survivor(GroupIdentity owner, RecoveredLog log, SnapshotManifest s
     }
     LogEntry entry =
         new EntryCodec(owner.groupId())
-            .encode(lastIndex() + 1, term, EntryType.CONFIGURATION, MembershipCodec.encode(alone));
+            .encode(
+                lastIndex() + 1,
+                term,
+                EntryType.CONFIGURATION,
+                MembershipCodec.encodeForced(alone, term));
     StorageWrite.LogStart start =
         beginsAfterSnapshot() ? new StorageWrite.LogStart(lastIndex() + 1, lastTerm()) : null;
     return new StorageWrite(new HardState(term, owner.nodeId()), start, 0, List.of(entry));

@@ -11,6 +11,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -92,6 +93,32 @@ class IndexGapTest {
         Buffer.buffer(),
         0,
         List.of());
+  }
+
+  @Test
+  void backupsFromBeforeAndAfterALateGapAreOrderedByTheTimeOfTheirRestore() {
+    long gapEnd = 100 + IndexGap.afterForcedRecovery(7);
+    MembershipEntry.Member survivor = MembershipEntry.Member.voter("f", 5, "h", 1, 1);
+    MembershipEntry forced = MembershipEntry.UNKNOWN.beginningAnew(6, 7, survivor, gapEnd);
+    LongFunction<SnapshotManifest> backupAt =
+        index ->
+            new SnapshotManifest(
+                "former",
+                "g",
+                index,
+                2,
+                3,
+                forced.configuration(),
+                Buffer.buffer(),
+                0,
+                List.of(),
+                forced);
+
+    SnapshotManifest first = restored(backupAt.apply(gapEnd + 5), "first", NOW_MS);
+    SnapshotManifest second = restored(backupAt.apply(105), "second", NOW_MS + 1);
+
+    assertThat(second.term()).isEqualTo(first.term() + 1);
+    assertThat(second.lastIndex()).isGreaterThan(gapEnd + 7 * IndexGap.INDEXES_MIN);
   }
 
   @Test

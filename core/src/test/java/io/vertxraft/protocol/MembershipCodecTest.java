@@ -58,7 +58,7 @@ class MembershipCodecTest {
   @Test
   void whatANewerVersionHasWrittenIsNotGuessedAt() {
     byte[] newerFormat = MembershipCodec.encode(SETTLED);
-    newerFormat[0] = 2;
+    newerFormat[0] = 3;
     byte[] newerPhase = MembershipCodec.encode(SETTLED);
     newerPhase[1] = 4;
 

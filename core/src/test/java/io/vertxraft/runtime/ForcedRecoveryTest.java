@@ -186,6 +186,40 @@ class ForcedRecoveryTest {
   }
 
   @Test
+  void aRecoveryWhoseTermHasNoFloorServesWithoutAGapOnlyOnceItIsRepeated() {
+    long nowMs = group.wallMs;
+    group.wallMs = 0;
+    loseQuorum();
+    group.stateMachines = counter -> counter.saving = () -> Future.failedFuture("a shared object");
+    group.start("n1");
+    Future<Void> ready = group.node("n1").whenReady();
+    group.advance(20_000);
+    assertThat(ready.isComplete()).isFalse();
+    assertThat(group.alarmTexts("n1")).contains("repeat force-members");
+
+    group.crash("n1");
+    group.wallMs = nowMs;
+    group.force("n1");
+    group.start("n1");
+
+    assertThat(incrementWhenReady("n1")).isEqualTo(COMMANDS + 1);
+  }
+
+  @Test
+  void onlyAForcedEntryWhoseTermHasAFloorHasTheVersionThatEarlierReleasesRefuse() {
+    long nowMs = group.wallMs;
+    group.wallMs = 0;
+    loseQuorum();
+    List<LogEntry> log = group.directory("n1").disk;
+    assertThat(log.get(log.size() - 1).payload().get()).isEqualTo((byte) 1);
+
+    group.wallMs = nowMs;
+    group.force("n1");
+
+    assertThat(log.get(log.size() - 1).payload().get()).isEqualTo((byte) 2);
+  }
+
+  @Test
   void aSaveThatFailsOnlyOnceStillSkips() {
     loseQuorum();
     group.stateMachines = counter -> counter.saving = () -> Future.failedFuture("busy");

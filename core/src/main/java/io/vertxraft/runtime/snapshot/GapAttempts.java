@@ -2,6 +2,7 @@ package io.vertxraft.runtime.snapshot;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.protocol.IndexGap;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.spi.StorageException;
 
@@ -43,6 +44,13 @@ final class GapAttempts {
     String waits = "the forced recovery waits for a snapshot, which has failed: ";
     if (mayBeStored || cause instanceof StorageException) {
       return waits + cause.getMessage() + "; repair the disk or free space on it";
+    }
+    if (IndexGap.counterFloor(parts.core().term()) == 0) {
+      // Without the gap, only the term keeps the counters above those of the former group.
+      return waits
+          + cause.getMessage()
+          + "; to serve without it, stop this member and repeat force-members with the raftctl of"
+          + " this release, on a machine with a correct clock";
     }
     if (++failures < FAILURES_MAX) {
       return format(
