@@ -7,6 +7,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Consistency;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftOptions;
+import io.vertxraft.runtime.NodeRuntime;
 import io.vertxraft.testkit.sim.WorldMark;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,11 +80,21 @@ final class LoadTrial {
     requireService(node);
   }
 
+  /** The operator may restart the member meanwhile, for a command that arrives late and fails. */
+  private boolean becomesReady(SimNode node) {
+    for (int life = 0; life < WITHIN; life++) {
+      NodeRuntime asked = node.runtime();
+      Future<Void> ready = asked.whenReady();
+      clock.happens(() -> ready.succeeded() || node.runtime() != asked, WITHIN);
+      if (node.runtime() == asked) {
+        return ready.succeeded();
+      }
+    }
+    return false;
+  }
+
   private void requireService(SimNode node) {
-    Future<Void> ready = node.runtime().whenReady();
-    require(
-        clock.happens(ready::succeeded, WITHIN),
-        node.nodeId() + " did not become ready under load");
+    require(becomesReady(node), node.nodeId() + " did not become ready under load");
     Future<Buffer> read = null;
     for (int i = 0; i < WITHIN && (read == null || !read.succeeded()); i++) {
       cluster.run(i == 0 ? 0 : clock.unitMs());
