@@ -1,0 +1,1190 @@
+# OpenApiTest in web-console checks this file against real responses.
+openapi: 3.1.0
+info:
+  title: vertx-raft console
+  version: '1'
+  description: >-
+    The routes and response fields of the console. guide/console-api.md describes how to use them. Field names state
+    their unit, and timestamps count from 1970. An absent field equals null. Fields and enum values may be added, so
+    ignore unknown ones.
+servers:
+  - {url: /raft/api/v1, description: 'A group, or the root of a multi-group console.'}
+  - url: '/raft/groups/{groupId}/api/v1'
+    description: A group of a multi-group console.
+    variables: {groupId: {default: default}}
+security: [{}, {token: []}, {basic: []}]
+paths:
+  /capabilities:
+    get:
+      summary: What this console offers to the caller
+      responses:
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Capabilities'}}}}
+        default: {$ref: '#/components/responses/Error'}
+  /state:
+    get:
+      summary: The whole group
+      responses:
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/State'}}}}
+        default: {$ref: '#/components/responses/Error'}
+  /explain:
+    get:
+      summary: The findings
+      responses:
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Explanation'}}}}
+        default: {$ref: '#/components/responses/Error'}
+  /health:
+    get:
+      summary: The health of the group, or of a cluster of hosts
+      description: Not a readiness probe.
+      responses:
+        '200':
+          description: Healthy
+          content:
+            application/json:
+              schema: {anyOf: [{$ref: '#/components/schemas/GroupHealth'}, {$ref: '#/components/schemas/Cluster'}]}
+        '429':
+          description: Degraded, or a host is down
+          content:
+            application/json:
+              schema: {anyOf: [{$ref: '#/components/schemas/GroupHealth'}, {$ref: '#/components/schemas/Cluster'}]}
+        '503':
+          description: No leader
+          content:
+            application/json:
+              schema:
+                anyOf:
+                  - {$ref: '#/components/schemas/GroupHealth'}
+                  - {$ref: '#/components/schemas/Cluster'}
+                  - {$ref: '#/components/schemas/Error'}
+        default: {$ref: '#/components/responses/Error'}
+  /text:
+    get:
+      summary: The state as a table for a terminal
+      responses:
+        '200': {description: OK, content: {text/plain: {}}}
+        default: {$ref: '#/components/responses/Error'}
+  /events:
+    get:
+      summary: Events
+      parameters:
+        - {name: since, in: query, schema: {type: integer}, description: Returns events with a higher sequence number.}
+      responses:
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Events'}}}}
+        default: {$ref: '#/components/responses/Error'}
+  /stream:
+    get:
+      summary: The state as server-sent events
+      description: The data of the events snapshot and frame is a State.
+      parameters:
+        - {name: Last-Event-ID, in: header, schema: {type: string}}
+        - {name: lastEventId, in: query, schema: {type: string}}
+        - {name: patches, in: query, schema: {type: integer}, description: 'With 1, patches replace frames.'}
+      responses:
+        '200': {description: OK, content: {text/event-stream: {}}}
+        default: {$ref: '#/components/responses/Error'}
+  /outages:
+    get:
+      summary: Outage reports
+      parameters:
+        - {name: limit, in: query, schema: {type: integer}, description: 20 by default.}
+        - {name: id, in: query, schema: {type: string}, description: Selects one report.}
+      responses:
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Outages'}}}}
+        default: {$ref: '#/components/responses/Error'}
+  /outages.txt:
+    get:
+      summary: Outage reports as text
+      parameters:
+        - {name: limit, in: query, schema: {type: integer}, description: 20 by default.}
+        - {name: id, in: query, schema: {type: string}, description: Selects one report.}
+      responses:
+        '200': {description: OK, content: {text/plain: {}}}
+        default: {$ref: '#/components/responses/Error'}
+  /outages.html:
+    get:
+      summary: Outage reports as a self-contained page
+      parameters:
+        - {name: limit, in: query, schema: {type: integer}, description: 20 by default.}
+        - {name: id, in: query, schema: {type: string}, description: Selects one report.}
+      responses:
+        '200': {description: OK, content: {text/html: {}}}
+        default: {$ref: '#/components/responses/Error'}
+  /history:
+    get:
+      summary: A summary of the recorded frames, or one of them
+      parameters:
+        - {name: fromMs, in: query, schema: {type: integer}}
+        - {name: toMs, in: query, schema: {type: integer}}
+        - {name: at, in: query, schema: {type: integer}, description: Selects a frame; 404 if there is none.}
+      responses:
+        '200':
+          description: OK
+          content:
+            application/json:
+              schema: {anyOf: [{$ref: '#/components/schemas/History'}, {$ref: '#/components/schemas/Moment'}]}
+        default: {$ref: '#/components/responses/Error'}
+  /history/frames:
+    get:
+      summary: Recorded frames
+      parameters:
+        - {name: fromMs, in: query, schema: {type: integer}}
+        - {name: toMs, in: query, schema: {type: integer}}
+        - name: max
+          in: query
+          schema: {type: integer}
+          description: 1 to 600, 120 by default. Frames are downsampled evenly, keeping the first and the last.
+      responses:
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Frames'}}}}
+        default: {$ref: '#/components/responses/Error'}
+  /series:
+    get:
+      summary: Time series
+      parameters:
+        - name: range
+          in: query
+          schema: {type: string}
+          description: 5m (the default, in steps of 2 s), 1h (15 s) or 24h (4 min).
+        - {name: names, in: query, schema: {type: string}, description: Comma-separated; all by default.}
+      responses:
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Series'}}}}
+        default: {$ref: '#/components/responses/Error'}
+  /diagnostics.zip:
+    get:
+      summary: A diagnostic bundle
+      responses:
+        '200': {description: OK, content: {application/zip: {}}}
+        default: {$ref: '#/components/responses/Error'}
+  /what-if:
+    get:
+      summary: The quorum that remains if members are stopped now
+      parameters:
+        - {name: down, in: query, schema: {type: string}, description: Comma-separated node ids.}
+      responses:
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/WhatIf'}}}}
+        default: {$ref: '#/components/responses/Error'}
+  /safe-to-stop:
+    get:
+      summary: The same on fresh reports
+      parameters:
+        - {name: nodes, in: query, schema: {type: string}, description: Comma-separated; the serving node by default.}
+      responses:
+        '200':
+          description: Safe
+          content:
+            application/json:
+              schema: {anyOf: [{$ref: '#/components/schemas/WhatIf'}, {$ref: '#/components/schemas/HostStopCheck'}]}
+        '409':
+          description: Not safe, or unknown
+          content:
+            application/json:
+              schema: {anyOf: [{$ref: '#/components/schemas/WhatIf'}, {$ref: '#/components/schemas/HostStopCheck'}]}
+        default: {$ref: '#/components/responses/Error'}
+  /log:
+    get:
+      summary: The serving member's log entries
+      description: 410 if the entries were compacted, and 503 if the log is not open yet.
+      parameters:
+        - {name: from, in: query, schema: {type: integer}, description: By default the last entries are returned.}
+        - {name: limit, in: query, schema: {type: integer}, description: '1 to 200, 50 by default; at most 1 MiB.'}
+      responses:
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Log'}}}}
+        default: {$ref: '#/components/responses/Error'}
+  /members:
+    get:
+      summary: The membership
+      responses:
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Membership'}}}}
+        default: {$ref: '#/components/responses/Error'}
+  /settings:
+    get:
+      summary: The runtime settings of all members
+      responses:
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Settings'}}}}
+        default: {$ref: '#/components/responses/Error'}
+  /tables:
+    get:
+      summary: The application's tables
+      responses:
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Tables'}}}}
+        default: {$ref: '#/components/responses/Error'}
+  /tables/{name}:
+    get:
+      summary: A page of rows
+      parameters:
+        - {name: name, in: path, required: true, schema: {type: string}}
+        - {name: filter, in: query, schema: {type: string}}
+        - {name: offset, in: query, schema: {type: integer}}
+        - {name: limit, in: query, schema: {type: integer}, description: '1 to 1,000; about 1 MiB at most.'}
+      responses:
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Table'}}}}
+        default: {$ref: '#/components/responses/Error'}
+  /actions/{name}:
+    post:
+      summary: Runs an action
+      description: 404 if actions are disabled or the name is unknown, and 429 while the same action is running.
+      parameters:
+        - {name: name, in: path, required: true, schema: {type: string}}
+        - {name: X-Raft-Console, in: header, required: true, schema: {type: string}, description: Must be 1.}
+        - name: Prefer
+          in: header
+          schema: {type: string}
+          description: >-
+            With respond-async, wait=N, an action that takes over N seconds (10 by default) is answered with 202.
+        - {name: dryRun, in: query, schema: {type: boolean}}
+      requestBody:
+        description: The parameters that capabilities lists for the action; at most 16 KiB.
+        required: true
+        content: {application/json: {schema: {type: object}}}
+      responses:
+        '200':
+          description: A dry run, or done.
+          content: {application/json: {schema: {$ref: '#/components/schemas/ActionResult'}}}
+        '202':
+          description: Still running; only with the header Prefer.
+          content: {application/json: {schema: {$ref: '#/components/schemas/ActionResult'}}}
+        '409':
+          description: Refused; nothing has changed.
+          content: {application/json: {schema: {$ref: '#/components/schemas/ActionResult'}}}
+        '500':
+          description: Failed after starting, or the outcome is unknown.
+          content: {application/json: {schema: {$ref: '#/components/schemas/ActionResult'}}}
+        default: {$ref: '#/components/responses/Error'}
+  /runs/{runId}:
+    get:
+      summary: The outcome of an action
+      description: 404 after a restart, or once the same action has been started again. A host keeps the last 256.
+      parameters:
+        - {name: runId, in: path, required: true, schema: {type: string}}
+      responses:
+        '200':
+          description: A dry run, or done.
+          content: {application/json: {schema: {$ref: '#/components/schemas/ActionResult'}}}
+        '202':
+          description: Still running.
+          content: {application/json: {schema: {$ref: '#/components/schemas/ActionResult'}}}
+        '409':
+          description: Refused; nothing has changed.
+          content: {application/json: {schema: {$ref: '#/components/schemas/ActionResult'}}}
+        '500':
+          description: Failed after starting, or the outcome is unknown.
+          content: {application/json: {schema: {$ref: '#/components/schemas/ActionResult'}}}
+        default: {$ref: '#/components/responses/Error'}
+  /backup:
+    post:
+      summary: Streams a backup
+      description: 503 if another member or a later attempt may succeed, and 409 if snapshots are not supported.
+      parameters:
+        - {name: X-Raft-Console, in: header, required: true, schema: {type: string}, description: Must be 1.}
+      requestBody:
+        description: An empty object, or local set to true for a backup without a quorum.
+        required: true
+        content: {application/json: {schema: {type: object}}}
+      responses:
+        '200': {description: OK, content: {application/zip: {}}}
+        default: {$ref: '#/components/responses/Error'}
+  /audit:
+    get:
+      summary: The audit log
+      parameters:
+        - {name: since, in: query, schema: {type: integer}, description: Returns entries with a higher sequence number.}
+      responses:
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Audit'}}}}
+        default: {$ref: '#/components/responses/Error'}
+  /groups:
+    get:
+      summary: The groups of a multi-group console or a cluster of hosts
+      parameters:
+        - name: search
+          in: query
+          schema: {type: string}
+          description: >-
+            Part of the group id, leader id or headline, ignoring case. On a host only of the id, and case-sensitive.
+        - {name: sort, in: query, schema: {type: string}, description: trouble (worst first) or name.}
+        - {name: limit, in: query, schema: {type: integer}, description: 1 to 200.}
+        - {name: offset, in: query, schema: {type: integer}, description: 'On a host, within the first 10,000 groups.'}
+        - {name: after, in: query, schema: {type: string}, description: 'On a host, the next of the previous page.'}
+        - name: state
+          in: query
+          schema: {type: string}
+          description: On a host, comma-separated values of GroupState.
+        - {name: node, in: query, schema: {type: string}, description: 'On a host, only groups with a replica there.'}
+        - {name: leader, in: query, schema: {type: string}, description: 'On a host, only groups that it leads.'}
+      responses:
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Groups'}}}}
+        default: {$ref: '#/components/responses/Error'}
+  /nodes:
+    get:
+      summary: The nodes of a cluster of hosts
+      responses:
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Cluster'}}}}
+        default: {$ref: '#/components/responses/Error'}
+components:
+  securitySchemes:
+    token: {type: http, scheme: bearer}
+    basic: {type: http, scheme: basic}
+  responses:
+    Error:
+      description: The request has failed.
+      content: {application/json: {schema: {$ref: '#/components/schemas/Error'}}}
+  schemas:
+    Error:
+      description: A failed request.
+      type: object
+      properties:
+        error: {type: string, description: The cause and the remedy.}
+        parameter: {type: string, description: 'With 400, the invalid parameter.'}
+        firstIndex: {type: integer, description: 'With 410, the first entry that is not compacted.'}
+        consoles:
+          type: object
+          additionalProperties: {type: [string, 'null']}
+          description: With 421, the console URLs of the group's other voters by node id; null if unknown.
+        user: {type: [string, 'null'], description: With 403 for too low a role.}
+        role: {type: [string, 'null'], description: With 403 for too low a role.}
+        requiredRole: {type: [string, 'null'], description: With 403 for too low a role.}
+    Health:
+      description: NO_LEADER also covers a leader without a usable quorum, and a waiting or removed node.
+      type: string
+      enum: [HEALTHY, DEGRADED, NO_LEADER]
+    Ids: {description: Node ids., type: array, items: {type: string}}
+    State:
+      description: The whole group as one member sees it. Also a frame of the stream or the history.
+      type: object
+      properties:
+        seenFrom: {type: string}
+        timeMs: {type: integer}
+        silentAfterMs: {type: integer}
+        health: {$ref: '#/components/schemas/Health'}
+        banner: {$ref: '#/components/schemas/Banner'}
+        quorum: {$ref: '#/components/schemas/Quorum'}
+        leaderId: {type: [string, 'null']}
+        noLeaderForMs: {type: integer}
+        summary:
+          type: object
+          properties:
+            leaderId: {type: [string, 'null']}
+            term: {type: [integer, 'null']}
+            maxLagEntries: {type: [integer, 'null']}
+            writesPerSecond: {type: [number, 'null']}
+            commitP50Ms: {type: [number, 'null'], description: Of the member that receives most commands.}
+            commitP99Ms: {type: [number, 'null'], description: The highest of all members.}
+            readOnly: {type: [boolean, 'null']}
+        change:
+          type: [object, 'null']
+          description: The membership change in progress.
+          properties:
+            text: {type: string}
+            phase: {type: string, enum: [CATCHING_UP, JOINT, FINISHING]}
+            percent: {type: [integer, 'null']}
+            adding: {$ref: '#/components/schemas/Ids'}
+            removing: {$ref: '#/components/schemas/Ids'}
+            promoting: {$ref: '#/components/schemas/Ids'}
+            demoting: {$ref: '#/components/schemas/Ids'}
+            cancellable: {type: boolean}
+        nodes: {type: array, items: {$ref: '#/components/schemas/Node'}, description: Problems first.}
+        alerts:
+          type: array
+          items: {$ref: '#/components/schemas/Finding'}
+          description: >-
+            Warnings and critical findings, one per problem. Those on resources and advertised warnings do not change
+            health.
+        warnings: {type: array, items: {$ref: '#/components/schemas/Warning'}}
+        sentences:
+          type: array
+          items: {$ref: '#/components/schemas/Finding'}
+          description: All findings, most important first.
+        disagreements:
+          type: array
+          items: {$ref: '#/components/schemas/Finding'}
+          description: Contradictions between members.
+        outage:
+          $ref: '#/components/schemas/Outage'
+          description: The last outage until ten minutes after its end, without text, sentences and events.
+        membership:
+          type: object
+          properties:
+            members: {type: [integer, 'null']}
+            majority: {type: [integer, 'null']}
+            faultTolerance: {type: [integer, 'null']}
+            inStep: {type: [integer, 'null'], description: Voters that are in sync; null without a leader.}
+            configurations: {type: array, items: {$ref: '#/components/schemas/VoterSet'}}
+        members:
+          type: array
+          description: Each member's own report.
+          items:
+            type: object
+            properties:
+              nodeId: {type: string}
+              host: {type: string}
+              port: {type: integer}
+              status: {$ref: '#/components/schemas/RaftStatus'}
+              ageMs: {type: [integer, 'null']}
+              fresh:
+                type: boolean
+                description: Trust the status only if this is true; a stale one may still claim leadership.
+              error: {type: [string, 'null']}
+              unansweredMs: {type: integer, description: How long it has not replied to seenFrom.}
+              silenceMs: {type: integer, description: The time since any member heard from it; -1 for never.}
+        followers: {type: array, items: {$ref: '#/components/schemas/Follower'}, description: Empty without a leader.}
+        events:
+          type: array
+          items: {$ref: '#/components/schemas/Event'}
+          description: >-
+            Newest first. 50 in the state, up to 200 in a snapshot of the stream, and only new ones in a later frame.
+        auditNewest: {type: integer, description: 'The sequence number of the newest audit entry, or 0.'}
+        status: {$ref: '#/components/schemas/RaftStatus', description: Of seenFrom; not in frames.}
+        access: {$ref: '#/components/schemas/Access', description: Not in frames.}
+        sequence: {type: integer, description: Only in the stream.}
+        sampleIntervalMs: {type: integer, description: Only in the stream.}
+    RaftStatus:
+      description: The JSON form of io.vertxraft.RaftStatus, whose Javadoc defines each field.
+      type: [object, 'null']
+      additionalProperties: true
+    Banner:
+      description: The verdict that the page and raftctl status show.
+      type: object
+      properties:
+        health: {$ref: '#/components/schemas/Health'}
+        state:
+          type: string
+          enum: [HEALTHY, DEGRADED, ELECTING, QUORUM_LOST, REMOVED, WAITING, UNKNOWN]
+          description: UNKNOWN if seenFrom reaches no quorum, but may itself be partitioned.
+        severity: {type: string, enum: [OK, WARNING, CRITICAL]}
+        writes: {type: string, enum: [AVAILABLE, READ_ONLY, UNAVAILABLE, UNKNOWN]}
+        headline: {type: string}
+        title: {type: string}
+        cause: {type: string}
+        effect: {type: [string, 'null']}
+        nextStep: {type: [string, 'null']}
+        exitCode: {type: integer, description: That of raftctl status.}
+    Quorum:
+      description: During joint consensus, the figures of the voter set with the smaller margin.
+      type: object
+      properties:
+        voters: {type: integer}
+        learners: {type: integer}
+        votersUp: {type: integer}
+        required: {type: integer}
+        joint: {type: boolean}
+        faultTolerance: {type: [integer, 'null'], description: Null without a leader's report or a quorum.}
+        text: {type: string}
+    VoterSet:
+      type: object
+      properties:
+        name: {type: string, description: 'current, and during joint consensus also next.'}
+        voters: {$ref: '#/components/schemas/Ids'}
+        majority: {type: integer}
+        faultTolerance: {type: integer}
+        up: {$ref: '#/components/schemas/Ids', description: Only in a what-if.}
+        hasMajority: {type: boolean, description: Only in a what-if.}
+    Node:
+      description: A row of the node table. Values of an outdated report are null.
+      type: object
+      properties:
+        nodeId: {type: string}
+        address: {type: [string, 'null']}
+        consoleUrl:
+          type: [string, 'null']
+          description: From the option memberConsoles, or else as the member advertises it.
+        condition:
+          type: string
+          enum: [UP, CATCHING_UP, BEHIND, DISK_FULL, DATA_LOST, FAILED, STARTING, STOPPING, WAITING, REMOVED, DOWN,
+            UNREACHABLE, NEVER_CONNECTED, UNKNOWN]
+          description: DOWN means closed, or that connections are refused.
+        conditionText: {type: string}
+        severity: {type: string}
+        detail: {type: [string, 'null']}
+        role: {type: [string, 'null']}
+        version: {type: [string, 'null']}
+        voter: {type: boolean}
+        counts: {type: boolean, description: Whether it counts for the quorum now.}
+        safeToStop: {type: boolean}
+        downMs: {type: [integer, 'null']}
+        lagEntries: {type: [integer, 'null']}
+        startTimeMs: {type: [integer, 'null']}
+        roundTripMs: {type: [number, 'null']}
+        syncP99Ms: {type: [number, 'null']}
+        cpuPercent: {type: [number, 'null']}
+        heap: {$ref: '#/components/schemas/Resource', description: Measured after garbage collection.}
+        disk: {$ref: '#/components/schemas/Resource'}
+        descriptors: {$ref: '#/components/schemas/Resource'}
+    Resource:
+      type: [object, 'null']
+      properties:
+        used: {type: integer}
+        max: {type: integer}
+        free: {type: integer}
+        percent: {type: integer}
+        level: {type: string, enum: [OK, WARNING, CRITICAL], description: WARNING from 80 % and CRITICAL from 90 %.}
+    Follower:
+      description: >-
+        The leader's view of a follower. The Javadoc of io.vertxraft.FollowerStatus defines the fields without a
+        description.
+      type: object
+      properties:
+        nodeId: {type: string}
+        state: {type: string, enum: [HEALTHY, CATCHING_UP, FALLING_BEHIND, SNAPSHOT, STALLED]}
+        lagEntries: {type: integer, description: Entries of the leader's log that it lacks.}
+        lagMs: {type: integer, description: 'The age of the oldest of them, or -1 if unknown.'}
+        snapshotStillMs: {type: integer, description: 'The time since its download last progressed, or -1 without one.'}
+        source: {type: string, description: The leader.}
+        ageMs: {type: integer, description: The age of the leader's report.}
+        replication: {type: string}
+        incarnation: {type: string}
+        matchIndex: {type: integer}
+        nextIndex: {type: integer}
+        messagesInFlight: {type: integer}
+        bytesInFlight: {type: integer}
+        lastContactAgeMs: {type: integer}
+        roundTripMs: {type: number}
+        damaged: {type: boolean}
+        counted: {type: boolean}
+        clockSuspect: {type: boolean}
+        snapshotIndex: {type: integer}
+        snapshotBytesDone: {type: integer}
+        snapshotBytesTotal: {type: integer}
+        applicationVersion: {type: integer}
+    Finding:
+      type: object
+      properties:
+        severity: {type: string, enum: [CRITICAL, WARNING, INFO]}
+        text: {type: string}
+        evidence:
+          type: array
+          items:
+            type: object
+            properties:
+              source: {type: string}
+              ageMs: {type: integer}
+              fact: {type: string}
+    Warning:
+      description: What members publish with node.advertise(RaftStatus.WARNING, text).
+      type: object
+      properties:
+        text: {type: string}
+        nodeIds: {$ref: '#/components/schemas/Ids'}
+    Event:
+      description: The Javadoc of io.vertxraft.RaftEvent defines the fields without a description.
+      type: object
+      properties:
+        sequence:
+          type: integer
+          description: Counts the events that this console has received. Absent in outage reports.
+        type: {type: string}
+        groupId: {type: string}
+        nodeId: {type: string}
+        role: {type: string}
+        leaderId: {type: string}
+        peerId: {type: string}
+        cause: {type: string}
+        timeMs: {type: integer}
+        term: {type: integer}
+        number: {type: integer}
+        commitIndex: {type: integer}
+        durationMs: {type: integer}
+        details: {type: object, additionalProperties: true}
+    Access:
+      description: The caller.
+      type: object
+      properties:
+        authentication: {type: boolean}
+        user: {type: [string, 'null']}
+        role: {type: [string, 'null']}
+        warnings:
+          type: array
+          items: {type: string}
+          description: This member's problems with credentials, HTTPS files and the audit file.
+    Explanation:
+      type: object
+      properties:
+        seenFrom: {type: string}
+        timeMs: {type: integer}
+        health: {$ref: '#/components/schemas/Health'}
+        headline: {type: string}
+        banner: {$ref: '#/components/schemas/Banner'}
+        leaderId: {type: [string, 'null']}
+        sentences: {type: array, items: {$ref: '#/components/schemas/Finding'}}
+        disagreements: {type: array, items: {$ref: '#/components/schemas/Finding'}}
+    GroupHealth:
+      type: object
+      properties:
+        seenFrom: {type: string}
+        health: {$ref: '#/components/schemas/Health'}
+        headline: {type: string}
+        banner: {$ref: '#/components/schemas/Banner'}
+        quorum: {$ref: '#/components/schemas/Quorum'}
+        warnings: {type: array, items: {$ref: '#/components/schemas/Warning'}}
+    Events:
+      type: object
+      properties:
+        epoch:
+          type: string
+          description: Changes when the console is recreated, which restarts the sequence numbers.
+        source: {type: string}
+        newest: {type: integer}
+        events: {type: array, items: {$ref: '#/components/schemas/Event'}, description: Oldest first.}
+    Outages:
+      type: object
+      properties:
+        seenFrom: {type: string}
+        timeMs: {type: integer}
+        outages:
+          type: array
+          items: {anyOf: [{$ref: '#/components/schemas/Outage'}, {$ref: '#/components/schemas/NodeOutage'}]}
+          description: Newest first; on a host, ongoing ones first.
+    Outage:
+      description: A period of stalled or slow writes.
+      type: [object, 'null']
+      properties:
+        id: {type: string}
+        kind:
+          type: string
+          enum: [NO_LEADER, SLOW]
+          description: >-
+            NO_LEADER lasts from the old leader's last contact with a quorum until the new leader can serve. SLOW means
+            that commands took several times longer than usual.
+        fromMs:
+          type: integer
+          description: >-
+            For ALL_DOWN it may be 2 s early after a crash, and more after a power failure, because members store their
+            last-alive time every 2 s without fsync.
+        toMs: {type: [integer, 'null'], description: Null during the outage.}
+        durationMs: {type: integer}
+        cause:
+          type: string
+          description: >-
+            ENDED (killed or crashed), CLOSED, FAILED, PAUSED, DISK, STATE_MACHINE, CUT_OFF (partitioned), UNKNOWN, or
+            ALL_DOWN once every voter has restarted. Show the headline for other values.
+        culprit: {type: [string, 'null'], description: Null for ALL_DOWN and UNKNOWN.}
+        down:
+          $ref: '#/components/schemas/Ids'
+          description: The voters whose absence caused the outage, by the membership of that time.
+        leaderId: {type: [string, 'null']}
+        newLeaderId: {type: [string, 'null']}
+        term: {type: integer}
+        commands:
+          type: object
+          properties:
+            waited: {type: integer}
+            unknown: {type: integer}
+            rejected: {type: integer}
+        headline: {type: string}
+        text: {type: string, description: The report as one paragraph.}
+        sentences:
+          type: array
+          description: Its steps in order, without full stops.
+          items:
+            type: object
+            properties:
+              text: {type: string}
+              atMs: {type: integer}
+              nodeId: {type: [string, 'null']}
+        events:
+          type: array
+          items: {$ref: '#/components/schemas/Event'}
+          description: >-
+            Of all members, on the clock of seenFrom. Clock skew that contradicts the order of votes and elections is
+            corrected.
+    NodeOutage:
+      description: >-
+        A period in which a node of a cluster of hosts was down. The last 200 are kept in memory; without recordAlways,
+        only those that somebody has watched.
+      type: object
+      properties:
+        id: {type: string}
+        culprit: {type: string}
+        headline: {type: string}
+        fromMs: {type: integer}
+        durationMs: {type: integer}
+        toMs: {type: [integer, 'null']}
+        replicas: {type: integer}
+        leaders: {type: integer}
+        leaderlessMax: {type: integer}
+    Capabilities:
+      description: Omits what the caller's role may not use.
+      type: object
+      properties:
+        apiVersion: {type: integer}
+        kind: {type: string, enum: [group, groups]}
+        host: {type: boolean, description: True at the root of a host's console.}
+        nodeId: {type: [string, 'null']}
+        clusterId: {type: [string, 'null']}
+        groupId: {type: [string, 'null']}
+        access: {$ref: '#/components/schemas/Access'}
+        readOnly: {type: boolean, description: True unless actions are enabled.}
+        endpoints: {type: array, items: {type: string}}
+        actions: {type: array, items: {$ref: '#/components/schemas/Action'}}
+        tables: {type: array, items: {$ref: '#/components/schemas/Table'}}
+        payloads: {type: string, enum: [hidden, shown]}
+        history:
+          type: object
+          properties:
+            ms: {type: integer}
+            bytesMax: {type: integer}
+            recordAlways: {type: boolean}
+        memberConsoles:
+          type: object
+          additionalProperties: {type: string}
+          description: URLs by node id; absolute or relative to the mount.
+        groups:
+          type: [object, 'null']
+          description: Within a multi-group console, the link to its list.
+          properties:
+            href: {type: string}
+        versions:
+          type: object
+          properties:
+            vertxRaft: {type: string}
+            vertx: {type: string}
+            java: {type: string}
+        limits: {type: object, additionalProperties: true, description: The console's options.}
+    Action:
+      type: object
+      properties:
+        name: {type: string}
+        title: {type: string}
+        description: {type: string}
+        kind: {type: string, description: 'raft or host (built in), demo (fault injection) or app.'}
+        changes: {type: string, description: 'Selects an icon: leader, snapshot, membership, member, network or other.'}
+        parameters:
+          type: array
+          items:
+            type: object
+            properties:
+              name: {type: string}
+              title: {type: string}
+              description: {type: string}
+              type: {type: string, enum: [member, text, number, choice, flag], description: A member is a node id.}
+              required: {type: boolean}
+              choices: {type: array, items: {type: string}}
+              default: {description: The value of an optional parameter that is omitted.}
+    ActionResult:
+      type: object
+      properties:
+        action: {type: string}
+        kind: {type: string}
+        seenFrom: {type: string}
+        who: {type: string}
+        dryRun: {type: boolean}
+        parameters: {type: object, additionalProperties: true}
+        outcome: {type: string, enum: [DRY_RUN, DONE, RUNNING, REFUSED, FAILED]}
+        text: {type: string}
+        error: {type: string, description: With REFUSED and FAILED.}
+        leaderId: {type: string, description: If only the leader can run the action.}
+        runId: {type: string, description: Once the action has started.}
+        durationMs: {type: integer}
+        auditSequence: {type: [integer, 'null']}
+        effect:
+          type: object
+          properties:
+            text: {type: string}
+            refusal: {type: [string, 'null'], description: Why the action would be refused.}
+            majorityBefore: {type: integer}
+            majorityAfter: {type: integer}
+            membersBefore: {type: integer}
+            membersAfter: {type: integer}
+            toleratesBefore: {type: integer}
+            toleratesAfter: {type: integer}
+            remaining: {type: integer, description: 'For a drain, decommission or rebalance.'}
+            steps: {type: array, items: {$ref: '#/components/schemas/Step'}, description: The first 200 of them.}
+        result:
+          anyOf:
+            - {$ref: '#/components/schemas/ReplicaCheck'}
+            - {$ref: '#/components/schemas/Operation'}
+            - {type: object, additionalProperties: true}
+          description: Depends on the action.
+    ReplicaCheck:
+      description: The result of check-replicas, which is DONE whether or not members differ.
+      type: object
+      properties:
+        index: {type: integer}
+        replicas:
+          type: array
+          items:
+            type: object
+            properties:
+              verdict: {type: string}
+              detail: {type: string, description: Why the member is UNVERIFIED.}
+              checksum:
+                type: object
+                properties:
+                  nodeId: {type: string}
+                  state: {type: string}
+                  replies: {type: string}
+                  index: {type: integer}
+                  applicationVersion: {type: integer}
+                  repliesAfterIndex: {type: integer}
+    Audit:
+      type: object
+      properties:
+        epoch: {type: string}
+        source: {type: string}
+        newest: {type: integer}
+        entries:
+          type: array
+          description: Oldest first; the newest 200 are kept.
+          items:
+            type: object
+            properties:
+              sequence: {type: integer}
+              timeMs: {type: integer}
+              durationMs: {type: integer}
+              who:
+                type: string
+                description: >-
+                  With access control the user and address, as in "alice (192.0.2.7)". Otherwise the name from the
+                  authorizer, or for a denied request the address.
+              action: {type: string}
+              parameters: {type: [object, 'null'], additionalProperties: true}
+              effect: {type: [string, 'null']}
+              text: {type: [string, 'null']}
+              outcome: {type: string, enum: [DONE, REFUSED, FAILED, DENIED]}
+    History:
+      description: A summary of the recorded frames.
+      type: object
+      properties:
+        epoch: {type: string}
+        seenFrom: {type: string}
+        timeMs: {type: integer}
+        bytes: {type: integer}
+        bytesMax: {type: integer}
+        historyMs: {type: integer}
+        recording: {type: boolean}
+        recordAlways: {type: boolean}
+        firstMs: {type: [integer, 'null']}
+        lastMs: {type: [integer, 'null']}
+        moments: {type: array, items: {type: integer}, description: 'The times of all frames, ascending.'}
+        spans:
+          type: array
+          description: Runs of frames with equal health, leader and term. Gaps between them were not recorded.
+          items:
+            type: object
+            properties:
+              fromMs: {type: integer}
+              toMs: {type: integer}
+              frames: {type: integer}
+              health: {$ref: '#/components/schemas/Health'}
+              leaderId: {type: [string, 'null']}
+              term: {type: [integer, 'null']}
+              headline: {type: string, description: That of the first frame.}
+              outageId:
+                type: string
+                description: For a period without a leader, which is exact to the millisecond and may have no frame.
+        outages: {type: array, items: {$ref: '#/components/schemas/Outage'}, description: Summaries.}
+        events:
+          type: array
+          items: {$ref: '#/components/schemas/Event'}
+          description: Since the first frame, oldest first.
+    Moment:
+      description: >-
+        The newest frame at or before a time, or else the oldest. Frames within 10 s of an outage's start or end are
+        kept beyond historyMs, in up to a quarter of historyBytesMax.
+      type: object
+      properties:
+        epoch: {type: string}
+        atMs: {type: integer}
+        timeMs: {type: integer}
+        firstMs: {type: integer}
+        lastMs: {type: integer}
+        previousMs: {type: [integer, 'null'], description: The times of its neighbours.}
+        nextMs: {type: [integer, 'null'], description: The times of its neighbours.}
+        recorded: {type: boolean, description: False if no frame near that time is kept.}
+        outageId: {type: [string, 'null'], description: The outage at that time.}
+        frame: {$ref: '#/components/schemas/State'}
+    Frames:
+      type: object
+      properties:
+        epoch: {type: string}
+        frames: {type: array, items: {$ref: '#/components/schemas/State'}, description: 'Oldest first, without events.'}
+    Series:
+      description: Chart data. At most 300 series of about 18 KB are held in memory, and none if historyMs is 0.
+      type: object
+      properties:
+        range: {type: string}
+        stepMs: {type: integer}
+        fromMs: {type: integer}
+        toMs: {type: integer}
+        times: {type: array, items: {type: integer}}
+        series:
+          type: array
+          items:
+            type: object
+            properties:
+              name:
+                type: string
+                description: >-
+                  Of the group: writesPerSecond, commitP50Ms, commitP99Ms, maxLagEntries, votersUp, term, inFlightBytes.
+                  Of a member: cpuPercent, heapUsedBytes, gcPercent, pausedMs, diskFreeBytes, openFiles, lagEntries,
+                  roundTripMs, syncP99Ms, applyP99Ms, applyBacklog, proposalsInFlight, readsInFlight, queueDepth,
+                  oldestWriteAgeMs, logBytes, snapshotBytes.
+              nodeId: {type: [string, 'null'], description: Null for the group.}
+              min: {type: array, items: {type: [number, 'null']}}
+              mean: {type: array, items: {type: [number, 'null']}}
+              max: {type: array, items: {type: [number, 'null']}}
+    WhatIf:
+      type: object
+      properties:
+        seenFrom: {type: string}
+        down: {$ref: '#/components/schemas/Ids'}
+        safe:
+          type: boolean
+          description: >-
+            Decide by this field. It requires a current report from the leader, a quorum of voters that count, the same
+            for the target of a pending membership change, and a voter that may succeed a stopped leader.
+        verdict: {type: string, enum: [SAFE, UNSAFE, UNKNOWN]}
+        exitCode: {type: integer}
+        text: {type: string}
+        configurations: {type: array, items: {$ref: '#/components/schemas/VoterSet'}}
+        hasMajority: {type: boolean}
+        leaderLost: {type: boolean}
+        faultTolerance: {type: integer}
+        leaderId: {type: [string, 'null']}
+        now:
+          type: object
+          properties:
+            inStep: {$ref: '#/components/schemas/Ids'}
+            notInStep: {$ref: '#/components/schemas/Ids'}
+            hasMajority: {type: boolean}
+            faultTolerance: {type: integer}
+    Log:
+      type: object
+      properties:
+        source: {type: string}
+        timeMs: {type: integer}
+        payloads: {type: string, enum: [hidden, shown]}
+        firstIndex: {type: integer}
+        lastIndex: {type: integer}
+        durableIndex: {type: integer}
+        commitIndex: {type: integer}
+        appliedIndex: {type: integer}
+        from: {type: integer}
+        next: {type: [integer, 'null'], description: The value of from for the next page; null at the end.}
+        entries:
+          type: array
+          items:
+            type: object
+            properties:
+              index: {type: integer}
+              term: {type: integer}
+              bytes: {type: integer}
+              type:
+                type: string
+                enum: [NO_OP, COMMAND, CONFIGURATION, SESSION, SKIP, APPLICATION_VERSION, TICK, READ_ONLY, DESTROY,
+                  UNKNOWN]
+                description: Replica checks are NO_OP.
+              state:
+                type: string
+                enum: [WRITTEN, DURABLE, COMMITTED, APPLIED]
+                description: On this member. A new leader may replace an entry that is not committed.
+              sessionId: {type: string, description: '"0" for none.'}
+              commands:
+                type: array
+                items:
+                  type: object
+                  properties:
+                    bytes: {type: integer}
+                    payload: {description: Only with showPayloads.}
+                    payloadError: {type: string, description: The decoder's failure.}
+    Tables:
+      type: object
+      properties:
+        tables: {type: array, items: {$ref: '#/components/schemas/Table'}}
+    Table:
+      description: A table of the application. The fields from source on are only in a page of its rows.
+      type: object
+      properties:
+        name: {type: string}
+        tab: {type: string}
+        title: {type: string}
+        description: {type: string}
+        columns:
+          type: array
+          items:
+            type: object
+            properties:
+              key: {type: string}
+              title: {type: string}
+              type: {type: string, enum: [text, number, duration, bytes, time]}
+        rowActions: {type: array, items: {type: string}, description: Names of actions.}
+        tableActions: {type: array, items: {type: string}, description: Names of actions.}
+        source: {type: string}
+        filter: {type: string}
+        total: {type: integer}
+        offset: {type: integer}
+        limit: {type: integer}
+        next: {type: [integer, 'null'], description: The offset of the next page.}
+        rows:
+          type: array
+          items:
+            type: object
+            properties:
+              values: {type: object, additionalProperties: true}
+              actions: {type: array, items: {type: string}, description: The row actions that apply.}
+    Membership:
+      description: The leader's view.
+      type: object
+      properties:
+        version: {type: integer, description: Increases with each requested change.}
+        voters: {type: array, items: {$ref: '#/components/schemas/Member'}}
+        learners: {type: array, items: {$ref: '#/components/schemas/Member'}}
+        nextVoters: {type: array, items: {$ref: '#/components/schemas/Member'}}
+        nextLearners: {type: array, items: {$ref: '#/components/schemas/Member'}}
+        changing: {type: boolean}
+        waitsFor: {type: string, description: The condition that a change is waiting for.}
+        lastChange: {type: string, description: The outcome of the last change.}
+        answering: {$ref: '#/components/schemas/Ids'}
+        waiting: {$ref: '#/components/schemas/Ids', description: Running nodes that wait to be added.}
+    Member:
+      type: object
+      properties:
+        nodeId: {type: string}
+        host: {type: string}
+        port: {type: integer}
+        priority: {type: integer}
+    Settings:
+      type: object
+      properties:
+        members:
+          type: object
+          additionalProperties: {$ref: '#/components/schemas/MemberSettings'}
+          description: By node id.
+    MemberSettings:
+      type: object
+      properties:
+        electionTimeoutMs: {type: integer}
+        snapshots:
+          type: object
+          additionalProperties: {type: integer}
+          description: The snapshot options that can change at runtime.
+        error: {type: string, description: 'Instead of both, if the member does not answer.'}
+    Groups:
+      description: A page of the group list. Responses are shared for at least 1 s, and longer with many groups.
+      type: object
+      properties:
+        kind: {type: string}
+        sort: {type: string}
+        search: {type: string}
+        timeMs: {type: integer}
+        ageMs: {type: integer}
+        matching: {type: integer}
+        offset: {type: integer}
+        limit: {type: integer}
+        total: {type: integer, description: 'On a host, this and the counts apply all filters except state.'}
+        counts: {$ref: '#/components/schemas/Counts'}
+        groups: {type: array, items: {$ref: '#/components/schemas/Group'}}
+        seenFrom: {type: string, description: 'Only on a host, like the following fields.'}
+        states: {type: object, additionalProperties: {type: integer}, description: Groups by GroupState.}
+        unreachable: {$ref: '#/components/schemas/Ids'}
+        next: {type: [string, 'null'], description: The value of after for the next page.}
+    Counts:
+      description: >-
+        Groups by health. On a host, STOPPED counts as NO_LEADER, FAILED as DEGRADED, and MOVING and QUIESCENT as
+        HEALTHY.
+      type: object
+      additionalProperties: {type: integer}
+    Group:
+      type: object
+      properties:
+        groupId: {type: string}
+        health: {$ref: '#/components/schemas/Health'}
+        headline: {type: string}
+        state: {type: string, description: A NodeState; on a host a GroupState.}
+        href: {type: [string, 'null'], description: Null on a host without a running replica.}
+        role: {type: [string, 'null'], description: Null on a host without a running replica.}
+        leaderId: {type: [string, 'null']}
+        term: {type: integer}
+        commitIndex: {type: integer}
+        voters: {$ref: '#/components/schemas/Ids', description: Only on a host.}
+        learners: {$ref: '#/components/schemas/Ids', description: Only on a host.}
+        inSync: {$ref: '#/components/schemas/Ids', description: Only on a host.}
+        clusterId: {type: string, description: 'Not on a host, like the following fields.'}
+        nodeId: {type: string, description: 'Not on a host, like the following fields.'}
+        banner: {$ref: '#/components/schemas/Banner'}
+        quorum: {$ref: '#/components/schemas/Quorum'}
+        members: {type: integer}
+        appliedIndex: {type: integer}
+        lastIndex: {type: integer}
+        roleSinceMs: {type: integer}
+    Cluster:
+      description: A cluster of hosts. The fields from timeMs on are only in the response of nodes.
+      type: object
+      properties:
+        seenFrom: {type: string}
+        clusterId: {type: string}
+        headline: {type: string}
+        health: {$ref: '#/components/schemas/Health'}
+        total: {type: integer}
+        counts: {$ref: '#/components/schemas/Counts'}
+        states: {type: object, additionalProperties: {type: integer}, description: Groups by GroupState.}
+        unreachable: {$ref: '#/components/schemas/Ids'}
+        timeMs: {type: integer}
+        ageMs: {type: integer}
+        nodes:
+          type: array
+          description: The Javadoc of io.vertxraft.NodeInfo and HostStatus defines the fields.
+          items:
+            type: object
+            properties:
+              nodeId: {type: string}
+              address: {type: [string, 'null']}
+              consoleUrl: {type: [string, 'null']}
+              up: {type: boolean}
+              draining: {type: boolean}
+              decommissioning: {type: boolean}
+              contactAgeMs: {type: integer}
+              replicas: {type: integer}
+              leaders: {type: integer}
+              budget: {type: [object, 'null'], additionalProperties: {type: integer}}
+        operations:
+          type: array
+          items: {$ref: '#/components/schemas/Operation'}
+          description: With their first 10 steps.
+        alarms:
+          type: array
+          description: The serving node's, and those of the other nodes about themselves.
+          items:
+            type: object
+            properties:
+              nodeId: {type: string}
+              code: {type: string}
+              peerId: {type: string}
+              text: {type: string}
+              ageMs: {type: integer}
+    Operation:
+      description: A drain, decommission or rebalance; see io.vertxraft.DrainReport.
+      type: object
+      properties:
+        kind: {type: string, enum: [DRAIN, DECOMMISSION, REBALANCE]}
+        nodeId: {type: string}
+        runsOn: {type: string}
+        dryRun: {type: boolean}
+        finished: {type: boolean}
+        done: {type: integer}
+        remaining: {type: integer}
+        steps: {type: array, items: {$ref: '#/components/schemas/Step'}}
+    Step:
+      description: A leadership transfer or the move of a replica.
+      type: object
+      properties:
+        groupId: {type: string}
+        from: {type: string}
+        to: {type: [string, 'null']}
+        problem: {type: [string, 'null']}
+    HostStopCheck:
+      type: object
+      properties:
+        seenFrom: {type: string}
+        down: {$ref: '#/components/schemas/Ids'}
+        safe: {type: boolean, description: Whether all groups of these nodes keep their quorum without them.}
+        exitCode: {type: integer}
+        text: {type: string}
+        affected: {type: integer}
+        atRisk: {type: integer}
+        groups:
+          type: array
+          description: The first 10 groups at risk.
+          items:
+            type: object
+            properties:
+              groupId: {type: string}
+              reason: {type: string}
+        unreachable: {$ref: '#/components/schemas/Ids'}
