@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The relative links and the anchors of a Markdown file, as GitHub renders them. */
 final class MarkdownPage {
@@ -52,6 +53,13 @@ final class MarkdownPage {
       }
     }
     return links;
+  }
+
+  /** Returns the text outside code blocks, with each paragraph on one line. */
+  List<String> paragraphs() {
+    return Stream.of(String.join("\n", lines).split("\n\\s*\n|```|~~~", -1))
+        .map(paragraph -> paragraph.replaceAll("\\s+", " "))
+        .toList();
   }
 
   Set<String> anchors() {
