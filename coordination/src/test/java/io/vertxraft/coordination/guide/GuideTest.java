@@ -40,7 +40,7 @@ class GuideTest {
       assertThat(guide).contains("```java\n" + shown + "```");
     }
     for (CoordinationException.Reason reason : CoordinationException.Reason.values()) {
-      assertThat(guide).contains("\n| `" + reason + "` |");
+      assertThat(page("coordination-setup.md")).contains("\n| `" + reason + "` |");
     }
   }
 

@@ -145,7 +145,7 @@ class ReadmeTest {
     }
     String modulePath = String.join(File.pathSeparator, jars);
     Path descriptor = directory.resolve("module-info.java");
-    Files.writeString(descriptor, shown("docs/guide/application.md", "module com.example.bank"));
+    Files.writeString(descriptor, shown("docs/guide/app-frameworks.md", "module com.example.bank"));
     compile("package com.example.bank;\n", "-p", modulePath, descriptor.toString());
 
     String main = "com.example.bank/com.example.bank.Bank";

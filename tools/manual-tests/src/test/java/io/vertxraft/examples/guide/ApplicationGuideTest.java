@@ -68,9 +68,13 @@ class ApplicationGuideTest {
     List<String> arguments =
         new ArrayList<>(List.of("-proc:none", "-cp", System.getProperty("java.class.path")));
     arguments.addAll(List.of("-d", directory.toString()));
-    for (String block : blocks("application.md", "java")) {
-      // Spring is not on the class path.
-      if (!block.startsWith("module ") && !block.startsWith("@Configuration")) {
+    for (String page : List.of("application", "app-events", "app-state", "app-versions")) {
+      for (String block : blocks(page + ".md", "java")) {
+        arguments.add(source(block, arguments.size()));
+      }
+    }
+    for (String block : blocks("multi-raft.md", "java")) {
+      if (block.startsWith("AppGroups")) {
         arguments.add(source(block, arguments.size()));
       }
     }
