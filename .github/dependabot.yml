@@ -18,6 +18,13 @@ updates:
     groups:
       linters:
         patterns: ['*']
+  - package-ecosystem: npm
+    directory: /tools/site
+    schedule:
+      interval: monthly
+    groups:
+      site:
+        patterns: ['*']
   - package-ecosystem: github-actions
     directory: /
     schedule:
