@@ -17,6 +17,7 @@ import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.PeerAddress;
 import io.vertxraft.spi.Survivor;
+import io.vertxraft.testkit.sim.NodeClock;
 import io.vertxraft.testkit.sim.SimCommand;
 import io.vertxraft.testkit.sim.SimCommand.Operation;
 import io.vertxraft.testkit.sim.SimDisk;
@@ -100,7 +101,7 @@ class LostMajorityStoriesTest {
             group.groupIdentity(),
             newId,
             new PeerAddress(node.nodeId(), "sim", 1));
-    Future<Void> written = group.write(survivor.write(alone));
+    Future<Void> written = group.write(survivor.write(alone, NodeClock.WALL_START_MS));
     until(written::isComplete, "it is written");
     assertThat(written.cause()).isNull();
     if (!isCutShort) {

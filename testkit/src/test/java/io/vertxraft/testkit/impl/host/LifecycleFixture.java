@@ -14,6 +14,7 @@ import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.PeerAddress;
 import io.vertxraft.spi.Survivor;
+import io.vertxraft.testkit.sim.NodeClock;
 import io.vertxraft.testkit.sim.SimMachine;
 import java.util.ArrayList;
 import java.util.List;
@@ -153,7 +154,9 @@ final class LifecycleFixture {
     PeerAddress address = new PeerAddress(nodeId, node.getHost(), node.getPort());
     hosts.await(
         group.write(
-            survivor.write(survivor.alone(group.incarnation(), former, identity, address))));
+            survivor.write(
+                survivor.alone(group.incarnation(), former, identity, address),
+                NodeClock.WALL_START_MS)));
     hosts.await(group.rememberGroup(identity));
     host.machine().crash();
   }
