@@ -1,6 +1,7 @@
 package io.vertxraft.runtime.apply;
 
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.protocol.UnknownFormatException;
 import java.nio.ByteBuffer;
 
 /**
@@ -126,11 +127,18 @@ public final class IneffectiveCommands {
   }
 
   /**
-   * Decodes the output of {@link #encode}; yields {@link #untold} if it is absent or unsupported.
+   * Decodes the output of {@link #encode}; yields {@link #untold} if it is absent.
+   *
+   * @throws UnknownFormatException if a later release has written it
    */
   static IneffectiveCommands decode(ByteBuffer in) {
-    if (!in.hasRemaining() || in.get() != FORMAT_VERSION) {
+    if (!in.hasRemaining()) {
       return untold();
+    }
+    int version = Byte.toUnsignedInt(in.get());
+    if (version != FORMAT_VERSION) {
+      throw new UnknownFormatException(
+          "the record of commands without effect in a snapshot", version, FORMAT_VERSION);
     }
     IneffectiveCommands ineffective = new IneffectiveCommands(in.getLong());
     long last = 0;

@@ -1,8 +1,10 @@
 package io.vertxraft.runtime.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.protocol.UnknownFormatException;
 import java.nio.ByteBuffer;
 import java.util.Set;
 import java.util.TreeSet;
@@ -84,5 +86,12 @@ class IneffectiveCommandsTest {
 
     assertThat(untold.knownFrom()).isEqualTo(51);
     assertThat(copy(untold).knownFrom()).isEqualTo(51);
+  }
+
+  @Test
+  void theRecordOfALaterReleaseIsRefused() {
+    assertThatThrownBy(() -> IneffectiveCommands.decode(ByteBuffer.wrap(new byte[] {9})))
+        .isInstanceOf(UnknownFormatException.class)
+        .hasMessageContaining("format version 9");
   }
 }
