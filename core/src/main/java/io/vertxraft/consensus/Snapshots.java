@@ -42,7 +42,9 @@ public final class Snapshots {
   public long gapEnd() {
     long end = state.log().memberships().inForce().ancestry().continuesAfter();
     boolean isAhead = end > state.log().lastIndex() && !isGapWaived;
-    return isAhead && state.isLoneVoter() && state.configuration().members().size() == 1 ? end : 0;
+    boolean isAlone = state.isLoneVoter() && state.configuration().members().size() == 1;
+    // A member that has lost its log only passes through the time when it was alone.
+    return isAhead && isAlone && !state.eligibility().isDamaged() ? end : 0;
   }
 
   /** Continues without skipping indexes until the next start, for lack of a snapshot. */
