@@ -41,7 +41,9 @@ public final class HardStateMonotone implements Oracle {
       last.durable = durable;
     }
     if (last.life != node.life()) {
-      checkRecovery(node, durable);
+      if (!node.hasRejoined()) {
+        checkRecovery(node, durable);
+      }
       last.life = node.life();
     } else if (node.term() < last.term) {
       throw failed(node, "went from term " + last.term + " back to " + node.term());

@@ -57,6 +57,11 @@ public interface NodeProbe {
     return false;
   }
 
+  /** Returns whether the node began its present life as a stranger, unobserved by the oracles. */
+  default boolean hasRejoined() {
+    return false;
+  }
+
   /**
    * Returns the index of the last entry in the node's log, even if it is not submitted to storage
    * yet.

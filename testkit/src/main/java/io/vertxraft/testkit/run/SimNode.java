@@ -70,6 +70,9 @@ public final class SimNode implements NodeProbe {
 
   private String strangeness;
 
+  /** The life in which the node has left a second group; 0 if it never has. */
+  private int rejoinedLife;
+
   /** Number of the disk that is an older copy; 0 if there was none. */
   private int olderDisk;
 
@@ -298,8 +301,14 @@ public final class SimNode implements NodeProbe {
 
   /** Exempts the node's current disk from the group's invariants, or ends that. */
   void ofSecondGroup(boolean isSo) {
+    rejoinedLife = isSo ? 0 : life();
     strangeDisk = isSo ? machine.disk().directories() : 0;
     strangeness = null;
+  }
+
+  @Override
+  public boolean hasRejoined() {
+    return rejoinedLife == life();
   }
 
   @Override

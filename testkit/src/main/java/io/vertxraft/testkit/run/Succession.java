@@ -128,6 +128,7 @@ final class Succession implements Oracle {
     cluster = successor;
     loop().runUntil(former.world().loop().nowNanos());
     for (SimNode node : cluster.nodes()) {
+      node.machine().disk().ofGeneration(generation);
       former.nodes().forEach(each -> node.deployment().inherit(each.deployment()));
     }
     if (archive == null) {

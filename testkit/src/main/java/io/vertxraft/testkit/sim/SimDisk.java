@@ -65,6 +65,10 @@ public final class SimDisk {
 
   private boolean opensDamaged;
   private int directories;
+
+  /** Distinguishes the directories of a successor group from those of its predecessors. */
+  private String generation = "";
+
   private long incarnation;
 
   SimDisk(SimLoop loop, String name, int owner) {
@@ -85,7 +89,12 @@ public final class SimDisk {
 
   private long newIncarnation() {
     directories++;
-    return 1 + loop.random("directory " + directories + " of " + name).below(Long.MAX_VALUE - 1);
+    return drawIncarnation();
+  }
+
+  private long drawIncarnation() {
+    String purpose = "directory " + directories + " of " + name + generation;
+    return 1 + loop.random(purpose).below(Long.MAX_VALUE - 1);
   }
 
   /** A point-in-time copy of a disk. */
@@ -122,6 +131,12 @@ public final class SimDisk {
    */
   public void incarnations(boolean known) {
     incarnation = known ? newIncarnation() : 0;
+  }
+
+  /** Makes this unused disk one of a successor group, whose incarnations are all new. */
+  public void ofGeneration(int number) {
+    generation = " in generation " + number;
+    incarnation = drawIncarnation();
   }
 
   /** Gives the directory the incarnation of an import of a snapshot. The node must be down. */
