@@ -63,7 +63,7 @@ final class GapAttempts {
         + cause.getMessage();
   }
 
-  /** Lets the group serve without a gap, also if one comes up later because the group shrinks. */
+  /** Lets the group serve without a gap, also if one arises later because the group shrinks. */
   void waive(String why) {
     if (parts.core().snapshots().gapEnd() > 0) {
       report.failed(
