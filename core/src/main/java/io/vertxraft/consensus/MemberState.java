@@ -394,11 +394,12 @@ final class MemberState {
    * later term requires. That index covers all that this member can have applied in this group.
    */
   void healBy(long index, long heldIndex) {
-    if (eligibility.isDamaged() && term > eligibility.damagedTerm() && index < keptIndex) {
-      effects.notice(new Effects.StateAhead(keptIndex, index));
+    if (!eligibility.isDamaged() || term <= eligibility.damagedTerm()) {
       return;
     }
-    if (eligibility.isDamaged() && term > eligibility.damagedTerm() && heldIndex >= index) {
+    if (index < keptIndex) {
+      effects.notice(new Effects.StateAhead(keptIndex, index));
+    } else if (heldIndex >= index) {
       reached(Mark.HEALED);
       eligibility.heal();
       effects.notice(new Effects.Healed(index));

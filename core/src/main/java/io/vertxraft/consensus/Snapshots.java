@@ -41,10 +41,10 @@ public final class Snapshots {
    */
   public long gapEnd() {
     long end = state.log().memberships().inForce().ancestry().continuesAfter();
-    boolean isAhead = end > state.log().lastIndex() && !isGapWaived;
-    boolean isAlone = state.isLoneVoter() && state.configuration().members().size() == 1;
     // A member that has lost its log only passes through the time when it was alone.
-    return isAhead && isAlone && !state.eligibility().isDamaged() ? end : 0;
+    boolean isAhead =
+        end > state.log().lastIndex() && !isGapWaived && !state.eligibility().isDamaged();
+    return isAhead && state.isLoneVoter() && state.configuration().members().size() == 1 ? end : 0;
   }
 
   /** Continues without skipping indexes until the next start, for lack of a snapshot. */
