@@ -116,4 +116,112 @@ class KotlinClassesTest {
     assertThatThrownBy(() -> MODEL.write("plain", Plain.class, (hall, plain, ctx) -> 0))
         .hasMessageContaining("make it a data class");
   }
+
+  /** {@code sealed class Door(val label: String)}. */
+  @Metadata
+  abstract static sealed class Door {
+    final String label;
+
+    Door(String label) {
+      this.label = label;
+    }
+  }
+
+  /** {@code object Open : Door("open"), Write<Door>}. */
+  @Metadata
+  static final class Open extends Door implements Write<Door> {
+    static final Open INSTANCE = new Open();
+
+    private Open() {
+      super("open");
+    }
+  }
+
+  static class House {
+    Door door;
+  }
+
+  @Test
+  void anObjectThatInheritsAFieldStaysSingleAndUnchanged() {
+    TestModel<House> house =
+        TestModel.of(
+            RaftModel.json(House.class, House::new)
+                .write("open", Open.class, (state, open, ctx) -> state.door = open));
+
+    assertThat(house.apply(Open.INSTANCE)).isSameAs(Open.INSTANCE);
+    assertThat(house.restart().state().door).isSameAs(Open.INSTANCE);
+    assertThat(Open.INSTANCE.label).isSameAs("open");
+  }
+
+  /** {@code data class Tag internal constructor(internal val text: String) : Write<Tag>}. */
+  @Metadata
+  static final class Tag implements Write<Tag> {
+    private final String text;
+
+    Tag(String first) {
+      text = first;
+    }
+
+    String component1$shop() {
+      return text;
+    }
+
+    Tag copy$shop(String first) {
+      return new Tag(first);
+    }
+  }
+
+  @Test
+  void aDataClassMayHaveInternalMembers() {
+    TestModel<Hall> hall = TestModel.of(MODEL.write("tag", Tag.class, (state, tag, ctx) -> tag));
+
+    assertThat(hall.apply(new Tag("new")).text).isEqualTo("new");
+  }
+
+  interface DefaultConstructorMarker {}
+
+  /** {@code data class Card(val owner: String, val limit: Int = 100)}. */
+  @Metadata
+  static final class Card {
+    private final String owner;
+    private final int limit;
+
+    Card(String first, int second) {
+      owner = first;
+      limit = second;
+    }
+
+    Card(String first, int second, int absent, DefaultConstructorMarker unused) {
+      this(first, (absent & 2) == 0 ? second : 100);
+    }
+
+    String component1() {
+      return owner;
+    }
+
+    Card copy(String first, int second) {
+      return new Card(first, second);
+    }
+  }
+
+  record OldCard(String owner) {}
+
+  static class OldWallet {
+    OldCard card = new OldCard("Ada");
+  }
+
+  static class Wallet {
+    Card card;
+  }
+
+  @Test
+  void aPropertyThatASnapshotLacksGetsItsDefaultValue() {
+    Wallet wallet =
+        TestModel.of(RaftModel.json(OldWallet.class, OldWallet::new))
+            .upgradeTo(RaftModel.json(Wallet.class, Wallet::new).version(1))
+            .state();
+
+    assertThat(wallet.card.owner).isEqualTo("Ada");
+    assertThat(wallet.card.limit).isEqualTo(100);
+  }
 }

@@ -1,7 +1,12 @@
 package io.vertxraft.app.impl.json;
 
+import com.fasterxml.jackson.databind.BeanDescription;
+import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.deser.BeanDeserializerBuilder;
+import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.deser.ValueInstantiator;
+import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -10,7 +15,8 @@ import java.util.List;
 
 /**
  * Loads a singleton, such as a Kotlin {@code object}, as its only instance. Jackson alone creates
- * another, which neither {@code ==} nor {@code when} recognizes.
+ * another, which neither {@code ==} nor {@code when} recognizes. Also applies the default values of
+ * Kotlin's data classes.
  */
 @SuppressWarnings("serial")
 final class Singletons extends SimpleModule {
@@ -20,18 +26,43 @@ final class Singletons extends SimpleModule {
 
   @Override
   public void setupModule(SetupContext context) {
-    context.addValueInstantiators(
-        (config, bean, standard) -> {
-          Object only = instanceOf(bean.getBeanClass());
-          return only == null ? standard : new Only(only);
+    // A modifier runs after Kotlin's Jackson module, which accepts only Jackson's own instantiator.
+    context.addBeanDeserializerModifier(
+        new BeanDeserializerModifier() {
+          @Override
+          public BeanDeserializerBuilder updateBuilder(
+              DeserializationConfig config, BeanDescription bean, BeanDeserializerBuilder builder) {
+            Object only = instanceOf(bean.getBeanClass());
+            if (only == null) {
+              KotlinData.applyDefaults(config, bean, builder);
+              return builder;
+            }
+            builder.setValueInstantiator(new Only(only));
+            // The instance is in use, so a load must not set the fields of its superclass.
+            for (BeanPropertyDefinition property : bean.findProperties()) {
+              builder.removeProperty(property.getFullName());
+              builder.addIgnorable(property.getName());
+            }
+            return builder;
+          }
         });
   }
 
-  /** Returns the constant of a class that has no state and only private constructors, or null. */
+  /**
+   * Returns the constant of a class that has only private constructors and no fields, or null. A
+   * Kotlin {@code object} may inherit final fields.
+   */
   private static Object instanceOf(Class<?> type) {
+    boolean isObject =
+        KotlinData.isKotlin(type)
+            && Arrays.stream(type.getDeclaredFields())
+                .anyMatch(field -> field.getName().equals("INSTANCE"))
+            && Arrays.stream(type.getDeclaredConstructors())
+                .allMatch(constructor -> constructor.getParameterCount() == 0);
     for (Class<?> each = type; each != null; each = each.getSuperclass()) {
-      if (!Arrays.stream(each.getDeclaredFields())
-          .allMatch(field -> Modifier.isStatic(field.getModifiers()))) {
+      int allowed = isObject && each != type ? Modifier.STATIC | Modifier.FINAL : Modifier.STATIC;
+      if (Arrays.stream(each.getDeclaredFields())
+          .anyMatch(field -> (field.getModifiers() & allowed) == 0)) {
         return null;
       }
     }
