@@ -27,9 +27,10 @@ import java.util.Objects;
  *
  * <p>Like every reply, the kind, message and detail must be deterministic: do not include times,
  * host names or object identities. Clients and members of releases without this class see the bytes
- * as an ordinary reply.
+ * as an ordinary reply. The caller receives this class even if the state machine throws a subclass.
  */
-public sealed class CommandRefusedException extends VertxException permits BatchRefusedException {
+// Not sealed, because Kotlin cannot instantiate a sealed class.
+public class CommandRefusedException extends VertxException {
   private static final long serialVersionUID = 1L;
 
   private static final long MARK_HIGH = 0xa65b_90e2_174d_f83cL;
