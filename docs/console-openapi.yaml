@@ -368,6 +368,7 @@ components:
             commitP50Ms: {type: [number, 'null'], description: Of the member that receives most commands.}
             commitP99Ms: {type: [number, 'null'], description: The highest of all members.}
             readOnly: {type: [boolean, 'null']}
+            finalizationPending: {type: [boolean, 'null'], description: An upgrade awaits the action finalize-upgrade.}
         change:
           type: [object, 'null']
           description: The membership change in progress.
@@ -1134,6 +1135,7 @@ components:
               replicas: {type: integer}
               leaders: {type: integer}
               budget: {type: [object, 'null'], additionalProperties: {type: integer}}
+        finalizationsPending: {type: integer, description: The groups that await the action finalize-upgrade.}
         operations:
           type: array
           items: {$ref: '#/components/schemas/Operation'}

@@ -21,6 +21,8 @@ import java.util.TreeMap;
  * @param operations the progress of the drain, decommissions and rebalance that it runs
  * @param nodes all nodes that it knows, including itself, by id
  * @param attributes what it {@linkplain RaftHost#advertise advertises}
+ * @param finalizationsPending the number of groups that it leads and whose upgrade awaits {@link
+ *     RaftHost#finalizeUpgrade()}
  */
 public record HostStatus(
     String nodeId,
@@ -33,7 +35,8 @@ public record HostStatus(
     List<RaftAlarm> alarms,
     List<DrainReport> operations,
     List<NodeInfo> nodes,
-    Map<String, String> attributes) {
+    Map<String, String> attributes,
+    int finalizationsPending) {
   /** Copies the collections. */
   public HostStatus {
     replicas = GroupState.withAll(replicas);
@@ -42,6 +45,34 @@ public record HostStatus(
     operations = List.copyOf(operations);
     nodes = List.copyOf(nodes);
     attributes = Collections.unmodifiableMap(new TreeMap<>(attributes));
+  }
+
+  /** Creates the status of a host on which no upgrade awaits finalization. */
+  public HostStatus(
+      String nodeId,
+      NodeState state,
+      String failure,
+      Map<GroupState, Integer> replicas,
+      int leaders,
+      Map<String, Long> wakeUps,
+      Budget budget,
+      List<RaftAlarm> alarms,
+      List<DrainReport> operations,
+      List<NodeInfo> nodes,
+      Map<String, String> attributes) {
+    this(
+        nodeId,
+        state,
+        failure,
+        replicas,
+        leaders,
+        wakeUps,
+        budget,
+        alarms,
+        operations,
+        nodes,
+        attributes,
+        0);
   }
 
   /** Reads the JSON form. */
@@ -57,7 +88,8 @@ public record HostStatus(
         JsonLists.objects(json.getJsonArray("alarms"), RaftAlarm::new),
         JsonLists.objects(json.getJsonArray("operations"), DrainReport::fromJson),
         JsonLists.objects(json.getJsonArray("nodes"), NodeInfo::fromJson),
-        JsonLists.texts(json.getJsonObject("attributes")));
+        JsonLists.texts(json.getJsonObject("attributes")),
+        json.getInteger("finalizationsPending", 0));
   }
 
   /** Returns the JSON form. */
@@ -73,7 +105,8 @@ public record HostStatus(
         .put("alarms", JsonLists.array(alarms, RaftAlarm::toJson))
         .put("operations", JsonLists.array(operations, DrainReport::toJson))
         .put("nodes", JsonLists.array(nodes, NodeInfo::toJson))
-        .put("attributes", JsonLists.object(attributes));
+        .put("attributes", JsonLists.object(attributes))
+        .put("finalizationsPending", finalizationsPending);
   }
 
   /** Returns the number of the host's replicas in all states. */

@@ -213,4 +213,15 @@ public interface RaftHost {
 
   /** Cancels the rebalance on every node that is up. Moves that have started are completed. */
   Future<Void> cancelRebalance();
+
+  /**
+   * Calls {@link RaftNode#finalizeUpgrade()} for every running group, on all nodes.
+   *
+   * @return fails with {@code VERSION_UNSUPPORTED} and the first group or node that is not ready;
+   *     other groups may have switched, and it is safe to retry
+   */
+  default Future<Void> finalizeUpgrade() {
+    return Future.failedFuture(
+        new UnsupportedOperationException("this host cannot finalize an upgrade"));
+  }
 }

@@ -231,6 +231,20 @@ public interface RaftNode extends RaftCommands {
   }
 
   /**
+   * Switches the group to the newest {@linkplain StateMachine#formatVersion() format version} that
+   * any member supports, through any member. Afterwards a release without that version can neither
+   * run a member nor join. Does nothing if the group already uses it, so it is safe to retry.
+   *
+   * @return the group's format version, once the leader has applied the switch; fails like {@link
+   *     #apply}, or with {@code VERSION_UNSUPPORTED} and the names of the members that run an
+   *     earlier release, do not answer or have not replayed their logs
+   */
+  default Future<Integer> finalizeUpgrade() {
+    return Future.failedFuture(
+        new UnsupportedOperationException("this node cannot finalize an upgrade"));
+  }
+
+  /**
    * Takes a snapshot of this member's state now, regardless of the time and size thresholds in
    * {@link SnapshotOptions}. The log is then compacted as far as retained snapshots and followers
    * allow.

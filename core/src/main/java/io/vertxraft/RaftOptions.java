@@ -215,6 +215,7 @@ public class RaftOptions {
   private SessionTableOptions sessions = new SessionTableOptions();
   private SnapshotOptions snapshots = new SnapshotOptions();
   private boolean forwardToLeader = DEFAULT_FORWARD_TO_LEADER;
+  private boolean autoFinalizeUpgrade;
   private ThreadingModel stateMachineThreading = DEFAULT_STATE_MACHINE_THREADING;
 
   /** Creates default options. The node id and the members must still be set. */
@@ -733,6 +734,21 @@ public class RaftOptions {
   /** Sets whether to {@linkplain #isForwardToLeader() forward}. */
   public RaftOptions setForwardToLeader(boolean forwardToLeader) {
     this.forwardToLeader = forwardToLeader;
+    return this;
+  }
+
+  /**
+   * Returns whether this member, as leader, {@linkplain RaftNode#finalizeUpgrade() finalizes an
+   * upgrade} as soon as every member runs the new release. False by default, which keeps a rollback
+   * possible.
+   */
+  public boolean isAutoFinalizeUpgrade() {
+    return autoFinalizeUpgrade;
+  }
+
+  /** Sets {@link #isAutoFinalizeUpgrade()}. */
+  public RaftOptions setAutoFinalizeUpgrade(boolean autoFinalizeUpgrade) {
+    this.autoFinalizeUpgrade = autoFinalizeUpgrade;
     return this;
   }
 

@@ -71,6 +71,8 @@ public class RaftStatus {
   private String incarnation;
   private int applicationVersion;
   private int effectiveApplicationVersion;
+  private int formatVersion;
+  private int effectiveFormatVersion;
   private List<ReplicaChecksum> checksums = new ArrayList<>();
   private ReplicaVerdict replicaVerdict;
   private boolean isolated;
@@ -686,6 +688,33 @@ public class RaftStatus {
   public RaftStatus setEffectiveApplicationVersion(int effectiveApplicationVersion) {
     this.effectiveApplicationVersion = effectiveApplicationVersion;
     return this;
+  }
+
+  /** Returns this member's newest {@linkplain StateMachine#formatVersion() format version}. */
+  public int getFormatVersion() {
+    return formatVersion;
+  }
+
+  /** Sets {@link #getFormatVersion()}. */
+  public RaftStatus setFormatVersion(int formatVersion) {
+    this.formatVersion = formatVersion;
+    return this;
+  }
+
+  /** Returns the group's format version, as far as this member has applied the log. */
+  public int getEffectiveFormatVersion() {
+    return effectiveFormatVersion;
+  }
+
+  /** Sets {@link #getEffectiveFormatVersion()}. */
+  public RaftStatus setEffectiveFormatVersion(int effectiveFormatVersion) {
+    this.effectiveFormatVersion = effectiveFormatVersion;
+    return this;
+  }
+
+  /** Returns whether an upgrade awaits {@link RaftNode#finalizeUpgrade()}. That is healthy. */
+  public boolean isFinalizationPending() {
+    return !recovering && formatVersion > effectiveFormatVersion;
   }
 
   /** Returns this member's checksums of the latest replica checks, oldest first. */

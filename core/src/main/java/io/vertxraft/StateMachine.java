@@ -216,8 +216,8 @@ public interface StateMachine {
    * Returns the newest version of the encodings that a framework, such as {@code RaftModel}, uses
    * beneath its application. It rises through the log like {@link #applicationVersion()}, but
    * independently of it; see {@link Command#formatVersion()}. A new group applies its first command
-   * under the highest version that its running members support. An existing group switches once
-   * every member has saved a snapshot with this release.
+   * under the highest version that its running members support. An existing group switches only
+   * when its upgrade is {@linkplain RaftNode#finalizeUpgrade() finalized}.
    *
    * @return a constant; 0 by default, at most {@link #FORMAT_VERSION_MAX}
    */

@@ -7,6 +7,7 @@ import io.vertxraft.cli.impl.cluster.CoordinationCommand;
 import io.vertxraft.cli.impl.cluster.ElectionCommand;
 import io.vertxraft.cli.impl.cluster.EntriesCommand;
 import io.vertxraft.cli.impl.cluster.ExplainCommand;
+import io.vertxraft.cli.impl.cluster.FinalizeUpgradeCommand;
 import io.vertxraft.cli.impl.cluster.GroupsCommand;
 import io.vertxraft.cli.impl.cluster.MembersCommand;
 import io.vertxraft.cli.impl.cluster.NodesCommand;
@@ -48,6 +49,7 @@ final class Commands {
           "election",
           "read-only",
           "settings",
+          "finalize-upgrade",
           "backup",
           "restore",
           "snapshot",
@@ -84,6 +86,7 @@ final class Commands {
       case "election" -> ElectionCommand.class;
       case "read-only" -> ReadOnlyCommand.class;
       case "settings" -> SettingsCommand.class;
+      case "finalize-upgrade" -> FinalizeUpgradeCommand.class;
       case "backup" -> BackupCommand.class;
       case "restore" -> RestoreCommand.class;
       case "snapshot" -> SnapshotCommand.class;

@@ -24,7 +24,6 @@ public final class Eligibility {
   private boolean isolated;
   private int applicationVersion;
   private int formatVersion;
-  private boolean unsaved;
   private BooleanSupplier draining = () -> false;
   private boolean asked;
   private long askedUntil;
@@ -81,22 +80,13 @@ public final class Eligibility {
     formatVersion = format;
   }
 
-  /** Returns whether this member has yet to show that this release can save its state. */
-  public boolean isUnsaved() {
-    return unsaved;
-  }
-
-  void unsaved(boolean isUnsaved) {
-    unsaved = isUnsaved;
-  }
-
   /** Returns the {@link HeartbeatReply#features()} that describe this member. */
   int features() {
     return HeartbeatReply.CONFIGURATIONS
         | HeartbeatReply.READ_ONLY_MODE
         | (shortOfRoom ? HeartbeatReply.DISK_FULL : 0)
         | (withoutState || isolated ? HeartbeatReply.NOT_SERVING : 0)
-        | (unsaved ? HeartbeatReply.UNSAVED : 0)
+        | (formatVersion > 0 ? HeartbeatReply.UNSAVED : 0)
         | (formatVersion << HeartbeatReply.FORMAT_VERSION_SHIFT)
         | (applicationVersion << HeartbeatReply.APPLICATION_VERSION_SHIFT);
   }

@@ -169,11 +169,6 @@ public final class Progress {
     return (features >>> HeartbeatReply.FORMAT_VERSION_SHIFT) & 0xf;
   }
 
-  /** Returns whether the follower has yet to show that its release can save its state. */
-  public boolean isUnsaved() {
-    return (features & HeartbeatReply.UNSAVED) != 0;
-  }
-
   /** Returns whether the follower reports that it has not replayed its log yet. */
   public boolean isRecovering() {
     return (features & HeartbeatReply.RECOVERING) != 0;

@@ -398,11 +398,6 @@ public final class RaftCore {
     state.eligibility().versions(application, format);
   }
 
-  /** Sets {@link Eligibility#isUnsaved}, which leaders learn. */
-  public void unsaved(boolean isUnsaved) {
-    state.eligibility().unsaved(isUnsaved);
-  }
-
   /** Sets the source of peer problems that are detected outside the algorithm. */
   public void troubles(PeerTroubles newTroubles) {
     state.troubles(newTroubles);

@@ -54,7 +54,11 @@ public record HeartbeatReply(
   /** The follower has not yet replayed its log. Earlier versions never set this bit. */
   public static final int RECOVERING = 1 << 12;
 
-  /** The follower has not shown that this release can save its state. */
+  /**
+   * The leader must not raise the format version of a group that has applied commands. A follower
+   * with a format version always sets this bit, for the leaders of the one release that raises it
+   * without a finalization. Later leaders ignore it.
+   */
   public static final int UNSAVED = 1 << 13;
 
   /** Position of the four bits of the format version in the features. */

@@ -36,6 +36,8 @@ final class AdminRequests implements MemberAdmin {
   private static final String ELECTION = "election";
   private static final String RECONFIGURE = "reconfigure";
   private static final String SETTINGS = "settings";
+  private static final String FINALIZE = "finalizeUpgrade";
+  private static final String FORMAT_VERSION = "formatVersion";
 
   private final Function<JsonObject, Future<JsonObject>> member;
 
@@ -72,6 +74,12 @@ final class AdminRequests implements MemberAdmin {
   /** Returns the request to transfer leadership; a null target is the best candidate. */
   static JsonObject transfer(String targetId) {
     return new JsonObject().put(CALL, TRANSFER).put("target", targetId);
+  }
+
+  /** Asks the leader to finalize the upgrade. Call it on the node's context. */
+  static Future<Integer> finalizeUpgrade(MemberContext parts, PeerCalls calls, String leader) {
+    return send(parts, calls, leader, JsonObject.of(CALL, FINALIZE))
+        .map(result -> result.getInteger(FORMAT_VERSION));
   }
 
   /** Sends a request to a peer. Call it on the node's context. */
@@ -153,6 +161,8 @@ final class AdminRequests implements MemberAdmin {
       case ELECTION -> node.triggerElection().mapEmpty();
       case RECONFIGURE -> node.reconfigure(request.getJsonObject("changes")).mapEmpty();
       case SETTINGS -> Future.succeededFuture(RuntimeOptions.of(node.options()));
+      case FINALIZE ->
+          node.finalizeUpgrade().map(version -> JsonObject.of(FORMAT_VERSION, version));
       default -> Future.failedFuture(unsupported(node.nodeId()));
     };
   }

@@ -33,6 +33,7 @@ import io.vertxraft.runtime.command.LogTime;
 import io.vertxraft.runtime.command.PendingProposals;
 import io.vertxraft.runtime.command.Proposal;
 import io.vertxraft.runtime.command.ProposalRouter;
+import io.vertxraft.runtime.command.UpgradeFinalizer;
 import io.vertxraft.runtime.command.VersionGate;
 import io.vertxraft.runtime.context.CallContext;
 import io.vertxraft.runtime.context.ConsensusHost;
@@ -108,6 +109,7 @@ final class GroupMember {
   private final LogTime logTime;
   private final UnvalidatedCommands unvalidated;
   private final VersionGate versions;
+  private final UpgradeFinalizer finalizer;
   private final ReplicaChecks replicas;
   private final ProposalRouter router;
   private final MemberNotices notices;
@@ -174,6 +176,7 @@ final class GroupMember {
     this.transfers = new TransferCalls(scheduler, options, host, core);
     this.logTime = new LogTime(parts, new AppliedView(applier));
     this.versions = new VersionGate(parts, new AppliedView(applier), logTime::nowMs);
+    this.finalizer = new UpgradeFinalizer(parts, versions, new AppliedView(applier));
     this.replicas =
         new ReplicaChecks(
             parts, applier, snapshots, proposals, health::diverged, this::storageFailed);
@@ -185,10 +188,11 @@ final class GroupMember {
     this.fencing = new Fencing(parts, opened.metadata(), this::fenced, failureSink);
     this.handshake =
         new StartupHandshake(parts, identity, foreignGroups, fencing::claimedBy, failureSink);
-    this.views = new ViewPublisher(parts, identity);
+    this.views = new ViewPublisher(parts, identity, versions::hasOlderFormat);
     this.hosted = new HostedMember(parts, health, replicas, views);
     this.turns =
-        new TurnSequence(identity, effects, handshake, router, calls.memberPolls(), hosted);
+        new TurnSequence(
+            identity, effects, handshake, router, finalizer, calls.memberPolls(), hosted);
     WritePath path = new WritePath(proposals, router, logWriter, applier, snapshots);
     this.receiver =
         new MessageReceiver(parts, path, handshake, identity, health, status, failureSink);
@@ -398,6 +402,7 @@ final class GroupMember {
     replicas.stop(answer);
     snapshots.stop(answer);
     transfers.stop();
+    finalizer.stop();
     effects.stop();
     handshake.stop();
     if (peers != null) {
@@ -436,6 +441,8 @@ final class GroupMember {
     boolean damaged = core.eligibility().isDamaged();
     target
         .setAppliedIndex(applier.appliedIndex())
+        .setFormatVersion(parts.stateMachine().formatVersion())
+        .setEffectiveFormatVersion(applier.sessions().versions().effectiveFormat())
         .setReadOnly(applier.sessions().isReadOnly())
         .setRecovering(!core.isRecovered() || applier.isLoading())
         .setMembers(CurrentMembers.of(options, core))
@@ -496,6 +503,17 @@ final class GroupMember {
 
   Future<JsonObject> administer(String peer, JsonObject request) {
     return AdminRequests.send(parts, peers.calls(), peer, request);
+  }
+
+  Future<Integer> finalizeUpgrade() {
+    if (!core.isLeader() && core.leaderId() != null) {
+      return AdminRequests.finalizeUpgrade(parts, peers.calls(), core.leaderId());
+    }
+    Future<Integer> finalized = finalizer.run();
+    if (!finalized.isComplete()) {
+      hosted.wake(WakeCause.COMMAND);
+    }
+    return finalized;
   }
 
   /** Applies options that have changed at runtime. */
@@ -588,6 +606,7 @@ final class GroupMember {
 
   private boolean mayQuiesce() {
     return stuck == null
+        && finalizer.isIdle()
         && core.appliedIndex() >= core.commitIndex()
         && !applier.isLoading()
         && !core.eligibility().isIsolated()
@@ -635,6 +654,7 @@ final class GroupMember {
             logTime::nowMs,
             failureSink::news);
     router.stop();
+    finalizer.stop();
     RaftException failure = failureSink.stuck(where, cause);
     replicas.stop(failure);
     snapshots.stateLost(failure);

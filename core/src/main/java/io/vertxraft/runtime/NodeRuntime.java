@@ -463,6 +463,11 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
   }
 
   @Override
+  public Future<Integer> finalizeUpgrade() {
+    return whileRunning(Rejected.Reason.SHUTTING_DOWN, () -> member().finalizeUpgrade());
+  }
+
+  @Override
   public Future<SnapshotResult> snapshot() {
     return whileRunning(Rejected.Reason.SHUTTING_DOWN, () -> member().snapshot());
   }

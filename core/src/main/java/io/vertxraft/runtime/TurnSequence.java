@@ -2,6 +2,7 @@ package io.vertxraft.runtime;
 
 import io.vertxraft.consensus.Effects;
 import io.vertxraft.runtime.command.ProposalRouter;
+import io.vertxraft.runtime.command.UpgradeFinalizer;
 import io.vertxraft.runtime.identity.MemberIdentity;
 import io.vertxraft.runtime.identity.StartupHandshake;
 import io.vertxraft.runtime.membership.MemberPolls;
@@ -15,6 +16,7 @@ final class TurnSequence {
   private final EffectExecutor effects;
   private final StartupHandshake handshake;
   private final ProposalRouter router;
+  private final UpgradeFinalizer finalizer;
   private final MemberPolls memberPolls;
   private final HostedMember hosted;
 
@@ -26,6 +28,7 @@ final class TurnSequence {
       EffectExecutor effects,
       StartupHandshake handshake,
       ProposalRouter router,
+      UpgradeFinalizer finalizer,
       MemberPolls memberPolls,
       HostedMember hosted) {
     this.hosted = hosted;
@@ -33,6 +36,7 @@ final class TurnSequence {
     this.effects = effects;
     this.handshake = handshake;
     this.router = router;
+    this.finalizer = finalizer;
     this.memberPolls = memberPolls;
   }
 
@@ -48,6 +52,7 @@ final class TurnSequence {
     identity.turnEnded();
     handshake.turnEnded();
     router.turnEnded();
+    finalizer.turnEnded();
     if (peers != null) {
       peers.membership().turnEnded();
       peers.removal().turnEnded();

@@ -11,6 +11,7 @@ import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.RaftScheduler;
 import io.vertxraft.spi.Room;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 
 /** Publishes a hosted replica's {@link ReplicaView} when it changes. Confined to its context. */
 final class ViewPublisher {
@@ -19,11 +20,13 @@ final class ViewPublisher {
   private final GroupStorage storage;
   private final Supervision supervision;
   private final MemberIdentity identity;
+  private final BooleanSupplier hasOlderFormat;
   private ReplicaView view = ReplicaView.STARTING;
   private String failure;
   private boolean hasEnded;
 
-  ViewPublisher(MemberContext parts, MemberIdentity identity) {
+  ViewPublisher(MemberContext parts, MemberIdentity identity, BooleanSupplier hasOlderFormat) {
+    this.hasOlderFormat = hasOlderFormat;
     this.core = parts.core();
     this.scheduler = parts.scheduler();
     this.storage = parts.storage();
@@ -48,6 +51,7 @@ final class ViewPublisher {
         || view.configuration() != memberships.inForce()
         || view.committed() != memberships.at(core.commitIndex())
         || (view.shortage() != null) != storage.room().low()
+        || view.hasOlderFormat() != hasOlderFormat.getAsBoolean()
         || view.identity() != identity.origin().groupId();
   }
 
@@ -74,7 +78,8 @@ final class ViewPublisher {
             core.commitIndex(),
             core.leadership().laggingFollowers(scheduler.nanoTime()),
             failure,
-            room.low() ? room.reason() : null);
+            room.low() ? room.reason() : null,
+            hasOlderFormat.getAsBoolean());
     if (!next.equals(view)) {
       supervision.publish(next);
     }

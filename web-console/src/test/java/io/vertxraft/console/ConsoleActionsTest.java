@@ -102,6 +102,7 @@ class ConsoleActionsTest {
             "read-only raft",
             "election raft",
             "settings raft",
+            "finalize-upgrade raft",
             "unplug demo");
     JsonObject target =
         capabilities
@@ -450,7 +451,7 @@ class ConsoleActionsTest {
         .isEqualTo(
             "there is no action 'explode'; the actions are transfer, step-down, snapshot,"
                 + " skip-entry, members, cancel-members, check-replicas, repair-replica,"
-                + " read-only, election, settings and unplug");
+                + " read-only, election, settings, finalize-upgrade and unplug");
     ConsoleServer.Answer wrong = server.send(HttpMethod.GET, "/raft/api/v1/actions/transfer");
     assertThat(wrong.status()).isEqualTo(405);
     assertThat(wrong.header("Allow")).isEqualTo("POST");

@@ -297,6 +297,7 @@ class HostConsoleTest {
     requests.put("decommission", "{'node':'n3'}");
     requests.put("rebalance", "{}");
     requests.put("cancel-rebalance", "{}");
+    requests.put("finalize-upgrade", "{}");
 
     requests.forEach(
         (name, body) ->
@@ -317,7 +318,8 @@ class HostConsoleTest {
             "undrain[n2]",
             "decommission[n3]",
             "rebalance[n1]",
-            "cancelRebalance[]");
+            "cancelRebalance[]",
+            "finalizeUpgrade[]");
     assertThat(column(get("api/v1/audit").json(), "entries", "action"))
         .containsExactlyElementsOf(requests.keySet());
     assertThat(column(get("api/v1/nodes").json(), "operations", "kind"))

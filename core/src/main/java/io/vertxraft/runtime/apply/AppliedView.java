@@ -73,6 +73,6 @@ public record AppliedView(Applier applier) implements AppliedState {
 
   @Override
   public boolean hasCommands() {
-    return applier.commandsApplied() > 0;
+    return applier.hasCommands();
   }
 }

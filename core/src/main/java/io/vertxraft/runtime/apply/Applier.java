@@ -277,6 +277,11 @@ public final class Applier {
     return commandsApplied;
   }
 
+  /** See {@link AppliedView#hasCommands}. */
+  boolean hasCommands() {
+    return commandsApplied > 0 || stateIndex > 0;
+  }
+
   public long appliedIndex() {
     return appliedIndex;
   }

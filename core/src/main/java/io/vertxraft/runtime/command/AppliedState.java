@@ -43,6 +43,6 @@ public interface AppliedState {
   /** Returns the effective format version. */
   int formatVersion();
 
-  /** Returns whether the state machine has received a command since this member has started. */
+  /** Returns whether the state machine has received a command, or has started with a state. */
   boolean hasCommands();
 }

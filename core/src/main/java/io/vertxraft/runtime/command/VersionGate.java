@@ -21,8 +21,10 @@ import java.util.function.LongSupplier;
  * <p>Invariant: a command enters the log only behind an entry that has raised the version as far as
  * the command requires. The versions that members report decide only when to raise it. A member
  * that is downgraded after its report stops at that entry. A raise ends the possibility of a
- * rollback, so it also waits until every member has replayed its log with its new code, and a raise
- * of the format until every member has saved its state.
+ * rollback, so it also waits until every member has replayed its log with its new code.
+ *
+ * <p>Invariant (I28): an entry that raises the format version follows a command or an earlier raise
+ * only if the operator has finalized the upgrade, by a request or by the leader's options.
  */
 public final class VersionGate {
   private final MemberContext parts;
@@ -63,6 +65,11 @@ public final class VersionGate {
     return Math.max(applied.formatVersion(), term == core.term() ? appendedFormat : 0);
   }
 
+  /** Returns whether this member supports a newer format version than it has applied. */
+  public boolean hasOlderFormat() {
+    return supportedFormat > applied.formatVersion();
+  }
+
   /** Returns whether the group has applied no command, as far as this member knows. */
   private boolean isUnused() {
     return core.log().firstIndex() == 1 && !applied.hasCommands();
@@ -76,14 +83,22 @@ public final class VersionGate {
 
   /** Returns whether the first commands of a group should wait for its format version. */
   boolean awaitsFormat() {
-    if (supportedFormat <= effectiveFormat() || !isUnused()) {
+    if (!lacksFirstFormat()) {
       return false;
     }
     raiseIfSupported();
-    return supportedFormat > effectiveFormat()
-        && isNew()
+    return lacksFirstFormat()
+        && (isNew() || !isLogApplied())
         && core.followers().stream()
-            .allMatch(f -> f.applicationVersion() < 0 || f.formatVersion() >= supportedFormat);
+            .allMatch(f -> f.applicationVersion() < 0 || f.formatVersion() > 0);
+  }
+
+  private boolean lacksFirstFormat() {
+    return supportedFormat > 0 && effectiveFormat() == 0 && isUnused();
+  }
+
+  private boolean isLogApplied() {
+    return applied.index() >= core.log().lastIndex();
   }
 
   private boolean isNew() {
@@ -96,31 +111,87 @@ public final class VersionGate {
       return;
     }
     long now = parts.scheduler().nanoTime();
+    enterTerm(now);
+    boolean raisesFormat =
+        parts.options().isAutoFinalizeUpgrade() || (lacksFirstFormat() && isLogApplied());
+    int common = supported;
+    int commonFormat = raisesFormat ? supportedFormat : 0;
+    for (Progress follower : core.followers()) {
+      boolean answers = answers(follower, now);
+      common = Math.min(common, answers && !replays(follower) ? follower.applicationVersion() : 0);
+      if (commonFormat > 0 && !isAbsent(follower)) {
+        boolean counts = answers && (isUnused() || !follower.isRecovering());
+        commonFormat = Math.min(commonFormat, counts ? follower.formatVersion() : 0);
+      }
+    }
+    if (mayRaise()) {
+      raise(common, commonFormat);
+    }
+  }
+
+  private void enterTerm(long now) {
     if (term != core.term()) {
       term = core.term();
       leadingSince = now;
       appended = 0;
       appendedFormat = 0;
     }
-    int common = supported;
-    int commonFormat = core.eligibility().isUnsaved() && !isUnused() ? 0 : supportedFormat;
-    for (Progress follower : core.followers()) {
-      boolean counts = answers(follower, now) && !replays(follower);
-      common = Math.min(common, counts ? follower.applicationVersion() : 0);
-      if (!isAbsent(follower)) {
-        boolean isSaved = !follower.isUnsaved() || isUnused();
-        commonFormat = Math.min(commonFormat, counts && isSaved ? follower.formatVersion() : 0);
-      }
-    }
-    boolean rises = common > effective() || commonFormat > effectiveFormat();
-    if (rises && core.isRecovered() && core.leadership().mayAppend()) {
-      appended = Math.max(common, effective());
-      appendedFormat = Math.max(commonFormat, effectiveFormat());
+  }
+
+  /** Returns whether this leader has replayed its log, and may append to it. */
+  boolean mayRaise() {
+    return core.isRecovered() && core.leadership().mayAppend();
+  }
+
+  private void raise(int version, int formatVersion) {
+    if (version > effective() || formatVersion > effectiveFormat()) {
+      appended = Math.max(version, effective());
+      appendedFormat = Math.max(formatVersion, effectiveFormat());
       byte[] entry =
           Envelope.applicationVersion(appended | (appendedFormat << Envelope.FORMAT_VERSION_SHIFT));
       Envelope.stamp(entry, logTimeMs.getAsLong());
       parts.host().step(raft -> raft.propose(List.of(entry)));
     }
+  }
+
+  /** Appends a raise of the format version, unless this leader's log already has one. */
+  void raiseFormat(int formatVersion) {
+    enterTerm(parts.scheduler().nanoTime());
+    raise(0, formatVersion);
+  }
+
+  /** Returns the newest format version that any member is known to support. */
+  int newestFormat() {
+    return core.followers().stream()
+        .mapToInt(Progress::formatVersion)
+        .reduce(supportedFormat, Math::max);
+  }
+
+  /**
+   * Returns the members that keep the group from its {@link #newestFormat}, each with the reason.
+   *
+   * @param since the time after which each follower must have been asked for its report
+   */
+  List<String> formatObstacles(long since) {
+    int newest = newestFormat();
+    List<String> obstacles = new ArrayList<>();
+    if (supportedFormat < newest) {
+      obstacles.add(format("%s supports only version %d", core.nodeId(), supportedFormat));
+    }
+    for (Progress follower : core.followers()) {
+      if (isAbsent(follower)) {
+        continue;
+      }
+      if (follower.applicationVersion() < 0 || follower.lastContact() - since <= 0) {
+        obstacles.add(follower.nodeId() + " does not answer");
+      } else if (follower.formatVersion() < newest) {
+        obstacles.add(
+            format("%s supports only version %d", follower.nodeId(), follower.formatVersion()));
+      } else if (follower.isRecovering()) {
+        obstacles.add(follower.nodeId() + " has not replayed its log yet");
+      }
+    }
+    return obstacles;
   }
 
   private boolean replays(Progress follower) {

@@ -21,6 +21,7 @@ import java.util.List;
  *     refreshed likewise
  * @param failure why the replica has failed, or null
  * @param shortage why its disk accepts no entries, or null
+ * @param hasOlderFormat whether it supports a newer format version than it has applied
  */
 public record ReplicaView(
     NodeState state,
@@ -37,7 +38,8 @@ public record ReplicaView(
     long commitIndex,
     List<String> lagging,
     String failure,
-    String shortage) {
+    String shortage,
+    boolean hasOlderFormat) {
   /** The view of a replica that has not started yet. */
   public static final ReplicaView STARTING =
       new ReplicaView(
@@ -55,7 +57,8 @@ public record ReplicaView(
           0,
           List.of(),
           null,
-          null);
+          null,
+          false);
 
   /** Returns the view after the replica has stopped or failed. */
   public ReplicaView ended(NodeState end, String why) {
@@ -74,6 +77,7 @@ public record ReplicaView(
         commitIndex,
         List.of(),
         why,
-        null);
+        null,
+        false);
   }
 }

@@ -33,6 +33,7 @@ public final class HostOperations {
   private final LeaderBalancer balancer;
   private final NodeDuties duties;
   private final OperationCalls operations;
+  private final HostUpgrade upgrade;
   private RaftScheduler.Timer timer;
 
   HostOperations(
@@ -51,6 +52,7 @@ public final class HostOperations {
             new LeaderDrain(parts, offers),
             step -> lifecycle.moveReplica(step.groupId(), step.from(), step.to()));
     this.operations = new OperationCalls(parts);
+    this.upgrade = new HostUpgrade(parts);
     parts
         .calls()
         .handle(ReplicaFeed.KIND, (from, request) -> Future.succeededFuture(feed.page(request)));
@@ -114,7 +116,8 @@ public final class HostOperations {
         alarms.current(now),
         duties.reports(),
         parts.nodes().all().stream().map(node -> describe(node, now)).toList(),
-        attributes.all());
+        attributes.all(),
+        upgrade.pending());
   }
 
   private NodeInfo describe(Member node, long now) {
@@ -158,6 +161,10 @@ public final class HostOperations {
 
   Future<DrainReport> rebalance(DrainOptions options) {
     return operations.begin(Kind.REBALANCE, options);
+  }
+
+  Future<Void> finalizeUpgrade() {
+    return upgrade.run();
   }
 
   Future<Void> cancelRebalance() {

@@ -378,6 +378,11 @@ public final class HostRuntime implements RaftHost {
     return whileRunning(host -> host.operations().cancelRebalance());
   }
 
+  @Override
+  public Future<Void> finalizeUpgrade() {
+    return whileRunning(host -> host.operations().finalizeUpgrade());
+  }
+
   private <T> Future<T> whileRunning(Function<Running, Future<T>> call) {
     return onContext(
         scheduler,

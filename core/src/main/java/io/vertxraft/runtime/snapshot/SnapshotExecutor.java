@@ -56,9 +56,6 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
   private final CacheLimit cacheLimit;
   private final Consumer<String> alarm;
 
-  /** The end of the log when this member started. */
-  private final long startIndex;
-
   private SnapshotServer server;
   private SnapshotSave save;
   private long loadingSince;
@@ -90,7 +87,6 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
       Consumer<String> alarm) {
     this.parts = parts;
     this.alarm = alarm;
-    this.startIndex = parts.core().log().lastIndex();
     this.options = parts.options().getSnapshots();
     this.applier = applier;
     this.loader = loader;
@@ -119,7 +115,6 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
    */
   public void start(Transport.Endpoint endpoint) {
     started = true;
-    parts.core().unsaved(awaitsFormat() && startIndex > catalog.newestIndex());
     installer.start(endpoint);
     server =
         new SnapshotServer(
@@ -134,13 +129,8 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     if (unsupported == null) {
       triggers.start();
     } else {
-      continueWithoutSnapshots();
+      gap.waive(unsupported);
     }
-  }
-
-  private void continueWithoutSnapshots() {
-    parts.core().unsaved(false);
-    gap.waive(unsupported);
   }
 
   /** Applies snapshot options that have changed at runtime. */
@@ -240,9 +230,6 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     if (stopped || save != null || unsupported != null) {
       return;
     }
-    if (isUnsavedAfterReplay() && (applier.commandsApplied() == 0 || !awaitsFormat())) {
-      parts.core().unsaved(false);
-    }
     String why = triggers.reason(applier.appliedIndex(), owed());
     if (why == null) {
       return;
@@ -261,18 +248,7 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     if (core.snapshots().gapEnd() > 0 && applier.appliedIndex() >= core.log().lastIndex()) {
       return "the group continues after a forced recovery";
     }
-    if (isUnsavedAfterReplay()) {
-      return "the group switches to a new format only if the state can be saved";
-    }
     return catalog.newestIndex() < borrowedIndex ? "a repair needs one" : null;
-  }
-
-  private boolean isUnsavedAfterReplay() {
-    return parts.core().eligibility().isUnsaved() && applier.appliedIndex() >= startIndex;
-  }
-
-  private boolean awaitsFormat() {
-    return applier.sessions().versions().effectiveFormat() < parts.stateMachine().formatVersion();
   }
 
   private void begin(String why, boolean byItself) {
@@ -338,9 +314,6 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
   public void saved(SnapshotSave ended, SnapshotManifest manifest) {
     save = null;
     alarm.accept(null);
-    if (manifest.lastIndex() >= startIndex) {
-      parts.core().unsaved(false);
-    }
     SnapshotResult result = report.saved(ended, manifest);
     triggers.taken(manifest.lastIndex(), ended.sum());
     added(manifest);
@@ -367,7 +340,7 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     if (cause instanceof SnapshotsUnsupportedException) {
       unsupported = cause.getMessage();
       triggers.stop();
-      continueWithoutSnapshots();
+      gap.waive(unsupported);
       requests.answer(skipped(SnapshotOutcome.SKIPPED_UNSUPPORTED));
       return;
     }

@@ -63,7 +63,8 @@ class PingTest {
             0,
             List.of(),
             null,
-            null);
+            null,
+            false);
 
     assertThat(LeaderDigests.key("t42", view)).isEqualTo(4756673254522552307L);
   }

@@ -260,8 +260,11 @@ abstract class Cluster {
               assertThat(all)
                   .hasSameSizeAs(result(node.status()).getMembers())
                   .allMatch(replica -> replica.getVerdict() == ReplicaVerdict.AGREES);
-              // A model has none until its group has switched to the current format.
-              assertThat(all.get(0).getChecksum().getState()).isNotNull();
+              // A model has none in format version 0.
+              RaftStatus status = result(node.status());
+              if (!status.isFinalizationPending() || status.getEffectiveFormatVersion() > 0) {
+                assertThat(all.get(0).getChecksum().getState()).isNotNull();
+              }
               return all;
             });
     return results.get(0).getChecksum().getState();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.ApplyOptions;
+import io.vertxraft.RaftNode;
 import io.vertxraft.app.Event;
 import io.vertxraft.app.EventsLostException;
 import io.vertxraft.app.RaftApp;
@@ -38,8 +39,10 @@ class EarlierApplicationTest {
 
     JsonObject recorded = cluster.assertContent(release);
     cluster.assertRoutesAndMetrics(release);
+    assertFormatIsKept(release);
 
     RaftApp<Orders> app = cluster.apps.get("n2");
+    Calls.retried(() -> result(app.node().finalizeUpgrade()));
     long revision = recorded.getLong("revision");
     Promise<Event<Object>> next = Promise.promise();
     app.events(revision).exceptionHandler(next::tryFail).handler(next::tryComplete);
@@ -54,6 +57,7 @@ class EarlierApplicationTest {
     HttpSurface.objects(recorded, "sessions").forEach(open -> Sessions.close(app.node(), open));
     assertThat(Calls.retried(() -> result(app.read(new Describe()))))
         .contains("history snapshot-session abandoned", "history log-session abandoned");
+    Cluster.check(app.node());
   }
 
   @ParameterizedTest
@@ -72,6 +76,17 @@ class EarlierApplicationTest {
       assertThat(result(resumed.future().<Throwable>mapEmpty().otherwise(cause -> cause)))
           .isInstanceOf(EventsLostException.class);
     }
+    assertFormatIsKept(release);
     Cluster.check(cluster.apps.get("n1").node());
+  }
+
+  private void assertFormatIsKept(EarlierRelease release) throws Exception {
+    for (RaftApp<Orders> app : cluster.apps.values()) {
+      Calls.retried(() -> result(app.read(new Describe())));
+    }
+    RaftNode node = cluster.apps.get("n1").node();
+    Calls.retried(() -> result(node.checkReplicas()));
+    assertThat(result(node.status()).getEffectiveFormatVersion())
+        .isEqualTo(release == EarlierRelease.COMMIT_9BDDCFF8 ? 0 : 1);
   }
 }

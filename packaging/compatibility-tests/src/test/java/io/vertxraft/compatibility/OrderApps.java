@@ -41,10 +41,10 @@ final class OrderApps extends Cluster {
     super("app/");
   }
 
-  /** Each member saves a snapshot, and the group switches to a format with another checksum. */
+  /** This release computes no state checksum in format version 0. */
   @Override
   Set<String> changedByUpgrade(EarlierRelease release) {
-    return release == EarlierRelease.COMMIT_9BDDCFF8 ? Set.of("snapshots", "checksums") : Set.of();
+    return release == EarlierRelease.COMMIT_9BDDCFF8 ? Set.of("checksums") : Set.of();
   }
 
   @Override

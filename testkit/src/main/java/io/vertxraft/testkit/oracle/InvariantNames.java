@@ -39,6 +39,7 @@ final class InvariantNames {
       case "I25" -> "Healthy Promotion";
       case "I26" -> "Backup Completeness";
       case "I27" -> "Ready after Catching Up";
+      case "I28" -> "Finalized Upgrade";
       case "L1" -> "Linearizability";
       case "L2" -> "Liveness";
       case "L3" -> "Membership Progress";

@@ -82,6 +82,8 @@ public enum Rule {
   I26("an online backup is a valid archive with every write acknowledged before it", null),
   /** Readiness. */
   I27("a ready member has applied all that its leader had committed when it started", null),
+  /** Format versions. */
+  I28("a group with commands changes its format only when the upgrade is finalized", null),
   /** Liveness under load. */
   L6("under load, every healthy member becomes ready, and no request times out", null);
 

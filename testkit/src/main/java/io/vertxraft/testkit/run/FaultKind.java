@@ -170,6 +170,8 @@ public enum FaultKind {
   TRIGGER_ELECTION(null),
   /** The node restarts with a state machine of a higher application version. */
   RAISE_VERSION(null),
+  /** The node is asked to finalize the upgrade. */
+  FINALIZE_UPGRADE(null),
   /** The node receives a command that the validator rejects. */
   SEND_INVALID(null),
   /** The node receives a command that needs the higher application version. */

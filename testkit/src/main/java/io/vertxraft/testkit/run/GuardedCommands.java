@@ -23,7 +23,7 @@ import java.util.stream.LongStream;
 
 /**
  * Sends commands that the leader must not always append, and checks Command Admission (I23) on the
- * committed log. Also counts the kinds of committed entries.
+ * committed log, and Finalized Upgrade (I28). Also counts the kinds of committed entries.
  */
 final class GuardedCommands {
   /** An otherwise unused register, so that no history has to explain it. */
@@ -40,6 +40,7 @@ final class GuardedCommands {
   private final SimCluster cluster;
   private final SimLoop loop;
   private final Coverage coverage;
+  private final boolean finalizesAutomatically;
 
   /** By the hash of each command: whether its committed entry is legal. */
   private final Map<Long, Predicate<LogEntry>> conditions = new HashMap<>();
@@ -48,9 +49,16 @@ final class GuardedCommands {
   private long checkedUpTo;
   private boolean isReadOnly;
   private long version;
+  private long formatVersion;
+  private boolean hasCommands;
+
+  /** The number of requests to finalize an upgrade that have not been rejected. */
+  private int finalizations;
+
   private SimContext context;
 
-  GuardedCommands(SimCluster cluster, Coverage coverage) {
+  GuardedCommands(SimCluster cluster, Coverage coverage, boolean finalizesAutomatically) {
+    this.finalizesAutomatically = finalizesAutomatically;
     this.cluster = cluster;
     this.loop = cluster.world().loop();
     this.coverage = coverage;
@@ -84,6 +92,19 @@ final class GuardedCommands {
             0,
             entry -> version >= Deployment.RAISED_VERSION)
         .onSuccess(reply -> loop.reached(WorldMark.APPLIED_IN_NEW_VERSION));
+  }
+
+  /** Takes over what the former group may have left in the surviving data. */
+  void inherit(GuardedCommands former) {
+    formatVersion = former.formatVersion;
+    finalizations = former.finalizations;
+  }
+
+  void finalizeUpgrade(SimNode node) {
+    finalizations++;
+    node.runtime()
+        .finalizeUpgrade()
+        .onFailure(cause -> finalizations -= cause instanceof Rejected ? 1 : 0);
   }
 
   /** See {@link FaultKind#SEND_IN_TERM}. */
@@ -161,6 +182,7 @@ final class GuardedCommands {
       if (entry.type() == EntryType.ENVELOPE) {
         note(Envelope.of(entry));
       }
+      hasCommands |= ledger.isCommand(checkedUpTo);
       Predicate<LogEntry> isLegal = conditions.get(ledger.payloadHashAt(checkedUpTo));
       if (ledger.isCommand(checkedUpTo)
           && (isReadOnly || (isLegal != null && !isLegal.test(entry)))) {
@@ -183,6 +205,21 @@ final class GuardedCommands {
       isReadOnly = envelope.sequence() != 0;
     } else if (envelope.kind() == Envelope.Kind.APPLICATION_VERSION) {
       version = envelope.sequence() & StateMachine.APPLICATION_VERSION_MAX;
+      noteFormat(envelope.sequence() >>> Envelope.FORMAT_VERSION_SHIFT);
     }
+  }
+
+  private void noteFormat(long raised) {
+    if (raised > formatVersion && hasCommands) {
+      if (finalizations == 0 && !finalizesAutomatically) {
+        throw cluster.violation(
+            "I28",
+            format(
+                "the entry at %d raises the format version to %d without a finalization",
+                checkedUpTo, raised));
+      }
+      loop.reached(WorldMark.UPGRADE_FINALIZED);
+    }
+    formatVersion = Math.max(formatVersion, raised);
   }
 }

@@ -130,7 +130,11 @@ final class OperationDraw {
       at += timeouts(0, 2);
       add(at, FaultKind.RAISE_VERSION, 0, "n" + i);
     }
-    add(at + timeouts(2, 5), FaultKind.SEND_VERSIONED, 0, Fault.LEADER);
+    // The first request meets a member that is restarting.
+    add(at + 1, FaultKind.FINALIZE_UPGRADE, 0, Fault.LEADER);
+    at += timeouts(2, 5);
+    add(at, FaultKind.SEND_VERSIONED, 0, Fault.LEADER);
+    add(at + options.getElectionTimeoutMs(), FaultKind.FINALIZE_UPGRADE, 0, "n1");
   }
 
   private void diverge(long at) {

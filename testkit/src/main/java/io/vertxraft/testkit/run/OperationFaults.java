@@ -106,6 +106,7 @@ final class OperationFaults {
                   : api.triggerElection(),
               WorldMark.ELECTION_TRIGGERED);
       case CHECK_REPLICAS -> mark(api.checkReplicas(), WorldMark.REPLICAS_CHECKED);
+      case FINALIZE_UPGRADE -> run.commands().finalizeUpgrade(node);
       case SEND_INVALID -> run.commands().sendInvalid(node);
       case SEND_VERSIONED -> run.commands().sendVersioned(node);
       case SEND_IN_TERM -> run.commands().sendInTerm(node, fault.value());

@@ -198,11 +198,12 @@ public final class Simulation {
               new Operator(cluster),
               history,
               changes,
-              new GuardedCommands(cluster, coverage),
+              new GuardedCommands(cluster, coverage, plan.options().isAutoFinalizeUpgrade()),
               origin);
       HealthyMembers.watch(cluster, plan);
       ReadyMembers.watch(cluster);
       if (origin != null) {
+        run.commands().inherit(origin.formerCommands());
         origin.prepare(cluster, run.operator());
       }
       succession = new FaultInjector(run, foreign).run();

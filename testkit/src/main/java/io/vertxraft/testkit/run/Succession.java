@@ -48,6 +48,7 @@ final class Succession implements Oracle {
   private static final int GAP_SAVES_MIN = 3;
 
   private final SimCluster former;
+  private final GuardedCommands formerCommands;
   private final Fault fault;
   private final SimulationPlan plan;
   private final int generation;
@@ -72,6 +73,7 @@ final class Succession implements Oracle {
   /** Ends the former group at a fault, with either a backup or a survivor. */
   Succession(RunContext run, Fault fault, Archive archive, SimNode survivor) {
     this.former = run.cluster();
+    this.formerCommands = run.commands();
     this.fault = fault;
     this.archive = archive;
     this.survivor = survivor;
@@ -121,6 +123,10 @@ final class Succession implements Oracle {
         && node.nodeId().equals(survivor.nodeId())
         && (loop().count(WorldMark.SNAPSHOT_STEP_HUNG) > 0
             || plan.machines().get(cluster.nodes().indexOf(node)).saving().hangs() > 0);
+  }
+
+  GuardedCommands formerCommands() {
+    return formerCommands;
   }
 
   /** Prepares the disks of a cluster whose nodes have never run, as an operator does. */

@@ -159,6 +159,8 @@ public enum WorldMark {
   ELECTION_TRIGGERED,
   /** A replica check on demand was answered. */
   REPLICAS_CHECKED,
+  /** A group that had applied commands switched to a newer format version. */
+  UPGRADE_FINALIZED,
   /** A member with a diverged state isolated itself. */
   ISOLATED,
   /** An isolated member was repaired. */

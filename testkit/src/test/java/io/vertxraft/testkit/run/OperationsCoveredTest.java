@@ -29,6 +29,7 @@ class OperationsCoveredTest {
           entry("changeMembership", FaultKind.CHANGE_MEMBERS),
           entry("checkReplicas", FaultKind.CHECK_REPLICAS),
           entry("close", FaultKind.CLOSE),
+          entry("finalizeUpgrade", FaultKind.FINALIZE_UPGRADE),
           entry("reconfigure", FaultKind.RECONFIGURE),
           entry("repairReplica", FaultKind.REPAIR_REPLICA),
           entry("setReadOnly", FaultKind.SET_READ_ONLY),

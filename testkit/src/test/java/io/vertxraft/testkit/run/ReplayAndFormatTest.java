@@ -9,7 +9,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Command;
 import io.vertxraft.DivergenceAction;
 import io.vertxraft.MembershipChange;
-import io.vertxraft.RaftAlarm;
+import io.vertxraft.RaftException;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.SnapshotWriter;
 import io.vertxraft.StateMachine;
@@ -215,37 +215,128 @@ class ReplayAndFormatTest {
     assertThat(group.apply(group.leader(), "5")).isEqualTo("5 in format 1");
   }
 
-  @Test
-  void theFormatRisesWithTheLastUpgrade() {
+  private void upgradeAll(int formatVersion) {
+    IDS.forEach(id -> group.restart(id, new Release().format(formatVersion)));
+    group.lead("n1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"n1", "n3"})
+  void anExistingGroupSwitchesOnlyWhenItsUpgradeIsFinalized(String through) {
     startWithRecordedReplies(false);
+    upgradeAll(2);
+    group.run(60_000);
+    assertThat(group.apply("n1", "1")).isEqualTo("8 in format 0");
+    assertThat(group.status(through).toJson().getBoolean("finalizationPending")).isTrue();
+    assertThat(group.status(through).getAlarms()).isEmpty();
+
+    assertThat(group.await(group.node(through).finalizeUpgrade())).isEqualTo(2);
+
+    assertThat(group.apply("n3", "1")).isEqualTo("9 in format 2");
+    long lastIndex = group.status("n1").getLastIndex();
+    assertThat(group.await(group.node(through).finalizeUpgrade())).isEqualTo(2);
+    assertThat(group.status("n1").getLastIndex()).isEqualTo(lastIndex);
+    group.restart("n3", new Release().format(2));
+    assertThat(group.states()).containsOnly("9");
+    assertThat(group.status(through).isFinalizationPending()).isFalse();
+    assertThat(group.status("n1").getEffectiveApplicationVersion()).isZero();
+  }
+
+  @Test
+  void aGroupWhoseCommandsAreAllInSnapshotsIsNotNew() {
+    startWithRecordedReplies(false);
+    IDS.forEach(id -> group.await(group.node(id).snapshot()));
+
+    upgradeAll(1);
+
+    assertThat(group.apply("n1", "1")).isEqualTo("8 in format 0");
+  }
+
+  @Test
+  void aGroupWithAFormatIsNotNewEvenWithoutCommands() {
+    group.startAll(id -> new Release().format(1));
+
+    upgradeAll(2);
+
+    assertThat(group.apply("n1", "1")).isEqualTo("1 in format 1");
+  }
+
+  @Test
+  void theApplicationVersionRisesWithoutTheFormat() {
+    startWithRecordedReplies(false);
+
+    IDS.forEach(id -> group.restart(id, new Release().format(1).version(1)));
+
+    assertThat(group.apply("n1", "1")).isEqualTo("8 in format 0");
+    assertThat(group.status("n1").getEffectiveApplicationVersion()).isOne();
+  }
+
+  @Test
+  void theOptionFinalizesWithTheLastUpgrade() {
+    startWithRecordedReplies(false);
+    group.options.setAutoFinalizeUpgrade(true);
     group.restart("n1", new Release().format(1));
     group.restart("n2", new Release().format(1));
     assertThat(group.apply("n1", "1")).isEqualTo("8 in format 0");
 
     group.restart("n3", new Release().format(1));
-    assertThat(group.apply("n3", "1")).isEqualTo("9 in format 1");
 
-    group.restart("n3", new Release().format(1));
-    assertThat(group.states()).containsOnly("9");
-    assertThat(group.status("n1").getEffectiveApplicationVersion()).isZero();
+    assertThat(group.apply("n3", "1")).isEqualTo("9 in format 1");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"n1", "n3"})
-  void theFormatDoesNotRiseWhileAMemberCannotSaveItsState(String failing) {
+  @Test
+  void aRejectedFinalizationNamesTheMembersAndHasNoLaterEffect() {
     startWithRecordedReplies(false);
-    Release refusing = new Release().format(1);
-    refusing.canSave = false;
-    IDS.forEach(id -> group.restart(id, id.equals(failing) ? refusing : new Release().format(1)));
+    group.restart("n2", new Release().format(1));
+    group.restart("n3", new Release().format(1));
     group.lead("n1");
+    group.crash("n3");
 
+    assertThat(group.failure(group.node("n2").finalizeUpgrade()))
+        .hasMessageContaining("0 to 1 (n1 supports only version 0, n3 does not answer)");
+
+    upgradeAll(1);
     assertThat(group.apply("n1", "1")).isEqualTo("8 in format 0");
-    assertThat(group.status(failing).getAlarms())
-        .anyMatch(alarm -> alarm.getCode().equals(RaftAlarm.SNAPSHOT_FAILING));
+  }
 
-    refusing.canSave = true;
-    group.run(120_000);
-    assertThat(group.apply("n1", "1")).isEqualTo("9 in format 1");
+  @Test
+  void aMemberThatHasJustStoppedOrStillReplaysPreventsTheFinalization() {
+    startWithRecordedReplies(false);
+    upgradeAll(1);
+    group.crash("n3");
+    assertThat(group.failure(group.node("n1").finalizeUpgrade()))
+        .hasMessageContaining("(n3 does not answer)");
+
+    Release slow = new Release().format(1);
+    slow.gate = Promise.<Void>promise().future();
+    group.restart("n3", slow);
+
+    assertThat(group.failure(group.node("n1").finalizeUpgrade()))
+        .hasMessageContaining("(n3 has not replayed its log yet)");
+  }
+
+  @Test
+  void aFinalizationNeedsNoSnapshot() {
+    startWithRecordedReplies(false);
+    for (String id : IDS) {
+      Release refusing = new Release().format(1);
+      refusing.canSave = false;
+      group.restart(id, refusing);
+    }
+
+    assertThat(group.await(group.node("n1").finalizeUpgrade())).isOne();
+  }
+
+  @Test
+  void aFinalizationEndsWhenItsMemberIsClosed() {
+    startWithRecordedReplies(false);
+    upgradeAll(1);
+    group.crash("n3");
+    Future<Integer> finalized = group.node("n1").finalizeUpgrade();
+
+    group.node("n1").close();
+
+    assertThat(group.failure(finalized)).isInstanceOf(RaftException.Rejected.class);
   }
 
   @Test

@@ -21,6 +21,9 @@ function operation(key, title, description, button) {
 function operations(page, frame) {
   const { actions, tables } = page.capabilities;
   const placed = [...PLACED, ...tables.flatMap((one) => [...one.rowActions, ...one.tableActions])];
+  if (frame.summary?.finalizationPending !== true) {
+    placed.push('finalize-upgrade');
+  }
   const isReadOnly = frame.summary?.readOnly === true;
   const mode = page.actions.button(isReadOnly ? 'read-only:off' : 'read-only:on', isReadOnly ? 'Leave read-only mode' : 'Enter read-only mode');
   return Object.entries(KINDS).map(([kind, title]) => {

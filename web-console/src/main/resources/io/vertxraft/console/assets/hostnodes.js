@@ -36,7 +36,8 @@ export function nodesCard(page) {
   const canAct = page.capabilities.actions.length > 0;
   const nodes = page.newest.nodes.toSorted((a, b) => Number(a.up) - Number(b.up));
   return [
-    h('div', { class: 'card-head' }, h('h2', {}, 'Nodes'), page.actions.button('rebalance')),
+    h('div', { class: 'card-head' }, h('h2', {}, 'Nodes'),
+      page.newest.finalizationsPending > 0 && page.actions.button('finalize-upgrade'), page.actions.button('rebalance')),
     table('Node list', canAct ? [...COLUMNS, ['Actions', 'row-menu']] : COLUMNS, nodes.map((node) => row(page, node, canAct))),
   ];
 }

@@ -4,7 +4,7 @@ import { h, table } from './dom.js';
 import { ago, bytes, count, duration, isAnswering, leaseWords, milliseconds, percentage, reportedRole } from './format.js';
 import { badge, rowOf } from './graph.js';
 import { statusOf } from './nodes.js';
-import { verdictWords, versionWords } from './replicas.js';
+import { formatWords, verdictWords, versionWords } from './replicas.js';
 import { snapshotLines } from './snapshots.js';
 import { troubles } from './rulers.js';
 import { fullDate } from './time.js';
@@ -36,6 +36,7 @@ function facts(member) {
     fact('Applied', count(status.appliedIndex)),
     fact('Replica', verdictWords(status)),
     fact('Application version', versionWords(status)),
+    fact('Format version', formatWords(status)),
     fact('Proposals in flight', `${count(status.proposalsInFlight)}, ${bytes(status.proposalBytesInFlight)}`),
     fact('Reads in flight', count(status.readsInFlight)),
     fact('Writes in flight', `${count(status.writesInFlight)}, oldest ${milliseconds(status.oldestWriteAgeMs)}`));

@@ -17,6 +17,14 @@ export function versionWords({ applicationVersion = 0, effectiveApplicationVersi
     ? `${applicationVersion} supported, ${effectiveApplicationVersion} effective` : null;
 }
 
+/** The group's format version, and a newer one that awaits finalization; null if there is none. */
+export function formatWords({ formatVersion = 0, effectiveFormatVersion = 0, finalizationPending }) {
+  if (finalizationPending) {
+    return `${effectiveFormatVersion}; the upgrade to ${formatVersion} awaits finalization`;
+  }
+  return formatVersion > 0 ? String(effectiveFormatVersion) : null;
+}
+
 /** Why the member's state cannot be trusted, or null. */
 export function replicaTrouble({ replicaVerdict, isolated }) {
   if (replicaVerdict === 'DIVERGED') {

@@ -5,7 +5,7 @@ import { h, s } from './dom.js';
 import { ago, count, duration, isAnswering, reportedRole } from './format.js';
 import { badge, rowOf } from './graph.js';
 import { nodeLink } from './nodes.js';
-import { replicaTrouble, verdictWords, versionWords } from './replicas.js';
+import { formatWords, replicaTrouble, verdictWords, versionWords } from './replicas.js';
 import { snapshotLines } from './snapshots.js';
 
 const LEAST_ENTRIES = 128;
@@ -85,6 +85,7 @@ function facts(member) {
     `${count(status.commandsApplied)} commands applied`,
     verdictWords(status) && `replica ${verdictWords(status)}`,
     versionWords(status) && `application version ${versionWords(status)}`,
+    status.finalizationPending && `format version ${formatWords(status)}`,
   ];
   return text.filter(Boolean).join(' · ');
 }

@@ -89,6 +89,11 @@ public final class StatusText {
     if (part("summary").getBoolean("readOnly", false)) {
       notices.add("Read-only mode is on: writes are rejected until 'raftctl read-only off'.");
     }
+    if (part("summary").getBoolean("finalizationPending", false)) {
+      notices.add(
+          "An upgrade awaits finalization: 'raftctl finalize-upgrade' switches to the new format and"
+              + " rules out a rollback.");
+    }
     for (Object warning : part("access").getJsonArray("warnings", new JsonArray())) {
       notices.add("WARNING: " + PlainText.text(warning));
     }

@@ -236,6 +236,7 @@ class HostCallsGoldenTest {
     hosts.await(call("n4", "n1", "operation.begin", rebalance));
     hosts.await(caller.rebalance(new DrainOptions().setDryRun(true)));
     hosts.await(caller.cancelRebalance());
+    hosts.await(caller.finalizeUpgrade());
     JsonObject offer = JsonObject.of("leaders", 9, "groups", JsonObject.of("none", 1));
     assertThat(hosts.await(call("n4", "n1", "leaderships", offer)).getJsonObject("refused"))
         .hasSize(1);

@@ -17,8 +17,9 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * The actions that drain, decommission and rebalance nodes. Each ends, and is audited, as soon as
- * the host has stored the operation; the {@code nodes} endpoint reports its progress.
+ * The actions that drain, decommission and rebalance nodes, and finalize an upgrade. Each operation
+ * on nodes ends, and is audited, as soon as the host has stored the operation; the {@code nodes}
+ * endpoint reports its progress.
  */
 final class NodeActions {
   private final RaftHost host;
@@ -72,7 +73,18 @@ final class NodeActions {
             "node",
             List.of(),
             p -> Future.succeededFuture(allow("the rebalance starts no more moves")),
-            p -> done(host.cancelRebalance(), "the rebalance was cancelled")));
+            p -> done(host.cancelRebalance(), "the rebalance was cancelled")),
+        new HostAction(
+            "finalize-upgrade",
+            "Finalize upgrade",
+            "Switches all groups to the newest format version. Earlier releases can then no longer run.",
+            "node",
+            List.of(),
+            p ->
+                Future.succeededFuture(
+                    allow(
+                        "all groups switch to the newest format version, which rules out a rollback")),
+            p -> done(host.finalizeUpgrade(), "the upgrade of all groups is finalized")));
   }
 
   private static HostAction operation(

@@ -13,13 +13,14 @@ import io.vertxraft.console.MemberReport;
 import io.vertxraft.console.impl.text.Words;
 import java.util.List;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 
-/** The actions for read-only mode, elections and runtime settings. */
+/** The actions for read-only mode, elections, runtime settings and upgrades. */
 final class RuntimeActions {
   private RuntimeActions() {}
 
   static List<ConsoleAction> all() {
-    return List.of(new ReadOnly(), new Election(), new Settings());
+    return List.of(new ReadOnly(), new Election(), new Settings(), new FinalizeUpgrade());
   }
 
   private static ActionParameter optionalMember(String title, String description) {
@@ -84,6 +85,69 @@ final class RuntimeActions {
               isOn(call)
                   ? "read-only mode is on: writes are rejected"
                   : "read-only mode is off: writes are accepted");
+    }
+  }
+
+  /** Finalizes an upgrade. */
+  private static final class FinalizeUpgrade implements ConsoleAction {
+    @Override
+    public String name() {
+      return "finalize-upgrade";
+    }
+
+    @Override
+    public String kind() {
+      return RaftActions.KIND;
+    }
+
+    @Override
+    public String title() {
+      return "Finalize upgrade";
+    }
+
+    @Override
+    public String description() {
+      return "Switches the group to the newest format version. Earlier releases can then no longer run.";
+    }
+
+    @Override
+    public Future<ActionEffect> effect(ActionCall call) {
+      int newest = highest(call, RaftStatus::getFormatVersion);
+      int effective = highest(call, RaftStatus::getEffectiveFormatVersion);
+      String does =
+          newest > effective
+              ? format(
+                  "the group switches from format version %d to %d, which rules out a rollback",
+                  effective, newest)
+              : "nothing changes, because no upgrade awaits finalization";
+      ActionEffect effect = ActionEffect.of(call.view(), does, Set.of(), null);
+      List<String> older =
+          call.view().fresh().stream()
+              .filter(member -> member.status().getFormatVersion() < newest)
+              .map(MemberReport::nodeId)
+              .toList();
+      return Future.succeededFuture(
+          newest > effective && !older.isEmpty()
+              ? effect.refused(
+                  format(
+                      "an earlier release runs on %s: upgrade all members first",
+                      Words.list(older)))
+              : RaftActions.needsLeader(call, effect));
+    }
+
+    private static int highest(ActionCall call, ToIntFunction<RaftStatus> version) {
+      return call.view().fresh().stream()
+          .map(MemberReport::status)
+          .mapToInt(version)
+          .max()
+          .orElse(0);
+    }
+
+    @Override
+    public Future<String> run(ActionCall call) {
+      return call.node()
+          .finalizeUpgrade()
+          .map(version -> "the upgrade is finalized: the group uses format version " + version);
     }
   }
 

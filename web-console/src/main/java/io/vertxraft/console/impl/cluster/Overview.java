@@ -50,7 +50,18 @@ record Overview(ClusterView view, QuorumVerdict verdict, Explanation explanation
                 .orElse(null))
         .put("commitP99Ms", commits.stream().map(Overview::p99Ms).max(Double::compare).orElse(null))
         .put("maxLagEntries", maxLag.orElse(null))
-        .put("readOnly", verdict.isReadOnly());
+        .put("readOnly", verdict.isReadOnly())
+        .put("finalizationPending", isFinalizationPending());
+  }
+
+  /** A member that lags has not applied the switch yet, so the highest version counts. */
+  private boolean isFinalizationPending() {
+    List<RaftStatus> statuses = view.fresh().stream().map(m -> m.status()).toList();
+    int effective =
+        statuses.stream().mapToInt(RaftStatus::getEffectiveFormatVersion).max().orElse(0);
+    return statuses.stream()
+        .anyMatch(
+            status -> status.isFinalizationPending() && status.getFormatVersion() > effective);
   }
 
   static Optional<LatencyStatus> latency(RaftStatus status, RaftStage wanted) {

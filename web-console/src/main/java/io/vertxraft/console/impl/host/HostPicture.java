@@ -83,12 +83,23 @@ public record HostPicture(
     count(problems, GroupState.NO_LEADER, "has no leader", "have no leader");
     count(problems, GroupState.DEGRADED, "is degraded", "are degraded");
     count(problems, GroupState.STOPPED, "is stopped", "are stopped");
-    return problems.isEmpty()
-        ? format(
-            "%s on %s",
-            Words.count(GroupRows.total(groups), "group", "groups"),
-            Words.count(own().nodes().size(), "node", "nodes"))
-        : String.join("; ", problems);
+    String condition =
+        problems.isEmpty()
+            ? format(
+                "%s on %s",
+                Words.count(GroupRows.total(groups), "group", "groups"),
+                Words.count(own().nodes().size(), "node", "nodes"))
+            : String.join("; ", problems);
+    int pending = finalizationsPending();
+    return pending == 0
+        ? condition
+        : format(
+            "%s; the upgrade of %s awaits finalization",
+            condition, Words.count(pending, "group", "groups"));
+  }
+
+  private int finalizationsPending() {
+    return statuses.stream().mapToInt(HostStatus::finalizationsPending).sum();
   }
 
   private static void name(List<String> problems, List<String> nodes, String one, String many) {
@@ -135,7 +146,11 @@ public record HostPicture(
         }
       }
     }
-    return healthJson().put("nodes", nodes).put("operations", operations).put("alarms", alarms);
+    return healthJson()
+        .put("finalizationsPending", finalizationsPending())
+        .put("nodes", nodes)
+        .put("operations", operations)
+        .put("alarms", alarms);
   }
 
   /** Prefers a node's own figures to those that its last ping carried. */

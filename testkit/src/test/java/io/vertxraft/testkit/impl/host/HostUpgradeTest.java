@@ -1,0 +1,91 @@
+package io.vertxraft.testkit.impl.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertxraft.DelegatingStateMachine;
+import io.vertxraft.RaftHostOptions;
+import io.vertxraft.StateMachine;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Hosts whose new release supports a format version. No group has a replica on n4. */
+class HostUpgradeTest {
+  /** More than one batch. */
+  private static final List<String> GROUPS = IntStream.range(0, 70).mapToObj(i -> "g" + i).toList();
+
+  private final Set<String> upgraded = new HashSet<>();
+  private final SimHosts hosts =
+      new SimHosts(1, 4, new RaftHostOptions()).withoutOracles().stateMachines(this::release);
+
+  private StateMachine release(String nodeId, String groupId) {
+    int formatVersion = upgraded.contains(nodeId) ? 1 : 0;
+    return new DelegatingStateMachine(new Tally(() -> 1)) {
+      @Override
+      public int formatVersion() {
+        return formatVersion;
+      }
+    };
+  }
+
+  @BeforeEach
+  void createGroups() {
+    hosts.startAll();
+    hosts.run(2_000);
+    for (String group : GROUPS) {
+      hosts.create(group, "n1", "n2", "n3");
+      hosts.write("n1", group);
+    }
+  }
+
+  private void upgrade(String... nodes) {
+    for (String node : nodes) {
+      upgraded.add(node);
+      hosts.host(node).kill();
+      hosts.startAll();
+      hosts.run(5_000);
+    }
+    hosts.require(() -> GROUPS.stream().allMatch(hosts::isQuiescent), 60_000, "groups quiesce");
+  }
+
+  private int pending() {
+    hosts.run(1_000);
+    return hosts.hosts().stream()
+        .mapToInt(host -> hosts.await(host.api().status()).finalizationsPending())
+        .sum();
+  }
+
+  private int formatOf(String group) {
+    return hosts.await(hosts.api("n2").replica(group).status()).getEffectiveFormatVersion();
+  }
+
+  @Test
+  void anyHostFinalizesAllIdleGroups() {
+    upgrade("n1", "n2", "n3", "n4");
+    hosts.create("new", "n1", "n2", "n3");
+    hosts.write("n1", "new");
+    assertThat(pending()).isEqualTo(GROUPS.size());
+    assertThat(formatOf("new")).isOne();
+
+    hosts.await(hosts.api("n4").finalizeUpgrade());
+
+    assertThat(pending()).isZero();
+    assertThat(GROUPS).allMatch(group -> formatOf(group) == 1);
+  }
+
+  @Test
+  void aFailureNamesTheNodeThatIsNotReady() {
+    upgrade("n1", "n2");
+    assertThat(hosts.failureOf(hosts.api("n1").finalizeUpgrade()))
+        .hasMessageContainingAll("group 'g", "n3 supports only version 0");
+
+    upgrade("n3");
+    hosts.host("n3").kill();
+    assertThat(hosts.failureOf(hosts.api("n1").finalizeUpgrade())).hasMessageContaining("n3");
+
+    assertThat(GROUPS).allMatch(group -> formatOf(group) == 0);
+  }
+}
