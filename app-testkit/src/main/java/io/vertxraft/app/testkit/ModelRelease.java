@@ -8,20 +8,24 @@ import io.vertxraft.SnapshotReader;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.impl.json.Description;
 import io.vertxraft.app.impl.model.Model;
+import io.vertxraft.app.impl.model.ModelStateMachine;
 import io.vertxraft.app.impl.model.Registered;
+import io.vertxraft.app.impl.model.Worker;
 import io.vertxraft.impl.json.JsonLists;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
- * A release of a model: its types, a log with its results, and a snapshot. Commit it as a file, and
- * check the next release against it in a unit test:
+ * A release of a model: its types, a log with its results and state checksums, and a snapshot.
+ * Commit it as a file, and check the next release against it in a unit test:
  *
  * <pre>{@code
  * // once per release, after calls that use every write
@@ -38,6 +42,9 @@ import java.util.TreeMap;
 public final class ModelRelease {
   private static final int FORMAT = 1;
 
+  /** The state is examined after about so many calls, which keeps long recordings linear. */
+  private static final int SAMPLES = 100;
+
   /** The name of the state among the {@link #types}. */
   static final String STATE = "state";
 
@@ -46,32 +53,82 @@ public final class ModelRelease {
   /** The paths in the state and in each write, query, reply and event, with their kinds. */
   final Map<String, Map<String, String>> types;
 
+  /** The {@link Description#jsonPaths} of the types; null if an earlier testkit wrote the file. */
+  final Map<String, Map<String, String>> jsonPaths;
+
   final List<RecordedCall> log;
+
+  /** The state checksums by log index, each in the format version of its call. May be empty. */
+  final Map<String, String> checksums;
+
   final MemorySnapshot snapshot;
 
   private ModelRelease(
       int version,
       Map<String, Map<String, String>> types,
+      Map<String, Map<String, String>> jsonPaths,
       List<RecordedCall> log,
+      Map<String, String> checksums,
       MemorySnapshot snapshot) {
     this.version = version;
     this.types = types;
+    this.jsonPaths = jsonPaths;
     this.log = log;
+    this.checksums = checksums;
     this.snapshot = snapshot;
   }
 
   static ModelRelease of(Model<?> model, List<RecordedCall> log, MemorySnapshot snapshot) {
-    return new ModelRelease(model.version(), typesOf(model), log, snapshot);
+    Map<String, Map<String, String>> jsonPaths = describe(model, Description::jsonPaths);
+    jsonPaths.values().removeIf(Map::isEmpty);
+    return new ModelRelease(
+        model.version(),
+        describe(model, Description::types),
+        jsonPaths,
+        log,
+        checksumsOf(model, log),
+        snapshot);
   }
 
-  static Map<String, Map<String, String>> typesOf(Model<?> model) {
+  private static Map<String, String> checksumsOf(Model<?> model, List<RecordedCall> log) {
+    Map<String, String> checksums = new LinkedHashMap<>();
+    ModelStateMachine<?> machine = new ModelStateMachine<>(model, Worker.INLINE);
+    try {
+      for (RecordedCall call : log) {
+        call.applyTo(model, machine);
+        String checksum = isSampled(call, log) ? checksumOf(machine) : null;
+        if (checksum != null) {
+          checksums.put(Long.toString(call.index()), checksum);
+        }
+      }
+    } catch (AssertionError reportedByTheCheck) {
+      // The test has changed the state directly, or a handler is not deterministic.
+    }
+    return checksums;
+  }
+
+  /** Returns whether the state after a call is examined, which it is after the last one. */
+  static boolean isSampled(RecordedCall call, List<RecordedCall> log) {
+    return (log.get(log.size() - 1).index() - call.index()) % (log.size() / SAMPLES + 1) == 0;
+  }
+
+  /** Returns the checksum that a member would report; null if it offers none. */
+  static String checksumOf(ModelStateMachine<?> machine) {
+    Long checksum = machine.stateChecksum().result();
+    return checksum == null ? null : Long.toHexString(checksum);
+  }
+
+  /** Returns one part of the description of the state and of each write, query, reply and event. */
+  static Map<String, Map<String, String>> describe(
+      Model<?> model, Function<Description, Map<String, String>> part) {
     Map<String, Map<String, String>> types = new TreeMap<>();
     types.put(
-        STATE, Objects.requireNonNullElse(model.stateDescription(), Description.OPAQUE).types());
+        STATE,
+        part.apply(Objects.requireNonNullElse(model.stateDescription(), Description.OPAQUE)));
     for (Registered<?> each : model.all()) {
-      types.put(each.toString(), each.encoding().description().types());
+      types.put(each.toString(), part.apply(each.encoding().description()));
       if (each.reply() != null) {
-        types.put(replyOf(each.toString()), each.reply().description().types());
+        types.put(replyOf(each.toString()), part.apply(each.reply().description()));
       }
     }
     return types;
@@ -87,8 +144,6 @@ public final class ModelRelease {
    * @throws UncheckedIOException if the file cannot be written
    */
   public void save(Path file) {
-    JsonObject structure = new JsonObject();
-    types.forEach((name, paths) -> structure.put(name, JsonLists.object(paths)));
     JsonObject files = new JsonObject();
     SnapshotReader reader = snapshot.reader();
     reader.files().forEach(name -> files.put(name, RecordedCall.text(reader.read(name).result())));
@@ -96,7 +151,9 @@ public final class ModelRelease {
         new JsonObject()
             .put("format", FORMAT)
             .put("version", version)
-            .put("types", structure)
+            .put("types", toJson(types))
+            .put("jsonPaths", jsonPaths == null ? null : toJson(jsonPaths))
+            .put("checksums", JsonLists.object(checksums))
             .put("log", JsonLists.array(log, RecordedCall::toJson))
             .put("snapshot", files);
     try {
@@ -135,21 +192,37 @@ public final class ModelRelease {
     if (json.getInteger("format") != FORMAT) {
       throw new IllegalArgumentException("the format is " + json.getInteger("format"));
     }
-    Map<String, Map<String, String>> types = new TreeMap<>();
-    JsonObject structure = json.getJsonObject("types");
-    structure
-        .fieldNames()
-        .forEach(name -> types.put(name, JsonLists.texts(structure.getJsonObject(name))));
     List<RecordedCall> log = JsonLists.objects(json.getJsonArray("log"), RecordedCall::fromJson);
     MemorySnapshot snapshot = new MemorySnapshot(log.size(), json.getInteger("version"));
     JsonLists.texts(json.getJsonObject("snapshot"))
         .forEach((name, text) -> snapshot.writer().write(name, RecordedCall.bytes(text)));
-    return new ModelRelease(json.getInteger("version"), types, log, snapshot);
+    JsonObject jsonPaths = json.getJsonObject("jsonPaths");
+    return new ModelRelease(
+        json.getInteger("version"),
+        pathsFrom(json.getJsonObject("types")),
+        jsonPaths == null ? null : pathsFrom(jsonPaths),
+        log,
+        JsonLists.texts(json.getJsonObject("checksums", new JsonObject())),
+        snapshot);
+  }
+
+  private static JsonObject toJson(Map<String, Map<String, String>> byType) {
+    JsonObject json = new JsonObject();
+    byType.forEach((name, paths) -> json.put(name, JsonLists.object(paths)));
+    return json;
+  }
+
+  private static Map<String, Map<String, String>> pathsFrom(JsonObject json) {
+    Map<String, Map<String, String>> byType = new TreeMap<>();
+    json.fieldNames().forEach(name -> byType.put(name, JsonLists.texts(json.getJsonObject(name))));
+    return byType;
   }
 
   /**
-   * Compares the types with those of the next release, and lets it replay the log and load the
-   * snapshot.
+   * Runs an upgrade to the next release, and a rollback. The next release loads the snapshot and
+   * replays the log. Its replies, events and state checksums are compared with the recorded ones,
+   * and its snapshots must pass the load rules of this release. The types are compared too, which
+   * covers values that no recorded call produces.
    */
   public UpgradeReport check(RaftModel<?> next) {
     return new UpgradeCheck(this, Model.of(next)).run();

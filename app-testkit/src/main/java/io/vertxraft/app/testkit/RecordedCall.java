@@ -73,11 +73,14 @@ record RecordedCall(
 
   /** Names the call in a report. */
   String describe() {
-    String what =
-        write != null
-            ? format("write '%s'", write.tag())
-            : sessionId == 0 ? "the timers" : "the end of a session";
-    return format("%s at log index %d", what, index);
+    return format("%s at log index %d", subject(), index);
+  }
+
+  /** Names all calls of its kind. */
+  String subject() {
+    return write != null
+        ? format("write '%s'", write.tag())
+        : sessionId == 0 ? "the timers" : "the end of a session";
   }
 
   JsonObject toJson() {

@@ -6,6 +6,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.CommandRefusedException;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.app.impl.json.Description;
 import io.vertxraft.app.impl.model.Frame;
@@ -17,27 +18,61 @@ import io.vertxraft.app.impl.model.Worker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
-/** Checks one model against a recorded release. */
+/**
+ * Runs an upgrade from a recorded release to a model, and the rollback. A problem is named after
+ * its subject, and only the first one of each name is kept.
+ */
 final class UpgradeCheck {
+  private static final String STATE = ModelRelease.STATE;
+
   private final ModelRelease release;
   private final Model<?> next;
+
+  /** The types of the two releases, with the paths of their JSON. */
+  private final Map<String, Map<String, String>> recordedTypes;
+
   private final Map<String, Map<String, String>> types;
   private final boolean isRaised;
+
+  /** Whether upgraded members postpone their snapshots until no rollback is possible. */
+  private final boolean postpones;
+
   private final List<String> changes = new ArrayList<>();
-  private final List<String> upgrade = new ArrayList<>();
-  private final List<String> rollback = new ArrayList<>();
+  private final Map<String, String> upgrade = new LinkedHashMap<>();
+  private final Map<String, String> rollback = new LinkedHashMap<>();
 
   UpgradeCheck(ModelRelease release, Model<?> next) {
     this.release = release;
     this.next = next;
-    this.types = ModelRelease.typesOf(next);
+    Map<String, Map<String, String>> jsonPaths =
+        ModelRelease.describe(next, Description::jsonPaths);
+    this.types = inJson(ModelRelease.describe(next, Description::types), jsonPaths);
+    this.recordedTypes =
+        inJson(release.types, Objects.requireNonNullElse(release.jsonPaths, jsonPaths));
     this.isRaised = next.version() > release.version;
+    this.postpones = isRaised && next.convertsState();
+  }
+
+  private static Map<String, Map<String, String>> inJson(
+      Map<String, Map<String, String>> types, Map<String, Map<String, String>> jsonPaths) {
+    Map<String, Map<String, String>> result = new TreeMap<>();
+    types.forEach(
+        (name, kinds) -> {
+          Map<String, String> moved = new TreeMap<>(jsonPaths.getOrDefault(name, Map.of()));
+          moved.keySet().retainAll(kinds.keySet());
+          Map<String, String> json = new TreeMap<>(kinds);
+          json.keySet().removeAll(moved.keySet());
+          moved.forEach((from, to) -> json.put(to, kinds.get(from)));
+          result.put(name, json);
+        });
+    return result;
   }
 
   UpgradeReport run() {
@@ -45,11 +80,18 @@ final class UpgradeCheck {
       changes.add(format("the version changes from %d to %d", release.version, next.version()));
     }
     if (next.version() < release.version) {
-      upgrade.add(format("the version must not fall: call version(%d)", release.version));
+      upgrade.put(
+          "version", format("the version must not fall: call version(%d)", release.version));
     }
     compareTypes();
     compareStates(next);
-    return new UpgradeReport(changes, upgrade, rollback);
+    return new UpgradeReport(changes, named(upgrade), named(rollback));
+  }
+
+  private static List<String> named(Map<String, String> problems) {
+    return problems.entrySet().stream()
+        .map(each -> UpgradeReport.named(each.getValue(), each.getKey()))
+        .toList();
   }
 
   private <S> void compareStates(Model<S> model) {
@@ -59,6 +101,7 @@ final class UpgradeCheck {
     if (!replay(replayed) || !loads) {
       return;
     }
+    rollBack(loaded);
     String difference;
     try {
       difference = loaded.differenceFrom(replayed);
@@ -72,6 +115,7 @@ final class UpgradeCheck {
     }
     if (difference != null) {
       both(
+          "replay of " + difference,
           format(
               "a replay of the log and the snapshot differ in %s: make the change depend on"
                   + " ctx.version(), and let migrate give what the handlers give",
@@ -97,26 +141,29 @@ final class UpgradeCheck {
         .toList();
   }
 
-  private void both(String problem) {
-    upgrade.add(problem);
-    rollback.add(problem);
+  private void both(String name, String problem) {
+    upgrade.putIfAbsent(name, problem);
+    rollback.putIfAbsent(name, problem);
   }
 
   private void compareTypes() {
     for (Registered<?> each : next.all()) {
-      if (!release.types.containsKey(each.toString())) {
+      if (!recordedTypes.containsKey(each.toString())) {
         changes.add(each + " is new");
         if (each.kind() == Kind.WRITE && each.since() <= release.version) {
           both(
+              each.toString(),
               format(
                   "%s stops the members that do not know it: raise the version, and register it with since(%d)",
                   each, release.version + 1));
         }
       }
     }
-    release.types.forEach(
+    recordedTypes.forEach(
         (name, before) -> {
-          if (types.containsKey(name)) {
+          if (name.equals(STATE) && hadJsonState() && next.stateDescription() == null) {
+            gainsOwnFormat();
+          } else if (types.containsKey(name)) {
             compare(name, before, types.get(name));
           } else if (!name.startsWith(ModelRelease.replyOf(""))) {
             changes.add(name + " is removed");
@@ -124,49 +171,79 @@ final class UpgradeCheck {
         });
   }
 
+  private boolean hadJsonState() {
+    return !release.types.get(STATE).equals(Description.OPAQUE.types());
+  }
+
+  private void gainsOwnFormat() {
+    changes.add("state changes from JSON to the model's own format");
+    if (!postpones) {
+      rollback.put(
+          STATE,
+          "the recorded release cannot load a snapshot in the model's own format: raise the version,"
+              + " and add a migrate that returns its argument, which postpones snapshots until the group has switched");
+    }
+  }
+
   private void compare(String name, Map<String, String> before, Map<String, String> after) {
-    List<String> lost = new ArrayList<>();
-    List<String> found = new ArrayList<>();
-    boolean isState = name.equals(ModelRelease.STATE);
     before.forEach(
-        (path, kind) -> {
-          if (!after.containsKey(path) && isOutermost(path, before, after)) {
-            lost.add(format("%s loses %s", name, path));
-          } else if (after.containsKey(path) && !after.get(path).equals(kind)) {
-            boolean loads =
-                isState
-                    && Description.isReadableAs(kind, after.get(path))
-                    && Description.isReadableAs(after.get(path), kind);
-            (loads ? found : lost)
-                .add(
-                    format(
-                        "%s changes %s from %s to %s",
-                        name, path.isEmpty() ? "its type" : path, kind, after.get(path)));
+        (path, from) -> {
+          String to = after.get(path);
+          if (to == null && isOutermost(path, before, after)) {
+            judge(name, path, format("%s loses %s", name, path), false, false);
+          } else if (to != null && !to.equals(from)) {
+            judge(
+                name,
+                path,
+                format(
+                    "%s changes %s from %s to %s",
+                    name, path.isEmpty() ? "its type" : path, from, to),
+                name.equals(STATE) && Description.isReadableAs(from, to),
+                Description.isReadableAs(to, from));
           }
         });
     after.keySet().stream()
         .filter(path -> !before.containsKey(path) && isOutermost(path, after, before))
-        .forEach(path -> found.add(format("%s gains %s", name, path)));
-    List<String> all = Stream.concat(lost.stream(), found.stream()).toList();
-    changes.addAll(all);
-    if (all.isEmpty()) {
-      return;
-    }
-    if (name.startsWith(Kind.WRITE.toString())) {
+        .forEach(path -> judge(name, path, format("%s gains %s", name, path), true, true));
+  }
+
+  /** Judges a change of a type, whether or not a recorded call reaches it. */
+  private void judge(String type, String path, String change, boolean readsOld, boolean readsNew) {
+    changes.add(change);
+    String name = type + path;
+    if (type.startsWith(Kind.WRITE.toString()) && readsOld && path.contains("=")) {
       both(
-          all.get(0)
+          name,
+          change
+              + ", which stops the members that do not know it: send it only after all are upgraded, and accept this problem");
+    } else if (type.startsWith(Kind.WRITE.toString())) {
+      both(
+          name,
+          change
               + ", but the log and the other members have the old form: keep it, and register a new write");
-    } else if (name.startsWith(Kind.QUERY.toString())) {
-      both(all.get(0) + ", but callers have the old form: keep it, and register a new query");
-    } else if (!isState && !lost.isEmpty()) {
-      both(lost.get(0) + ", which readers of the old form expect: keep it, and add a new one");
+    } else if (type.startsWith(Kind.QUERY.toString())) {
+      both(name, change + ", but callers have the old form: keep it, and register a new query");
+    } else if (!type.equals(STATE) && !readsOld) {
+      both(name, change + ", which readers of the old form expect: keep it, and add a new one");
     } else if (!isRaised) {
-      both(all.get(0) + ", so the members no longer agree: raise the version");
-    } else if (!lost.isEmpty() && !next.convertsState()) {
+      both(name, change + ", so the members no longer agree: raise the version");
+    } else if (!readsOld && !postpones) {
       both(
-          lost.get(0)
+          name,
+          change
               + ", so the two releases cannot load each other's snapshots: convert the state with migrate");
+    } else if (!readsNew && !postpones) {
+      rollback.putIfAbsent(name, cannotLoad(change));
     }
+  }
+
+  private String cannotLoad(String reason) {
+    return format(
+        "the recorded release cannot load the snapshot of an upgraded member, because %s: %s",
+        reason,
+        isRaised
+            ? "add migrate, which postpones snapshots until the group has switched even if it returns its argument"
+            : "raise the version");
   }
 
   /** Returns whether no shorter path of {@code own} is missing from {@code other} too. */
@@ -184,37 +261,79 @@ final class UpgradeCheck {
           machine.loadSnapshot(release.snapshot.reader()), "the snapshot cannot be loaded");
       return true;
     } catch (AssertionError e) {
-      upgrade.add(e.getMessage());
+      upgrade.put("load", e.getMessage());
       return false;
     }
   }
 
-  /** Returns false after the first call with another result, on which the later ones may depend. */
+  /** Returns false if a call would stop a member. */
   private boolean replay(ModelStateMachine<?> machine) {
     for (RecordedCall recorded : release.log) {
       RecordedCall replayed;
       try {
         replayed = recorded.applyTo(next, machine);
       } catch (AssertionError e) {
-        upgrade.add(
+        upgrade.put(
+            "replay of " + recorded.subject(),
             format(
                 "%s cannot be replayed: %s",
                 recorded.describe(), e.getCause() == null ? e.getMessage() : rootMessage(e)));
         return false;
       }
-      String other =
-          !hasSameReply(recorded, replayed)
-              ? "another reply"
-              : !hasSameEvents(recorded, replayed) ? "other events" : null;
-      if (other != null) {
-        both(
-            format(
-                "a replay of %s gives %s: make the change depend on ctx.version()",
-                recorded.describe(), other));
-        return false;
+      if (!hasSameReply(recorded, replayed)) {
+        differs(recorded, "reply", "another reply");
+      }
+      if (!hasSameEvents(recorded, replayed)) {
+        differs(recorded, "events", "other events");
+      }
+      compareChecksum(recorded, machine);
+      if (ModelRelease.isSampled(recorded, release.log)) {
+        rollBack(machine);
       }
     }
     return true;
+  }
+
+  private void differs(RecordedCall call, String part, String result) {
+    both(
+        format("%s of %s", part, call.subject()),
+        format(
+            "a replay of %s gives %s: make the change depend on ctx.version()",
+            call.describe(), result));
+  }
+
+  /** Members compare their checksums only if they have the same version. */
+  private void compareChecksum(RecordedCall call, ModelStateMachine<?> machine) {
+    String before = release.checksums.get(Long.toString(call.index()));
+    String after =
+        before == null || next.version() != release.version
+            ? null
+            : ModelRelease.checksumOf(machine);
+    if (after != null && !after.equals(before)) {
+      both(
+          "checksum",
+          format(
+              "the state has another checksum after %s, so an upgraded member is reported as diverged: raise the version",
+              call.describe()));
+    }
+  }
+
+  /** Saves a snapshot as an upgraded member does, and applies the recorded release's load rules. */
+  private void rollBack(ModelStateMachine<?> machine) {
+    if (postpones || !hadJsonState() || next.stateDescription() == null) {
+      return;
+    }
+    MemorySnapshot snapshot = new MemorySnapshot(release.log.size(), release.version);
+    try {
+      TestModel.require(machine.saveSnapshot(snapshot.writer()), "the snapshot cannot be saved");
+    } catch (AssertionError e) {
+      upgrade.putIfAbsent("save", e.getMessage());
+      return;
+    }
+    new RecordedLoad(
+            recordedTypes.get(STATE), types.get(STATE), isRaised ? next.stateDescription() : null)
+        .problems(release.types.get(STATE), snapshot.reader())
+        .forEach((path, reason) -> rollback.putIfAbsent(STATE + path, cannotLoad(reason)));
   }
 
   private static String rootMessage(AssertionError failure) {
@@ -227,6 +346,11 @@ final class UpgradeCheck {
     Buffer after = replayed.reply();
     if (before.equals(after) || recorded.write() == null) {
       return true;
+    }
+    CommandRefusedException refused = CommandRefusedException.in(before);
+    CommandRefusedException again = CommandRefusedException.in(after);
+    if (refused != null || again != null) {
+      return refused != null && again != null && refused.kind().equals(again.kind());
     }
     String name = ModelRelease.replyOf(next.tagged(Kind.WRITE, recorded.write().tag()).toString());
     // A status byte precedes the value.
@@ -253,7 +377,7 @@ final class UpgradeCheck {
   private boolean agree(String name, Buffer before, Buffer after) {
     try {
       return before.equals(after)
-          || (!types.get(name).equals(release.types.get(name))
+          || (!types.get(name).equals(recordedTypes.get(name))
               && agree(before.toJsonValue(), after.toJsonValue()));
     } catch (DecodeException notJson) {
       return false;

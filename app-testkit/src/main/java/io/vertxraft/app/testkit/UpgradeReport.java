@@ -1,12 +1,17 @@
 package io.vertxraft.app.testkit;
 
+import static io.vertxraft.impl.text.Text.format;
+
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The result of {@link ModelRelease#check}.
+ * The result of {@link ModelRelease#check}. Each problem ends with its name in brackets, by which a
+ * test can {@link #accept} it.
  *
- * @param changes the differences between the types of the two releases
+ * @param changes the differences between the types of the two releases, and the accepted problems
  * @param upgradeProblems why a rolling upgrade is not safe
  * @param rollbackProblems why an upgraded member cannot return to the recorded release while the
  *     upgrade is in progress. No rollback is possible after a group has switched to a new version
@@ -28,6 +33,40 @@ public record UpgradeReport(
   /** Returns whether an unfinished upgrade can be rolled back. */
   public boolean isRollbackSafe() {
     return rollbackProblems.isEmpty();
+  }
+
+  /**
+   * Returns this report with a problem moved to the changes. Use it for a problem that the
+   * deployment rules out, such as a new enum constant that no caller sends during the upgrade.
+   *
+   * @param name the text in the brackets at the end of the problem
+   * @throws AssertionError if no problem has that name, so that no acceptance outlives its reason
+   */
+  public UpgradeReport accept(String name) {
+    String ending = named("", name);
+    List<String> accepted =
+        Stream.concat(upgradeProblems.stream(), rollbackProblems.stream())
+            .filter(problem -> problem.endsWith(ending))
+            .distinct()
+            .toList();
+    if (accepted.isEmpty()) {
+      throw new AssertionError(
+          format(
+              "no problem is named [%s]: correct the name, or remove the call of accept\n%s",
+              name, this));
+    }
+    List<String> listed = new ArrayList<>(changes);
+    accepted.forEach(problem -> listed.add("accepted: " + problem));
+    return new UpgradeReport(
+        listed, without(upgradeProblems, accepted), without(rollbackProblems, accepted));
+  }
+
+  private static List<String> without(List<String> problems, List<String> accepted) {
+    return problems.stream().filter(problem -> !accepted.contains(problem)).toList();
+  }
+
+  static String named(String problem, String name) {
+    return problem + " [" + name + "]";
   }
 
   /**

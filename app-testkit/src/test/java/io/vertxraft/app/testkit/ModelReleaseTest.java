@@ -3,7 +3,9 @@ package io.vertxraft.app.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.CommandRefusedException;
 import io.vertxraft.app.Query;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.Write;
@@ -12,10 +14,19 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -205,6 +216,287 @@ class ModelReleaseTest {
     release
         .check(next.migrate((from, json) -> json.put("balances", json.remove("held"))))
         .assertSafe();
+  }
+
+  record Add(String name) implements Write<Void> {}
+
+  private static final String ID = new UUID(1, 2).toString();
+
+  private static <S> RaftModel<S> adding(
+      Class<S> type, Supplier<S> initial, BiConsumer<S, String> add) {
+    return RaftModel.json(type, initial)
+        .writeVoid("add", Add.class, (s, w, ctx) -> add.accept(s, w.name()));
+  }
+
+  private ModelRelease recorded(RaftModel<?> model, Write<?>... writes) {
+    TestModel<?> test = TestModel.of(model);
+    List.of(writes).forEach(write -> test.apply(write));
+    test.release().save(directory.resolve("recorded.json"));
+    return ModelRelease.load(directory.resolve("recorded.json"));
+  }
+
+  /** Checks a change, and requires that the rollback verdict is what the old classes really do. */
+  private UpgradeReport checkWithRollback(RaftModel<?> old, RaftModel<?> next) {
+    UpgradeReport report = recorded(old, new Add(ID)).check(next);
+    TestModel<?> upgraded = TestModel.of(next).version(0);
+    upgraded.apply(new Add(ID));
+    String failure = null;
+    try {
+      upgraded.upgradeTo(old);
+    } catch (AssertionError e) {
+      failure = e.getMessage();
+    }
+    assertThat(report.toString().contains("cannot load the snapshot of an upgraded member"))
+        .as("%s%s", report, failure)
+        .isEqualTo(failure != null);
+    return report;
+  }
+
+  @Test
+  void anotherChecksumNeedsAVersionEvenIfTheStateEndsEmpty() {
+    record ByText(Map<String, Long> counts) {}
+    record ById(Map<UUID, Long> counts) {}
+    RaftModel<ByText> old =
+        adding(
+            ByText.class,
+            () -> new ByText(new HashMap<>()),
+            (s, name) -> s.counts().merge(name, 1L, (a, b) -> null));
+    RaftModel<ById> next =
+        adding(
+            ById.class,
+            () -> new ById(new HashMap<>()),
+            (s, name) -> s.counts().merge(UUID.fromString(name), 1L, (a, b) -> null));
+    ModelRelease before = recorded(old, new Add(ID), new Add(ID));
+
+    before.check(old).assertSafe();
+    assertThat(before.check(next).upgradeProblems())
+        .singleElement()
+        .asString()
+        .contains("another checksum after write 'add' at log index 1", "[checksum]");
+    before.check(next.version(1)).assertSafe();
+  }
+
+  @Test
+  void aRollbackDropsOnlyPropertiesWithAKnownInitialValue() {
+    record Task(String title) {}
+    record Tasks(List<Task> tasks) {}
+    record Ranked(String title, Integer rank) {
+      Ranked {
+        Objects.requireNonNull(title);
+      }
+    }
+    record RankedTasks(List<Ranked> tasks) {}
+    RaftModel<Tasks> old =
+        adding(
+            Tasks.class,
+            () -> new Tasks(new ArrayList<>()),
+            (s, name) -> s.tasks().add(new Task(name)));
+    Function<Integer, RaftModel<RankedTasks>> next =
+        rank ->
+            adding(
+                    RankedTasks.class,
+                    () -> new RankedTasks(new ArrayList<>()),
+                    (s, name) -> s.tasks().add(new Ranked(name, rank)))
+                .version(1);
+
+    checkWithRollback(old, next.apply(null)).assertSafe();
+    assertThat(checkWithRollback(old, next.apply(5)).rollbackProblems())
+        .anyMatch(problem -> problem.endsWith("[state.tasks[*].rank]"));
+  }
+
+  static final class First {
+    sealed interface Node {}
+
+    record Leaf(String name) implements Node {}
+
+    record Pair(Node left, Node right) implements Node {}
+
+    Node root;
+  }
+
+  static final class Second {
+    sealed interface Node {}
+
+    record Leaf(String name) implements Node {}
+
+    record Pair(Node left, Node right, int weight) implements Node {}
+
+    record Empty() implements Node {}
+
+    Node root;
+  }
+
+  @Test
+  void aRollbackReadsSubtypesAndRecursiveTypes() {
+    RaftModel<First> old =
+        adding(
+            First.class,
+            First::new,
+            (s, name) -> s.root = new First.Pair(new First.Leaf(name), new First.Pair(null, null)));
+    Function<Supplier<Second.Node>, RaftModel<Second>> next =
+        right ->
+            adding(
+                    Second.class,
+                    Second::new,
+                    (s, name) -> s.root = new Second.Pair(new Second.Leaf(name), right.get(), 0))
+                .version(1);
+
+    checkWithRollback(old, next.apply(() -> new Second.Pair(null, null, 0))).assertSafe();
+    assertThat(checkWithRollback(old, next.apply(() -> new Second.Pair(null, null, 1))).toString())
+        .contains("[state.root(Pair).weight]");
+    assertThat(checkWithRollback(old, next.apply(Second.Empty::new)).toString())
+        .contains("unknown value .root(Empty)");
+  }
+
+  @Test
+  void aWiderNumberLoadsButMayPreventARollback() {
+    record Narrow(List<Integer> counts, List<Float> rates) {}
+    record Longs(List<Long> counts, List<Float> rates) {}
+    record Doubles(List<Integer> counts, List<Double> rates) {}
+    RaftModel<Narrow> old =
+        adding(
+            Narrow.class,
+            () -> new Narrow(new ArrayList<>(), new ArrayList<>(List.of(0.5f))),
+            (s, name) -> s.counts().add(1));
+    LongFunction<RaftModel<Longs>> longs =
+        count ->
+            adding(
+                    Longs.class,
+                    () -> new Longs(new ArrayList<>(), new ArrayList<>(List.of(0.5f))),
+                    (s, name) -> s.counts().add(count))
+                .version(1);
+    RaftModel<Doubles> doubles =
+        adding(
+                Doubles.class,
+                () -> new Doubles(new ArrayList<>(), new ArrayList<>(List.of(0.5))),
+                (s, name) -> s.counts().add(1))
+            .version(1);
+
+    checkWithRollback(old, longs.apply(1)).assertSafe();
+    assertThat(checkWithRollback(old, longs.apply(1L << 31)).toString()).contains("is no int");
+    assertThat(checkWithRollback(old, doubles).isUpgradeSafe()).isTrue();
+    recorded(old, new Add(ID)).check(doubles.migrate((from, json) -> json)).assertSafe();
+  }
+
+  @Test
+  void aKeyMayBecomeARecordOfOneComponent() {
+    record Id(String value) {}
+    record ByText(Map<String, Long> counts) {}
+    record ById(Map<Id, Long> counts) {}
+    RaftModel<ByText> old =
+        adding(
+            ByText.class, () -> new ByText(new HashMap<>()), (s, name) -> s.counts().put(name, 1L));
+    RaftModel<ById> next =
+        adding(
+            ById.class,
+            () -> new ById(new HashMap<>()),
+            (s, name) -> s.counts().put(new Id(name), 1L));
+
+    checkWithRollback(old, next.version(1)).assertSafe();
+  }
+
+  enum Level {
+    @JsonProperty("low")
+    LOW,
+    HIGH
+  }
+
+  enum RenamedLevel {
+    @JsonProperty("low")
+    MINOR,
+    @JsonProperty("HIGH")
+    MAJOR
+  }
+
+  enum MoreLevels {
+    @JsonProperty("low")
+    LOW,
+    HIGH,
+    TOP,
+    NONE
+  }
+
+  record Rate(String name, Level level) implements Write<Void> {}
+
+  static class Ratings {
+    final Map<String, Level> levels = new TreeMap<>();
+  }
+
+  private static final RaftModel<Ratings> RATINGS =
+      RaftModel.json(Ratings.class, Ratings::new)
+          .writeVoid("rate", Rate.class, (s, w, ctx) -> s.levels.put(w.name(), w.level()));
+
+  static class RenamedRatings {
+    final Map<String, RenamedLevel> levels = new TreeMap<>();
+  }
+
+  static class MoreRatings {
+    final Map<String, MoreLevels> levels = new TreeMap<>();
+  }
+
+  @Test
+  void aConstantMayBeRenamedIfItKeepsItsJsonName() {
+    record RateRenamed(String name, RenamedLevel level) implements Write<Void> {}
+    RaftModel<RenamedRatings> next =
+        RaftModel.json(RenamedRatings.class, RenamedRatings::new)
+            .version(1)
+            .writeVoid("rate", RateRenamed.class, (s, w, ctx) -> s.levels.put(w.name(), w.level()));
+
+    recorded(RATINGS, new Rate("ada", Level.LOW), new Rate("bob", Level.HIGH))
+        .check(next)
+        .assertSafe();
+  }
+
+  @Test
+  void aProblemIsAcceptedByItsNameAndHidesNoOther() {
+    record RateMore(String name, MoreLevels level) implements Write<Void> {}
+    UpgradeReport report =
+        recorded(RATINGS, new Rate("ada", Level.LOW))
+            .check(
+                RaftModel.json(MoreRatings.class, MoreRatings::new)
+                    .version(1)
+                    .writeVoid(
+                        "rate", RateMore.class, (s, w, ctx) -> s.levels.put(w.name(), w.level())));
+
+    UpgradeReport rest = report.accept("write 'rate'.level=TOP");
+
+    assertThat(rest.upgradeProblems())
+        .singleElement()
+        .asString()
+        .contains("send it only after", "[write 'rate'.level=NONE]");
+    assertThat(rest.accept("write 'rate'.level=NONE").assertSafe().toString())
+        .contains("accepted: write 'rate' gains .level=TOP");
+    assertThatThrownBy(() -> rest.accept("write 'rate'"))
+        .hasMessageContaining("no problem is named [write 'rate']");
+  }
+
+  @Test
+  void aRefusalMayBeRewordedButKeepsItsKind() {
+    BiFunction<String, String, RaftModel<Bank>> refusing =
+        (kind, message) ->
+            adding(
+                Bank.class,
+                Bank::new,
+                (s, name) -> {
+                  throw new CommandRefusedException(kind, message);
+                });
+    TestModel<Bank> bank = TestModel.of(refusing.apply("closed", "the bank is clsoed"));
+    assertThatThrownBy(() -> bank.apply(new Add("ada"))).hasMessage("the bank is clsoed");
+
+    bank.release().check(refusing.apply("closed", "the bank is closed")).assertSafe();
+    assertThat(bank.release().check(refusing.apply("shut", "the bank is clsoed")).toString())
+        .contains("[reply of write 'add']");
+  }
+
+  @Test
+  void aFileWithoutChecksumsIsStillChecked() {
+    ModelRelease earlier = ModelRelease.load(Path.of("src/test/resources/format-1/release.json"));
+    RaftModel<Ratings> idle =
+        RaftModel.json(Ratings.class, Ratings::new)
+            .writeVoid("rate", Rate.class, (s, w, ctx) -> {});
+
+    assertThat(earlier.check(RATINGS).assertSafe().changes()).isEmpty();
+    assertThat(earlier.check(idle).toString()).contains("differ in Ratings.levels");
   }
 
   @Test

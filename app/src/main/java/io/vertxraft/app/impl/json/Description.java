@@ -3,6 +3,7 @@ package io.vertxraft.app.impl.json;
 import static io.vertxraft.impl.text.Text.format;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
@@ -17,6 +18,7 @@ import com.fasterxml.jackson.databind.util.ClassUtil;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringWriter;
+import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -37,9 +39,13 @@ import java.util.stream.Stream;
  * @param types the kind of value at each path, such as {@code .accounts[*].balance}. A subtype adds
  *     {@code (Name)} to a path, an enum constant {@code =NAME}, and the keys of a map {@code [key]}
  * @param initial the JSON that a new instance has in a property, by the name of the property
+ * @param jsonPaths the paths that the JSON spells differently: constants with another name, and the
+ *     only component of a key. Not part of snapshots
  */
 public record Description(
-    SortedMap<String, String> types, SortedMap<String, SortedSet<String>> initial) {
+    SortedMap<String, String> types,
+    SortedMap<String, SortedSet<String>> initial,
+    @JsonIgnore Map<String, String> jsonPaths) {
   /** The description of a value that has a codec of the application. */
   public static final Description OPAQUE =
       new Description(new TreeMap<>(Map.of("", "codec")), new TreeMap<>());
@@ -53,6 +59,10 @@ public record Description(
   private static final Set<String> EMPTY = Set.of("null", "0", "0.0", "false", "\"\"", "[]", "{}");
   private static final Set<String> WHOLE = Set.of("byte", "short", "int", "long", "integer");
   private static final JsonFactory TEXT = JsonFormat.textFactory();
+
+  Description(SortedMap<String, String> types, SortedMap<String, SortedSet<String>> initial) {
+    this(types, initial, new TreeMap<>());
+  }
 
   /**
    * Returns the first path at which a value of this description cannot be read as one of another
@@ -75,6 +85,7 @@ public record Description(
     return from.equals(to)
         || (WHOLE.contains(from) && (WHOLE.contains(to) || to.equals("decimal")))
         || ((from.equals("float") || from.equals("double")) && to.equals("decimal"))
+        || (from.equals("float") && to.equals("double"))
         || (from.equals("set") && to.equals("list"))
         || Stream.of(from, to).anyMatch(kind -> kind.equals("custom") || kind.equals("recursive"));
   }
@@ -97,7 +108,7 @@ public record Description(
   }
 
   /** Consumes a value, and returns whether it is what a new instance has in that property. */
-  boolean isInitial(String property, JsonParser value) throws IOException {
+  public boolean isInitial(String property, JsonParser value) throws IOException {
     String text = textOf(value);
     return text != null
         && (initial.containsKey(property) ? initial.get(property) : EMPTY).contains(text);
@@ -185,7 +196,7 @@ public record Description(
     private String describe(JavaType type, String path) {
       if (type.isEnumType()) {
         for (Object constant : type.getRawClass().getEnumConstants()) {
-          result.types.put(path + "=" + ((Enum<?>) constant).name(), "constant");
+          addConstant((Enum<?>) constant, path + "=");
         }
         hasAliases |=
             Stream.of(type.getRawClass().getFields())
@@ -196,6 +207,10 @@ public record Description(
         add(type.getContentType(), path + "[*]");
         if (type.isMapLikeType()) {
           add(type.getKeyType(), path + "[key]");
+          RecordComponent[] key = type.getKeyType().getRawClass().getRecordComponents();
+          if (key != null && key.length == 1 && ValueKeys.isPlain(key[0].getType())) {
+            result.jsonPaths.put(path + "[key]." + key[0].getName(), path + "[key]");
+          }
           return "map";
         }
         return type.isTypeOrSubTypeOf(Set.class) ? "set" : "list";
@@ -206,6 +221,18 @@ public record Description(
       TypeCheck.subtypesOf(mapper.getDeserializationConfig(), type)
           .forEach((name, subtype) -> add(subtype, path + "(" + name + ")"));
       return type.isAbstract() || properties(type, path) ? "object" : "custom";
+    }
+
+    private void addConstant(Enum<?> constant, String prefix) {
+      result.types.put(prefix + constant.name(), "constant");
+      try {
+        String name = mapper.valueToTree(constant).asText();
+        if (!name.isEmpty() && !name.equals(constant.name())) {
+          result.jsonPaths.put(prefix + constant.name(), prefix + name);
+        }
+      } catch (IllegalArgumentException reportedWhenWritten) {
+        // The constant keeps its Java name.
+      }
     }
 
     private static String scalar(Class<?> primitive, Class<?> type) {

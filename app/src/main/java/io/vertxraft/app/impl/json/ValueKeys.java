@@ -106,14 +106,16 @@ final class ValueKeys extends SimpleModule {
     }
   }
 
+  /** Returns whether a record with only this component is written as the component. */
+  static boolean isPlain(Class<?> component) {
+    return List.of(String.class, long.class, int.class, UUID.class).contains(component);
+  }
+
   /** Returns the field of a record with one string or whole number, or null. */
   private static Field onlyComponent(JavaType type) {
     Class<?> raw = type.getRawClass();
     RecordComponent[] components = raw.getRecordComponents();
-    if (components == null
-        || components.length != 1
-        || !List.of(String.class, long.class, int.class, UUID.class)
-            .contains(components[0].getType())) {
+    if (components == null || components.length != 1 || !isPlain(components[0].getType())) {
       return null;
     }
     try {
