@@ -811,6 +811,7 @@ components:
                   nodeId: {type: string}
                   state: {type: string}
                   replies: {type: string}
+                  outcomes: {type: string, description: Like replies but with only the kind of each refusal.}
                   index: {type: integer}
                   applicationVersion: {type: integer}
                   repliesAfterIndex: {type: integer}

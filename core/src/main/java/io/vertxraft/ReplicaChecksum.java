@@ -13,6 +13,7 @@ public class ReplicaChecksum {
   private int applicationVersion;
   private long repliesAfterIndex;
   private String replies;
+  private String outcomes;
   private String state;
 
   /** Creates an empty instance. */
@@ -88,6 +89,20 @@ public class ReplicaChecksum {
   /** Sets {@link #getReplies()}. */
   public ReplicaChecksum setReplies(String replies) {
     this.replies = replies;
+    return this;
+  }
+
+  /**
+   * Returns {@link #getReplies()} with only the kind of each {@linkplain CommandRefusedException
+   * refusal}, which is what members compare; null from earlier releases.
+   */
+  public String getOutcomes() {
+    return outcomes;
+  }
+
+  /** Sets {@link #getOutcomes()}. */
+  public ReplicaChecksum setOutcomes(String outcomes) {
+    this.outcomes = outcomes;
     return this;
   }
 

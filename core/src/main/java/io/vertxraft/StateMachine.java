@@ -229,7 +229,8 @@ public interface StateMachine {
    * Identifies the encoding of the replies under an application version, so that a replay can be
    * checked. A member records a checksum of its replies since its newest snapshot. If a replay
    * after a restart gives another one under the same encoding, the member stops applying before it
-   * serves. Any thread may call this method.
+   * serves. Only the kind of a {@linkplain CommandRefusedException refusal} counts. Any thread may
+   * call this method.
    *
    * @return a number that changes whenever equal replies get other bytes; 0, the default, for no
    *     check

@@ -11,12 +11,17 @@ import io.vertxraft.logging.Logs;
 import io.vertxraft.runtime.context.MemberContext;
 import java.lang.System.Logger;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 
 /**
  * Compares the replies of a replay with those of the run before; see {@link
  * StateMachine#replyEncoding}. The record covers the commands after the newest snapshot, up to the
  * last time that it was written. Confined to the node's context.
+ *
+ * <p>Only the kind of a refusal counts. One earlier release has hashed its wording too, so its
+ * records have another basis: it ignores those of this release, and this release compares its
+ * records only if the replay has no refusal.
  *
  * <p>The keys and the checksum are part of the format on disk.
  */
@@ -31,18 +36,33 @@ public final class ReplayCheck {
    */
   private static final String REPLIES = "replayReplies";
 
+  /** The {@link ReplySums#weightedSum}. Like the next keys, it only locates a difference. */
+  private static final String WEIGHTED = "replayWeighted";
+
+  /** The prefix of the keys of the {@linkplain ReplySums#word checkpoints}. */
+  private static final String CHECKPOINTS = "replayCheckpoints";
+
+  /** Distinguishes the basis of the records that omit the wording of refusals. */
+  private static final long KINDS_ONLY = 0x6b69_6e64_735f_6f6eL;
+
   private static final int STARTS_KEPT = 8;
 
   private final MemberContext parts;
   private final boolean isEnabled;
-  private final int formatVersion;
 
-  /** The value of {@link #sum} at the indexes at which a snapshot may end. */
-  private final TreeMap<Long, Long> starts = new TreeMap<>();
+  /** The bytes of format 0 may depend on what a newer one has fixed, such as the JDK. */
+  private final int formatVersionMin;
 
-  private long basis;
-  private long replies;
-  private long sum;
+  /** The sums since each index at which a snapshot may end. */
+  private final TreeMap<Long, ReplySums> starts = new TreeMap<>();
+
+  /** The values that this member has stored since it started. */
+  private final Map<String, Long> stored = new TreeMap<>();
+
+  /** The sums since {@link #loadedIndex}, while a comparison is pending. */
+  private ReplySums replayed;
+
+  private boolean hasReplayedRefusal;
   private long loadedIndex;
 
   /** The index and the application version of the last command. */
@@ -58,25 +78,25 @@ public final class ReplayCheck {
   ReplayCheck(MemberContext parts, long startIndex) {
     this.parts = parts;
     this.isEnabled = parts.stateMachine().replyEncoding(0) != 0;
-    this.formatVersion = parts.stateMachine().formatVersion();
-    this.basis = parts.storage().metadata().getOrDefault(BASIS, 0L);
-    this.replies = parts.storage().metadata().getOrDefault(REPLIES, 0L);
+    this.formatVersionMin = Math.min(1, parts.stateMachine().formatVersion());
     loaded(startIndex);
   }
 
   /** Starts again with the state at {@code index}. */
   void loaded(long index) {
     loadedIndex = index;
-    sum = 0;
     starts.clear();
-    starts.put(index, 0L);
-    long end = index + (replies >>> Integer.SIZE);
+    saving(index);
+    long end = index + (stored(REPLIES) >>> Integer.SIZE);
     dueIndex = !hasApplied && end > index && end <= parts.core().log().lastIndex() ? end : 0;
+    replayed = isEnabled && dueIndex > 0 ? new ReplySums(index) : null;
   }
 
   /** Records that a snapshot may be saved at the applied index. */
   void saving(long index) {
-    starts.put(index, sum);
+    if (isEnabled) {
+      starts.put(index, new ReplySums(index));
+    }
     if (starts.size() > STARTS_KEPT) {
       // The oldest may belong to the newest snapshot, if the later saves have failed.
       starts.remove(starts.lowerKey(index));
@@ -99,24 +119,49 @@ public final class ReplayCheck {
         }
         lastIndex = command.index();
         lastVersion = command.applicationVersion();
-        // The bytes of an older format may depend on what a newer one has fixed, such as the JDK.
-        sum += command.formatVersion() == formatVersion ? ReplyChecksum.add(lastIndex, answer) : 0;
+        if (command.formatVersion() >= formatVersionMin) {
+          add(answer);
+        }
       }
     }
     return dueIndex > 0 && index >= dueIndex ? compare() : null;
   }
 
+  private void add(Buffer answer) {
+    Buffer outcome = ReplyChecksum.outcome(answer);
+    long hash = ReplyChecksum.add(lastIndex, outcome == null ? answer : outcome);
+    for (ReplySums sums : starts.values()) {
+      sums.add(lastIndex, hash);
+    }
+    if (replayed != null) {
+      replayed.add(lastIndex, hash);
+      hasReplayedRefusal |= outcome != null;
+    }
+  }
+
   private String compare() {
     long index = dueIndex;
+    ReplySums sums = replayed;
     dueIndex = 0;
-    if (basis != basisAfter(loadedIndex) || (int) replies == Long.hashCode(sum)) {
+    replayed = null;
+    int recorded = (int) stored(REPLIES);
+    String where;
+    if (stored(BASIS) == basisAfter(loadedIndex) && recorded != (int) sums.sum()) {
+      where =
+          sums.firstDifference(
+              recorded, (int) stored(WEIGHTED), word -> stored(CHECKPOINTS + word), index);
+    } else if (stored(BASIS) == earlierBasisAfter(loadedIndex)
+        && !hasReplayedRefusal
+        && recorded != Long.hashCode(sums.sum())) {
+      where = "the record of the earlier release does not locate the write";
+    } else {
       return null;
     }
     String difference =
         format(
-            "the replay of log indexes %d to %d gives other replies than %s gave before its restart,"
-                + " so a handler has changed or is not deterministic",
-            loadedIndex + 1, index, parts.core().nodeId());
+            "the replay of log indexes %d to %d gives other replies than %s gave before its restart"
+                + " (%s), so a handler has changed or is not deterministic",
+            loadedIndex + 1, index, parts.core().nodeId(), where);
     if (parts.options().getDivergenceAction() == DivergenceAction.ALARM) {
       LOG.log(
           Logger.Level.ERROR, format("group '%s': %s", parts.options().getGroupId(), difference));
@@ -128,8 +173,12 @@ public final class ReplayCheck {
   }
 
   private long basisAfter(long snapshotIndex) {
+    return ReplyChecksum.mix(earlierBasisAfter(snapshotIndex), KINDS_ONLY);
+  }
+
+  private long earlierBasisAfter(long snapshotIndex) {
     return ReplyChecksum.mix(
-        ReplyChecksum.mix(formatVersion, snapshotIndex),
+        ReplyChecksum.mix(formatVersionMin, snapshotIndex),
         parts.stateMachine().replyEncoding(lastVersion));
   }
 
@@ -137,32 +186,37 @@ public final class ReplayCheck {
   public Future<Void> record(long snapshotIndex) {
     starts.headMap(snapshotIndex).clear();
     long count = lastIndex - snapshotIndex;
-    if (dueIndex > 0
-        || count <= 0
-        || count > Integer.MAX_VALUE
-        || !starts.containsKey(snapshotIndex)) {
+    ReplySums sums = starts.get(snapshotIndex);
+    if (dueIndex > 0 || count <= 0 || count > Integer.MAX_VALUE || sums == null) {
       return Future.succeededFuture();
     }
-    if (basis != basisAfter(snapshotIndex)) {
+    if (stored(BASIS) != basisAfter(snapshotIndex)) {
       // A crash between the writes must not leave the old checksum with the new basis.
       discard();
-      basis = basisAfter(snapshotIndex);
-      parts.storage().putMetadata(BASIS, basis);
+      store(BASIS, basisAfter(snapshotIndex));
     }
-    int checksum = Long.hashCode(sum - starts.get(snapshotIndex));
-    return write((count << Integer.SIZE) | Integer.toUnsignedLong(checksum));
+    for (int word = 0; word < sums.wordsUsed(); word++) {
+      store(CHECKPOINTS + word, sums.word(word));
+    }
+    store(WEIGHTED, sums.weightedSum());
+    return store(REPLIES, (count << Integer.SIZE) | Integer.toUnsignedLong((int) sums.sum()));
   }
 
   /** Deletes the record, because its replies are known to be wrong. */
   public Future<Void> discard() {
-    return write(0);
+    return store(REPLIES, 0);
   }
 
-  private Future<Void> write(long value) {
-    if (value == replies) {
+  private long stored(String key) {
+    Long written = stored.get(key);
+    return written == null ? parts.storage().metadata().getOrDefault(key, 0L) : written;
+  }
+
+  private Future<Void> store(String key, long value) {
+    if (value == stored(key)) {
       return Future.succeededFuture();
     }
-    replies = value;
-    return parts.storage().putMetadata(REPLIES, value);
+    stored.put(key, value);
+    return parts.storage().putMetadata(key, value);
   }
 }

@@ -2,6 +2,7 @@ package io.vertxraft.runtime.apply;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Command;
+import io.vertxraft.CommandRefusedException;
 import java.util.List;
 
 /**
@@ -14,6 +15,7 @@ public final class ReplyChecksum {
 
   private final long afterIndex;
   private long value;
+  private long outcomes;
   private boolean empty = true;
 
   ReplyChecksum(long afterIndex) {
@@ -29,6 +31,11 @@ public final class ReplyChecksum {
     return value;
   }
 
+  /** Returns the checksum without the wording of refusals; {@link #value()} if there are none. */
+  public long outcomes() {
+    return outcomes;
+  }
+
   /** Returns whether no command has been applied since {@link #afterIndex()}. */
   public boolean isEmpty() {
     return empty;
@@ -36,15 +43,22 @@ public final class ReplyChecksum {
 
   void add(List<Command> commands, List<Buffer> replies) {
     empty &= commands.isEmpty();
-    long sum = value;
     int position = 0;
     for (Buffer reply : replies) {
       // The reply to a notification is discarded.
       if (!commands.get(position++).isNotification()) {
-        sum = add(sum, reply);
+        Buffer outcome = outcome(reply);
+        boolean isAlike = outcome == null && outcomes == value;
+        value = add(value, reply);
+        outcomes = isAlike ? value : add(outcomes, outcome == null ? reply : outcome);
       }
     }
-    value = sum;
+  }
+
+  /** Returns a refusal without its message and detail; null for any other reply. */
+  static Buffer outcome(Buffer reply) {
+    CommandRefusedException refusal = CommandRefusedException.in(reply);
+    return refusal == null ? null : new CommandRefusedException(refusal.kind(), "").toReply();
   }
 
   static long add(long before, Buffer reply) {

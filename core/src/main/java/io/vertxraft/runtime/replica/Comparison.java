@@ -21,7 +21,7 @@ record Comparison(
 
   /** Returns the verdict on a member's replies and state together. */
   ReplicaVerdict verdict(String id) {
-    return graver(judge(id, Comparison::replies), judge(id, Comparison::state));
+    return graver(judge(id, this::replies), judge(id, Comparison::state));
   }
 
   /** Returns whether a member agrees in its state too, which disproves any earlier difference. */
@@ -50,9 +50,16 @@ record Comparison(
     }
   }
 
-  private static Value replies(ReplicaChecksum taken) {
+  /** The wording of a refusal may differ, so a member that reports only that is not compared. */
+  private Value replies(ReplicaChecksum taken) {
+    boolean hasRefusal =
+        checksums.values().stream()
+            .anyMatch(
+                any -> any.getOutcomes() != null && !any.getOutcomes().equals(any.getReplies()));
     return new Value(
-        taken.getApplicationVersion(), taken.getRepliesAfterIndex(), taken.getReplies());
+        taken.getApplicationVersion(),
+        taken.getRepliesAfterIndex(),
+        hasRefusal ? taken.getOutcomes() : taken.getReplies());
   }
 
   private static Value state(ReplicaChecksum taken) {

@@ -79,7 +79,8 @@ final class OwnChecksums {
             .setIndex(index)
             .setApplicationVersion(parts.stateMachine().applicationVersion())
             .setRepliesAfterIndex(replies.afterIndex())
-            .setReplies(HexFormat.of().toHexDigits(replies.value()));
+            .setReplies(HexFormat.of().toHexDigits(replies.value()))
+            .setOutcomes(HexFormat.of().toHexDigits(replies.outcomes()));
     changed |= !replies.isEmpty();
     if (state.isComplete()) {
       state = compute(index);

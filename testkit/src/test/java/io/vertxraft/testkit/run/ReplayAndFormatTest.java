@@ -7,15 +7,20 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Command;
+import io.vertxraft.CommandRefusedException;
 import io.vertxraft.DivergenceAction;
 import io.vertxraft.MembershipChange;
 import io.vertxraft.RaftException;
+import io.vertxraft.ReplicaResult;
+import io.vertxraft.ReplicaVerdict;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.SnapshotWriter;
 import io.vertxraft.StateMachine;
 import java.util.List;
+import java.util.function.LongPredicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Releases that replay their logs differently, or support another format version. */
@@ -30,6 +35,12 @@ class ReplayAndFormatTest {
     private long factor = 1;
     private Future<Void> gate = Future.succeededFuture();
     private boolean canSave = true;
+    private String refusalKind = "NEGATIVE";
+    private String refusalMessage = "the number is negative";
+
+    /** The totals whose replies differ from those of the other releases. */
+    private LongPredicate changed = any -> false;
+
     private long total;
 
     Release version(int newVersion) {
@@ -53,8 +64,13 @@ class ReplayAndFormatTest {
     }
 
     private Buffer apply(Command command) {
-      total += factor * Long.parseLong(command.payload().toString());
-      return Buffer.buffer(total + " in format " + command.formatVersion());
+      long number = Long.parseLong(command.payload().toString());
+      if (number < 0) {
+        return new CommandRefusedException(refusalKind, refusalMessage).toReply();
+      }
+      total += factor * number;
+      return Buffer.buffer(
+          total + " in format " + command.formatVersion() + (changed.test(total) ? "!" : ""));
     }
 
     @Override
@@ -122,6 +138,87 @@ class ReplayAndFormatTest {
 
     group.restart("n3", new Release());
     assertThat(group.states()).containsOnly("8");
+  }
+
+  private void refuse() {
+    Future<Buffer> refused = group.node("n1").apply(Buffer.buffer("-1"));
+    group.until(refused::isComplete);
+  }
+
+  @Test
+  void aRewordedRefusalNeitherStopsAReplayNorDiverges() {
+    startWithRecordedReplies(false);
+    refuse();
+    group.run(25_000);
+    Release reworded = new Release();
+    reworded.refusalMessage = "expected a number from 0";
+
+    group.restart("n3", reworded);
+
+    assertThat(group.states()).containsOnly("7");
+    group.await(group.node("n1").checkReplicas());
+    refuse();
+    assertThat(group.await(group.node("n1").checkReplicas()))
+        .extracting(ReplicaResult::getVerdict)
+        .containsOnly(ReplicaVerdict.AGREES);
+  }
+
+  @Test
+  void anotherKindOfRefusalDivergesAndStopsAReplay() {
+    startWithRecordedReplies(false);
+    Release renamed = new Release();
+    renamed.refusalKind = "BELOW_ZERO";
+    group.restart("n3", renamed);
+    group.await(group.node("n1").checkReplicas());
+
+    refuse();
+
+    assertThat(group.await(group.node("n1").checkReplicas()))
+        .extracting(ReplicaResult::getVerdict)
+        .containsExactly(ReplicaVerdict.AGREES, ReplicaVerdict.AGREES, ReplicaVerdict.DIVERGED);
+    group.run(25_000);
+    renamed = new Release();
+    renamed.refusalKind = "BELOW_ZERO";
+    group.restart("n2", renamed);
+    assertStoppedByReplay("n2");
+  }
+
+  /** Writes are numbered from 1; a range starts at the last checkpoint that agrees. */
+  @ParameterizedTest
+  @CsvSource({"1,100,1,1", "16,100,16,16", "50,50,50,50", "99,99,99,99", "50,100,32,64"})
+  void aReplayNamesTheFirstWriteThatDiffers(int first, int last, int from, int to) {
+    group.options.setReplicaCheckIntervalMs(0);
+    group.startAll(id -> new Release());
+    group.apply("n1", "0");
+    group.run(500);
+    group.await(group.node("n3").snapshot());
+    long before = group.status("n1").getLastIndex();
+    for (int i = 0; i < 100; i++) {
+      group.apply("n1", "1");
+    }
+    group.run(500);
+    group.await(group.node("n3").close());
+    Release next = new Release();
+    next.changed = total -> total >= first && total <= last;
+
+    group.restart("n3", next);
+
+    assertThat(group.failure(group.read("n3")))
+        .hasMessageContaining(
+            from == to
+                ? "differs is at log index " + (before + from) + ")"
+                : "between log indexes " + (before + from) + " and " + (before + to) + ")");
+  }
+
+  @Test
+  void aReplayIsCheckedWhileTheUpgradeAwaitsFinalization() {
+    group.startAll(id -> new Release().format(1));
+    group.apply("n1", "5");
+    group.run(25_000);
+
+    group.restart("n3", new Release().format(2).doubling());
+
+    assertStoppedByReplay("n3");
   }
 
   @Test

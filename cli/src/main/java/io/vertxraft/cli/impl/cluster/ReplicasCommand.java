@@ -65,7 +65,7 @@ public final class ReplicasCommand implements Runnable {
             PlainText.name(replica.getString("verdict")),
             reported ? checksum.getInteger("applicationVersion") : null,
             checksum.getString("state"),
-            checksum.getString("replies"),
+            checksum.getString("outcomes", checksum.getString("replies")),
             reported ? checksum.getLong("repliesAfterIndex") : null);
       }
       table.lines().forEach(out::println);
