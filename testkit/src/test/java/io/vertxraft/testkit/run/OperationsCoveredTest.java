@@ -10,6 +10,7 @@ import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.Envelope;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -99,6 +100,30 @@ class OperationsCoveredTest {
             .map(Coverage::entryMark);
 
     assertThat(new Coverage().missed(Profile.OPERATIONS)).containsAll(marks.toList());
+  }
+
+  @Test
+  void aRestoredOrRecoveredGroupKeepsItsFormatUntilItIsFinalized() {
+    for (FaultKind passage : List.of(FaultKind.RESTORE_BACKUP, FaultKind.FORCE_RECOVERY)) {
+      List<Fault> faults = new ArrayList<>();
+      faults.add(new Fault(3_000, FaultKind.BACKUP, List.of("n1"), 0));
+      for (int i = 1; i <= 3; i++) {
+        faults.add(new Fault(3_000 + 1_000 * i, FaultKind.RAISE_VERSION, List.of("n" + i), 0));
+      }
+      faults.add(new Fault(9_000, passage, List.of("n1"), 0));
+      faults.add(new Fault(25_000, FaultKind.FINALIZE_UPGRADE, List.of("n1"), 0));
+
+      SimulationResult result =
+          Simulation.run(
+              Simulation.plan(3, Profile.CALM, 30_000, 3)
+                  .withChoices(List.of())
+                  .withFaults(faults));
+
+      assertThat(result.ok()).as("%s", result.violation()).isTrue();
+      assertThat(result.coverage().missed(Profile.OPERATIONS))
+          .as("%s", passage)
+          .doesNotContain("UPGRADE_FINALIZED");
+    }
   }
 
   @Test
