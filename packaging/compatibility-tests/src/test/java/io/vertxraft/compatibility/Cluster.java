@@ -39,6 +39,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import java.util.zip.ZipOutputStream;
 
 /**
  * Three members of one kind in this JVM, on real directories and free ports. The recorded release
@@ -197,6 +198,18 @@ abstract class Cluster {
       SnapshotImport.run(backup, newDirectory.resolve(id), owner, Set.copyOf(INITIAL_MEMBERS));
     }
     start(newDirectory, INITIAL_MEMBERS);
+  }
+
+  static void zip(ZipOutputStream zip, Path root, String id) throws IOException {
+    try (Stream<Path> all = Files.walk(root.resolve(id))) {
+      for (Path path : all.sorted().toList()) {
+        boolean isFile = Files.isRegularFile(path);
+        zip.putNextEntry(new ZipEntry(root.relativize(path) + (isFile ? "" : "/")));
+        if (isFile) {
+          Files.copy(path, zip);
+        }
+      }
+    }
   }
 
   static void unzip(Path archive, Path into) throws IOException {

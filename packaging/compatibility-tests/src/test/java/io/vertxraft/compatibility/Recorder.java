@@ -12,7 +12,6 @@ import io.vertxraft.examples.harness.FreePorts;
 import io.vertxraft.examples.kv.KvMain;
 import io.vertxraft.server.impl.cli.ServerArguments;
 import java.io.File;
-import java.io.IOException;
 import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +23,6 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
@@ -192,11 +190,11 @@ public final class Recorder {
     try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(archive))) {
       List<String> ids = writer.runningIds();
       // The copy of an idle member is what a kill would leave.
-      add(zip, written, ids.get(ids.size() - 1));
+      Cluster.zip(zip, written, ids.get(ids.size() - 1));
       writer.stop(ids);
       assertThat(writer.timersArePending()).as("timers are pending; use an idle machine").isTrue();
       for (String id : ids.subList(0, ids.size() - 1)) {
-        add(zip, written, id);
+        Cluster.zip(zip, written, id);
       }
     }
     writer.close();
@@ -250,18 +248,6 @@ public final class Recorder {
     for (int i = 0; i < 100; i++) {
       member.served("PUT", "/kv/key-" + i, "value");
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
-    }
-  }
-
-  private static void add(ZipOutputStream zip, Path root, String id) throws IOException {
-    try (Stream<Path> all = Files.walk(root.resolve(id))) {
-      for (Path path : all.sorted().toList()) {
-        boolean isFile = Files.isRegularFile(path);
-        zip.putNextEntry(new ZipEntry(root.relativize(path) + (isFile ? "" : "/")));
-        if (isFile) {
-          Files.copy(path, zip);
-        }
-      }
     }
   }
 
