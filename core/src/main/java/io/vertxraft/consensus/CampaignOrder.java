@@ -7,6 +7,10 @@ import io.vertxraft.protocol.Configuration;
  * crash within milliseconds, and simultaneous campaigns would split the vote, so each derives its
  * position from data that all share. The order differs per group; otherwise one node would win
  * every group that loses its leader at the same time.
+ *
+ * <p>In a collision, the later one yields. A member waits half a timeout after granting a pre-vote,
+ * and a candidate retries early only if it is refused, so a slow disk prolongs an election without
+ * restarting it.
  */
 record CampaignOrder(String groupId, long term) {
   /** Returns the number of voters ahead of {@code nodeId}, excluding the leader {@code gone}. */

@@ -11,6 +11,11 @@ import java.util.TreeMap;
 /**
  * The configuration entries in the log, maintained by {@link LogView}. The newest one is in force
  * from its append, committed or not, until it is truncated or superseded (§6).
+ *
+ * <p>Older logs may name no incarnation for a voter, and format 5 has no configuration entries. A
+ * node that joined empty neither votes nor campaigns while its log ends among such entries. A
+ * member with such a log cannot check incarnations, so it counts votes from any directory. The same
+ * holds in a format 5 group until it has an identity, which needs all members upgraded and running.
  */
 public final class MembershipLog {
   /** By log index; the first may have been compacted. */

@@ -10,6 +10,9 @@ import java.util.function.Consumer;
 /**
  * Detects pauses of this member from a periodic timer that fires late, and infers their cause from
  * the process's resource usage. Confined to the node's context.
+ *
+ * <p>Peers cannot distinguish a pause from a slow disk or network, and local latencies start
+ * counting only after it.
  */
 public final class PauseMeter {
   /**

@@ -20,6 +20,9 @@ import java.util.concurrent.TimeUnit;
  * Keeps track of nodes that belong to another group of the same name. Their messages are dropped
  * and reported, and have no effect on the traffic with this group's own member of the same id.
  * Confined to the node's context.
+ *
+ * <p>Startup fails, as for a wrong directory, only if the node has met no member of its own group,
+ * and another group claims both it and a majority of its configured members.
  */
 public final class ForeignGroups {
   /** The remedy for a wrong directory, which may be the only copy of another group's data. */

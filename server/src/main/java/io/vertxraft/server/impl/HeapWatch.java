@@ -20,6 +20,8 @@ import java.util.logging.Logger;
  * <p>The JVM clears all soft references before it throws that error, so a cleared one reveals it
  * wherever it is caught. An error from one large allocation leaves the heap partly empty, and is
  * noticed when it is logged or ends a thread. Nothing is allocated on the way to the exit.
+ *
+ * <p>{@code -XX:+ExitOnOutOfMemoryError} is no alternative, because a jar cannot set it.
  */
 final class HeapWatch implements Runnable {
   private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);

@@ -13,5 +13,19 @@
  *   <li>Commands are applied in the order sent, so an unlock never overtakes its lock request. If
  *       the order cannot be kept, the session is abandoned.
  * </ol>
+ *
+ * <p><b>A lock leaves its holder in two ways only:</b> the holder unlocks, or its session ends. A
+ * client can therefore trust a grant for as long as {@code RaftSession.remainingMs()} is positive.
+ * An operator's release only asks the holder to unlock.
+ *
+ * <p><b>A lock request belongs to the calling verticle until its grant is delivered</b>, and is
+ * withdrawn if the verticle is undeployed first. Its {@code withLock} action then has {@code
+ * stopTimeoutMs} to complete before the lock is released.
+ *
+ * <p><b>Singletons stop early</b>, {@code stopTimeoutMs} before the session's deadline, instead of
+ * their successors starting late. A dead node's singleton then moves within the session timeout.
+ *
+ * <p><b>A slow watch drops events and later reports the differences.</b> Its memory is bounded, and
+ * it never delays the node's one feed, which also carries lock grants.
  */
 package io.vertxraft.coordination.impl.client;
