@@ -74,7 +74,38 @@ paths:
   /stream:
     get:
       summary: The state as server-sent events
-      description: The data of the events snapshot and frame is a State.
+      description: |
+        The data of the events snapshot and frame is a State.
+
+        The header `Last-Event-ID` resumes after that frame if it is still kept; otherwise the stream starts with a
+        `snapshot`. A stream beyond `clientsMax` gets 503 with `Retry-After`.
+
+        | Event | Data |
+        |---|---|
+        | `snapshot` | The state, with up to 200 `events` |
+        | `frame` | The same, with only the `events` since the previous frame |
+        | `patch` | The difference from the previous frame; replaces `frame` with `?patches=1` |
+
+        Each `id` is `epoch-sequence`, and the epoch changes when the console is recreated. Reconnect if `timeMs`
+        falls behind. A slow client skips frames and gets the newest `snapshot`.
+
+        Patches are JSON merge patches (RFC 7396) with one extension. For an array whose elements are all keyed by
+        `nodeId` or all by `stage`, `{"$byId": {"n1": {…}}}` patches elements in place. An array whose elements are
+        added, removed or reordered is replaced. `events` holds only new events, or is absent.
+
+        ```js
+        function patched(old, patch) {
+          if (Array.isArray(old) && patch && patch.$byId) {
+            return old.map((e) => patch.$byId[e.nodeId ?? e.stage] ? patched(e, patch.$byId[e.nodeId ?? e.stage]) : e);
+          }
+          if (patch === null || typeof patch !== 'object' || Array.isArray(patch)) return patch;
+          const result = { ...(old && typeof old === 'object' && !Array.isArray(old) ? old : {}) };
+          for (const [key, value] of Object.entries(patch)) {
+            if (value === null) delete result[key]; else result[key] = patched(result[key], value);
+          }
+          return result;
+        }
+        ```
       parameters:
         - {name: Last-Event-ID, in: header, schema: {type: string}}
         - {name: lastEventId, in: query, schema: {type: string}}
@@ -151,6 +182,19 @@ paths:
   /diagnostics.zip:
     get:
       summary: A diagnostic bundle
+      description: |
+        The archive has fixed entry names. Readers must refuse a `format` other than `vertx-raft-bundle`, or a
+        `formatVersion` above 1.
+
+        | Entry | Content |
+        |---|---|
+        | `manifest.json` | `{format, formatVersion, createdAtMs, seenFrom, clusterId, groupId, reason, versions, files}` |
+        | `state.json`, `explanation.json`, `events.json` | The responses of `state`, `explain` and `events` |
+        | `reports.json` | `{reports}`: the state's `members` |
+        | `history.ndjson` | One frame per line, oldest first, without events |
+        | `series.json` | The responses of `series`, keyed by range; absent from bundles of simulations |
+        | `outages.json`, `audit.json` | `{outages}` and `{entries}` |
+        | `options.json` | Options of the console and those that the application added; secrets are `"(hidden)"` |
       responses:
         '200': {description: OK, content: {application/zip: {}}}
         default: {$ref: '#/components/responses/Error'}
@@ -221,7 +265,20 @@ paths:
   /actions/{name}:
     post:
       summary: Runs an action
-      description: 404 if actions are disabled or the name is unknown, and 429 while the same action is running.
+      description: |
+        404 if actions are disabled or the name is unknown, and 429 while the same action is running.
+
+        The actions of a host are:
+
+        | Action | Parameters |
+        |---|---|
+        | `create-group` | `group`; optionally `replicas` (`n1,n2,n3`) or `replicaCount`, and `overrides` (JSON as a string) |
+        | `stop-replica` | `group`; optionally `node`, which must be the serving node, and `force` to accept the loss of the quorum |
+        | `start-replica` | `group`; optionally `node` |
+        | `move-replica` | `group`, `from`, `to` |
+        | `destroy-group` | `group`, and `confirm` with the same value |
+        | `drain`, `undrain`, `decommission` | `node` |
+        | `rebalance`, `cancel-rebalance`, `finalize-upgrade` | none |
       parameters:
         - {name: name, in: path, required: true, schema: {type: string}}
         - {name: X-Raft-Console, in: header, required: true, schema: {type: string}, description: Must be 1.}
@@ -272,7 +329,11 @@ paths:
   /backup:
     post:
       summary: Streams a backup
-      description: 503 if another member or a later attempt may succeed, and 409 if snapshots are not supported.
+      description: |
+        503 if another member or a later attempt may succeed, and 409 if snapshots are not supported.
+
+        The response begins when the snapshot is ready, so give proxies a long read timeout. A later failure closes
+        the connection without the last chunk.
       parameters:
         - {name: X-Raft-Console, in: header, required: true, schema: {type: string}, description: Must be 1.}
       requestBody:

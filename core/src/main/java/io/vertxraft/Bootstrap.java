@@ -5,6 +5,9 @@ import io.vertx.codegen.annotations.VertxGen;
 /**
  * Whether a node with empty storage may help to create a new group. It has no effect on a node that
  * has data, and it never keeps an empty node from joining a group that exists.
+ *
+ * <p>Members log a warning while the value is {@code AUTO} and the option {@code members} differs
+ * from the current voters.
  */
 @VertxGen
 public enum Bootstrap {

@@ -35,6 +35,8 @@ import io.vertxraft.runtime.RaftNodes;
  * <p><b>Threading.</b> Handlers run on the context that created the stream. The futures of {@link
  * #write} and {@link #end()} complete on their caller's context. All methods are thread-safe, and
  * writes from one thread keep their order.
+ *
+ * <p>If the reader detaches, replies are discarded.
  */
 @VertxGen
 public interface CommandStream extends WriteStream<Buffer>, ReadStream<Buffer> {

@@ -16,6 +16,23 @@ import java.util.List;
  *
  * <p>Requests are idempotent: sending the same object again returns the outcome of the first
  * attempt. To retry an aborted change, create a new object.
+ *
+ * <p>A change waits for these conditions, each with a limit:
+ *
+ * <ul>
+ *   <li>A new or promoted member to answer: {@code silenceLimitMs} (60 s). It is then aborted.
+ *   <li>That member to catch up: {@code silenceLimitMs} without progress, but at least 10 election
+ *       timeouts. It is then aborted.
+ *   <li>A working quorum of the old and the new voters: the same; 10 election timeouts if no member
+ *       is added or promoted. It is then aborted.
+ *   <li>A removed member to learn of its removal: 2 election timeouts of silence, or 5 in total. It
+ *       is then done.
+ * </ul>
+ *
+ * <p>A slow transfer may take any time, as long as the member's lag reaches new minimums or it
+ * receives more of one of its first five snapshots. While a snapshot is saved or loaded for it, the
+ * limit is ten times as long. With {@code silenceLimitMs} 0, a change that adds or promotes members
+ * waits until it is cancelled. A new leader resets all limits.
  */
 @DataObject
 @JsonGen(publicConverter = false)

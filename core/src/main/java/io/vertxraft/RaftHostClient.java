@@ -20,6 +20,8 @@ import io.vertxraft.spi.HostChannel;
  *
  * <p>All methods are thread-safe. Futures complete on the caller's Vert.x context if there is one,
  * otherwise on the client's context.
+ *
+ * <p>The client remembers at most the 16,384 most recently used groups.
  */
 @VertxGen
 public interface RaftHostClient {

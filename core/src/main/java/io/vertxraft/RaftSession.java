@@ -21,6 +21,9 @@ import io.vertx.core.Handler;
  * Unknown} outcomes of the old one.
  *
  * <p>All methods are thread-safe.
+ *
+ * <p>A session adds 36 bytes to each of its entries. {@code close()} is retried for the shorter of
+ * {@code applyTimeoutMs} and {@code keptMs}. Closing the client makes one attempt.
  */
 @VertxGen
 public interface RaftSession extends RaftCommands {

@@ -6,6 +6,10 @@ import java.util.Objects;
 /**
  * An item of {@link RaftNode#watch}.
  *
+ * <p>The position of a waiting watch advances with the log, so other events do not push it out of
+ * the state machine's buffer. After each batch, one task calls {@code StateMachine.changes} once
+ * per distinct query that is waiting. At most {@code watchesMax} watches wait on a member.
+ *
  * @param kind what the item holds
  * @param index the log index of the event, or the last one that the state or progress covers. It
  *     never decreases, and the events of one log entry share it

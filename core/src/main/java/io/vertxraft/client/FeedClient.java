@@ -5,7 +5,11 @@ import io.vertx.core.buffer.Buffer;
 import io.vertxraft.spi.ClientRequest;
 import java.util.concurrent.Executor;
 
-/** A client that can fetch pages of its group's change feed. */
+/**
+ * A client that can fetch pages of its group's change feed.
+ *
+ * <p>A waiting reader polls twice per {@code attemptTimeoutMs}.
+ */
 public interface FeedClient {
   /**
    * Sends a {@link ClientRequest.Kind#FEED} or {@code WATCH} request, with retries. Thread-safe;

@@ -18,6 +18,21 @@ import java.util.TreeMap;
  * Decides whether this node takes part in a bootstrap, which is the election of a group's first
  * leader. The candidate's log is empty, or ends with the snapshot that was imported from a backup.
  * A node that has ever learned that its group exists never takes part.
+ *
+ * <p>The listening period is twice the sum of the transport's {@code reconnectDelayMaxMs} and
+ * {@code heartbeatIntervalMs}, 1.2 s by default.
+ *
+ * <p>A group that is restored from a backup starts with the same election and the same first entry.
+ * Its log begins after the imported snapshot, and {@code bootstrap} plays no part. The same method
+ * also builds the first entry of a host's group and of a forced recovery.
+ *
+ * <ul>
+ *   <li><b>Invariant.</b> Only directories that have imported the same backup count in the first
+ *       election, and for a member that the first entry marks absent. The import is part of their
+ *       incarnation. An empty directory never counts, because it may have lost committed entries;
+ *       it is refilled like any lost disk.
+ *   <li><b>Assumptions.</b> No member of a group that has had a leader imports the backup again.
+ * </ul>
  */
 public final class BootstrapGuard {
   /** Stands for an existing group whose identity is not known. */

@@ -3,6 +3,9 @@ package io.vertxraft.consensus;
 /**
  * Decides whether this member's leases are in use. Their promises rule out fast failover, so the
  * demand lapses when the application stops asking. Only availability depends on it.
+ *
+ * <p>A lease that no reader has recently asked for is never valid, so the first reader pays for one
+ * round. When a lease lapses, the promises already made run out as usual.
  */
 final class LeaseDemand {
   private static final int LAPSE_TIMEOUTS = 10;

@@ -30,5 +30,8 @@
  * <p><b>A runtime change of the election timeout leaves lease promises alone.</b> A member's
  * promises keep the length that it recorded on disk at startup, so neither the order of the changes
  * nor a restart can shorten one.
+ *
+ * <p>A follower whose writes take more than half an election timeout limits its replication window
+ * to what it writes in that time, but at least four times {@code appendBytesMax}.
  */
 package io.vertxraft.consensus;

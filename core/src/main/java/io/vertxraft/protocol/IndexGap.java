@@ -16,6 +16,16 @@ import java.util.concurrent.TimeUnit;
  * <p>Members need not start in the same term, so each takes its {@linkplain #restoredTerm first}
  * from its own clock. Terms therefore order the successors of a group, and so do counters that
  * follow {@link #counterFloor}. The clock only ever adds to a gap.
+ *
+ * <p>The order of successors has these limits:
+ *
+ * <ul>
+ *   <li>A backup cannot know of later gaps. Each forced recovery in a restored group's history that
+ *       the backup predates puts that group up to 64 days ahead of a new restore, and each further
+ *       restore nine months. Restore a newer backup then.
+ *   <li>The revisions of {@code RaftApp} stay exact in JavaScript until 2059, less nine months for
+ *       each restore in the group's history.
+ * </ul>
  */
 public final class IndexGap {
   /** The smallest gap. It equals 35 years of a thousand entries per second. */

@@ -7,6 +7,8 @@ import io.vertx.core.Future;
 /**
  * Tries TLS, and then plain text if the peer was reached but TLS failed. Every attempt starts with
  * TLS, because the peer may have been restarted with it.
+ *
+ * <p>It falls back to plain text if TLS is refused or fails three times in a row.
  */
 final class OptionalTlsDialer implements Dialer {
   /**

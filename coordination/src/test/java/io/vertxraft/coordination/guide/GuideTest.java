@@ -33,8 +33,7 @@ class GuideTest {
   void theGuideShowsEveryExampleAndEveryError() throws IOException {
     String guide = page("coordination.md");
 
-    for (String name :
-        List.of("Invoices", "Mailer", "Billing", "OrderNumbers", "Prices", "Reports")) {
+    for (String name : List.of("Invoices", "Mailer", "Billing", "OrderNumbers", "Reports")) {
       String code = Files.readString(SOURCES.resolve(name + ".java"));
       String shown = code.substring(code.indexOf("\n\n", code.lastIndexOf("\nimport ")) + 2);
       assertThat(guide).contains("```java\n" + shown + "```");

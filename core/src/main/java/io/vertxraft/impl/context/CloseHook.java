@@ -10,6 +10,9 @@ import io.vertx.core.internal.ContextInternal;
 /**
  * Closes an object when its verticle is undeployed or fails to start, or when Vert.x is closed:
  * while there still is a thread that can complete its futures.
+ *
+ * <p>Vert.x skips the close hooks of a failed verticle if the {@code stop()} of one of its child
+ * verticles fails.
  */
 public final class CloseHook implements Closeable {
   private static final Object ORDERED_STOP = new Object();

@@ -31,6 +31,10 @@ import java.util.Set;
 /**
  * Compares one value with the result of encoding and decoding it. {@code equals} alone would not
  * do: many commands do not override it, and a record compares its arrays by identity.
+ *
+ * <p>A reply that fails the check is still sent if it is a JSON object that loses no digits,
+ * because its command has already been applied. An object that is not a record also passes if its
+ * own {@code equals} accepts the decoded copy.
  */
 final class RoundTrip {
   private static final String CHANGES =

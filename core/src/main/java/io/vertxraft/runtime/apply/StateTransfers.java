@@ -19,6 +19,16 @@ import java.util.function.Function;
  * Serves the state to remote feeds, and holds a large one while clients fetch its chunks. Clients
  * with the same query share one copy, so that many of them can start at once. Confined to the
  * node's context.
+ *
+ * <ul>
+ *   <li>The member holds the query's result until 15 s after the latest request for it, and shares
+ *       it between feeds of the same query. The state machine must not modify that buffer.
+ *   <li>A member holds at most 256 MiB of such results, or a single larger one. Further clients get
+ *       {@code OVERLOADED} and retry.
+ *   <li>The transfer restarts if the member fails, at most 16 times, or if the entries written
+ *       meanwhile are compacted. For slow transfers, raise {@code snapshots.retainEntries} and
+ *       {@code snapshots.retainBytes}.
+ * </ul>
  */
 final class StateTransfers {
   /**

@@ -26,5 +26,14 @@
  *
  * <p><b>Feeds fail only once a removed member has no leader</b>, because a re-added node replays
  * its former removal while catching up.
+ *
+ * <p><b>A refusal is a reply.</b> {@code CommandRefusedException} is encoded as a reply with a
+ * fixed 16-byte prefix and thrown only at the caller. Log, snapshot and wire formats are
+ * unaffected, so releases can be mixed.
+ *
+ * <p><b>The application version is replicated state</b>, raised by a log entry and kept in the
+ * session table. The versions in heartbeat replies decide only when to raise it: a member that is
+ * too old stops at the entry. The table's format changes only above version 0, so applications
+ * without versions can roll back the library.
  */
 package io.vertxraft.runtime.apply;

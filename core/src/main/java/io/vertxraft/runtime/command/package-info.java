@@ -34,5 +34,11 @@
  * group. A header byte, which earlier releases ignore, marks a validated entry, and it is never
  * skipped. Unmarked entries follow the earlier rules, and each member records its first replay's
  * decision.
+ *
+ * <p>A leader appends at most 16 MiB beyond its commit index, or half of {@code logCacheBytesMax}
+ * or twice {@code replicationBytesInFlightMax} if that is more.
+ *
+ * <p>One tick is in flight at a time. A new leader continues from the last time in the log. During
+ * a long wait the leader therefore also appends ticks that only record progress.
  */
 package io.vertxraft.runtime.command;

@@ -18,6 +18,8 @@ import java.util.Objects;
 /**
  * Serves {@code createGroup}: chooses the founders, and asks the first of them to {@linkplain
  * CreationCoordinator coordinate} until the outcome is final. Confined to the host's context.
+ *
+ * <p>A host runs up to 64 creations at a time, fewer while they are slow, and queues the others.
  */
 final class GroupCreation {
   /** Asks the caller whether it still waits for a creation. */

@@ -14,6 +14,10 @@ import java.util.TreeSet;
  * Transfers leaderships to voters that lead at least two fewer groups than this node. Every
  * transfer narrows a difference and none reverses it, so the numbers settle. Confined to the host's
  * context.
+ *
+ * <p>It runs every five election timeouts, and takes idle groups first and each group at most once
+ * a minute. The target must have been up for ten election timeouts, be caught up, not be drained
+ * and have no lower priority.
  */
 final class LeaderBalancer {
   private static final int ROUND_TIMEOUTS = 5;

@@ -176,5 +176,17 @@
  * <p><b>Operations store no plan.</b> A decommission or rebalance stores only that it runs, and
  * plans from the present groups. The console's action ends once that is stored, so {@code
  * raftctl}'s wait survives a restart of the console.
+ *
+ * <h2>Failover under load</h2>
+ *
+ * <ul>
+ *   <li>A host stops pinging while its storage has stalled or one of its event loops is blocked, so
+ *       that other nodes take over its quiescent groups. After a pause of its own, it reads the
+ *       queued pings before it declares any peer down.
+ *   <li>A host runs at most {@code campaignsMax} elections at a time, first for groups that callers
+ *       wait for. When a node fails, it keeps at most that many of the affected groups awake at a
+ *       time, so most groups sleep through a brief outage. While its timers or pings are late, it
+ *       lowers both limits, down to a sixteenth. A command wakes its group without waiting.
+ * </ul>
  */
 package io.vertxraft.runtime.host;

@@ -21,13 +21,12 @@ import java.util.List;
  * Recognizes a second group: one that empty nodes have bootstrapped by mistake, at the addresses of
  * members of a group that exists already.
  *
- * <p>The existing leader sends its
- * committed membership to each of its members that answers with another identity. If that leader
- * has found a quorum of the second group at the addresses of its own established members, the node
- * records the claim and stops taking part. It discards its log and rejoins if the log holds nothing
- * of the application; otherwise it keeps its data. Less than a quorum is not enough, because
- * healthy groups reuse each other's addresses; a single-voter group at such an address is
- * indistinguishable from a second group.
+ * <p>The existing leader sends its committed membership to each of its members that answers with
+ * another identity. If that leader has found a quorum of the second group at the addresses of its
+ * own established members, the node records the claim and stops taking part. It discards its log
+ * and rejoins if the log holds nothing of the application; otherwise it keeps its data. Less than a
+ * quorum is not enough, because healthy groups reuse each other's addresses; a single-voter group
+ * at such an address is indistinguishable from a second group.
  */
 public final class SecondGroup {
   private static final int SCAN_BYTES = 1024 * 1024;

@@ -11,5 +11,13 @@
  * snapshot through the log. The snapshot is therefore ahead of the replaced state, and log and
  * quorum stay intact. A console repairs only its own member, and only if it has diverged or the
  * request names it, so a wrong URL cannot overwrite a healthy replica.
+ *
+ * <p>Replies are compared only over equal ranges of the log, which excludes the first check after a
+ * member has loaded a snapshot. A member that lags by more than eight checks is not compared for
+ * the older ones. With the default interval, the leader also waits 200 times as long as its last
+ * state checksum has taken.
+ *
+ * <p>A member that is repaired gives up the leadership first, and deletes its own older snapshots
+ * last.
  */
 package io.vertxraft.runtime.replica;

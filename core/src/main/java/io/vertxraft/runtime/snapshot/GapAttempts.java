@@ -9,6 +9,14 @@ import io.vertxraft.spi.StorageException;
 /**
  * Decides when the survivor of a forced recovery stops waiting for the snapshot that skips its
  * indexes, and serves without it. Confined to the node's context.
+ *
+ * <p>After a forced recovery, the member saves and loads a snapshot before it becomes ready. If the
+ * state machine has no snapshots, or three saves fail or time out, the member logs a warning and
+ * serves without skipping indexes. Terms, and the counters that follow them, still continue above
+ * the former group's. It tries again whenever it starts as the only member, or becomes that. While
+ * it waits, the alarm {@code SNAPSHOT_FAILING} names the remedy: a failing disk is retried until it
+ * works, and a recovery by an earlier release must be repeated. The snapshot also needs free disk
+ * space.
  */
 final class GapAttempts {
   /** Outlasts a passing failure, with the backoff of {@link SaveTriggers} in between. */

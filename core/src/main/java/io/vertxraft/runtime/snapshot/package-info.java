@@ -58,5 +58,16 @@
  * <p>A snapshot's directory is named after its last index, so a new one never overwrites another.
  * The leader repeats its offer with every heartbeat. A follower deletes its older snapshots only
  * after the new one is verified.
+ *
+ * <ul>
+ *   <li><b>An installation preempts a save,</b> whose state is about to be replaced. If only the
+ *       final disk step of the save remains, both finish.
+ *   <li><b>Downloads resume.</b> Partial data survives restarts, and is reused wherever the next
+ *       snapshot has the same content. A download is aborted when the leader or term changes, or
+ *       the leader has compacted its log beyond the snapshot, but not when the leader is merely
+ *       silent.
+ *   <li><b>A load is never interrupted,</b> because a partial state is useless. The member waits up
+ *       to {@code snapshots.loadTimeoutMs}, and not at all on close.
+ * </ul>
  */
 package io.vertxraft.runtime.snapshot;

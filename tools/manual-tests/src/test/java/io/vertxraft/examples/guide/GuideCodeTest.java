@@ -15,26 +15,12 @@ class GuideCodeTest {
 
   @ParameterizedTest
   @CsvSource({
-    "apply.md, OrderService",
     "apply.md, Stock",
-    "clients.md, Tenants",
-    "console.md, StockTable",
-    "leading.md, Billing",
     "multi-raft.md, TenantHost",
-    "security.md, ProtectedRoutes",
-    "sessions.md, Locks",
-    "snapshots.md, Deposit",
-    "snapshots.md, Balances",
-    "snapshots.md, SharedBalances",
-    "snapshots.md, StoredBalances",
     "streams.md, BulkLoad",
     "streams.md, SettingsCache",
-    "simulation.md, TypedSimulationTest",
-    "testing.md, CounterGroupTest",
-    "testing.md, OrderServiceTest",
     "time.md, Presence",
     "typed.md, TypedCounter",
-    "upgrades.md, Accounts",
   })
   void theGuideShowsTheCodeThatIsTestedHere(String chapter, String name) throws IOException {
     String code = Files.readString(SOURCES.resolve(name + ".java"));

@@ -106,8 +106,7 @@ class RollingRestartTest {
 
   /** Lengthens the wait for requests, so that the held upload outlasts any pause. */
   private void compile() throws IOException {
-    String page = Files.readString(Path.of("../../docs/guide/operations.md"));
-    String code = page.replaceFirst("(?s).*cat >Kv.java <<'END'\n(.*?)\nEND\n.*", "$1");
+    String code = Files.readString(Path.of("../../examples/runbook/Kv.java"));
     assertThat(code).contains("shutdown(10,");
     Path file = directory.resolve("Kv.java");
     Files.writeString(file, code.replace("shutdown(10,", "shutdown(3600,"));
