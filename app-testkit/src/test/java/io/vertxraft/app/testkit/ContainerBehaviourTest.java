@@ -6,10 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.app.RaftModel;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -134,11 +132,6 @@ class ContainerBehaviourTest {
         state -> state.jobs = new PriorityQueue<>(Comparator.comparingLong(Job::sequence)),
         "State.jobs",
         "comparator");
-    assertRefused(
-        state -> state.bounded = new LinkedBlockingQueue<>(3), "State.bounded", "capacity");
-    assertRefused(
-        state -> state.caches.put("a", Collections.synchronizedMap(new TreeMap<>())),
-        "State.caches");
     assertRefused(state -> state.caches.put("a", new WeakHashMap<>()), "use a plain container");
   }
 
@@ -150,14 +143,6 @@ class ContainerBehaviourTest {
     }
 
     assertRefused(state -> state.caches.put("a", cache), "access order");
-  }
-
-  @Test
-  void aTreeMustNotBeSharedOrLoseDigits() {
-    JsonNode shared = JsonNodeFactory.instance.objectNode();
-
-    assertRefused(state -> state.documents.addAll(List.of(shared, shared)), "mutable ObjectNode");
-    assertRefused(state -> state.settings.put("price", new BigDecimal("19.90")), "State.settings");
   }
 
   @Test

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,9 @@ class GeneratedStatesTest {
   private static final int VALUES_PER_TYPE = 8;
 
   private static List<Class<?>> types;
+
+  /** The loaded object of each live one. */
+  private final Map<Object, Object> copies = new IdentityHashMap<>();
 
   @BeforeAll
   static void compile(@TempDir Path directory) throws Exception {
@@ -49,6 +53,7 @@ class GeneratedStatesTest {
       Class<?> type = types.get(seed % TYPES);
       RandomTypes values = new RandomTypes(seed);
       values.lossChance = 0.05;
+      values.shareChance = 0.3;
       Object live = values.value(type);
       ModelStateMachine<?> machine;
       try {
@@ -64,6 +69,7 @@ class GeneratedStatesTest {
       machine.loadSnapshot(snapshot.reader()).await();
 
       assertThat(machine.stateChecksum().await()).as("seed %d", seed).isEqualTo(checksum);
+      copies.clear();
       changeAndCompare(type, live, machine.state(), seed, 2);
     }
     assertThat(rejected).isBetween(1, TYPES * VALUES_PER_TYPE / 3);
@@ -72,8 +78,16 @@ class GeneratedStatesTest {
   /**
    * Adds the same elements to the containers of both trees, and compares them without the library.
    */
-  private static void changeAndCompare(
-      Type type, Object live, Object loaded, long seed, int changedLevels) throws Exception {
+  private void changeAndCompare(Type type, Object live, Object loaded, long seed, int changedLevels)
+      throws Exception {
+    if (live != null && (type instanceof ParameterizedType || types.contains(type))) {
+      Object known = copies.put(live, loaded);
+      if (known != null) {
+        assertThat(loaded).as("seed %d", seed).isSameAs(known);
+        return;
+      }
+      assertThat(loaded).as("seed %d", seed).hasSameClassAs(live);
+    }
     if (live != null && type instanceof ParameterizedType generic) {
       if (changedLevels > 0) {
         new RandomTypes(seed).fill(live, generic);

@@ -68,6 +68,11 @@ public final class RandomTypes {
   /** The chance of such a value per map. */
   double lossChance;
 
+  /** The chance that a value is one that was made before. */
+  double shareChance;
+
+  private final Map<Type, List<Object>> made = new HashMap<>();
+
   RandomTypes(long seed) {
     this.random = new Random(seed);
   }
@@ -152,6 +157,16 @@ public final class RandomTypes {
   }
 
   Object value(Type type) throws ReflectiveOperationException {
+    List<Object> earlier = made.computeIfAbsent(type, first -> new ArrayList<>());
+    if (shareChance > 0 && !earlier.isEmpty() && random.nextDouble() < shareChance) {
+      return pick(earlier);
+    }
+    Object value = newValue(type);
+    earlier.add(value);
+    return value;
+  }
+
+  private Object newValue(Type type) throws ReflectiveOperationException {
     if (type instanceof ParameterizedType generic) {
       return fill(container(generic), generic);
     }
@@ -185,7 +200,7 @@ public final class RandomTypes {
         COMPARABLE.contains(((Class<?>) type.getActualTypeArguments()[0]).getSimpleName());
     if (isComparable && raw != Set.class && random.nextDouble() < lossChance) {
       isLossy = true;
-      return new TreeMap<>(Collections.reverseOrder());
+      return new TreeMap<Object, Object>((a, b) -> Collections.reverseOrder().compare(a, b));
     }
     return switch (raw == TreeMap.class ? 2 : random.nextInt(isComparable ? 3 : 2)) {
       case 0 -> raw == Set.class ? new HashSet<>() : new HashMap<>();

@@ -30,7 +30,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -136,7 +135,6 @@ class StateFidelityTest {
     final Map<Id, Order> byId = new HashMap<>();
     final Deque<Order> queue = new ArrayDeque<>();
     Set<String> names;
-    Pattern filter;
     BigDecimal balance;
   }
 
@@ -173,23 +171,10 @@ class StateFidelityTest {
 
   @Test
   void aWriteAfterWhichTheStateWouldLoadAsAnotherFailsItsTestWithThePath() {
-    Order shared = new Order();
-    assertThatThrownBy(
-            () ->
-                after(
-                    book -> {
-                      book.byId.put(new Id(1), shared);
-                      book.queue.add(shared);
-                    }))
-        .isInstanceOf(AssertionError.class)
-        .hasMessageContainingAll("Exchange.books[*].queue[*]", "books[*].byId", "mutable Order");
     assertThatThrownBy(() -> after(book -> book.queue.add(new Premium())))
         .hasMessageContainingAll("Exchange.books[*].queue[*]", "Premium", "sealed");
     assertThatThrownBy(
-            () -> after(book -> book.filter = Pattern.compile("a", Pattern.CASE_INSENSITIVE)))
-        .hasMessageContaining("Exchange.books[*].filter would be loaded with another value");
-    assertThatThrownBy(
-            () -> after(book -> book.names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER)))
+            () -> after(book -> book.names = new TreeSet<>(Comparator.comparing(String::length))))
         .hasMessageContaining("Exchange.books[*].names has a comparator");
   }
 

@@ -24,15 +24,12 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 
 /**
- * Writes a map or collection in its own order if it has one that a load restores. Others are
- * sorted, in a state only if that is cheap.
+ * Writes a map or collection in its own order. In a write or query, one that promises no order is
+ * sorted.
  */
 final class CanonicalSerializer extends JsonSerializer<Object> {
   private static final JsonFactory TEXT = JsonFormat.textFactory();
   private static final JsonFactory LEGACY_TEXT = new JsonFactory();
-
-  /** A larger container of a state is not sorted, because writes wait meanwhile. */
-  private static final int SMALL_MAX = 10_000;
 
   /** Writes one item of a container. */
   private interface ItemWriter<T> {
@@ -165,9 +162,7 @@ final class CanonicalSerializer extends JsonSerializer<Object> {
           provider,
           "would arrive in another order: give the field no initializer, or a linked one");
     }
-    return comparator == null
-        && !kind.isOrdered()
-        && (use == Use.INPUT || (size <= SMALL_MAX && Containers.hasSimpleKeys(type)));
+    return use == Use.INPUT && comparator == null && !kind.isOrdered();
   }
 
   private void mark(Object container, JsonGenerator out) {
@@ -225,8 +220,13 @@ final class CanonicalSerializer extends JsonSerializer<Object> {
 
   private void writeValue(Object value, JsonGenerator out, SerializerProvider provider)
       throws IOException {
+    GraphWriter.announce(value, type.getContentType(), property, null, out);
     if (value == null) {
       out.writeNull();
+    } else if (use == Use.STATE
+        && type.getContentType().isJavaLangObject()
+        && provider.findTypeSerializer(type.getContentType()) == null) {
+      GraphWriter.writeTree(value, out, provider);
     } else if (nested != null) {
       nested.serialize(value, out, provider);
     } else {

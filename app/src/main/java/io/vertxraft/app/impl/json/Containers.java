@@ -1,10 +1,13 @@
 package io.vertxraft.app.impl.json;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.AbstractTypeResolver;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.SerializationConfig;
+import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
 import com.fasterxml.jackson.databind.introspect.Annotated;
@@ -13,6 +16,9 @@ import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
 import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -31,8 +37,8 @@ import java.util.TreeSet;
  * that has loaded a snapshot would iterate in another order than one that has not.
  *
  * <p>A field keeps the class that its initializer gives it. In a state, {@link Marks} record the
- * kind of the other ordered containers. What remains is loaded sorted if it is a {@code Map} or
- * {@code Set} of strings or whole numbers, which suits both hashed and sorted originals.
+ * class of the other containers. What remains is loaded sorted if it is a {@code Map} or {@code
+ * Set} of strings or whole numbers, which suits both hashed and sorted originals.
  */
 @SuppressWarnings("serial")
 final class Containers extends SimpleModule {
@@ -179,7 +185,48 @@ final class Containers extends SimpleModule {
               new CanonicalSerializer(use, type, loadedKind(bean, property, type), property));
         }
       }
+      if (use == Use.STATE) {
+        properties.replaceAll(property -> announcing(bean, property));
+      }
       return properties;
+    }
+
+    private BeanPropertyWriter announcing(BeanDescription bean, BeanPropertyWriter property) {
+      if (property.getClass() != BeanPropertyWriter.class || Shapes.isScalar(property.getType())) {
+        return property;
+      }
+      Object initial =
+          bean.findProperties().stream()
+              .filter(each -> each.getName().equals(property.getName()))
+              .findFirst()
+              .map(Initializers::containerField)
+              .map(
+                  field ->
+                      Initializers.valueOf(field, Initializers.instanceOf(bean.getBeanClass())))
+              .filter(Initializers::isFillable)
+              .orElse(null);
+      String name =
+          initial == null ? null : ContainerTypes.nameOf(initial, property.getType(), property);
+      return new GraphWriter.Property(
+          property, property.getFullName(), initial != null && name == null ? "" : name);
+    }
+
+    /** Announces the values in a {@code JsonObject} or {@code JsonArray}. */
+    @Override
+    public JsonSerializer<?> modifySerializer(
+        SerializationConfig config, BeanDescription bean, JsonSerializer<?> standard) {
+      boolean isTree =
+          bean.getBeanClass() == JsonObject.class || bean.getBeanClass() == JsonArray.class;
+      if (use != Use.STATE || !isTree || !standard.getClass().getName().startsWith("io.vertx.")) {
+        return standard;
+      }
+      return new JsonSerializer<Object>() {
+        @Override
+        public void serialize(Object tree, JsonGenerator out, SerializerProvider provider)
+            throws IOException {
+          GraphWriter.writeTree(tree, out, provider);
+        }
+      };
     }
 
     private ContainerKind loadedKind(

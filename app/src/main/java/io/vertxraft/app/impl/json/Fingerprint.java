@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,7 +44,7 @@ final class Fingerprint {
   /** What is hashed. */
   enum Mode {
     VALUES,
-    /** Also classes, orders and comparators. Rejects a mutable object that is reached twice. */
+    /** Also classes, orders and comparators. Finds the objects that are reached twice. */
     ORIGINAL,
     /** As {@link #ORIGINAL}, for a tree of which a load has dropped parts. */
     LOADED,
@@ -75,6 +76,21 @@ final class Fingerprint {
     }
   }
 
+  /** An object that is reached more than once. */
+  private static final class Shared {
+    final int id;
+    long reaches;
+    boolean isOpen;
+
+    /** Null unless the object is mutable or holds one that is, so that a copy would differ. */
+    String loss;
+
+    Shared(int id, long reaches) {
+      this.id = id;
+      this.reaches = reaches;
+    }
+  }
+
   /** The elements that a load has not kept in a container. */
   private static final class Dropped {
     long count;
@@ -82,7 +98,7 @@ final class Fingerprint {
   }
 
   private static final String LOST_COMPARATOR =
-      " has a comparator that a load would lose: create the container in the initializer of a field of a class, or make the keys Comparable";
+      " has a comparator that a load would lose: make it a static final field of the elements' class, or create the container in the initializer of a field";
 
   private static final long MULTIPLIER = 0x9e37_79b9_7f4a_7c15L;
   private static final int CHARS_PER_OBJECT = 64;
@@ -103,8 +119,18 @@ final class Fingerprint {
   /** The fields from the root to the current object; null stands for an element. */
   private final List<Field> path = new ArrayList<>();
 
-  /** The mutable objects so far, with the last field on their path. */
-  private IdentityHashMap<Object, Slot> reached = new IdentityHashMap<>(2);
+  /** The objects so far, with the last field on their path. */
+  private Reached<Slot> reached;
+
+  private IdentityHashMap<Object, Shared> shared = new IdentityHashMap<>(2);
+
+  /** The same without their objects, by their ids. */
+  private final Map<Integer, Shared> byId = new HashMap<>();
+
+  private final Map<Slot, String> losses = new IdentityHashMap<>(2);
+  private int openShared;
+  private long mutables;
+  private Object key;
 
   private Slot slot = new Slot("");
   private ComparatorHash comparators;
@@ -138,9 +164,27 @@ final class Fingerprint {
    * @throws Rejection if it is none, or too deep
    */
   long of(Object root) {
+    reached = mode == Mode.ORIGINAL ? new Reached<>() : null;
     value = mix(visit(root), ofIdentified);
     reached = null;
     return value;
+  }
+
+  /** Returns the id of an object that was reached more than once; 0 for any other. */
+  int idOf(Object object) {
+    Shared found = shared.isEmpty() ? null : shared.get(object);
+    return found == null ? 0 : found.id;
+  }
+
+  /** Drops the references to the live state. */
+  void release() {
+    shared = null;
+    key = null;
+  }
+
+  /** Registers the object that a load has created for an id. */
+  void addShared(Object object, int id) {
+    byId.put(id, shared.computeIfAbsent(object, first -> new Shared(id, 0)));
   }
 
   /** Adds an element that a load does not keep; its container is hashed later. */
@@ -148,7 +192,7 @@ final class Fingerprint {
     Dropped rest = dropped.computeIfAbsent(container, first -> new Dropped());
     long kept =
         container instanceof Map<?, ?> map ? map.size() : ((Collection<?>) container).size();
-    long hash = container instanceof Map ? mix(visit(key), visit(element)) : visit(element);
+    long hash = container instanceof Map ? mix(visitKey(key), visit(element)) : visit(element);
     rest.sum += mix(hash, isOrdered(container) ? kept + rest.count : 0);
     rest.count++;
     hasDropped = true;
@@ -163,6 +207,12 @@ final class Fingerprint {
   /** Returns the path and the description of a difference from a loaded tree, or null. */
   String differenceFrom(Fingerprint loaded) {
     if (value == loaded.value) {
+      for (Shared each : byId.values()) {
+        Shared other = loaded.byId.get(each.id);
+        if (each.loss != null && (other == null || other.reaches != each.reaches)) {
+          return each.loss;
+        }
+      }
       return null;
     }
     for (Map.Entry<Class<?>, String> each : classes.entrySet()) {
@@ -241,7 +291,68 @@ final class Fingerprint {
               "%s is nested more than %d levels deep: keep the elements in a list or map, and link them by ids",
               path(), DEPTH_MAX));
     }
-    return composite(object);
+    return isExact ? reach(object) : composite(object);
+  }
+
+  private long visitKey(Object object) {
+    key = object;
+    return visit(object);
+  }
+
+  /** Counts how often an object is reached, except within the repetition of another. */
+  private long reach(Object object) {
+    Object identity = GraphWriter.contentOf(object);
+    Shape shape = object instanceof Buffer ? null : shapes.of(identity.getClass());
+    boolean isMutable =
+        shape == null
+            ? ((Buffer) object).length() > 0
+            : (shape.isMutable() || object instanceof AtomicReference)
+                && !(shape.form() == Form.ARRAY && Array.getLength(object) == 0);
+    long before = mutables;
+    if (shape != null && shape.hasIdentity()) {
+      return composite(object);
+    }
+    mutables += isMutable ? 1 : 0;
+    // A key is written as text, and other values of the JDK are equal to their copies.
+    boolean isValue = !isMutable && (object == key || shape == null || shape.form() == Form.TEXT);
+    Shared found = isValue || shared.isEmpty() ? null : shared.get(identity);
+    Slot first =
+        mode == Mode.ORIGINAL && !isValue && openShared == 0
+            ? reached.putIfAbsent(identity, slot)
+            : null;
+    if (found == null && first != null) {
+      found = new Shared(byId.size() + 1, 1);
+      shared.put(identity, found);
+      byId.put(found.id, found);
+    }
+    if (found != null && found.isOpen) {
+      throw new Rejection(
+          path()
+              + " is part of a cycle, which a snapshot cannot hold: refer to one of its objects by an id");
+    }
+    if (found == null || openShared > 0 || found.reaches++ == 0) {
+      return composite(object);
+    }
+    found.isOpen = true;
+    openShared++;
+    long hash = composite(object);
+    openShared--;
+    found.isOpen = false;
+    if (first != null && found.loss == null && mutables != before) {
+      found.loss = lossOf(object, first);
+    }
+    return hash;
+  }
+
+  private String lossOf(Object object, Slot first) {
+    return losses.computeIfAbsent(
+        slot,
+        here ->
+            format(
+                "%s holds a mutable %s that is also reached through %s, but a key, a constructor or a serializer would make two of it in a load: copy it, or refer to it by an id",
+                path(),
+                object.getClass().getSimpleName(),
+                first == here ? "another element" : first.path.replaceFirst("^\\.", "")));
   }
 
   private long composite(Object object) {
@@ -249,7 +360,6 @@ final class Fingerprint {
       return tree(object);
     }
     if (object instanceof Buffer buffer) {
-      reach(buffer.length() > 0, buffer);
       spend(buffer.length());
       return bytes(buffer.getBytes());
     }
@@ -257,7 +367,6 @@ final class Fingerprint {
       return visit(optional.orElse(null));
     }
     if (object instanceof AtomicReference<?> reference) {
-      reach(true, reference);
       return element(reference.get());
     }
     Shape shape = shapes.of(object.getClass());
@@ -269,8 +378,6 @@ final class Fingerprint {
       }
       return type;
     }
-    reach(
-        shape.isMutable() && !(shape.form() == Form.ARRAY && Array.getLength(object) == 0), object);
     return mix(
         type,
         switch (shape.form()) {
@@ -301,18 +408,6 @@ final class Fingerprint {
       classes.put(type, path());
     }
     return System.identityHashCode(type);
-  }
-
-  private void reach(boolean isMutable, Object object) {
-    Slot first = mode == Mode.ORIGINAL && isMutable ? reached.put(object, slot) : null;
-    if (first != null) {
-      throw new Rejection(
-          format(
-              "%s holds a mutable %s that is also reached through %s, and a load would make two of it: store it once and refer to it by an id, copy it, or make it immutable",
-              path(),
-              object.getClass().getSimpleName(),
-              first.path.isEmpty() ? "the root" : first.path.substring(1)));
-    }
   }
 
   private long fields(Object object, Shape shape) {
@@ -375,7 +470,7 @@ final class Fingerprint {
     path.add(null);
     if (container instanceof Map<?, ?> map) {
       for (Map.Entry<?, ?> entry : map.entrySet()) {
-        sum += mix(mix(visit(entry.getKey()), visit(entry.getValue())), position);
+        sum += mix(mix(visitKey(entry.getKey()), visit(entry.getValue())), position);
         position += step;
       }
     } else {
@@ -411,14 +506,12 @@ final class Fingerprint {
   private long tree(Object tree) {
     long hash = 0;
     if (tree instanceof JsonObject object) {
-      reach(shapes.of(object.getMap().getClass()).isMutable(), object.getMap());
       for (String name : object.fieldNames()) {
         hash += mix(hash(name), element(normalized(object.getValue(name))));
       }
       return mix(6, hash);
     }
     JsonArray array = (JsonArray) tree;
-    reach(shapes.of(array.getList().getClass()).isMutable(), array.getList());
     for (int i = 0; i < array.size(); i++) {
       hash = mix(hash, element(normalized(array.getValue(i))));
     }

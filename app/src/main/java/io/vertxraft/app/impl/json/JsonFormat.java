@@ -26,6 +26,8 @@ import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.introspect.Annotated;
+import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
 import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
@@ -226,11 +228,25 @@ public final class JsonFormat {
           value -> Buffer.buffer(value.toString().getBytes(US_ASCII)),
           bytes -> Long.valueOf(bytes.toString(US_ASCII)));
     }
+    // Members compare the encoded replies, so only a caller's decoding looks at the order.
+    ObjectMapper receiver =
+        others
+            .computeIfAbsent(
+                "received",
+                name ->
+                    mapping(
+                        current(base.copy()),
+                        orderedSets().setDeserializerModifier(new SortedOutputs())))
+            .extendedMapper();
     return codec(
         outputs,
         type,
         what,
-        reader -> reader.without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES));
+        reader ->
+            receiver
+                .readerFor(type)
+                .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES));
   }
 
   /**
@@ -279,10 +295,20 @@ public final class JsonFormat {
     return new StateJson<>(states, typeOf(type), initial);
   }
 
+  @SuppressWarnings("serial")
   private JsonMapping<Object> stateMapping() {
     ObjectMapper mapper = strict(current(base.copy()));
     // An omitted null or empty value would be loaded as its field's initial value.
     mapper.setDefaultPropertyInclusion(JsonInclude.Include.ALWAYS);
+    AnnotationIntrospector always =
+        new NopAnnotationIntrospector() {
+          @Override
+          public JsonInclude.Value findPropertyInclusion(Annotated member) {
+            return JsonInclude.Value.construct(
+                JsonInclude.Include.ALWAYS, JsonInclude.Include.ALWAYS);
+          }
+        };
+    mapper.setConfig(mapper.getSerializationConfig().withInsertedAnnotationIntrospector(always));
     mapper.getFactory().setStreamWriteConstraints(anyDepth());
     return mapping(mapper, new Containers(Use.STATE));
   }

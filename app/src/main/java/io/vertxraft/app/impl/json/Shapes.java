@@ -4,12 +4,14 @@ import com.fasterxml.jackson.annotation.JsonBackReference;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.BeanDescription;
+import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.node.ContainerNode;
 import com.fasterxml.jackson.databind.ser.std.BeanSerializerBase;
+import com.fasterxml.jackson.databind.util.ClassUtil;
 import io.vertxraft.impl.json.JsonMapping;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -229,6 +231,14 @@ final class Shapes {
     } catch (JsonMappingException e) {
       return true;
     }
+  }
+
+  /** Returns whether the values of a type have neither an identity nor a choice of classes. */
+  static boolean isScalar(JavaType type) {
+    return type.isPrimitive()
+        || type.isEnumType()
+        || type.hasRawClass(String.class)
+        || ClassUtil.primitiveType(type.getRawClass()) != null;
   }
 
   /** Returns whether a class overrides a method of {@code Object} that has no parameters. */

@@ -23,6 +23,8 @@ import com.fasterxml.jackson.databind.deser.std.StringCollectionDeserializer;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.type.CollectionType;
 import com.fasterxml.jackson.databind.type.MapType;
+import io.vertxraft.app.impl.json.ContainerTypes.Plan;
+import io.vertxraft.app.impl.json.Marks.Mark;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.util.AbstractCollection;
@@ -49,7 +51,7 @@ final class StateContainers extends BeanDeserializerModifier {
       MapType type,
       BeanDescription bean,
       JsonDeserializer<?> standard) {
-    return standard instanceof MapDeserializer ? new Filling(standard, type, false) : standard;
+    return fills(standard) ? new Filling(standard, type, type, null) : standard;
   }
 
   @Override
@@ -58,10 +60,22 @@ final class StateContainers extends BeanDeserializerModifier {
       CollectionType type,
       BeanDescription bean,
       JsonDeserializer<?> standard) {
-    boolean fillsAny =
-        standard.getClass() == CollectionDeserializer.class
-            || standard instanceof StringCollectionDeserializer;
-    return fillsAny ? new Filling(standard, type, false) : standard;
+    return fills(standard) ? new Filling(standard, type, type, null) : standard;
+  }
+
+  /** Tells a container's deserializer the type of its place, which Jackson narrows to a class. */
+  static JsonDeserializer<?> declaredAs(JavaType declared, JsonDeserializer<?> deserializer) {
+    return declared != null && deserializer instanceof Filling filling
+        ? new Filling(filling.getDelegatee(), filling.type, declared, filling.property)
+        : deserializer;
+  }
+
+  /** Returns whether a deserializer can fill any container, and so follows the marks here. */
+  static boolean fills(JsonDeserializer<?> deserializer) {
+    return deserializer instanceof Filling
+        || deserializer instanceof MapDeserializer
+        || deserializer.getClass() == CollectionDeserializer.class
+        || deserializer instanceof StringCollectionDeserializer;
   }
 
   @Override
@@ -133,27 +147,34 @@ final class StateContainers extends BeanDeserializerModifier {
   /** Creates the container, and lets the standard deserializer fill it. */
   private static final class Filling extends DelegatingDeserializer {
     private final JavaType type;
+    private final JavaType declared;
 
     /** Whether the application's code receives the container, and may copy or inspect it. */
     private final boolean isArgument;
 
-    Filling(JsonDeserializer<?> standard, JavaType type, boolean isArgument) {
+    private final transient BeanProperty property;
+
+    Filling(JsonDeserializer<?> standard, JavaType type, JavaType declared, BeanProperty property) {
       super(standard);
+      this.declared = declared;
       this.type = type;
-      this.isArgument = isArgument;
+      this.property = property;
+      this.isArgument = !(property instanceof FieldProperty || property instanceof Initialized);
     }
 
     @Override
     protected JsonDeserializer<?> newDelegatingInstance(JsonDeserializer<?> other) {
-      return new Filling(other, type, isArgument);
+      return new Filling(other, type, declared, property);
     }
 
     @Override
     public JsonDeserializer<?> createContextual(
         DeserializationContext context, BeanProperty property) throws JsonMappingException {
-      boolean isField = property instanceof FieldProperty || property instanceof Initialized;
       return new Filling(
-          context.handleSecondaryContextualization(_delegatee, property, type), type, !isField);
+          context.handleSecondaryContextualization(_delegatee, property, type),
+          type,
+          declared,
+          property);
     }
 
     boolean starts(JsonParser parser) {
@@ -169,8 +190,26 @@ final class StateContainers extends BeanDeserializerModifier {
     /** Reads the container; {@code initial} is the initializer's, emptied, or null. */
     Object read(JsonParser parser, DeserializationContext context, Object initial)
         throws IOException {
+      Mark mark = GraphReader.markAt(parser);
+      return GraphReader.once(
+          mark, declared, parser, context, () -> create(mark, parser, context, initial));
+    }
+
+    private Object create(
+        Mark mark, JsonParser parser, DeserializationContext context, Object initial)
+        throws IOException {
       Marks.Input in = parser instanceof Marks.Input marked ? marked : null;
-      Object container = in == null ? initial : choose(in.kind(), initial);
+      Plan plan = mark.type() == null ? null : ContainerTypes.plan(mark.type(), type, property);
+      if (plan != null
+          && !declared.getRawClass().isInstance(plan.finish().apply(plan.container()))) {
+        // A later release has declared another class.
+        plan = null;
+      }
+      if (plan != null && plan.finish() != ContainerTypes.AS_IS) {
+        return plan.finish().apply(super.deserialize(parser, context, plan.container()));
+      }
+      Object container =
+          plan != null ? plan.container() : in == null ? initial : choose(in.kind(), initial);
       if (container == null) {
         ValueInstantiator creators =
             ((ValueInstantiator.Gettable) _delegatee).getValueInstantiator();
@@ -180,7 +219,11 @@ final class StateContainers extends BeanDeserializerModifier {
         }
         container = creators.createUsingDefault(context);
       }
-      boolean drops = in != null && context.getAttribute(Fingerprint.class) != null;
+      boolean verifies = context.getAttribute(Fingerprint.class) != null;
+      if (!verifies) {
+        container = ContainerTypes.withTable(container, mark.tableBits(), container != initial);
+      }
+      boolean drops = in != null && verifies && !GraphReader.of(context).isWithinShared();
       super.deserialize(
           parser,
           context,

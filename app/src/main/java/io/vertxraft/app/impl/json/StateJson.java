@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.io.Reader;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 
 /**
@@ -44,7 +45,7 @@ public final class StateJson<S> {
   public static final class Saved {
     private final Chunks json = new Chunks();
     private final Fingerprint original;
-    private byte[] marks;
+    private Marks marks;
 
     private Saved(Fingerprint original) {
       this.original = original;
@@ -55,8 +56,8 @@ public final class StateJson<S> {
       return json;
     }
 
-    /** Returns the kinds of the containers, which {@link StateJson#read} needs with the JSON. */
-    public byte[] marks() {
+    /** Returns the marks, which {@link StateJson#read} needs with the JSON. */
+    public Marks marks() {
       return marks;
     }
   }
@@ -69,7 +70,7 @@ public final class StateJson<S> {
 
   /** Checks the initial state, and a new instance of every class that it can reach. */
   StateJson(JsonMapping<Object> mapping, JavaType type, S initial) {
-    this.mapper = mapping.extendedMapper();
+    this.mapper = GraphReader.extend(mapping.extendedMapper());
     this.type = type;
     this.shapes = new Shapes(mapping);
     Description.Builder builder = new Description.Builder(mapper, type);
@@ -163,10 +164,11 @@ public final class StateJson<S> {
     Saved saved = new Saved(fingerprint(Mode.ORIGINAL));
     try {
       saved.original.of(value);
-      try (Marks.Output out = output(saved.json)) {
+      try (Marks.Output out = output(saved.json, saved.original::idOf)) {
         mapper.writerFor(declared).writeValue(out, value);
         saved.marks = out.marks();
       }
+      saved.original.release();
       return saved;
     } catch (Fingerprint.Rejection e) {
       throw new IOException(name(path) + e.getMessage(), e);
@@ -175,8 +177,8 @@ public final class StateJson<S> {
     }
   }
 
-  private Marks.Output output(Chunks file) throws IOException {
-    return new Marks.Output(mapper.createGenerator(file));
+  private Marks.Output output(Chunks file, ToIntFunction<Object> ids) throws IOException {
+    return new Marks.Output(mapper.createGenerator(file), ids);
   }
 
   /**
@@ -208,7 +210,7 @@ public final class StateJson<S> {
   private String compare(Saved saved, ObjectReader reader, Fingerprint loaded, String path)
       throws IOException {
     try {
-      loaded.of(parse(reader, saved.json.copy(), saved.marks));
+      loaded.of(parse(reader, saved.json.copy(), saved.marks, loaded));
     } catch (UnrecognizedPropertyException e) {
       return describe(e, path)
           + "; if it holds a subclass of the declared class, declare a sealed interface instead";
@@ -222,12 +224,8 @@ public final class StateJson<S> {
     return difference == null ? null : name(path) + difference;
   }
 
-  /**
-   * Reads a state, and rejects properties that the classes lack.
-   *
-   * @param marks null for the snapshot of a release that has written none
-   */
-  public S read(Chunks json, byte[] marks) throws IOException {
+  /** Reads a state, and rejects properties that the classes lack. */
+  public S read(Chunks json, Marks marks) throws IOException {
     return read(mapper.readerFor(type), json, marks);
   }
 
@@ -237,7 +235,7 @@ public final class StateJson<S> {
    *
    * @param newer their description; null if it is not known
    */
-  public S readNewer(Chunks json, byte[] marks, Description newer) throws IOException {
+  public S readNewer(Chunks json, Marks marks, Description newer) throws IOException {
     DeserializationProblemHandler dropsInitial =
         new DeserializationProblemHandler() {
           @Override
@@ -255,10 +253,10 @@ public final class StateJson<S> {
   }
 
   /** Reads a state after converting its JSON. */
-  public S readConverted(Chunks json, byte[] marks, UnaryOperator<JsonObject> conversion)
+  public S readConverted(Chunks json, Marks marks, UnaryOperator<JsonObject> conversion)
       throws IOException {
     Chunks converted = new Chunks();
-    byte[] newMarks =
+    Marks newMarks =
         DeepStack.call(
             () -> {
               MarkedTree tree = new MarkedTree();
@@ -270,27 +268,29 @@ public final class StateJson<S> {
               if (result == null) {
                 throw new IOException("the migration returned null instead of the state");
               }
-              try (Marks.Output out = output(converted)) {
+              try (Marks.Output out = output(converted, object -> 0)) {
                 tree.write(result, out, 0);
                 return out.marks();
               }
             });
-    return read(converted, marks == null ? null : newMarks);
+    return read(converted, marks.kinds() == null ? marks : newMarks);
   }
 
-  private S read(ObjectReader reader, Chunks json, byte[] marks) throws IOException {
-    return DeepStack.call(() -> this.<S>parse(reader, json, marks));
+  private S read(ObjectReader reader, Chunks json, Marks marks) throws IOException {
+    return DeepStack.call(() -> this.<S>parse(reader, json, marks, null));
   }
 
   @SuppressWarnings("TypeParameterUnusedInFormals") // the reader has the type
-  private <T> T parse(ObjectReader reader, Chunks json, byte[] marks) throws IOException {
+  private <T> T parse(ObjectReader base, Chunks json, Marks marks, Fingerprint loaded)
+      throws IOException {
+    ObjectReader reader = base.withAttribute(GraphReader.class, new GraphReader(loaded));
     try (Marks.Input in = input(json, marks)) {
       in.setCodec(reader);
       return reader.readValue(in);
     }
   }
 
-  private static Marks.Input input(Chunks json, byte[] marks) throws IOException {
+  private static Marks.Input input(Chunks json, Marks marks) throws IOException {
     return new Marks.Input(PARSERS.createParser(text(json)), marks);
   }
 

@@ -58,6 +58,9 @@ final class TypeCheck {
   private final boolean isState;
   private final Set<JavaType> seen = new HashSet<>();
 
+  /** Earlier releases have accepted untyped values in subtypes; each snapshot verifies them. */
+  private int subtypeDepth;
+
   /**
    * Creates a check.
    *
@@ -79,7 +82,7 @@ final class TypeCheck {
       return null;
     }
     if (type.isJavaLangObject() || type.hasRawClass(Number.class)) {
-      return isState
+      return isState && subtypeDepth == 0
           ? describe(path, type, "so its class is lost in JSON: declare the exact type")
           : null;
     }
@@ -95,6 +98,10 @@ final class TypeCheck {
     }
     if (type.getContentType() != null) {
       return problem(type.getContentType(), path + "[*]");
+    }
+    if (type.getRawClass().getName().equals("kotlin.Lazy")) {
+      return describe(
+          path, type, "which is computed: annotate the property with @delegate:Transient");
     }
     if (type.hasRawClass(Optional.class)) {
       return describe(path, type, "which is supported only as a whole reply: use null instead");
@@ -206,7 +213,9 @@ final class TypeCheck {
 
   private String ofSubtypes(JavaType type, String path) {
     for (Map.Entry<String, JavaType> subtype : subtypesOf(config, type).entrySet()) {
+      subtypeDepth++;
       String problem = problem(subtype.getValue(), path + "(" + subtype.getKey() + ")");
+      subtypeDepth--;
       if (problem != null) {
         return problem;
       }

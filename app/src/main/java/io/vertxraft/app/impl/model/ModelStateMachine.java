@@ -17,6 +17,7 @@ import io.vertxraft.SnapshotWriter;
 import io.vertxraft.StateMachine;
 import io.vertxraft.app.impl.json.Checksum;
 import io.vertxraft.app.impl.json.Chunks;
+import io.vertxraft.app.impl.json.Marks;
 import io.vertxraft.app.impl.json.StateJson;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.SnapshotFiles.Details;
@@ -279,7 +280,7 @@ public final class ModelStateMachine<S> implements StateMachine {
     Details details = Details.of(current);
     Future<Details> stateSaved =
         model.save() == null
-            ? saveJson(state, writer).map(details::withContainers)
+            ? saveJson(state, writer).map(details::withMarks)
             : Objects.requireNonNull(model.save().apply(state, writer), "save returned null")
                 .map(details);
     Chunks head = new Chunks();
@@ -304,8 +305,8 @@ public final class ModelStateMachine<S> implements StateMachine {
             .compose(file -> write(file, writer.file(SnapshotFiles.MODEL_FILE)));
   }
 
-  /** Returns the marks of the containers. Writes wait only until the state is captured. */
-  private Future<byte[]> saveJson(S state, SnapshotWriter writer) {
+  /** Returns the marks. Writes wait only until the state is captured. */
+  private Future<Marks> saveJson(S state, SnapshotWriter writer) {
     return read(() -> model.stateJson().save(state))
         .compose(
             saved ->
@@ -381,7 +382,7 @@ public final class ModelStateMachine<S> implements StateMachine {
     }
     return model
         .load()
-        .apply(reader)
+        .apply(new OwnFiles(reader))
         .map(state -> Objects.requireNonNull(state, "load returned no state"));
   }
 

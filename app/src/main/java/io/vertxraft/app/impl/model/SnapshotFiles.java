@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.app.impl.json.Chunks;
 import io.vertxraft.app.impl.json.Description;
+import io.vertxraft.app.impl.json.Marks;
 import io.vertxraft.app.impl.json.StateJson;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Timers.Timer;
@@ -54,11 +55,17 @@ final class SnapshotFiles {
    *
    * @param state the structure of the state's JSON; null for a state in the model's own format
    * @param containers the kinds of the state's maps and collections
+   * @param graph the identities and classes of its values; see {@link Marks}
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
   record Details(
-      int formatVersion, long lastCall, long lastTimer, Description state, byte[] containers) {
-    static final Details NONE = new Details(0, 0, 0, null, null);
+      int formatVersion,
+      long lastCall,
+      long lastTimer,
+      Description state,
+      byte[] containers,
+      byte[] graph) {
+    static final Details NONE = new Details(0, 0, 0, null, null, null);
 
     static Details of(Replica<?> replica) {
       Revisions revisions = replica.revisions();
@@ -67,11 +74,16 @@ final class SnapshotFiles {
           revisions.lastCall(),
           revisions.lastTimer(),
           replica.model().stateDescription(),
+          null,
           null);
     }
 
-    Details withContainers(byte[] marks) {
-      return new Details(formatVersion, lastCall, lastTimer, state, marks);
+    Details withMarks(Marks marks) {
+      return new Details(formatVersion, lastCall, lastTimer, state, marks.kinds(), marks.graph());
+    }
+
+    Marks marks() {
+      return new Marks(containers, graph);
     }
 
     Chunks toFile() throws IOException {
@@ -166,11 +178,11 @@ final class SnapshotFiles {
     try {
       if (migrates) {
         return json.readConverted(
-            file, details.containers(), state -> model.migration().migrate(writtenBy, state));
+            file, details.marks(), state -> model.migration().migrate(writtenBy, state));
       }
       return writtenBy > model.version()
-          ? json.readNewer(file, details.containers(), details.state())
-          : json.read(file, details.containers());
+          ? json.readNewer(file, details.marks(), details.state())
+          : json.read(file, details.marks());
     } catch (JsonMappingException e) {
       throw misfit(model, writtenBy, json.describe(e, ""), e);
     }

@@ -1,0 +1,344 @@
+package io.vertxraft.app.impl.json;
+
+import com.fasterxml.jackson.databind.BeanProperty;
+import com.fasterxml.jackson.databind.JavaType;
+import java.io.IOException;
+import java.io.ObjectOutputStream;
+import java.io.OutputStream;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.LinkedList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.Spliterator;
+import java.util.Stack;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.Vector;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.concurrent.LinkedBlockingDeque;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.PriorityBlockingQueue;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/**
+ * The maps and collections that a snapshot restores as their own class. Their names are part of
+ * snapshots: {@code TreeMap}, with a comparator or a capacity {@code TreeMap:reverse}, and within a
+ * wrapper {@code synchronizedMap/TreeMap}.
+ */
+@SuppressWarnings({"unchecked", "JdkObsolete"}) // the containers hold any element
+final class ContainerTypes {
+  /** An empty container, and what turns it into the saved class once it is filled. */
+  record Plan(Object container, UnaryOperator<Object> finish) {}
+
+  static final UnaryOperator<Object> AS_IS = container -> container;
+
+  private static final int DEFAULT_TABLE_BITS = 4;
+  private static final Map<Class<?>, String> NAMES = new HashMap<>();
+  private static final Map<String, Supplier<Plan>> PLAIN = new HashMap<>();
+  private static final Map<String, Function<Comparator<Object>, Object>> SORTED = new HashMap<>();
+  private static final Map<String, IntFunction<Object>> BOUNDED = new HashMap<>();
+  private static final Map<String, UnaryOperator<Object>> WRAPPERS = new HashMap<>();
+
+  private static final Map<String, Comparator<?>> COMPARATORS =
+      Map.of(
+          "natural", Comparator.<String>naturalOrder(),
+          "reverse", Comparator.<String>reverseOrder(),
+          "caseInsensitive", String.CASE_INSENSITIVE_ORDER);
+
+  static {
+    List.<Supplier<Object>>of(
+            ArrayList::new,
+            LinkedList::new,
+            ArrayDeque::new,
+            Vector::new,
+            Stack::new,
+            HashMap::new,
+            HashSet::new,
+            LinkedHashMap::new,
+            LinkedHashSet::new,
+            ConcurrentHashMap::new,
+            ConcurrentHashMap::newKeySet,
+            ConcurrentLinkedQueue::new,
+            ConcurrentLinkedDeque::new,
+            CopyOnWriteArrayList::new,
+            CopyOnWriteArraySet::new)
+        .forEach(empty -> PLAIN.put(named(empty.get()), () -> new Plan(empty.get(), AS_IS)));
+    List.<Function<Comparator<Object>, Object>>of(
+            TreeMap::new,
+            TreeSet::new,
+            PriorityQueue::new,
+            ConcurrentSkipListMap::new,
+            ConcurrentSkipListSet::new,
+            order -> new PriorityBlockingQueue<>(1, order))
+        .forEach(empty -> SORTED.put(named(empty.apply(null)), empty));
+    List.<IntFunction<Object>>of(
+            LinkedBlockingQueue::new, LinkedBlockingDeque::new, ArrayBlockingQueue::new)
+        .forEach(empty -> BOUNDED.put(named(empty.apply(1)), empty));
+
+    copied("List.of", ArrayList::new, List::copyOf, List.of(), List.of(1));
+    copied("Stream.toList", ArrayList::new, list -> list.stream().toList());
+    copied("Set.of", ArrayList::new, Set::copyOf, Set.of(), Set.of(1));
+    copied("Map.of", HashMap::new, Map::copyOf, Map.of(), Map.of(1, 1));
+    copied("Arrays.asList", ArrayList::new, list -> Arrays.asList(list.toArray()), Arrays.asList());
+    // A migration may have added elements to these.
+    copied(
+        "emptyList",
+        ArrayList::new,
+        list -> list.isEmpty() ? Collections.emptyList() : Collections.unmodifiableList(list),
+        Collections.emptyList(),
+        Collections.singletonList(1));
+    copied(
+        "emptySet",
+        LinkedHashSet::new,
+        set -> set.isEmpty() ? Collections.emptySet() : Collections.unmodifiableSet(set),
+        Collections.emptySet(),
+        Collections.singleton(1));
+    copied(
+        "emptyMap",
+        LinkedHashMap::new,
+        map -> map.isEmpty() ? Collections.emptyMap() : Collections.unmodifiableMap(map),
+        Collections.emptyMap(),
+        Collections.singletonMap(1, 1));
+
+    List<Object> list = new ArrayList<>();
+    NavigableSet<Object> set = new TreeSet<>();
+    NavigableMap<Object, Object> map = new TreeMap<>();
+    wrapper("unmodifiableList", list, Collections::unmodifiableList);
+    wrapper("unmodifiableList", (List<Object>) new LinkedList<>(), Collections::unmodifiableList);
+    wrapper("unmodifiableSet", (Set<Object>) set, Collections::unmodifiableSet);
+    wrapper("unmodifiableSortedSet", (SortedSet<Object>) set, Collections::unmodifiableSortedSet);
+    wrapper("unmodifiableNavigableSet", set, Collections::unmodifiableNavigableSet);
+    wrapper("unmodifiableMap", (Map<Object, Object>) map, Collections::unmodifiableMap);
+    wrapper(
+        "unmodifiableSortedMap",
+        (SortedMap<Object, Object>) map,
+        Collections::unmodifiableSortedMap);
+    wrapper("unmodifiableNavigableMap", map, Collections::unmodifiableNavigableMap);
+    wrapper("synchronizedList", list, Collections::synchronizedList);
+    wrapper("synchronizedList", (List<Object>) new LinkedList<>(), Collections::synchronizedList);
+    wrapper("synchronizedSet", (Set<Object>) set, Collections::synchronizedSet);
+    wrapper("synchronizedMap", (Map<Object, Object>) map, Collections::synchronizedMap);
+  }
+
+  private ContainerTypes() {}
+
+  private static String named(Object sample) {
+    NAMES.put(sample.getClass(), sample.getClass().getSimpleName());
+    return sample.getClass().getSimpleName();
+  }
+
+  private static <C> void copied(
+      String name, Supplier<C> empty, Function<C, Object> finish, Object... samples) {
+    PLAIN.put(name, () -> new Plan(empty.get(), filled -> finish.apply((C) filled)));
+    Arrays.stream(samples).forEach(sample -> NAMES.put(sample.getClass(), name));
+  }
+
+  private static <C> void wrapper(String name, C sample, Function<C, Object> wrap) {
+    NAMES.put(wrap.apply(sample).getClass(), name);
+    WRAPPERS.put(name, inner -> wrap.apply((C) inner));
+  }
+
+  /** Returns the name from which {@link #plan} recreates a container; null if there is none. */
+  static String nameOf(Object container, JavaType declared, BeanProperty property) {
+    String name = NAMES.get(container.getClass());
+    if (name == null) {
+      return null;
+    }
+    if (WRAPPERS.containsKey(name)) {
+      Object wrapped = wrappedBy(container);
+      String inner = wrapped == null ? null : nameOf(wrapped, declared, property);
+      return inner == null ? null : name + "/" + inner;
+    }
+    if (BOUNDED.containsKey(name)) {
+      BlockingQueue<?> queue = (BlockingQueue<?>) container;
+      return name + ":" + (queue.size() + queue.remainingCapacity());
+    }
+    Comparator<?> comparator = ContainerKind.comparatorOf(container);
+    if (comparator != null) {
+      return comparators(declared, property).entrySet().stream()
+          .filter(each -> each.getValue() == comparator)
+          .map(each -> name + ":" + each.getKey())
+          .findFirst()
+          .orElse(null);
+    }
+    return name.equals("List.of") && allowsNull((List<?>) container) ? "Stream.toList" : name;
+  }
+
+  /** The results of {@code List.of} and {@code Stream.toList} have the same class. */
+  private static boolean allowsNull(List<?> list) {
+    for (Object element : list) {
+      if (element == null) {
+        return true;
+      }
+    }
+    return List.copyOf(list) != list;
+  }
+
+  /**
+   * Returns the JDK's comparators, and the constants in and around the elements' class and the
+   * owner.
+   */
+  private static Map<String, Comparator<?>> comparators(JavaType declared, BeanProperty property) {
+    Map<String, Comparator<?>> found = new TreeMap<>(COMPARATORS);
+    JavaType key = declared.isMapLikeType() ? declared.getKeyType() : declared.getContentType();
+    addConstants("element.", key == null ? null : key.getRawClass(), found);
+    boolean hasOwner = property != null && property.getMember() != null;
+    addConstants("owner.", hasOwner ? property.getMember().getDeclaringClass() : null, found);
+    return found;
+  }
+
+  private static void addConstants(String prefix, Class<?> type, Map<String, Comparator<?>> found) {
+    if (type == null || Containers.isOfJdk(type)) {
+      return;
+    }
+    addConstants(prefix + "outer.", type.getEnclosingClass(), found);
+    for (Field field : type.getDeclaredFields()) {
+      if (Modifier.isStatic(field.getModifiers())
+          && Modifier.isFinal(field.getModifiers())
+          && Comparator.class.isAssignableFrom(field.getType())
+          && Initializers.valueOf(field, type) instanceof Comparator<?> constant) {
+        found.put(prefix + field.getName(), constant);
+      }
+    }
+  }
+
+  /** Serialization visits the closed field of a wrapper. Nothing is written. */
+  private static Object wrappedBy(Object wrapper) {
+    List<Object> parts = new ArrayList<>();
+    try (ObjectOutputStream visitor =
+        new ObjectOutputStream(OutputStream.nullOutputStream()) {
+          {
+            enableReplaceObject(true);
+          }
+
+          @Override
+          protected Object replaceObject(Object part) {
+            parts.add(part);
+            return parts.size() == 1 ? part : null;
+          }
+        }) {
+      visitor.writeObject(wrapper);
+    } catch (IOException e) {
+      return null;
+    }
+    // An immutable container has replaced itself by its serial form.
+    Object inner = parts.size() > 1 ? parts.get(1) : null;
+    return inner == null || inner instanceof Map || inner instanceof Collection
+        ? inner
+        : immutableCopy(wrapper, inner);
+  }
+
+  private static Object immutableCopy(Object wrapper, Object serialForm) {
+    if (!serialForm.getClass().getName().equals("java.util.CollSer")) {
+      return null;
+    }
+    return wrapper instanceof Map ? Map.of() : wrapper instanceof Set ? Set.of() : List.of();
+  }
+
+  /**
+   * Returns how to create the container of a name; null if the name is none of a container.
+   *
+   * @throws IOException if its comparator no longer exists
+   */
+  static Plan plan(String name, JavaType declared, BeanProperty property) throws IOException {
+    int slash = name.indexOf('/');
+    if (slash >= 0) {
+      Plan inner = plan(name.substring(slash + 1), declared, property);
+      UnaryOperator<Object> wrap = WRAPPERS.get(name.substring(0, slash));
+      return inner == null || wrap == null
+          ? null
+          : new Plan(inner.container(), filled -> wrap.apply(inner.finish().apply(filled)));
+    }
+    int colon = name.indexOf(':');
+    String type = colon < 0 ? name : name.substring(0, colon);
+    String argument = colon < 0 ? null : name.substring(colon + 1);
+    if (BOUNDED.containsKey(type)) {
+      return new Plan(BOUNDED.get(type).apply(Integer.parseInt(argument)), AS_IS);
+    }
+    if (!SORTED.containsKey(type)) {
+      return PLAIN.containsKey(type) ? PLAIN.get(type).get() : null;
+    }
+    Comparator<?> order = argument == null ? null : comparators(declared, property).get(argument);
+    if (argument != null && order == null) {
+      throw new IOException(
+          "a container was saved with the comparator constant " + argument + ": declare it again");
+    }
+    return new Plan(SORTED.get(type).apply((Comparator<Object>) order), AS_IS);
+  }
+
+  /**
+   * Returns the logarithm of the length of a hash table, on which its order depends; 0 for another
+   * container. A spliterator halves the table with each split.
+   */
+  static int tableBits(Object container) {
+    Class<?> type = container.getClass();
+    if (type != HashMap.class
+        && type != HashSet.class
+        && type != ConcurrentHashMap.class
+        && type != ConcurrentHashMap.KeySetView.class) {
+      return 0;
+    }
+    Spliterator<?> rest =
+        (container instanceof Map<?, ?> map ? map.keySet() : (Set<?>) container).spliterator();
+    int bits = 0;
+    while (rest.trySplit() != null) {
+      bits++;
+    }
+    return bits;
+  }
+
+  /**
+   * Gives an empty hash table its saved length.
+   *
+   * @param isReplaceable whether nothing else refers to the container
+   */
+  static Object withTable(Object empty, int bits, boolean isReplaceable) {
+    boolean isMap = empty.getClass() == HashMap.class;
+    boolean isPlain = isMap || empty.getClass() == HashSet.class;
+    if (bits == 0 || !(isPlain || ContainerKind.of(empty) == ContainerKind.CONCURRENT)) {
+      return empty;
+    }
+    Object table = empty;
+    if (isPlain && (isReplaceable || bits < DEFAULT_TABLE_BITS)) {
+      table = isMap ? new HashMap<>(1 << bits) : new HashSet<>(1 << bits);
+    }
+    // A table grows with its entries, and keeps its length when they are removed.
+    for (int key = 0; (key & (key - 1)) != 0 || tableBits(table) < bits; key++) {
+      if (table instanceof Map) {
+        ((Map<Object, Object>) table).put(key, Boolean.TRUE);
+      } else {
+        ((Collection<Object>) table).add(key);
+      }
+    }
+    (table instanceof Map<?, ?> map ? map.keySet() : (Collection<?>) table).clear();
+    return table;
+  }
+}
