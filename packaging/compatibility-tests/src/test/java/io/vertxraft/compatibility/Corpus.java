@@ -13,7 +13,24 @@ import java.util.function.Supplier;
 final class Corpus {
   /** The classes are named, because those in Kotlin are compiled after this one. */
   static final List<String> NAMES =
-      List.of("DoorLocks", "Ledger", "Polls", "ShortLinks", "TaskBoard");
+      List.of(
+          "AccessControl",
+          "ChatRooms",
+          "DoorLocks",
+          "FeatureFlags",
+          "Helpdesk",
+          "Inventory",
+          "JobQueue",
+          "Ledger",
+          "OrderBook",
+          "Payments",
+          "Playlists",
+          "Polls",
+          "RateLimiter",
+          "ShoppingCarts",
+          "ShortLinks",
+          "TaskBoard",
+          "Workflow");
 
   /** The steps whose results are in the snapshot of a recording. */
   static final int STEPS_IN_SNAPSHOT = 4;

@@ -5,6 +5,7 @@ import static io.vertxraft.compatibility.Corpus.STEPS_RECORDED;
 import static io.vertxraft.compatibility.EarlierRelease.COMMIT_4886CF37;
 import static io.vertxraft.compatibility.EarlierRelease.COMMIT_9BDDCFF8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.Vertx;
 import io.vertxraft.app.testkit.TestModel;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -26,14 +28,30 @@ import org.junit.jupiter.params.provider.MethodSource;
 class CorpusTest {
   /** The models that a release cannot build, or whose calls it fails, and so has no data of. */
   private static final Map<EarlierRelease, Set<String>> NOT_RUN =
-      Map.of(COMMIT_9BDDCFF8, Set.of("DoorLocks", "TaskBoard"), COMMIT_4886CF37, Set.of("Polls"));
+      Map.of(
+          COMMIT_9BDDCFF8,
+          Set.of(
+              "AccessControl",
+              "DoorLocks",
+              "Inventory",
+              "JobQueue",
+              "OrderBook",
+              "Playlists",
+              "ShoppingCarts",
+              "TaskBoard"),
+          COMMIT_4886CF37,
+          Set.of("AccessControl", "Payments", "Polls"));
 
   /**
    * The models of which a release has saved a snapshot that lacks something. No upgrade can restore
    * that, so they must reply as that release does after a restart.
    */
   private static final Map<EarlierRelease, Set<String>> SAVED_WITH_LOSS =
-      Map.of(COMMIT_9BDDCFF8, Set.of(), COMMIT_4886CF37, Set.of());
+      Map.of(
+          COMMIT_9BDDCFF8,
+          Set.of("ChatRooms", "FeatureFlags", "Helpdesk", "Payments", "Workflow"),
+          COMMIT_4886CF37,
+          Set.of("Inventory"));
 
   private static Vertx vertx;
 
@@ -68,6 +86,24 @@ class CorpusTest {
       }
       assertThat(replies).as("restarts from step %d", first).containsExactlyElementsOf(expected);
     }
+  }
+
+  /** A state that no snapshot can hold is refused with its path, and never saved with a loss. */
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "Leaderboard, State.podium[*]",
+    "MeetingRooms, State.busyHours",
+    "OrgChart, State.staff[*].manager",
+    "Sensors, State.series[*].allowed",
+    "SocialGraph, State.users[*].friends"
+  })
+  void anUnsupportedStateIsRefused(String name, String path) {
+    assertThatThrownBy(
+            () -> {
+              Corpus corpus = new Corpus(name);
+              corpus.run(target(TestModel.of(corpus.sample.model())), 0, corpus.steps());
+            })
+        .hasStackTraceContaining(path);
   }
 
   static Stream<Arguments> recordings() {
