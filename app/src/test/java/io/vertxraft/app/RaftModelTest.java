@@ -99,8 +99,9 @@ class RaftModelTest {
     assertThatThrownBy(
             () ->
                 RaftModel.json(
-                    Ranked.class, () -> new Ranked(new TreeSet<>(Comparator.reverseOrder()))))
-        .hasMessageContainingAll("Ranked.names has a comparator", "Comparable");
+                    Ranked.class,
+                    () -> new Ranked(new TreeSet<>(Comparator.comparing(String::length)))))
+        .hasMessageContainingAll("Ranked.names has a comparator", "static final");
     assertThatThrownBy(() -> RaftModel.json(Flags.class, () -> new Flags(null)))
         .hasMessageContainingAll("Flags.bits", "use a long[]");
   }

@@ -32,7 +32,7 @@ class GeneratedStatesTest {
   private static List<Class<?>> types;
 
   /** The loaded object of each live one. */
-  private final Map<Object, Object> copies = new IdentityHashMap<>();
+  private final IdentityHashMap<Object, Object> copies = new IdentityHashMap<>();
 
   @BeforeAll
   static void compile(@TempDir Path directory) throws Exception {

@@ -49,6 +49,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** A snapshot keeps the identities and classes that JSON alone would lose. */
+@SuppressWarnings({"ArrayRecordComponent", "JavaUtilDate"}) // as applications write them
 class ObjectGraphTest {
   enum Flag {
     GIFT

@@ -333,7 +333,7 @@ final class ContainerTypes {
     // A table grows with its entries, and keeps its length when they are removed.
     for (int key = 0; (key & (key - 1)) != 0 || tableBits(table) < bits; key++) {
       if (table instanceof Map) {
-        ((Map<Object, Object>) table).put(key, Boolean.TRUE);
+        ((Map<Object, Object>) table).put(key, true);
       } else {
         ((Collection<Object>) table).add(key);
       }

@@ -127,7 +127,7 @@ final class Fingerprint {
   /** The same without their objects, by their ids. */
   private final Map<Integer, Shared> byId = new HashMap<>();
 
-  private final Map<Slot, String> losses = new IdentityHashMap<>(2);
+  private final IdentityHashMap<Slot, String> losses = new IdentityHashMap<>(2);
   private int openShared;
   private long mutables;
   private Object key;

@@ -47,7 +47,7 @@ final class ValueTypes {
   private ValueTypes() {}
 
   /** Returns what a load needs besides the JSON of a value; null if nothing. */
-  @SuppressWarnings("JavaUtilDate")
+  @SuppressWarnings({"JavaUtilDate", "JavaInstantGetSecondsGetNano"}) // the JSON has the seconds
   static String nameOf(Object value, JavaType declared) {
     if (declared.isJavaLangObject()) {
       Class<?> type = value instanceof Buffer ? Buffer.class : value.getClass();
