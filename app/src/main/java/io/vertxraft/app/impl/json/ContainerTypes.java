@@ -74,6 +74,14 @@ final class ContainerTypes {
           "caseInsensitive", String.CASE_INSENSITIVE_ORDER);
 
   static {
+    registerMutableTypes();
+    registerCopiedTypes();
+    registerWrappers();
+  }
+
+  private ContainerTypes() {}
+
+  private static void registerMutableTypes() {
     List.<Supplier<Object>>of(
             ArrayList::new,
             LinkedList::new,
@@ -102,7 +110,9 @@ final class ContainerTypes {
     List.<IntFunction<Object>>of(
             LinkedBlockingQueue::new, LinkedBlockingDeque::new, ArrayBlockingQueue::new)
         .forEach(empty -> BOUNDED.put(named(empty.apply(1)), empty));
+  }
 
+  private static void registerCopiedTypes() {
     copied("List.of", ArrayList::new, List::copyOf, List.of(), List.of(1));
     copied("Stream.toList", ArrayList::new, list -> list.stream().toList());
     copied("Set.of", ArrayList::new, Set::copyOf, Set.of(), Set.of(1));
@@ -127,7 +137,9 @@ final class ContainerTypes {
         map -> map.isEmpty() ? Collections.emptyMap() : Collections.unmodifiableMap(map),
         Collections.emptyMap(),
         Collections.singletonMap(1, 1));
+  }
 
+  private static void registerWrappers() {
     List<Object> list = new ArrayList<>();
     NavigableSet<Object> set = new TreeSet<>();
     NavigableMap<Object, Object> map = new TreeMap<>();
@@ -147,8 +159,6 @@ final class ContainerTypes {
     wrapper("synchronizedSet", (Set<Object>) set, Collections::synchronizedSet);
     wrapper("synchronizedMap", (Map<Object, Object>) map, Collections::synchronizedMap);
   }
-
-  private ContainerTypes() {}
 
   private static String named(Object sample) {
     NAMES.put(sample.getClass(), sample.getClass().getSimpleName());
