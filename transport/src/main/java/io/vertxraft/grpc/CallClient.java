@@ -1,6 +1,7 @@
 package io.vertxraft.grpc;
 
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.grpc.client.GrpcClient;
 import io.vertxraft.peer.impl.EventLoops;
 import java.util.function.Supplier;
@@ -13,6 +14,7 @@ import java.util.function.Supplier;
 final class CallClient {
   private final Supplier<GrpcClient> factory;
   private GrpcClient client;
+  private Promise<Void> released;
   private Future<Void> closed = Future.succeededFuture();
 
   /**
@@ -26,7 +28,8 @@ final class CallClient {
 
   GrpcClient get() {
     if (client == null) {
-      client = factory.get();
+      released = Promise.promise();
+      client = EventLoops.createClosingSoon(factory, released);
     }
     return client;
   }
@@ -34,7 +37,8 @@ final class CallClient {
   /** Closes the client and aborts its calls. The next call creates a new client. */
   Future<Void> close() {
     if (client != null) {
-      closed = EventLoops.closedSoon(client.close());
+      Promise<Void> ofThisClient = released;
+      closed = EventLoops.closedSoon(client.close()).andThen(done -> ofThisClient.tryComplete());
       client = null;
     }
     return closed;

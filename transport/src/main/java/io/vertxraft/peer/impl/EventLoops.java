@@ -5,13 +5,16 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.internal.CloseFuture;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
+import io.vertxraft.impl.context.CloseHook;
 import java.util.concurrent.Callable;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** Context operations that Vert.x offers only on its internal types. */
 public final class EventLoops {
@@ -92,6 +95,39 @@ public final class EventLoops {
    */
   public static Future<Void> closedSoon(Future<Void> closing) {
     return closing.timeout(CLOSING_SECONDS, TimeUnit.SECONDS).otherwiseEmpty();
+  }
+
+  /**
+   * Creates an HTTP client that closes with the caller's context, within the limit of {@link
+   * #closedSoon}. In Vert.x 5.2, a client may never finish closing if a connection attempt ends at
+   * the same moment, and {@link Vertx#close} would wait for it forever.
+   *
+   * @param released bound to no context; the caller completes it after closing the client itself
+   */
+  public static <T> T createClosingSoon(Supplier<T> factory, Promise<Void> released) {
+    ContextInternal caller = ContextInternal.current();
+    if (caller.closeFuture().isClosed()) {
+      // Vert.x runs its hooks before it stops the verticles, which may still need to connect.
+      return factory.get();
+    }
+    CloseFuture hooks = new CloseFuture();
+    ContextInternal detached =
+        caller
+            .owner()
+            .contextBuilder()
+            .withEventLoop(caller.nettyEventLoop())
+            .withClassLoader(caller.classLoader())
+            .withCloseFuture(hooks)
+            .build();
+    ContextInternal previous = detached.beginDispatch();
+    try {
+      T client = factory.get();
+      Runnable close = () -> closedSoon(hooks.close()).onComplete(done -> released.tryComplete());
+      CloseHook.add(caller, close, released.future());
+      return client;
+    } finally {
+      detached.endDispatch(previous);
+    }
   }
 
   /**
