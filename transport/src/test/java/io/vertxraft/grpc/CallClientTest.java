@@ -29,7 +29,7 @@ class CallClientTest {
 
   /** Registers a hook that never completes where Vert.x registers the client's own hook. */
   private GrpcClient createWithStuckHook() {
-    EventLoops.internal(Vertx.currentContext()).addCloseHook(stuckHook);
+    EventLoops.internal(Vertx.currentContext()).closeFuture().add(stuckHook);
     return new HttpLayer(vertx, new GrpcTransportOptions()).createClient(100_000);
   }
 
