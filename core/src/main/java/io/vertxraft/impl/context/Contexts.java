@@ -56,7 +56,7 @@ public final class Contexts {
   }
 
   /** Runs {@code action} on this thread, with {@code context} as the current one. */
-  static <T> T as(ContextInternal context, Supplier<T> action) {
+  public static <T> T as(ContextInternal context, Supplier<T> action) {
     ContextInternal previous = context.beginDispatch();
     try {
       return action.get();

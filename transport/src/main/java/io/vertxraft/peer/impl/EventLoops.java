@@ -11,6 +11,7 @@ import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
 import io.vertxraft.impl.context.CloseHook;
+import io.vertxraft.impl.context.Contexts;
 import java.util.concurrent.Callable;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -119,15 +120,10 @@ public final class EventLoops {
             .withClassLoader(caller.classLoader())
             .withCloseFuture(hooks)
             .build();
-    ContextInternal previous = detached.beginDispatch();
-    try {
-      T client = factory.get();
-      Runnable close = () -> closedSoon(hooks.close()).onComplete(done -> released.tryComplete());
-      CloseHook.add(caller, close, released.future());
-      return client;
-    } finally {
-      detached.endDispatch(previous);
-    }
+    T client = Contexts.as(detached, factory);
+    Runnable close = () -> closedSoon(hooks.close()).onComplete(done -> released.tryComplete());
+    CloseHook.add(caller, close, released.future());
+    return client;
   }
 
   /**
