@@ -125,7 +125,7 @@ public final class Leadership {
 
   /**
    * Reports a member's new address. A leader records it with the next configuration entry, or in a
-   * separate entry at most once a minute.
+   * separate entry, which each member causes at most once a minute.
    */
   public void found(String member, String host, int port) {
     if (state.role() instanceof Leader leader) {

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
  * consensus; it is logged for members that missed the announcement.
  */
 final class MemberMoves {
-  /** Minimum interval between entries that change only addresses, which may change constantly. */
+  /** Minimum interval between the entries caused by one member, which may move constantly. */
   private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private record Address(String host, int port) {}
@@ -25,8 +25,8 @@ final class MemberMoves {
   /** The last unbound directory that has answered for each member. */
   private final Map<String, Directory> candidates = new TreeMap<>();
 
-  private boolean written;
-  private long writtenAt;
+  /** When each member's address was last recorded by an entry that changes only addresses. */
+  private final Map<String, Long> writtenAt = new TreeMap<>();
 
   /** Records a member's current address. */
   void found(String id, String host, int port) {
@@ -56,16 +56,20 @@ final class MemberMoves {
 
   /** Returns an entry that updates only addresses, or null if none is due. */
   MembershipEntry alone(MembershipEntry current, long now) {
-    if (found.isEmpty() || (written && now - writtenAt < PAUSE_NANOS)) {
+    if (found.isEmpty()) {
+      return null;
+    }
+    writtenAt.values().removeIf(time -> now - time >= PAUSE_NANOS);
+    if (writtenAt.keySet().containsAll(found.keySet())) {
       return null;
     }
     MembershipEntry next = in(current);
-    if (next == current) {
-      return null;
+    for (Member member : next.members()) {
+      if (!member.equals(current.member(member.id()))) {
+        writtenAt.put(member.id(), now);
+      }
     }
-    written = true;
-    writtenAt = now;
-    return next;
+    return next == current ? null : next;
   }
 
   /** Returns whether an address may still have to be recorded. */

@@ -400,11 +400,29 @@ class MembershipStepsTest {
     assertThat(moved.member("n2")).isEqualTo(now.member("n2").at("elsewhere", 7_200));
     assertThat(moved.configuration()).isEqualTo(now.configuration());
 
-    moves.found("n3", "elsewhere", 7_300);
+    moves.found("n2", "elsewhere", 7_300);
     assertThat(moves.alone(moved, 59 * TIMEOUT)).isNull();
-    assertThat(moves.in(moved).member("n3").port()).isEqualTo(7_300);
+    assertThat(moves.in(moved).member("n2").port()).isEqualTo(7_300);
+    moves.found("n2", "elsewhere", 7_300);
+    assertThat(moves.alone(moved, 60 * TIMEOUT).member("n2").port()).isEqualTo(7_300);
+  }
+
+  @Test
+  void aNewAddressIsNotDelayedByTheMoveOfAnotherMember() {
+    MemberMoves moves = new MemberMoves();
+    moves.found("n2", "elsewhere", 7_200);
+    MembershipEntry first = moves.alone(group("n1", "n2", "n3"), 0);
+
     moves.found("n3", "elsewhere", 7_300);
-    assertThat(moves.alone(moved, 60 * TIMEOUT).member("n3").port()).isEqualTo(7_300);
+    MembershipEntry second = moves.alone(first, TIMEOUT);
+    assertThat(second).isEqualTo(first.with(first.member("n3").at("elsewhere", 7_300)));
+
+    moves.found("n2", "elsewhere", 7_201);
+    moves.found("n3", "elsewhere", 7_301);
+    assertThat(moves.alone(second, 59 * TIMEOUT)).isNull();
+    assertThat(moves.alone(second, 60 * TIMEOUT).members())
+        .extracting(MembershipEntry.Member::port)
+        .containsExactly(7_100, 7_201, 7_301);
   }
 
   @Test
