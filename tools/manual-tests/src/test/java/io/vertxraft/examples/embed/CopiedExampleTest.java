@@ -1,8 +1,10 @@
 package io.vertxraft.examples.embed;
 
+import static io.vertxraft.examples.embed.InstalledLibrary.copy;
+import static io.vertxraft.examples.embed.InstalledLibrary.found;
+import static io.vertxraft.examples.embed.InstalledLibrary.root;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.examples.harness.Launcher;
 import io.vertxraft.examples.harness.ManagedProcess;
@@ -12,20 +14,14 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -42,35 +38,28 @@ import org.junit.jupiter.api.io.TempDir;
 class CopiedExampleTest {
   private static final int AMOUNT = 20_000;
   private static final String ONE = AMOUNT + "\n";
-  private static final Set<String> NOT_COPIED = Set.of("target", ".git", "data", "node_modules");
 
   private final HttpClient http = HttpClient.newHttpClient();
   @TempDir private Path directory;
-  private Path repository;
 
   @Test
   @Timeout(value = 20, unit = TimeUnit.MINUTES)
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs symbolic links and SIGTERM")
   void theExamplesBuildAndRunAgainstTheInstalledLibrary() throws Exception {
-    repository = repositoryOfItsOwn();
-    Path tree = checkOut(directory.resolve("tree"));
-    String install = found("`mvn ([^`]*install)`", Files.readString(root().resolve("README.md")));
-    maven(tree, install.split(" ", -1));
-    assertThat(repository.resolve("io/vertxraft/vertx-raft-bom")).exists();
-    assertThat(repository.resolve("io/vertxraft/vertx-raft-benchmark")).doesNotExist();
+    InstalledLibrary library = new InstalledLibrary(directory);
 
     Path counter = copy(root().resolve("examples/counter"), directory.resolve("counter"));
-    maven(counter, "-q", "package");
+    library.maven(counter, "-q", "package");
     count(counter, ONE, "-jar", "target/counter.jar");
     runAlone(counter.resolve("target/counter.jar"));
 
     Path rx = copy(root().resolve("examples/counter-rx"), directory.resolve("counter-rx"));
-    maven(rx, "-q", "package");
+    library.maven(rx, "-q", "package");
     count(rx, "1\n".repeat(AMOUNT), "-jar", "target/counter-rx.jar");
     runAlone(rx.resolve("target/counter-rx.jar"));
 
     takeTheModulePath(counter);
-    maven(counter, "-q", "-DskipTests", "clean", "package");
+    library.maven(counter, "-q", "-DskipTests", "clean", "package");
     count(
         counter,
         ONE,
@@ -126,12 +115,6 @@ class CopiedExampleTest {
             .replaceFirst(
                 "(</dependencyManagement>\\s+<dependencies>)",
                 "$1\n" + Matcher.quoteReplacement(dependency)));
-  }
-
-  private static String found(String pattern, String text) {
-    Matcher matcher = Pattern.compile(pattern).matcher(text);
-    assertThat(matcher.find()).as(pattern).isTrue();
-    return matcher.group(1);
   }
 
   /** Three members, each of which adds the same at once or in small amounts; all of it counts. */
@@ -194,86 +177,5 @@ class CopiedExampleTest {
       assertThat(server.exitsWithin(Duration.ofMillis(200))).as("has ended: " + last).isFalse();
     }
     throw new AssertionError(last);
-  }
-
-  private void maven(Path project, String... arguments) throws Exception {
-    Launcher.of("mvn", "-B", "-ntp", "-Dmaven.repo.local=" + repository)
-        .arguments("-DargLine=" + String.join(" ", Launcher.LIGHT_JVM))
-        .arguments(arguments)
-        .directory(project)
-        .runChecked();
-  }
-
-  /**
-   * Clones the repository by its URL. Uncommitted changes would be missing, so they force a copy.
-   */
-  private static Path checkOut(Path to) throws Exception {
-    boolean committed =
-        Files.exists(root().resolve(".git"))
-            && Launcher.of("git", "status", "--porcelain").directory(root()).runChecked().isEmpty();
-    if (!committed) {
-      return copy(root(), to);
-    }
-    Launcher.of("git", "clone", "--quiet", "--depth=1", root().toUri().toString(), to.toString())
-        .runChecked();
-    return to;
-  }
-
-  /** Has what this build has downloaded, and nothing of ours. */
-  private Path repositoryOfItsOwn() throws Exception {
-    Path jar = Path.of(Vertx.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-    Path shared = jar.resolve("../../../../..").normalize();
-    Path own = directory.resolve("repository");
-    Files.createDirectories(own.resolve("io"));
-    link(shared, own, "io");
-    link(shared.resolve("io"), own.resolve("io"), "vertxraft");
-    return own;
-  }
-
-  private static void link(Path from, Path to, String except) throws IOException {
-    try (Stream<Path> all = Files.list(from)) {
-      for (Path each : all.toList()) {
-        if (!each.getFileName().toString().equals(except)) {
-          Files.createSymbolicLink(to.resolve(each.getFileName()), each);
-        }
-      }
-    }
-  }
-
-  private static Path copy(Path from, Path to) throws IOException {
-    Files.walkFileTree(
-        from,
-        new SimpleFileVisitor<>() {
-          @Override
-          public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes)
-              throws IOException {
-            boolean isSource = from.relativize(folder).toString().contains("src/");
-            if (NOT_COPIED.contains(folder.getFileName().toString())
-                && !folder.equals(from)
-                && !isSource) {
-              return FileVisitResult.SKIP_SUBTREE;
-            }
-            Files.createDirectories(to.resolve(from.relativize(folder).toString()));
-            return FileVisitResult.CONTINUE;
-          }
-
-          @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
-              throws IOException {
-            if (attributes.isRegularFile() && !file.getFileName().toString().equals(".git")) {
-              Files.copy(file, to.resolve(from.relativize(file).toString()));
-            }
-            return FileVisitResult.CONTINUE;
-          }
-        });
-    return to;
-  }
-
-  private static Path root() {
-    Path path = Path.of("").toAbsolutePath();
-    while (!Files.exists(path.resolve(".mvn"))) {
-      path = path.getParent();
-    }
-    return path;
   }
 }
