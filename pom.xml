@@ -413,6 +413,32 @@
             <legacyMode>true</legacyMode>
             <!-- The internal packages and verification tools of docs/compatibility.md. -->
             <excludePackageNames>io.vertxraft.runtime:io.vertxraft.runtime.*:io.vertxraft.consensus:io.vertxraft.client:io.vertxraft.options:io.vertxraft.logging:io.vertxraft.testkit.bugs:io.vertxraft.testkit.cli:io.vertxraft.testkit.explore:*.impl:*.impl.*</excludePackageNames>
+            <groups>
+              <group>
+                <title>Application API</title>
+                <packages>io.vertxraft.app*</packages>
+              </group>
+              <group>
+                <title>Coordination and clustering</title>
+                <packages>io.vertxraft.coordination*:io.vertxraft.cluster*:io.vertxraft.rxjava3.coordination*</packages>
+              </group>
+              <group>
+                <title>Low-level API</title>
+                <packages>io.vertxraft:io.vertxraft.rx:io.vertxraft.rxjava3:io.vertxraft.leveldb:io.vertxraft.grpc:io.vertxraft.socket:io.vertxraft.testkit:io.vertxraft.testkit.run:io.vertxraft.testkit.linearizability</packages>
+              </group>
+              <group>
+                <title>Operations</title>
+                <packages>io.vertxraft.console*:io.vertxraft.metrics:io.vertxraft.outage:io.vertxraft.cli:io.vertxraft.coordinator</packages>
+              </group>
+              <group>
+                <title>Custom storage and transport</title>
+                <packages>io.vertxraft.spi:io.vertxraft.protocol:io.vertxraft.peer:io.vertxraft.grpc.proto:io.vertxraft.testkit.storage</packages>
+              </group>
+              <group>
+                <title>Parts of the simulator</title>
+                <packages>io.vertxraft.testkit.*</packages>
+              </group>
+            </groups>
           </configuration>
         </plugin>
         <plugin>
