@@ -36,7 +36,7 @@ public class SessionOptions {
   private static final OptionReader READER =
       OptionReader.of(SessionOptions.class, json -> new SessionOptions(json).validate()).tolerant();
 
-  @NumericOption(min = 100, max = 30L * 86_400_000)
+  @NumericOption(min = 100, max = 30L * 86_400_000, alias = "sessionTimeoutMs")
   private long keptMs = DEFAULT_KEPT_MS;
 
   @NumericOption(max = 15L * 86_400_000)
@@ -100,7 +100,8 @@ public class SessionOptions {
 
   /**
    * Returns the session timeout in milliseconds of log time, which advances only while there is a
-   * leader. An open session sends keep-alives automatically.
+   * leader. An open session sends keep-alives automatically. JSON, files and variables may also
+   * call it {@code sessionTimeoutMs}, as coordination does.
    */
   public long getKeptMs() {
     return keptMs;

@@ -57,6 +57,11 @@ public interface AppClient {
   /** Runs a query with the given consistency. A failed read is always safe to retry. */
   <R> Future<R> read(Query<R> query, Consistency consistency);
 
+  /** Calls {@link #read(Query, Consistency)}, with the argument order of the low-level API. */
+  default <R> Future<R> read(Consistency consistency, Query<R> query) {
+    return read(query, consistency);
+  }
+
   /** Like {@link #read(Query)}, and also returns the revision from which events continue. */
   <R> Future<Revised<R>> readWithRevision(Query<R> query);
 

@@ -53,6 +53,21 @@ class RaftAppOptionsTest {
   }
 
   @Test
+  void acceptsTheSessionTimeoutUnderTheNameThatCoordinationUses() {
+    JsonObject json = with("{'client': {'sessionTimeout': '5s'}}");
+    Map<String, String> variable = Map.of("RAFT_CLIENT_SESSION_TIMEOUT_MS", "7000");
+
+    assertThat(new RaftAppOptions(json).getClient().getKeptMs()).isEqualTo(5_000);
+    assertThat(
+            RaftAppOptions.ofDeployment(with("{'client.keptMs': 900}"), variable)
+                .getClient()
+                .getKeptMs())
+        .isEqualTo(7_000);
+    assertThatThrownBy(() -> new RaftAppOptions(json.put("client.keptMs", 900)))
+        .hasMessageContaining("appears twice");
+  }
+
+  @Test
   void acceptsTheTlsNamesOfVertx() {
     RaftAppOptions options =
         new RaftAppOptions(

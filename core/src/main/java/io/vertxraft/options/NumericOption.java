@@ -29,6 +29,9 @@ public @interface NumericOption {
   /** Returns the name of an option half of which is a further upper bound. */
   String atMostHalfOf() default "";
 
+  /** Returns another name for the option in JSON, files and variables. It is never written. */
+  String alias() default "";
+
   /**
    * Returns the help text of an option that has a command-line flag. The option's description in
    * the reference must begin with it.

@@ -124,6 +124,7 @@ public final class OptionSchema {
         learn(option.type(), pathPrefix + name + ".", namePrefix + name + ".");
       }
     }
+    shape.aliases().forEach((alias, name) -> alias(namePrefix + alias, namePrefix + name));
     if (shape.exact(TlsNames.TRUST) != null) {
       TlsNames.STORES.keySet().forEach(store -> learnStore(store, pathPrefix, namePrefix));
     }

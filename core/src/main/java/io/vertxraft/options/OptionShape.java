@@ -2,6 +2,7 @@ package io.vertxraft.options;
 
 import io.vertx.core.json.JsonObject;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
@@ -40,6 +41,7 @@ final class OptionShape {
 
   private final Map<String, Option> options = new TreeMap<>();
   private final Map<String, Option> byPlainName = new TreeMap<>();
+  private final Map<String, String> aliases = new TreeMap<>();
 
   static OptionShape of(Class<?> type) {
     return SHAPES.get(type);
@@ -62,6 +64,13 @@ final class OptionShape {
         if (method.getName().startsWith("get") && method.getDeclaringClass() == type) {
           add(method.getName().substring(3), method.getGenericReturnType());
         }
+      }
+    }
+    for (Field field : type.getDeclaredFields()) {
+      NumericOption numeric = field.getAnnotation(NumericOption.class);
+      if (numeric != null && !numeric.alias().isEmpty()) {
+        aliases.put(numeric.alias(), field.getName());
+        byPlainName.put(OptionNames.plain(numeric.alias()), options.get(field.getName()));
       }
     }
   }
@@ -93,6 +102,11 @@ final class OptionShape {
 
   Collection<String> names() {
     return options.keySet();
+  }
+
+  /** Returns the name of the option that each alias stands for. */
+  Map<String, String> aliases() {
+    return aliases;
   }
 
   private static Constructor<?> constructor(Class<?> type) {

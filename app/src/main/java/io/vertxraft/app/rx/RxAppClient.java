@@ -78,6 +78,11 @@ public final class RxAppClient {
     return maybe(() -> delegate.read(query, consistency));
   }
 
+  /** See {@link AppClient#read(Consistency, Query)}. */
+  public <R> Maybe<R> rxRead(Consistency consistency, Query<R> query) {
+    return rxRead(query, consistency);
+  }
+
   /** See {@link AppClient#readWithRevision}. */
   public <R> Single<Revised<R>> rxReadWithRevision(Query<R> query) {
     return maybe(() -> delegate.readWithRevision(query)).toSingle();
