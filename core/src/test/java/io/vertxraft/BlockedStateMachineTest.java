@@ -22,7 +22,7 @@ class BlockedStateMachineTest {
   }
 
   @Test
-  void who_blocks_for_a_future_is_told_to_return_it() throws InterruptedException {
+  void the_alarm_for_a_blocking_wait_advises_returning_the_future() throws InterruptedException {
     StateMachineCalls calls =
         new StateMachineCalls(batch -> Future.succeededFuture(answer.join()), () -> 0);
     Thread thread = new Thread(() -> calls.apply(BATCH), "state machine");

@@ -98,7 +98,7 @@ class CodecTest {
   }
 
   @Test
-  void onlyTheCodecForClassesNeedsDatabindAndSaysSo() throws Exception {
+  void onlyTheCodecForClassesNeedsDatabindAndReportsIt() throws Exception {
     List<URL> classPath = new ArrayList<>();
     for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
       if (!entry.contains("jackson-databind") && !entry.contains("jackson-annotations")) {

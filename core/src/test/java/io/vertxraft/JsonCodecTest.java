@@ -196,7 +196,7 @@ class JsonCodecTest {
   }
 
   @Test
-  void aFieldOfTypeObjectTakesOnlyWhatJsonCanTellApart() throws Exception {
+  void aFieldOfTypeObjectTakesOnlyWhatJsonCanDistinguish() throws Exception {
     Codec<Box<Object>> codec = JacksonCodecs.of(new TypeReference<>() {});
 
     assertWritten(codec, new Box<>(List.of(1, 0.5, "a")), "{'value':[1,0.5,'a']}");

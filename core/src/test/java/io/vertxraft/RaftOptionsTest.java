@@ -94,7 +94,7 @@ class RaftOptionsTest {
   }
 
   @Test
-  void a_pattern_says_where_a_node_is_that_the_members_do_not_list() {
+  void a_pattern_gives_the_address_of_an_unlisted_node() {
     RaftOptions options = valid().setNodeId("n9").setAddressPattern("{id}.raft:7100").validate();
 
     assertThat(CurrentMembers.self(options)).isEqualTo(new Member("n9", "n9.raft", 7100));

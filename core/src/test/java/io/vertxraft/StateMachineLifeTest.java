@@ -66,7 +66,7 @@ class StateMachineLifeTest {
   }
 
   @Test
-  void aNewWrapperAroundAnOldStateIsNoNewState() {
+  void aNewWrapperAroundAUsedStateMachineIsRejected() {
     Words words = new Words();
     live(StateMachine.typed(TEXT, TEXT, words));
     assertThat(begin(StateMachine.typed(TEXT, TEXT, words)).failed()).isTrue();
@@ -77,7 +77,7 @@ class StateMachineLifeTest {
   }
 
   @Test
-  void oneThatSaysFromWhereToGoOnIsBelieved() {
+  void aStateMachineThatReportsItsAppliedIndexIsAccepted() {
     Counter counter = new Counter();
     StateMachine keeping =
         new DelegatingStateMachine(counter) {
@@ -92,7 +92,7 @@ class StateMachineLifeTest {
   }
 
   @Test
-  void whatHasNoFieldsHasNoState() {
+  void aStateMachineWithoutFieldsCountsAsStateless() {
     StateMachine echo =
         batch -> Future.succeededFuture(batch.stream().map(Command::payload).toList());
     live(echo);

@@ -156,7 +156,7 @@ class CertsTest {
   }
 
   @Test
-  void half_of_an_authority_is_left_alone_and_told() throws IOException {
+  void an_incomplete_authority_is_reported_and_left_unchanged() throws IOException {
     Files.createDirectory(folder());
     Files.writeString(folder().resolve("ca.key"), "mine");
 

@@ -83,7 +83,7 @@ class ForceMembersTest {
   }
 
   @Test
-  void withoutTheSentenceItSaysWhereTheLogEndsAndChangesNothing() throws Exception {
+  void withoutTheConfirmationItPrintsTheLastEntryAndChangesNothing() throws Exception {
     write(true);
     assertThat(run()).isZero();
     assertThat(out.toString())
@@ -160,7 +160,7 @@ class ForceMembersTest {
   }
 
   @Test
-  void aDamagedLogIsNothingToGoOnWith() throws Exception {
+  void aCorruptLogIsRefused() throws Exception {
     write(true);
     Path watermark = directory.resolve("watermark");
     Files.write(watermark, "nothing that can be read".getBytes(StandardCharsets.UTF_8));

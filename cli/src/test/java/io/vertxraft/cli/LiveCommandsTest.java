@@ -44,7 +44,7 @@ class LiveCommandsTest extends LiveStory {
 
   @ParameterizedTest
   @CsvSource({"HEALTHY, 0", "DEGRADED, 1", "NO_LEADER, 3", "SOMETHING_NEW, 1"})
-  void the_exit_code_tells_the_health(String health, int exitCode) {
+  void the_exit_code_reports_the_health(String health, int exitCode) {
     console.on("api/v1/state", ScriptedConsole.state(health, "x"));
     console.on("api/v1/explain", new JsonObject().put("health", health).put("headline", "x"));
 
@@ -66,7 +66,7 @@ class LiveCommandsTest extends LiveStory {
   }
 
   @Test
-  void json_is_what_the_console_said() {
+  void json_prints_the_response_of_the_console() {
     JsonObject state = ScriptedConsole.state("HEALTHY", "Healthy");
     console.on("api/v1/state", state);
 
@@ -76,7 +76,7 @@ class LiveCommandsTest extends LiveStory {
   }
 
   @Test
-  void status_says_which_certificate_expires_though_all_is_healthy() {
+  void status_reports_which_certificate_expires_though_all_is_healthy() {
     JsonObject state = ScriptedConsole.state("HEALTHY", "Healthy: fine");
     JsonObject expiry =
         new JsonObject()
@@ -159,7 +159,7 @@ class LiveCommandsTest extends LiveStory {
   }
 
   @Test
-  void what_if_tells_whether_the_group_would_serve() {
+  void what_if_reports_whether_the_group_would_serve() {
     JsonObject half =
         new JsonObject()
             .put("name", "current")
@@ -184,7 +184,7 @@ class LiveCommandsTest extends LiveStory {
   }
 
   @Test
-  void a_transfer_goes_to_the_named_member_or_to_the_fittest() {
+  void a_transfer_goes_to_the_named_member_or_to_the_best_candidate() {
     console.on(
         "api/v1/actions/transfer",
         new JsonObject().put("outcome", "DONE").put("text", "n3 leads term 8"));
@@ -205,7 +205,7 @@ class LiveCommandsTest extends LiveStory {
   }
 
   @Test
-  void a_dry_run_says_what_would_happen_and_why_it_would_not() {
+  void a_dry_run_reports_the_effect_or_the_refusal() {
     JsonObject effect = new JsonObject().put("refusal", null);
     JsonObject answer =
         new JsonObject()
@@ -224,7 +224,7 @@ class LiveCommandsTest extends LiveStory {
   }
 
   @Test
-  void a_command_that_nobody_can_apply_is_skipped_by_its_index_and_term() {
+  void a_command_that_no_member_can_apply_is_skipped_by_its_index_and_term() {
     console.on(
         "api/v1/actions/skip-entry",
         new JsonObject().put("outcome", "DONE").put("text", "no member applies it"));
@@ -239,7 +239,7 @@ class LiveCommandsTest extends LiveStory {
   }
 
   @Test
-  void only_the_leader_can_hand_over_and_the_answer_says_who_that_is() {
+  void only_the_leader_can_transfer_leadership_and_the_response_names_it() {
     console.on(
         "api/v1/actions/transfer",
         409,
@@ -266,7 +266,7 @@ class LiveCommandsTest extends LiveStory {
   }
 
   @Test
-  void a_read_only_console_says_who_can_change_that() {
+  void a_read_only_console_names_the_remedy() {
     console.on("api/v1/capabilities", actions(true));
     assertThat(raftctl("snapshot", "take")).isEqualTo(ExitCodes.REFUSED);
     assertThat(err()).contains("is read-only", "the application does not call enableActions");

@@ -29,7 +29,7 @@ class OutagesTest extends LiveStory {
   }
 
   @Test
-  void why_tells_the_last_one_in_one_line() {
+  void why_reports_the_last_one_in_one_line() {
     console("1", outage(1_785_000_000_634L));
 
     assertThat(raftctl("why")).isZero();
@@ -37,7 +37,7 @@ class OutagesTest extends LiveStory {
   }
 
   @Test
-  void an_outage_that_lasts_is_told_by_the_exit_code() {
+  void an_outage_that_lasts_is_reported_by_the_exit_code() {
     console("1", outage(null));
     console("20", outage(null), outage(5L));
 
@@ -47,7 +47,7 @@ class OutagesTest extends LiveStory {
   }
 
   @Test
-  void where_nothing_went_wrong_there_is_nothing_to_tell() {
+  void a_healthy_group_has_no_outages() {
     console("1");
     console("5");
 

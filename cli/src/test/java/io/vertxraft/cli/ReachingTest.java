@@ -53,7 +53,7 @@ class ReachingTest extends LiveStory {
   }
 
   @Test
-  void headers_are_sent_and_an_authorization_goes_before_the_token() {
+  void headers_are_sent_and_an_authorization_overrides_the_token() {
     console.on("api/v1/state", HEALTHY);
 
     raftctl("status", "-H", "authorization: Basic eA==", "--header", "X-Team: a:b", "--token", "t");
@@ -178,7 +178,7 @@ class ReachingTest extends LiveStory {
     "502, 5, 'responded to ''state'' with HTTP 502: who are you'",
     "400, 2, 'who are you'"
   })
-  void a_refusal_is_passed_on_with_what_to_do(int status, int exitCode, String words) {
+  void a_refusal_is_printed_with_its_remedy(int status, int exitCode, String words) {
     console.on("api/v1/capabilities", new JsonObject().put("apiVersion", 1));
     console.on("api/v1/state", status, new JsonObject().put("error", "who are you"));
 

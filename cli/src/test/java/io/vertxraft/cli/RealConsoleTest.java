@@ -219,7 +219,7 @@ class RealConsoleTest {
   }
 
   @Test
-  void an_operator_changes_who_leads_and_takes_a_snapshot() throws Exception {
+  void an_operator_transfers_leadership_and_takes_a_snapshot() throws Exception {
     String before = leader();
     String target = follower();
 
@@ -501,7 +501,7 @@ class RealConsoleTest {
   }
 
   @Test
-  void something_else_on_the_same_server_is_no_console() {
+  void another_route_of_the_server_is_not_taken_for_a_console() {
     assertThat(raftctl("nothing", "status")).isEqualTo(ExitCodes.UNREACHABLE);
     assertThat(err.toString()).contains("there is no Raft console");
   }

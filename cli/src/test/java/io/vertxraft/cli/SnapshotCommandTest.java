@@ -152,7 +152,7 @@ class SnapshotCommandTest {
   }
 
   @Test
-  void listSaysWhatThereIsTheNewestFirstAndChangesNothing() throws Exception {
+  void listPrintsTheNewestSnapshotFirstAndChangesNothing() throws Exception {
     List<String> before = listing(member);
     assertThat(run("snapshot", "list", member)).isZero();
     assertThat(out.toString().lines())
@@ -196,7 +196,7 @@ class SnapshotCommandTest {
   }
 
   @Test
-  void aDamagedManifestIsListedAsSuch() throws Exception {
+  void aCorruptManifestIsListedAsSuch() throws Exception {
     flip("manifest");
     assertThat(run("snapshot", "list", member)).isEqualTo(1);
     assertThat(out.toString()).contains("CORRUPT  group orders, index 4711").contains("checksum");
@@ -208,7 +208,7 @@ class SnapshotCommandTest {
   }
 
   @Test
-  void aNewGroupOfThreeBeginsWithWhatOneMemberHad() throws Exception {
+  void aNewGroupOfThreeStartsFromTheSnapshotOfOneMember() throws Exception {
     assertThat(run("snapshot", "export", member, archive, "--group", "orders")).isZero();
     assertThat(out.toString()).contains("exported group orders, index 4711");
     for (String nodeId : List.of("a", "b", "c")) {
@@ -275,7 +275,7 @@ class SnapshotCommandTest {
   }
 
   @Test
-  void aDamagedSnapshotIsNotExported() throws Exception {
+  void aCorruptSnapshotIsNotExported() throws Exception {
     flip("files/state");
     assertThat(run("snapshot", "export", member, archive, "--group", "orders")).isEqualTo(1);
     assertThat(out.toString()).contains("files/state' is corrupt");
@@ -328,7 +328,7 @@ class SnapshotCommandTest {
   }
 
   @Test
-  void anExportToAFolderThatIsNotThereSaysWhatToDo() {
+  void anExportToAMissingDirectoryNamesTheRemedy() {
     Path nowhere = directory.resolve("no-folder/orders.zip");
 
     assertThat(run("snapshot", "export", member, nowhere, "--group", "orders")).isEqualTo(2);
@@ -341,7 +341,7 @@ class SnapshotCommandTest {
   }
 
   @Test
-  void anArchiveOfANewerVersionIsNotCalledDamaged() throws Exception {
+  void anArchiveOfANewerVersionIsNotCalledCorrupt() throws Exception {
     try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(archive))) {
       zip.putNextEntry(new ZipEntry("manifest"));
       String sha256 = "44136fa355b3678a1146ad16f7e8649e94fb4fc21fe77e8310c060f61caaff8a";
@@ -355,7 +355,7 @@ class SnapshotCommandTest {
   }
 
   @Test
-  void anImportThatWasCutShortIsNotTakenForANewMember() throws Exception {
+  void anImportThatWasInterruptedIsNotTakenForANewMember() throws Exception {
     Path home = Files.createDirectories(directory.resolve("new-a"));
     Files.createDirectories(home.resolve("importing"));
     LevelDbStorage storage = storage(home);

@@ -75,7 +75,7 @@ class StorageCommandTest {
   }
 
   @Test
-  void verifySaysWhatIsThereAndChangesNothing() throws Exception {
+  void verifyReportsTheContentAndChangesNothing() throws Exception {
     List<String> before = listing();
     assertThat(storage("verify")).isZero();
     assertThat(out.toString())
@@ -87,7 +87,7 @@ class StorageCommandTest {
   }
 
   @Test
-  void infoSaysWhoseTheDirectoryIsWhileItsMemberRuns() throws Exception {
+  void infoReportsTheOwnerWhileItsMemberRuns() throws Exception {
     LevelDbStorage storage = open();
     GroupStorage orders = open(storage, "orders");
     orders.requireVoters(Set.of("n1", "n2", "n3")).await();
@@ -135,7 +135,7 @@ class StorageCommandTest {
   }
 
   @Test
-  void infoRefusesWhatIsNoStorageDirectory() throws Exception {
+  void infoRefusesADirectoryWithoutAStorage() throws Exception {
     Path empty = Files.createDirectory(directory.resolve("empty"));
     assertThat(run("storage", "info", empty.toString())).isEqualTo(2);
     assertThat(err.toString()).contains("is not a storage directory");
@@ -152,7 +152,7 @@ class StorageCommandTest {
   }
 
   @Test
-  void verifyNamesFileIndexNatureAndRemedyOfDamage() throws Exception {
+  void verifyNamesFileIndexNatureAndRemedyOfCorruption() throws Exception {
     Path log = log();
     byte[] bytes = Files.readAllBytes(log);
     bytes[bytes.length - 1] ^= 1;
@@ -182,7 +182,7 @@ class StorageCommandTest {
   }
 
   @Test
-  void aDirectoryWithoutCertainTermAndVoteIsDamaged() throws Exception {
+  void aDirectoryWithoutCertainTermAndVoteIsCorrupt() throws Exception {
     Files.delete(directory.resolve("watermark"));
     Files.delete(directory.resolve("db/CURRENT"));
     assertThat(storage("verify")).isEqualTo(1);

@@ -150,7 +150,7 @@ class StorageVerifyTest {
   }
 
   @Test
-  void anOlderSnapshotTakesThePlaceOfADamagedOneWhichIsDamageAllTheSame() throws Exception {
+  void aCorruptSnapshotIsReportedEvenIfAnOlderOneReplacesIt() throws Exception {
     Files.writeString(state(100), "the State at 100");
     assertThat(verify()).isEqualTo(1);
     assertThat(out.toString())
@@ -160,7 +160,7 @@ class StorageVerifyTest {
   }
 
   @Test
-  void whoseSnapshotsAreAllDamagedWillGiveUpItsLog() throws Exception {
+  void aMemberWithOnlyCorruptSnapshotsWillDiscardItsLog() throws Exception {
     Files.writeString(state(90), "the State at 90");
     Files.delete(state(100));
     assertThat(verify()).isEqualTo(1);
@@ -197,7 +197,7 @@ class StorageVerifyTest {
   }
 
   @Test
-  void aDamagedWatermarkIdentityOrJournalIsNotGood() throws Exception {
+  void aCorruptWatermarkIdentityOrJournalIsReported() throws Exception {
     Path watermark = member.resolve("watermark");
     byte[] whole = Files.readAllBytes(watermark);
     Files.write(watermark, new byte[whole.length]);
@@ -230,7 +230,7 @@ class StorageVerifyTest {
   }
 
   @Test
-  void aRebuildingThatWasCutShortIsNoDamageForTheStartFinishesIt() throws Exception {
+  void anInterruptedRebuildIsNotCorruptionBecauseTheStartFinishesIt() throws Exception {
     Files.move(member.resolve("db"), member.resolve("db.rebuilt"));
     assertThat(verify()).isZero();
     assertThat(out.toString()).contains("entries 91 to 120");
@@ -238,7 +238,7 @@ class StorageVerifyTest {
 
   @Test
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
-  void whatCannotBeLookedAtIsNeitherGoodNorDamaged() throws Exception {
+  void unreadableDataIsNeitherValidNorCorrupt() throws Exception {
     for (String name : List.of("db", "snapshots", "identity.json")) {
       Path hidden = member.resolve(name);
       Path real = Files.move(hidden, directory.resolve("real"), StandardCopyOption.ATOMIC_MOVE);

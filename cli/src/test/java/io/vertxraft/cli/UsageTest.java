@@ -50,7 +50,7 @@ class UsageTest {
         "certs pom.xml --members n1|raftctl: 'pom.xml' is a file: specify a directory",
         "snapshot|raftctl: a subcommand is missing: use take, list, verify, export or import",
       })
-  void the_first_line_says_what_is_wrong(String line, String message) {
+  void the_first_line_reports_what_is_wrong(String line, String message) {
     assertThat(run(line.split(" "))).isEqualTo(ExitCodes.USAGE);
 
     assertThat(firstError()).isEqualTo(message);

@@ -96,7 +96,7 @@ class WatchTest extends LiveStory {
   }
 
   @Test
-  void a_console_that_goes_away_meanwhile_is_tried_until_it_comes_back() {
+  void a_lost_console_is_retried_until_it_returns() {
     AtomicInteger connections = new AtomicInteger();
     console.on(
         "api/v1/stream",
@@ -124,7 +124,7 @@ class WatchTest extends LiveStory {
   }
 
   @Test
-  void a_connection_that_says_nothing_at_all_any_more_is_given_up() {
+  void a_silent_connection_is_closed() {
     CountDownLatch ended = new CountDownLatch(1);
     AtomicInteger connections = new AtomicInteger();
     console.on(
@@ -244,7 +244,7 @@ class WatchTest extends LiveStory {
   }
 
   @Test
-  void what_does_not_fit_is_left_out_and_never_scrolls_the_screen() {
+  void excess_lines_are_omitted_and_never_scroll_the_screen() {
     ScreenView view = view(6, 30);
     view.show(new StatusText(healthy().put("events", new JsonArray().add(old()))));
     view.note("the connection is lost: trying again");
@@ -257,7 +257,7 @@ class WatchTest extends LiveStory {
   }
 
   @Test
-  void a_headline_is_never_cut_for_its_end_may_be_what_is_urgent() {
+  void a_headline_is_never_truncated() {
     ScreenView view = view(24, 40);
     String headline = "Degraded: n3 is silent for 12 s; n2 leads, fault tolerance 0";
     JsonObject banner = new JsonObject().put("health", "DEGRADED").put("headline", headline);

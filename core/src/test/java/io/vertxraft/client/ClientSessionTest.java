@@ -85,7 +85,7 @@ class ClientSessionTest {
   }
 
   @Test
-  void whatIsUnknownIsSentAgainUnderTheSameNumber() {
+  void anUnknownOutcomeIsRetriedWithTheSameSequenceNumber() {
     ClientSession session = open();
     Future<Buffer> outcome = apply(session, "add");
     fail(lost());
@@ -162,7 +162,7 @@ class ClientSessionTest {
   }
 
   @Test
-  void whatIsTooLargeIsNotSentAgain() {
+  void anOversizedCommandIsNotRetried() {
     Future<Buffer> outcome = apply(open(), "huge");
     fail(rejected(Rejected.Reason.TOO_LARGE));
 
@@ -171,7 +171,7 @@ class ClientSessionTest {
   }
 
   @Test
-  void theGroupHearsWhichAnswersHaveCome() {
+  void receivedRepliesAreAcknowledgedToTheGroup() {
     ClientSession session = open();
     apply(session, "a");
     apply(session, "b");
@@ -206,7 +206,7 @@ class ClientSessionTest {
   }
 
   @Test
-  void whatIsOneTooManyIsRefusedAtOnceAndWhoWaitsHearsOfRoom() {
+  void aCallBeyondTheLimitIsRejectedAndWaitersAreNotifiedOfCapacity() {
     ClientSession session = open();
     for (int i = 0; i < 3; i++) {
       apply(session, "a");
@@ -221,7 +221,7 @@ class ClientSessionTest {
   }
 
   @Test
-  void whatTheGroupWouldNotFollowWaitsForTheOldestAnswerInsteadOfFailing() {
+  void aCommandBeyondTheWindowWaitsForTheOldestReply() {
     ClientSession session = open();
     Sent straggler = null;
     for (int i = 0; i < 1_000; i++) {
@@ -251,7 +251,7 @@ class ClientSessionTest {
   }
 
   @Test
-  void inARowWhatHasToBeSentAgainTakesAllThatCameAfterItAlongInOrder() {
+  void anOrderedRetryResendsAllLaterCommandsInOrder() {
     BoundedCommands.InOrder row = open().inOrder(new ApplyOptions());
     List<Future<Buffer>> outcomes = new ArrayList<>();
     for (String command : List.of("a", "b", "c")) {
@@ -292,7 +292,7 @@ class ClientSessionTest {
   }
 
   @Test
-  void aSessionThatTheGroupHasForgottenEndsAndLeavesWhatMayHaveHappenedUnknown() {
+  void anExpiredSessionEndsAndLeavesSentCommandsUnknown() {
     ClientSession session = open();
     Future<Buffer> maybe = apply(session, "a");
     final Future<Buffer> never = apply(session, "b");
@@ -314,7 +314,7 @@ class ClientSessionTest {
   }
 
   @Test
-  void anIdleSessionGivesSignsOfLifeAndABusyOneNeedsNone() {
+  void anIdleSessionSendsKeepAlivesAndABusyOneNeedsNone() {
     ClientSession session = open();
     passMs(10_000);
     assertThat(last().request.kind()).isEqualTo(Kind.KEEP_ALIVE);
@@ -369,7 +369,7 @@ class ClientSessionTest {
   }
 
   @Test
-  void closingWaitsForWhatIsInFlightAndTellsTheGroup() {
+  void closingWaitsForCallsInFlightAndNotifiesTheGroup() {
     ClientSession session = open();
     Future<Buffer> outcome = apply(session, "a");
     Future<Void> closed = session.close();
@@ -405,7 +405,7 @@ class ClientSessionTest {
   }
 
   @Test
-  void severalTogetherGoOneWayAndComeBackAsSeveral() {
+  void aBatchIsOneRequestWithOneReplyPerCommand() {
     ClientSession session = open();
     Future<List<Buffer>> outcome =
         session.applyAll(List.of(Buffer.buffer("a"), Buffer.buffer("bc")));

@@ -240,7 +240,7 @@ class BootstrapGuardTest {
   }
 
   @Test
-  void aRefillOfAForcedGroupGoesOnFromTheFirstEntryOfItsFormerIdentity() {
+  void aRefillOfAForcedGroupContinuesFromTheFirstEntryOfItsFormerIdentity() {
     n1.facts = new DurableFacts(OTHER_GROUP, 0, false);
     n1.start(1, 0, Map.of(1L, voters(9, 2, 3)));
 

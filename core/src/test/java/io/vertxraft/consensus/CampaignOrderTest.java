@@ -42,7 +42,7 @@ class CampaignOrderTest {
   }
 
   @Test
-  void groupsThatLoseTheirLeaderTogetherAreTakenOverByAllWhoAreLeft() {
+  void theLeadershipsOfAFailedNodeAreSpreadOverTheSurvivors() {
     Map<String, Integer> first = new TreeMap<>();
     for (int group = 1; group <= 400; group++) {
       CampaignOrder order = new CampaignOrder("group-" + group, 1);

@@ -35,7 +35,7 @@ class ClockDriftTest {
   }
 
   @Test
-  void aClockThatRunsSlowHarmsNobodyAndIsTrusted() {
+  void aSlowClockIsSafeAndTrusted() {
     watch.sample(0, 1, 0);
     watch.sample(1_100, 1_101, 300);
     assertThat(watch.isTrusted()).isTrue();
@@ -54,7 +54,7 @@ class ClockDriftTest {
   }
 
   @Test
-  void theClockOfANewProcessIsWatchedAnew() {
+  void theClockOfANewProcessIsWatchedAgain() {
     watch.sample(0, 1, 1_000_000);
     watch.sample(1_100, 1_101, 7);
     assertThat(watch.isTrusted()).isFalse();

@@ -88,7 +88,7 @@ class DurabilityTest {
   }
 
   @Test
-  void aCorruptMemberIsHealedOnlyByEntriesThatAreDurable() {
+  void aCorruptMemberIsRepairedOnlyByEntriesThatAreDurable() {
     n1.damaged = true;
     n1.start(5, 1, Map.of(1L, voters(1, 2, 3)));
     n1.receive("n2", new AppendEntries(2, 5, 1, 0, List.of(command(6, 2))));
@@ -101,7 +101,7 @@ class DurabilityTest {
   }
 
   @Test
-  void aCorruptMemberIsNotHealedByTheTargetOfAnEarlierLeader() {
+  void aCorruptMemberIsNotRepairedByTheTargetOfAnEarlierLeader() {
     n1.damaged = true;
     n1.start(5, 1, Map.of(1L, voters(1, 2, 3)));
     n1.receive("n2", new Heartbeat(2, 0, 0, 0, 6));

@@ -32,7 +32,7 @@ class ElectionTest {
   }
 
   @Test
-  void whoSucceedsAKilledLeaderTriesAgainEarlyOnlyIfItIsRefused() {
+  void aFastFailoverIsRetriedEarlyOnlyAfterARefusal() {
     cluster.elect("n1");
     cluster.isolate("n1");
     RaftCore n2 = cluster.node("n2").core;
@@ -56,7 +56,7 @@ class ElectionTest {
   }
 
   @Test
-  void aNewMemberVotesForNobodyThatItsListDoesNotHave() {
+  void aNewMemberVotesOnlyForListedMembers() {
     RaftCore n1 = cluster.node("n1").core;
     n1.receive("n9", new PreVoteRequest(1, 0, 0), cluster.now());
     n1.receive("n9", new VoteRequest(1, 0, 0, false), cluster.now());
@@ -77,7 +77,7 @@ class ElectionTest {
   }
 
   @Test
-  void aMemberThatHearsTheLeaderRefusesPreVotesSoThatACutOffMemberDeposesNobody() {
+  void aMemberThatHearsTheLeaderRefusesPreVotesSoThatAPartitionedMemberDeposesNoLeader() {
     cluster.elect("n1");
     cluster.isolate("n3");
     cluster.run(5 * CoreCluster.ELECTION_TIMEOUT);
@@ -136,7 +136,7 @@ class ElectionTest {
   }
 
   @Test
-  void whatATermWasToBeginWithIsForgottenWhenAnotherMemberLeads() {
+  void thePlannedFirstEntryOfATermIsDroppedWhenAnotherMemberLeads() {
     cluster.elect("n1");
     CoreCluster.Node n1 = cluster.node("n1");
     cluster.isolate("n1");

@@ -46,7 +46,7 @@ class EligibilityTest {
   }
 
   @Test
-  void aMemberThatComesUpVotesForNobodyUntilItsForgottenPromiseHasEnded() {
+  void aRestartedMemberDoesNotVoteUntilItsEarlierPromiseHasEnded() {
     cluster.elect("n1");
     CoreCluster.Node n2 = cluster.node("n2");
     n2.crashAndRestart();
@@ -187,7 +187,7 @@ class EligibilityTest {
   // --- a disk that is short of room -------------------------------------------------------------
 
   @Test
-  void aFollowerShortOfRoomTakesNoEntriesButStillFollowsAndVotes() {
+  void aFollowerLowOnDiskSpaceTakesNoEntriesButStillFollowsAndVotes() {
     cluster.elect("n1");
     CoreCluster.Node n2 = cluster.node("n2");
     n2.core.roomChanged(true, cluster.now());
@@ -205,7 +205,7 @@ class EligibilityTest {
   }
 
   @Test
-  void aLeaderShortOfRoomMakesWayForAMemberThatHasSome() {
+  void aLeaderLowOnDiskSpaceTransfersLeadership() {
     cluster.elect("n1");
     keepLeading("n1", 1);
     CoreCluster.Node n1 = cluster.node("n1");
@@ -232,7 +232,7 @@ class EligibilityTest {
   }
 
   @Test
-  void aDamagedMemberVotesForNobodyAndDoesNotCampaign() {
+  void aCorruptMemberDoesNotVoteAndDoesNotCampaign() {
     CoreCluster.Node n2 = damagedMember();
     cluster.advance(2 * CoreCluster.ELECTION_TIMEOUT);
     n2.receive(new CoreCluster.Packet("n3", "n2", new PreVoteRequest(2, 99, 99)));
@@ -250,7 +250,7 @@ class EligibilityTest {
   }
 
   @Test
-  void aLeaderWhoseTermKnowsConfirmationsOfTheDamagedMemberGivesItUp() {
+  void aLeaderStepsDownIfACorruptMemberAcknowledgedEntriesInItsTerm() {
     damagedMember();
     keepLeading("n1", 1);
     assertThat(cluster.node("n1").core.isLeader()).isFalse();
@@ -262,7 +262,7 @@ class EligibilityTest {
   }
 
   @Test
-  void inALaterTermTheDamagedMemberIsNotCountedUntilItHoldsAllThatIsCommitted() {
+  void inALaterTermTheCorruptMemberIsNotCountedUntilItHoldsAllThatIsCommitted() {
     CoreCluster.Node n2 = damagedMember();
     keepLeading("n1", 1);
     cluster.advance(CoreCluster.ELECTION_TIMEOUT);
@@ -288,7 +288,7 @@ class EligibilityTest {
   }
 
   @Test
-  void aHealingHeartbeatOfTheTermOfTheDamageHealsNothing() {
+  void aHeartbeatFromTheTermOfTheCorruptionDoesNotEndTheRepair() {
     CoreCluster.Node n2 = damagedMember();
     n2.receive(
         new CoreCluster.Packet(

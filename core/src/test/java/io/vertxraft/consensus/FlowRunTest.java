@@ -27,7 +27,7 @@ class FlowRunTest {
           """;
 
   @Test
-  void whatTheScriptSaysIsCompared() {
+  void theOutputIsComparedWithTheScript() {
     run(SINGLE).compare();
   }
 
@@ -91,7 +91,7 @@ class FlowRunTest {
           expect n1              | write 'expect n1 LEADER t2'
           settle n1              | takes 0 arguments, not 1
           """)
-  void aCommandThatMakesNoSenseSaysWhy(String command, String reason) {
+  void anInvalidCommandIsReportedWithTheReason(String command, String reason) {
     assertThatThrownBy(run(STORY + "nodes 3\n" + command + "\n")::compare)
         .isInstanceOf(AssertionError.class)
         .hasMessageContaining("story.txt:4 '%s': %s", command, reason);
@@ -104,7 +104,7 @@ class FlowRunTest {
   }
 
   @Test
-  void aScriptWithoutStorySourceOrCommandAboveItsOutputIsRefused() {
+  void aScriptWithoutScenarioSourceOrCommandAboveItsOutputIsRefused() {
     assertThatThrownBy(() -> run("nodes 3\n")).hasMessageContaining("tells the story");
     assertThatThrownBy(() -> run("# A story.\nnodes 3\n")).hasMessageContaining("its source");
     assertThatThrownBy(() -> run("# Source: a book.\nnodes 3\n")).hasMessageContaining("story");

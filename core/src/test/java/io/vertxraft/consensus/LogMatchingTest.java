@@ -127,7 +127,7 @@ class LogMatchingTest {
   }
 
   @Test
-  void aSnapshotOfWhatIsCommittedHereChangesNothing() {
+  void aSnapshotOfLocallyCommittedEntriesChangesNothing() {
     start();
 
     assertThat(n1.core.snapshots().installed(1, 1, 7, n1.now)).isFalse();

@@ -50,7 +50,7 @@ class LogViewTest {
   }
 
   @Test
-  void whatHasReplacedEntriesIsHandedOutThoughTheyWereHandedOutBefore() {
+  void replacementEntriesAreHandedOutAgainAtTheSameIndexes() {
     append(1, 1);
     append(2, 1);
     assertThat(log.unwritten()).isSameAs(log.cachedFrom(1, 2, Long.MAX_VALUE));
@@ -103,7 +103,7 @@ class LogViewTest {
   }
 
   @Test
-  void whatEverybodyHasLeavesMemoryUpToTheLastFewMegabytes() {
+  void fullyReplicatedEntriesAreEvictedExceptTheLastFewMegabytes() {
     LogView large = new LogView(1, 0, 0, new long[0], new long[0], 1 << 30);
     byte[] payload = new byte[1 << 20];
     for (int i = 1; i <= 10; i++) {
@@ -180,7 +180,7 @@ class LogViewTest {
   }
 
   @Test
-  void aLogThatStartsAnewForgetsWhatWasBeingWrittenAndRemoved() {
+  void aLogResetForgetsPendingWritesAndRemovals() {
     append(1, 1);
     append(2, 1);
     log.markWritten(1);

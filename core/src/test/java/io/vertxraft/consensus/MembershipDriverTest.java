@@ -220,7 +220,7 @@ class MembershipDriverTest {
   }
 
   @Test
-  void aLeaderThatIsRemovedHandsOverInsteadOfEndingTheChange() {
+  void aLeaderThatIsRemovedTransfersLeadershipInsteadOfEndingTheChange() {
     lead();
     ask(remove("n1"));
     run(4, "n2", "n3");
@@ -243,7 +243,7 @@ class MembershipDriverTest {
   }
 
   @Test
-  void aChangeIsGivenUpWhenItsQuorumMakesNoProgress() {
+  void aChangeIsAbortedWhenItsQuorumMakesNoProgress() {
     lead();
     ask(remove("n3"));
     acknowledge("n3");
@@ -256,7 +256,7 @@ class MembershipDriverTest {
   }
 
   @Test
-  void aChangeIsNotGivenUpWhileTheLagOfANeededVoterShrinks() {
+  void aChangeIsNotAbortedWhileTheLagOfANeededVoterShrinks() {
     n1.start(50, 50, Map.of(1L, voters(1, 2, 3))).leading("n3").heartbeats(1, "n2", "n3");
     ask(remove("n3"));
     acknowledge("n3");
@@ -441,7 +441,7 @@ class MembershipDriverTest {
   }
 
   @Test
-  void aNewDirectoryAtAnUnboundSeatStartsWithoutAcknowledgements() {
+  void aNewDirectoryAtAnUnboundVoterSlotStartsWithoutAcknowledgements() {
     n1.start(1, 1, Map.of()).leading("n2", "n3");
 
     wipedAnswers(101);
@@ -451,7 +451,7 @@ class MembershipDriverTest {
   }
 
   @Test
-  void aSeatThatNamesNoDirectoryIsFollowedAgainWithoutAnEntry() {
+  void aVoterSlotThatNamesNoDirectoryIsFollowedAgainWithoutAnEntry() {
     n1.startWith(voters(1, 2, 0)).leading("n2").heartbeats(1, "n2", "n3");
 
     wipedAnswers(101);

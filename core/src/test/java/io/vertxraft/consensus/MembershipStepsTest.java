@@ -236,7 +236,7 @@ class MembershipStepsTest {
   }
 
   @Test
-  void aChangeWaitsForWhoIsBehindAndIsGivenUpForWhoIsSilent() {
+  void aChangeWaitsForALaggingMemberAndIsAbortedForASilentOne() {
     view.behind.add("n4");
     MembershipEntry begun = ask(group("n1", "n2", "n3"), Set.of("n3"), "n4");
     assertThat(steps.after(begun).next()).isNull();
@@ -250,7 +250,7 @@ class MembershipStepsTest {
   }
 
   @Test
-  void nobodyVotesBeforeAMajorityOfTheFutureVotersAnswers() {
+  void noMemberIsPromotedBeforeAMajorityOfTheFutureVotersAnswers() {
     MembershipEntry begun = ask(group("n1"), Set.of(), "n2", "n3");
     view.silence.put("n2", TIMEOUT);
     view.silence.put("n3", TIMEOUT);
@@ -337,7 +337,7 @@ class MembershipStepsTest {
   }
 
   @Test
-  void whatIsSoAlreadyIsNoChange() throws MembershipPlan.Refused {
+  void requestingTheCurrentMembersChangesNothing() throws MembershipPlan.Refused {
     MembershipEntry now = group("n1", "n2", "n3");
     MembershipRequest request = request(Set.of("n9"), "n2");
 
@@ -390,7 +390,7 @@ class MembershipStepsTest {
   }
 
   @Test
-  void newAddressesAreWrittenWithWhatElseIsNewOrAloneOnceAMinute() {
+  void newAddressesAreWrittenWithAnotherChangeOrAloneOnceAMinute() {
     MembershipEntry now = group("n1", "n2", "n3");
     MemberMoves moves = new MemberMoves();
     assertThat(moves.alone(now, 0)).isNull();
@@ -498,7 +498,7 @@ class MembershipStepsTest {
   }
 
   @Test
-  void aChangeIsGivenUpWhenANewMemberTurnsOutToBeUnfit() {
+  void aChangeIsAbortedWhenANewMemberTurnsOutToBeUnfit() {
     MembershipEntry begun = ask(group("n1", "n2", "n3"), Set.of(), "n4");
 
     view.obstacles.put("n4", "n4 belongs to another group");
@@ -508,7 +508,7 @@ class MembershipStepsTest {
   }
 
   @Test
-  void aNewMemberIsGivenUpOnlyAfterTheRequestedLimit() {
+  void aNewMemberIsAbandonedOnlyAfterTheRequestedLimit() {
     MembershipEntry begun = ask(group("n1", "n2", "n3"), Set.of(), "n4");
     view.silence.put("n4", 60 * TIMEOUT);
     view.waitedNanos = 60 * TIMEOUT;

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** When a follower that does not answer is asked anew where it stands. */
 class ProgressTest {
   @Test
-  void aLargeEntryHasTimeToArriveBeforeItIsSentAnew() {
+  void aLargeEntryHasTimeToArriveBeforeItIsResent() {
     Progress usual = sent(256 * 1024);
     assertThat(usual.stuckSince(seconds(0))).isTrue();
     Progress large = sent(15_000_000);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** A follower whose corrupt log has been repaired counts again. */
 class RepairedFollowerTest {
   @Test
-  void whatItAcknowledgedDuringTheRepairCommitsWithoutAnotherWrite() {
+  void entriesAcknowledgedDuringTheRepairCommitWithoutAnotherWrite() {
     DrivenCore n1 = new DrivenCore().startWith(voters(1, 2, 3)).electedBy("n2");
     long sentAt = n1.lastSent("n3", Heartbeat.class).sentAtNanos();
     n1.receive("n3", new HeartbeatReply(2, sentAt, n1.now, 1));

@@ -123,7 +123,7 @@ class ReplicationTest {
   }
 
   @Test
-  void entriesLostOnTheWayAreSentAgain() {
+  void entriesLostOnTheWayAreResent() {
     cluster.elect("n1");
     cluster.cut(packet -> packet.to().equals("n3") && CoreCluster.carriesEntries(packet));
     cluster.node("n1").propose("a");
@@ -229,7 +229,7 @@ class ReplicationTest {
   }
 
   @Test
-  void strangersAreIgnored() {
+  void foreignNodesAreIgnored() {
     cluster.elect("n1");
 
     cluster.node("n1").receive(new CoreCluster.Packet("n9", "n1", new Heartbeat(99, 0, 1, 0, 0)));

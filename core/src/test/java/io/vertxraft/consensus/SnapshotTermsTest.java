@@ -85,7 +85,7 @@ class SnapshotTermsTest {
   }
 
   @Test
-  void whatWasCommittedInALaterTermThanItsOwnIsNotTakenForThatOfALeaderInBetween() {
+  void aSnapshotCommittedInALaterTermIsNotAttributedToAnIntermediateLeader() {
     leaveEntriesOfTermOneUncommitted();
     cluster.cut(packet -> packet.from().matches("n[13]") != packet.to().matches("n[13]"));
     cluster.cut(packet -> packet.from().equals("n1"));
@@ -108,7 +108,7 @@ class SnapshotTermsTest {
   }
 
   @Test
-  void aMemberComesUpInTheTermInWhichItsSnapshotWasTakenAndAppliesNothingBeforeThatIsDurable() {
+  void aMemberStartsInTheTermInWhichItsSnapshotWasTakenAndAppliesNothingBeforeThatIsDurable() {
     leaveEntriesOfTermOneUncommitted();
     n4.receive(new Packet("n1", "n4", new Heartbeat(2, 0, 0, cluster.now(), 0)));
     cluster.settle();
@@ -129,7 +129,7 @@ class SnapshotTermsTest {
   }
 
   @Test
-  void aLateConfirmationOfWhatIsGoneMeanwhileBringsNoNeedlessSnapshot() {
+  void aLateAcknowledgementOfCompactedEntriesCausesNoSnapshot() {
     CoreCluster three = new CoreCluster("n1", "n2", "n3").appendEntriesMax(1);
     three.elect("n1");
     Node leader = three.node("n1");

@@ -41,7 +41,7 @@ class SnapshotsTest {
   }
 
   @Test
-  void aFollowerThatFetchesTellsHowFarItIsAndDeposesNobody() {
+  void aFetchingFollowerReportsItsProgressAndDoesNotDeposeTheLeader() {
     leaveBehind();
     assertThat(progressOf("n3").state()).isEqualTo(Progress.State.SNAPSHOT);
     n3.core.snapshots().progress(4, 70, 100);
@@ -153,7 +153,7 @@ class SnapshotsTest {
   }
 
   @Test
-  void whatIsNotAppliedIsNotRemoved() {
+  void unappliedEntriesAreNotCompacted() {
     cluster.isolate("n1");
     n1.propose("a");
     n1.sync();
@@ -164,7 +164,7 @@ class SnapshotsTest {
   }
 
   @Test
-  void removingWhatIsGoneDoesNothing() {
+  void aRepeatedCompactionDoesNothing() {
     n1.propose("a");
     cluster.settle();
     n1.compact();
@@ -177,7 +177,7 @@ class SnapshotsTest {
   }
 
   @Test
-  void aDamagedMemberIsMadeWholeByASnapshotAndTheEntriesAfterIt() {
+  void aCorruptMemberIsRepairedByASnapshotAndTheEntriesAfterIt() {
     n1.propose("a", "b");
     cluster.settle();
     n3.crash();
@@ -201,7 +201,7 @@ class SnapshotsTest {
   }
 
   @Test
-  void aMemberThatComesUpWithASnapshotIsRecoveredOnceALeaderHasTold() {
+  void aMemberThatStartsFromASnapshotIsRecoveredOnceItLearnsTheCommitIndex() {
     n1.propose("a");
     cluster.settle();
     cluster.run(2 * CoreCluster.HEARTBEAT);

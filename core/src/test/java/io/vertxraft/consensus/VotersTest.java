@@ -46,7 +46,7 @@ class VotersTest {
   }
 
   @Test
-  void aHalfRefilledSoleFounderDoesNotLead() {
+  void aHalfRefilledSoleInitialMemberDoesNotLead() {
     n1.incarnation = NEW_DISK;
     n1.startWith(voters(1));
 
@@ -113,7 +113,7 @@ class VotersTest {
   }
 
   @Test
-  void aVoteStopsCountingWhenASnapshotBindsItsSeatToAnotherDirectory() {
+  void aVoteStopsCountingWhenASnapshotBindsItsVoterSlotToAnotherDirectory() {
     n1.startWith(voters(1, 2, 3, 4, 5)).campaigns();
     n1.preVoteFrom("n2", originOf("n2"));
     n1.preVoteFrom("n3", originOf("n3"));
@@ -183,7 +183,7 @@ class VotersTest {
   }
 
   @Test
-  void anAbsentSeatDoesNotMatchAStorageWithoutIncarnations() {
+  void anAbsentVoterSlotDoesNotMatchAStorageWithoutIncarnations() {
     assertThat(voters(1, 2, ABSENT).counts("n3", 0)).isFalse();
     assertThat(voters(1, 2, 3).counts("n3", 0)).isTrue();
     assertThat(voters(1, 2, 0).counts("n3", NEW_DISK)).isTrue();
@@ -195,7 +195,7 @@ class VotersTest {
 
   @ParameterizedTest
   @MethodSource("logsOfEarlierVersions")
-  void aRefilledNodeTakesNoPartWhileItsLogEndsAtAnUnboundSeat(Map<Long, MembershipEntry> log) {
+  void aRefilledNodeTakesNoPartWhileItsLogEndsAtAnUnboundVoterSlot(Map<Long, MembershipEntry> log) {
     n1.facts = new DurableFacts(GROUP, 0, false);
     n1.start(5, 0, log);
 
@@ -205,7 +205,7 @@ class VotersTest {
 
   @ParameterizedTest
   @MethodSource("logsOfEarlierVersions")
-  void anOriginalMemberTakesPartFromAnUnboundSeat(Map<Long, MembershipEntry> log) {
+  void anOriginalMemberTakesPartFromAnUnboundVoterSlot(Map<Long, MembershipEntry> log) {
     n1.start(5, 0, log);
 
     assertThat(n1.campaigns()).isTrue();

@@ -58,7 +58,7 @@ class VotingTest {
 
   @ParameterizedTest
   @CsvSource({"1, false", "2, true"})
-  void anEmptyNodeVotesForAStrangerOnlyIfThatHasMoreThanAFirstEntry(long last, boolean votes) {
+  void anEmptyNodeVotesForAForeignNodeOnlyIfThatHasMoreThanAFirstEntry(long last, boolean votes) {
     n1.startEmpty().pass(TIMEOUT);
 
     assertThat(n1.votesFor("n4", originOf("n4"), last)).isEqualTo(votes);

@@ -52,7 +52,7 @@ class OptionTextTest {
     "entriesMax, 5K",
     "entriesMax, ''"
   })
-  void whatIsNoSuchNumberIsRefusedByName(String option, String text) {
+  void anInvalidNumberIsRefusedByName(String option, String text) {
     assertThatThrownBy(() -> OptionText.number("the-key", option, text))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("the-key is '" + text + "'");
@@ -71,12 +71,12 @@ class OptionTextTest {
   }
 
   @Test
-  void listsBearWhateverSeparates() {
+  void listsAcceptAnySeparator() {
     assertThat(OptionText.list(" a, b;c\r\nd,,")).isEqualTo(List.of("a", "b", "c", "d"));
   }
 
   @Test
-  void textFilesTellTheirEncoding() {
+  void theEncodingOfTextFilesIsDetected() {
     String text = "zwölf\r\n";
     for (String saved : List.of(text, "\uFEFF" + text)) {
       assertThat(TextFile.decode(saved.getBytes(StandardCharsets.UTF_8))).isEqualTo(text);

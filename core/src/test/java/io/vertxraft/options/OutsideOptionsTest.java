@@ -138,7 +138,7 @@ class OutsideOptionsTest {
         "{\"members\": {\"n1\": {\"host\": \"h\"}}}|'n1' in 'members' must be a string"
             + " or a number",
       })
-  void what_cannot_be_meant_is_refused_with_the_name_of_the_file(String content, String message) {
+  void invalid_content_is_refused_with_the_name_of_the_file(String content, String message) {
     assertThatThrownBy(() -> read(Map.of(), content))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageStartingWith("configuration file '" + directory.resolve("n1.conf") + "'")

@@ -33,7 +33,7 @@ class StrictReaderTest {
         "{`electionTimeoutMs`: 1.5}|must be a whole number",
         "{`appendEntriesMax`: 4294967300}|too large"
       })
-  void whatATolerantReaderWarnsAboutIsAnError(String json, String message) {
+  void theWarningsOfATolerantReaderAreErrors(String json, String message) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> read(json))
         .withMessageContaining(message);

@@ -65,7 +65,7 @@ class OutageReportsTest {
   }
 
   @Test
-  void aPauseIsToldWithItsReasonWhateverTheClocksSay() {
+  void aPauseIsReportedWithItsReasonDespiteClockOffsets() {
     clocks.put("n2", 3_000L);
     clocks.put("n3", -2_000L);
     fallsSilent();
@@ -92,7 +92,7 @@ class OutageReportsTest {
   }
 
   @Test
-  void whatNobodyKnowsIsNotSaid() {
+  void unknownFactsAreNotReported() {
     fallsSilent();
     leads(101_300, "n2", 2, "n1");
     Outage outage = reports().get(0);
@@ -104,7 +104,7 @@ class OutageReportsTest {
   }
 
   @Test
-  void aLeaderThatRanOnWasCutOff() {
+  void aLeaderThatKeptRunningWasPartitioned() {
     fallsSilent();
     leads(101_300, "n2", 2, "n1");
     add(101_500, "n3", 1, RaftEventType.ROLE_CHANGED).setRole(RaftRole.FOLLOWER);
@@ -201,7 +201,7 @@ class OutageReportsTest {
   }
 
   @Test
-  void aHandoverIsNoOutage() {
+  void aLeadershipTransferIsNotAnOutage() {
     leads(10_000, "n3", 1, "n1", "n2");
     loses(101_000, "n1", 1, "n3", 10);
     loses(101_000, "n2", 1, "n3", 10);
@@ -213,7 +213,7 @@ class OutageReportsTest {
   }
 
   @Test
-  void anOutageLastsUntilSomebodyLeads() {
+  void anOutageLastsUntilALeaderIsElected() {
     fallsSilent();
     Outage outage = reports().get(0);
     assertThat(outage.isOngoing()).isTrue();
@@ -222,7 +222,7 @@ class OutageReportsTest {
   }
 
   @Test
-  void whoIsLeftAloneHasAnOutageIfItKnowsOfNoLeader() {
+  void anIsolatedMemberHasAnOutageIfItKnowsNoLeader() {
     leads(10_000, "n3", 1, "n1", "n2");
     loses(101_000, "n1", 1, "n3", 1_000);
     assertThat(reports()).isEmpty();
@@ -232,7 +232,7 @@ class OutageReportsTest {
   }
 
   @Test
-  void whatHappensAgainIsCounted() {
+  void repeatedEventsAreCounted() {
     fallsSilent();
     leads(101_300, "n2", 2, "n1");
     add(105_000, "n3", 1, RaftEventType.STARTED);

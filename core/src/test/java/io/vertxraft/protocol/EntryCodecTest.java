@@ -16,7 +16,7 @@ class EntryCodecTest {
 
   @ParameterizedTest
   @EnumSource(EntryType.class)
-  void decodingGivesBackWhatWasEncoded(EntryType type) {
+  void encodingRoundTrips(EntryType type) {
     LogEntry entry = codec.encode(7, 3, type, bytes("payload"));
 
     LogEntry decoded = codec.decode(entry.encoded().clone());

@@ -18,7 +18,7 @@ class EnvelopeTest {
   }
 
   @Test
-  void whatWasPutInComesOutOfTheSealedEntry() {
+  void theContentOfASealedEntryRoundTrips() {
     EntryCodec codec = new EntryCodec("g");
     LogEntry sealed = codec.seal(entry(), 3, 2, EntryCodec.typeOf(entry()));
     assertThat(codec.decode(sealed.encoded()).type()).isEqualTo(EntryType.ENVELOPE);
@@ -39,14 +39,14 @@ class EnvelopeTest {
   }
 
   @Test
-  void theTermsOfASessionComeOut() {
+  void theParametersOfASessionRoundTrip() {
     byte[] opening = Envelope.openSession(new Envelope.SessionTerms(1, 2, 3));
 
     assertThat(Envelope.ofUnsealed(opening).terms()).isEqualTo(new Envelope.SessionTerms(1, 2, 3));
   }
 
   @Test
-  void whatIsNoEnvelopeOfThisVersionIsRefusedByName() {
+  void anInvalidOrNewerEnvelopeIsRefusedByName() {
     byte[] version = entry();
     version[EntryCodec.HEADER_BYTES] = 9;
     assertRefused(version, "version 9");

@@ -22,7 +22,7 @@ class LogEntriesTest {
   }
 
   @Test
-  void whatBecomesOfTheSourceDoesNotMatter() {
+  void laterChangesToTheSourceHaveNoEffect() {
     LogEntry[] ring = {entry(1), entry(2)};
     List<LogEntry> source = new ArrayList<>(List.of(ring));
     LogEntries ofRing = LogEntries.ofRing(ring, 0, 2);

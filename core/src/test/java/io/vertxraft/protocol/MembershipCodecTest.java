@@ -24,7 +24,7 @@ class MembershipCodecTest {
   }
 
   @Test
-  void decodingGivesBackWhatWasEncoded() {
+  void encodingRoundTrips() {
     MembershipEntry.Member n2 = SETTLED.member("n2");
     List<MembershipEntry> all = new ArrayList<>(List.of(SETTLED, SETTLED.with(n2.replacedBy(-5))));
     for (MembershipEntry.Seat wish : MembershipEntry.Seat.values()) {
@@ -56,7 +56,7 @@ class MembershipCodecTest {
   }
 
   @Test
-  void whatANewerVersionHasWrittenIsNotGuessedAt() {
+  void theEncodingOfANewerVersionIsRefused() {
     byte[] newerFormat = MembershipCodec.encode(SETTLED);
     newerFormat[0] = 3;
     byte[] newerPhase = MembershipCodec.encode(SETTLED);
@@ -67,7 +67,7 @@ class MembershipCodecTest {
   }
 
   @Test
-  void aGroupRemembersWhatItWasBeforeItWentOnWithoutItsMajority() {
+  void aForceRecoveredGroupKeepsItsFormerIdentity() {
     MembershipEntry once =
         SETTLED.beginningAnew(
             SETTLED.groupId(), 7, MembershipEntry.Member.voter("n1", 5, "h", 1, 1));
@@ -85,7 +85,7 @@ class MembershipCodecTest {
   }
 
   @Test
-  void aPayloadThatIsCutShortIsRefusedWhereverTheCutIs() {
+  void aPayloadTruncatedAtAnyPositionIsRefused() {
     byte[] payload = MembershipCodec.encode(SETTLED);
     for (int length = 0; length < payload.length; length++) {
       byte[] cut = Arrays.copyOf(payload, length);

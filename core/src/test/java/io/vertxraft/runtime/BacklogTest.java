@@ -49,7 +49,7 @@ class BacklogTest {
   }
 
   @Test
-  void whoAllowsMoreTimeIsTakenWhereOthersAreToldWhyNot() {
+  void aLongerTimeoutIsAdmittedWhileOthersAreRejectedWithTheReason() {
     offer(2_000, 10);
     send(200);
 
@@ -74,7 +74,7 @@ class BacklogTest {
   }
 
   @Test
-  void aPauseRefusesNobody() {
+  void aPauseCausesNoRejections() {
     send(1_000);
     fixture.scheduler.advance(4_000 * MS);
 

@@ -65,7 +65,7 @@ class ChangeFeedTest {
   }
 
   @Test
-  void whatIsNotCommittedYetIsNotSeen() {
+  void uncommittedCommandsAreNotEmitted() {
     fixture.start().commands(1, 4, 2);
     read(feed(1));
     assertThat(seen).containsExactly("c1", "c2");
@@ -76,7 +76,7 @@ class ChangeFeedTest {
   }
 
   @Test
-  void aFeedFromAnIndexThatIsYetToComeWaitsForIt() {
+  void aFeedFromAFutureIndexWaitsForIt() {
     fixture.start().commands(1, 2);
     read(feed(4));
 
@@ -86,7 +86,7 @@ class ChangeFeedTest {
   }
 
   @Test
-  void entriesThatAreNoCommandsAreLeftOut() {
+  void entriesOtherThanCommandsAreOmitted() {
     fixture.start().commands(1, 1);
     read(feed(1));
     List<LogEntry> entries = new ArrayList<>();
@@ -140,7 +140,7 @@ class ChangeFeedTest {
 
   /** From the log alone nobody can tell which of them are repetitions; the snapshot does. */
   @Test
-  void aFeedGoesOnAfterARestartThatLoadsASnapshot() {
+  void aFeedContinuesAfterARestartThatLoadsASnapshot() {
     fixture.start();
     sessionSpeaks();
     fixture.save();
@@ -170,7 +170,7 @@ class ChangeFeedTest {
 
   /** They end before the last part, which they do not know. */
   @Test
-  void whatASnapshotOfAnEarlierVersionDoesNotTellIsNotGuessed() {
+  void duplicatesThatAnOlderSnapshotDoesNotRecordAreNotGuessed() {
     fixture.start();
     sessionSpeaks();
     fixture.save();
@@ -242,7 +242,7 @@ class ChangeFeedTest {
   }
 
   @Test
-  void whoBeginsBeforeTheLogDoesIsToldAtOnce() {
+  void aFeedFromACompactedIndexFailsImmediately() {
     fixture.diskHas(5, 6);
     fixture.diskHasSnapshot(4);
     fixture.start().commands(7, 7);
@@ -256,7 +256,7 @@ class ChangeFeedTest {
   }
 
   @Test
-  void aMemberThatGetsASnapshotInPlaceOfEntriesTellsWhoWaitedForThem() {
+  void installingASnapshotNotifiesTheFeedsThatWaitedForItsEntries() {
     fixture.start().commands(1, 2);
     read(feed(1));
     fixture.leaderHas(9).offer(9, 9);
@@ -345,7 +345,7 @@ class ChangeFeedTest {
   }
 
   @Test
-  void aLogThatCannotBeReadIsTheNodesTroubleToo() {
+  void anUnreadableLogAlsoFailsTheNode() {
     withoutCache().fixture.start().commands(1, 2);
     fixture.base.heldRead = io.vertx.core.Promise.promise();
     read(feed(1));
@@ -358,7 +358,7 @@ class ChangeFeedTest {
   }
 
   @Test
-  void whoeverAsksForTheFailureLateIsToldOnce() {
+  void aLateExceptionHandlerIsCalledOnce() {
     fixture.diskHas(5, 6);
     fixture.diskHasSnapshot(4);
     fixture.start().commands(7, 7);
@@ -377,7 +377,7 @@ class ChangeFeedTest {
   }
 
   @Test
-  void whoStopsReadingIsForgottenAndMayGoOnLater() {
+  void aStoppedReaderIsReleasedAndMayResumeLater() {
     fixture.start().commands(1, 1);
     ReadStream<Command> feed = read(feed(1));
     feed.handler(null);

@@ -98,7 +98,7 @@ class ClientFeedTest {
   }
 
   @Test
-  void aClientSeesWhatIsAppliedFromAnIndexOnAndAsItComes() {
+  void aClientReceivesStoredAndNewCommandsFromAnIndex() {
     commands(1, 3);
     read(client.committed(1));
     commands(4, 6);
@@ -108,7 +108,7 @@ class ClientFeedTest {
   }
 
   @Test
-  void whenAMemberGoesAwayAnotherGoesOnWithoutGapsOrDoubles() {
+  void aFeedFailsOverWithoutGapsOrDuplicates() {
     read(client.committed(1));
     for (int round = 0; round < 4; round++) {
       String leader = group.leader();
@@ -143,7 +143,7 @@ class ClientFeedTest {
   }
 
   @Test
-  void aCacheFarAwayGetsTheStateAndStaysWhatTheGroupHas() {
+  void aRemoteCacheGetsTheStateAndStaysCurrent() {
     group.fixtures.values().forEach(fixture -> fixture.stateMachine = new Ledger());
     commands(1, 3);
     client
@@ -236,7 +236,7 @@ class ClientFeedTest {
   }
 
   @Test
-  void whatIsGoneFromTheLogIsSaidByName() {
+  void compactedEntriesAreReportedAsSuch() {
     way.instead = Replies.ok("n1", FeedCodec.gone(new LogCompactedException("n2", 3, 70)));
 
     read(client.committed(3));
@@ -269,7 +269,7 @@ class ClientFeedTest {
   }
 
   @Test
-  void whenNobodyAnswersTheReaderIsTold() {
+  void theFeedFailsWhenNoMemberAnswers() {
     read(client.committed(1));
     group.nodes.values().forEach(NodeRuntime::close);
     group.advance(10_000);

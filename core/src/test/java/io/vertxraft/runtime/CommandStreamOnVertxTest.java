@@ -23,7 +23,7 @@ class CommandStreamOnVertxTest {
   }
 
   @Test
-  void itTriesAgainUntilThereIsRoomAndCallsTheContextOfItsMaker() throws Exception {
+  void itRetriesUntilThereIsCapacityAndCallsBackOnItsCreatorsContext() throws Exception {
     FakeGroup group = new FakeGroup();
     List<String> refusals = new ArrayList<>();
     group.answersAtOnce = true;

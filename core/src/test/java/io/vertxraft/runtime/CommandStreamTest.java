@@ -204,7 +204,7 @@ class CommandStreamTest {
   }
 
   @Test
-  void aWriteThatFindsTwiceTheLimitIsRefusedAndTheStreamGoesOn() {
+  void aWriteThatFindsTwiceTheLimitIsRefusedAndTheStreamContinues() {
     CommandStream stream = stream(1_000, 2);
     for (String command : List.of("a", "b", "c", "d")) {
       write(stream, command);
@@ -225,7 +225,7 @@ class CommandStreamTest {
   }
 
   @Test
-  void aWriterThatAsksToBeToldAfterTheQueueHasDrainedIsTold() {
+  void aDrainHandlerSetAfterTheQueueHasDrainedIsCalled() {
     group.answersAtOnce = true;
     CommandStream stream = stream(1_000, 2);
     write(stream, "a");
@@ -242,7 +242,7 @@ class CommandStreamTest {
   // --- a group without room ---------------------------------------------------------------------
 
   @Test
-  void whatTheGroupHasNoRoomForWaitsAtTheHeadAndKeepsItsPlace() {
+  void anOverloadedCommandKeepsItsPlaceAtTheHead() {
     CommandStream stream = stream();
     group.room = 1;
     write(stream, "a");
@@ -263,7 +263,7 @@ class CommandStreamTest {
   }
 
   @Test
-  void whileThereIsNoRoomTheGroupIsNotAskedAgainAtEachWrite() {
+  void whileThereIsNoCapacityTheGroupIsNotAskedAgainAtEachWrite() {
     CommandStream stream = stream();
     List<String> refusals = new ArrayList<>();
     group.room = 0;
@@ -280,7 +280,7 @@ class CommandStreamTest {
   }
 
   @Test
-  void roomThatComesBeforeTheStreamHasAskedToBeToldIsNotMissed() {
+  void capacityFreedBeforeTheStreamSubscribesIsNotMissed() {
     CommandStream stream = stream();
     group.room = 0;
     // The answer is on its way back when room comes, and nobody will be told of it.
@@ -292,7 +292,7 @@ class CommandStreamTest {
   }
 
   @Test
-  void aMemberTellsTheStreamWhenOtherCallersHaveLeftItsBudget() {
+  void aMemberNotifiesTheStreamWhenOtherCallersReleaseItsBudget() {
     NodeFixture fixture = new NodeFixture();
     NodeRuntime node =
         fixture.lead(new RaftOptions(NodeFixture.options(1)).setProposalsInFlightMax(2));
@@ -375,7 +375,7 @@ class CommandStreamTest {
   }
 
   @Test
-  void whoeverAsksForTheEndLateIsToldOnce() {
+  void aLateEndHandlerIsCalledOnce() {
     CommandStream stream =
         new CommandStreamImpl(group, waitForRoom::add, scheduler, new CommandStreamOptions());
     Future<Void> end = stream.end();
@@ -392,7 +392,7 @@ class CommandStreamTest {
   }
 
   @Test
-  void anOverloadThatIsToldLateEndsTheStream() {
+  void anOverloadThatIsReportedLateEndsTheStream() {
     CommandStream stream = stream();
     write(stream, "a");
     run();
@@ -405,7 +405,7 @@ class CommandStreamTest {
   }
 
   @Test
-  void whoGivesTheStreamUpGetsNoReplyAndSendsNothingMoreAndItsReaderIsTold() {
+  void closingTheStreamStopsCommandsAndRepliesAndNotifiesItsReader() {
     CommandStream stream = stream();
     group.room = 1;
     write(stream, "a");
@@ -426,7 +426,7 @@ class CommandStreamTest {
   }
 
   @Test
-  void aWriterThatWaitsForRoomIsToldWhenTheStreamIsClosedSoThatItsPipeEnds() {
+  void closingTheStreamNotifiesAWaitingWriterSoThatItsPipeEnds() {
     CommandStream stream = stream(1_000, 1).pause();
     write(stream, "a");
     run();
@@ -444,7 +444,7 @@ class CommandStreamTest {
   }
 
   @Test
-  void whenTheMemberClosesTheStreamSaysSo() {
+  void whenTheMemberClosesTheStreamReportsIt() {
     NodeFixture fixture = new NodeFixture();
     NodeRuntime node = fixture.lead(NodeFixture.options(1));
     CommandStream stream = listen(node.commandStream());
@@ -465,7 +465,7 @@ class CommandStreamTest {
   // --- mistakes ---------------------------------------------------------------------------------
 
   @Test
-  void withoutAContextAStreamOverOtherCommandsSaysHowToMakeOne() {
+  void withoutAContextAStreamOverOtherCommandsReportsHowToMakeOne() {
     assertThatThrownBy(() -> CommandStream.over(group, new CommandStreamOptions()))
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("needs a Vert.x context");

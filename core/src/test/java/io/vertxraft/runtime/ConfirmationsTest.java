@@ -21,7 +21,7 @@ class ConfirmationsTest {
   private final EntryCodec codec = new EntryCodec("g");
 
   @Test
-  void whatOneSyncHasWrittenIsConfirmedOnce() {
+  void theEntriesOfOneSyncAreAcknowledgedOnce() {
     fixture.start(NodeFixture.options(3));
     fixture.diskIsStuck = true;
     append(0, 1);

@@ -74,7 +74,7 @@ class ExpectedTermTest {
   }
 
   @Test
-  void onceTheGroupHasMovedOnNobodyTakesThemAndTheyAreNowhereInTheLog() {
+  void commandsOfAnEndedTermAreRejectedAndNeverLogged() {
     long ended = moveOn();
 
     for (NodeRuntime node : group.nodes.values()) {
@@ -86,7 +86,7 @@ class ExpectedTermTest {
   }
 
   @Test
-  void aTermThatIsYetToComeHasNoLeaderToAsk() {
+  void aFutureTermHasNoLeader() {
     Future<Buffer> early = apply(group.nodes.get(group.leader()), "too early", term() + 1);
 
     assertThat(rejection(early)).isEqualTo(Rejected.Reason.NOT_LEADER);
@@ -139,7 +139,7 @@ class ExpectedTermTest {
   }
 
   @Test
-  void aSessionDoesNotSendAgainWhatCameTooLate() {
+  void aSessionDoesNotRetryACommandOfAnEndedTerm() {
     RaftSession session = session("n3");
     assertThat(apply(session, "now", term()).result()).hasToString("now");
 
@@ -181,7 +181,7 @@ class ExpectedTermTest {
    * term only. So those that know of no expected terms keep to them, too.
    */
   @Test
-  void itIsPassedOnToTheLeaderOfThatTermWhoseRefusalMeansThatTheTermIsOver() {
+  void itIsForwardedToTheLeaderOfThatTermWhoseRefusalMeansThatTheTermIsOver() {
     NodeFixture fixture = new NodeFixture();
     NodeRuntime node = fixture.start(NodeFixture.options(3));
     fixture.receiver.receive("n2", new Heartbeat(3, 0, 0, 0, 0));

@@ -43,7 +43,7 @@ class FollowTest {
 
   /** The log is gone before it has read on: what is missing is in the state. */
   @Test
-  void aReaderThatFallsBehindTheLogGetsTheStateAnew() {
+  void aReaderThatFallsBehindTheLogGetsTheStateAgain() {
     fixture.options.setAppendEntriesMax(2).setLogCacheBytesMax(0);
     fixture.start().commands(1, 2);
     ReadStream<StateUpdate> stream = follow().pause();
@@ -83,7 +83,7 @@ class FollowTest {
 
   /** The state machine is ahead of the sessions, which the log brings up to date. */
   @Test
-  void aStateThatIsAheadIsTakenForWhatItIs() {
+  void aStateThatIsAheadKeepsItsOwnIndex() {
     fixture.start().commands(1, 5);
     fixture.ledger.durableIndex = 5;
     fixture.restart();

@@ -72,12 +72,12 @@ class FollowerPaceTest {
   }
 
   @Test
-  void aReadGetsWhatIsHeldBackAtOnce() {
+  void aReadReleasesDeferredEntriesImmediately() {
     assertThat(readAt(3).result()).hasToString("[1, 2]");
   }
 
   @Test
-  void whatAReadWaitsForIsNotHeldBack() {
+  void entriesThatAReadWaitsForAreNotDeferred() {
     Future<Buffer> read = readAt(4);
 
     append(5);

@@ -38,7 +38,7 @@ class GroupCommitTest {
   }
 
   @Test
-  void aCommandThatFindsNothingUnderWayIsAppendedAtOnce() {
+  void aCommandThatFindsNothingInFlightIsAppendedAtOnce() {
     NodeRuntime node = fixture.lead(NodeFixture.options(1).setStorageStallMs(60_000));
     long before = lastAppended(node);
     fixture.diskIsStuck = true;
@@ -49,7 +49,7 @@ class GroupCommitTest {
   }
 
   @Test
-  void commandsThatComeWhileAWriteIsUnderWayWaitForItsEndAndGoTogether() {
+  void commandsThatArriveDuringAWriteFormTheNextBatch() {
     NodeRuntime node = fixture.lead(NodeFixture.options(1).setStorageStallMs(60_000));
     long before = lastAppended(node);
     fixture.diskIsStuck = true;
@@ -108,7 +108,7 @@ class GroupCommitTest {
   }
 
   @Test
-  void whatWaitsWhenTheLeadershipIsLostIsPassedOnToTheNextLeader() {
+  void waitingCommandsAreForwardedToTheNextLeader() {
     NodeRuntime node = leaderOfThree();
     fixture.diskIsStuck = true;
     Future<Buffer> appended = fixture.apply(node, "a");
@@ -126,7 +126,7 @@ class GroupCommitTest {
   }
 
   @Test
-  void commandsThatWaitForAWriteGoBeforeThoseThatWaitForAHandover() {
+  void commandsThatWaitForAWritePrecedeThoseThatWaitForATransfer() {
     NodeRuntime node = leaderOfThree();
     fixture.scheduler.advance(SECOND / 10);
     answerHeartbeats();

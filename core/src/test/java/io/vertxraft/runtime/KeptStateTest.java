@@ -44,7 +44,7 @@ class KeptStateTest {
   }
 
   @Test
-  void aStateThatIsBuiltAnewFromTheLogDoesNotWaitForThatDisk() {
+  void aStateThatIsBuiltAgainFromTheLogDoesNotWaitForThatDisk() {
     List<Long> applied = new ArrayList<>();
     fixture.base.stateMachine =
         StateMachine.of(

@@ -37,7 +37,7 @@ class LogCompactorTest {
   }
 
   @Test
-  void nothingIsCutAgainstTheOnlySnapshot() {
+  void aSingleSnapshotAllowsNoCompaction() {
     fixture.start();
     saveAt(10);
 
@@ -45,7 +45,7 @@ class LogCompactorTest {
   }
 
   @Test
-  void theLogIsCutToTheOldestOfTheSnapshotsThatAreKept() {
+  void theLogIsCompactedToTheOldestOfTheSnapshotsThatAreKept() {
     fixture.start();
     saveAt(10, 20);
     assertThat(fixture.base.diskFirst).isEqualTo(11);
@@ -90,7 +90,7 @@ class LogCompactorTest {
   @EnumSource(
       value = Step.class,
       names = {"SAVE", "APPEND", "SYNC", "RENAME", "VERIFY"})
-  void aSaveThatFailsCutsNothing(Step step) {
+  void aFailedSaveCompactsNothing(Step step) {
     fixture.start();
     saveAt(10, 20);
     fixture.base.snapshots.fault(step, Fault.FAILS);
@@ -102,7 +102,7 @@ class LogCompactorTest {
 
   /** It may be on the disk under its name, but only who has read it again knows what is in it. */
   @Test
-  void aSnapshotThatNobodyHasVerifiedYetDoesNotCountThoughItIsListed() {
+  void anUnverifiedSnapshotDoesNotCountAlthoughItIsListed() {
     fixture.with(o -> o.setSaveTimeoutMs(500)).start();
     saveAt(10);
     fixture.base.snapshots.faultOnce(Step.VERIFY, Fault.HANGS, 0);
@@ -120,7 +120,7 @@ class LogCompactorTest {
   }
 
   @Test
-  void aSnapshotThatCannotBeDeletedIsToldAndDeletedWithTheNextOne() {
+  void aSnapshotThatCannotBeDeletedIsReportedAndDeletedWithTheNextOne() {
     fixture.start();
     fixture.base.snapshots.fault(Step.DELETE, Fault.FAILS);
     saveAt(10, 20, 30);
@@ -135,7 +135,7 @@ class LogCompactorTest {
 
   /** Entries may be committed, applied and in a snapshot before they are durable here. */
   @Test
-  void nothingIsCutThatIsNotDurableHere() {
+  void nothingIsCompactedThatIsNotDurableHere() {
     fixture.start();
     saveAt(10);
     fixture.base.diskIsStuck = true;
@@ -151,7 +151,7 @@ class LogCompactorTest {
   }
 
   @Test
-  void afterAnInstallTheOlderSnapshotsGoForTheLogDoesNotGoOnFromThem() {
+  void anInstallDeletesTheOlderSnapshotsFromWhichTheLogDoesNotContinue() {
     fixture.start();
     saveAt(10, 20);
     fixture.leaderHas(40).offer(40, 40);
@@ -165,7 +165,7 @@ class LogCompactorTest {
   }
 
   @Test
-  void aDiskThatCannotCutTheLogIsFatalAsForEveryChangeOfTheLog() {
+  void aFailedCompactionIsFatalLikeAnyFailedLogWrite() {
     fixture.start();
     saveAt(10);
     fixture.commands(11, 20);
@@ -225,7 +225,7 @@ class LogCompactorTest {
   }
 
   @Test
-  void whatAFollowerThatAnswersStillNeedsStaysUntilItHasIt() {
+  void entriesAreRetainedUntilAResponsiveFollowerHasThem() {
     leadWithALaggingFollower();
     fixture.save();
     applyTo(30);
@@ -283,7 +283,7 @@ class LogCompactorTest {
   }
 
   @Test
-  void whatFollowsASnapshotThatIsBeingFetchedStaysWhateverTheLimitUntilItIsInstalled() {
+  void entriesAfterASnapshotInTransferAreRetainedBeyondTheLimitUntilItIsInstalled() {
     leadWhileAFollowerNeedsASnapshot();
     receive("n3", InstallSnapshotReply.underWay(2, 25, 4, 100));
     applyTo(40);
@@ -298,7 +298,7 @@ class LogCompactorTest {
   }
 
   @Test
-  void asLongAsNobodyKnowsWhichSnapshotIsFetchedNothingIsCut() {
+  void nothingIsCompactedWhileTheFetchedSnapshotIsUnknown() {
     leadWhileAFollowerNeedsASnapshot();
     applyTo(40);
     fixture.save();
@@ -307,7 +307,7 @@ class LogCompactorTest {
   }
 
   @Test
-  void whoFetchesOneAndIsNotHeardAnyMoreIsNotWaitedForForEver() {
+  void aSilentFetcherDoesNotBlockCompactionIndefinitely() {
     leadWhileAFollowerNeedsASnapshot();
     receive("n3", InstallSnapshotReply.underWay(2, 25, 4, 100));
     applyTo(40);
@@ -320,7 +320,7 @@ class LogCompactorTest {
 
   /** The stored log is cut only when nobody reads what is to go. */
   @Test
-  void whatIsBeingReadForAFollowerIsCutWhenItHasBeenRead() {
+  void entriesBeingReadForAFollowerAreCompactedAfterTheRead() {
     fixture.options.setLogCacheBytesMax(0);
     fixture.with(o -> o.setRetainForFollowersBytesMax(0));
     heldRead = Promise.promise();

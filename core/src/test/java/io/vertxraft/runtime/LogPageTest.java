@@ -50,7 +50,7 @@ class LogPageTest {
   }
 
   @Test
-  void whatIsNotCommittedIsShownToo() {
+  void uncommittedEntriesAreShownToo() {
     fixture.start().commands(1, 4, 2);
     assertThat(read(3, 10, PLENTY).result()).extracting(LogRecord::index).containsExactly(3L, 4L);
   }
@@ -85,7 +85,7 @@ class LogPageTest {
   }
 
   @Test
-  void numbersThatMakeNoSenseAreRefused() {
+  void invalidNumbersAreRefused() {
     fixture.start();
     assertThat(read(0, 1, 1).cause())
         .hasMessage("fromIndex 0, entriesMax 1 and bytesMax 1 must be at least 1");
@@ -100,7 +100,7 @@ class LogPageTest {
   }
 
   @Test
-  void whatASnapshotHasReplacedIsGone() {
+  void compactedEntriesAreNotShown() {
     fixture.diskHas(5, 6);
     fixture.diskHasSnapshot(4);
     fixture.start().commands(7, 7);

@@ -74,7 +74,7 @@ class MemberMonitorTest {
   }
 
   @Test
-  void a_group_without_a_leader_says_so_once_and_why_and_once_when_it_is_over() {
+  void a_missing_leader_raises_one_alarm_with_the_cause_and_clears_it_once() {
     NodeRuntime node = start();
     peers.pass(3_000);
     assertThat(node.core().isLeader()).isTrue();
@@ -112,7 +112,7 @@ class MemberMonitorTest {
   }
 
   @Test
-  void the_restart_of_a_member_and_a_change_of_leader_are_no_alarms() {
+  void a_restart_and_a_leader_change_raise_no_alarms() {
     NodeRuntime node = start();
     peers.pass(3_000);
     peers.up.remove("n2");
@@ -129,7 +129,7 @@ class MemberMonitorTest {
   }
 
   @Test
-  void a_leader_says_that_it_cannot_reach_a_member_and_that_it_can_again() {
+  void a_leader_reports_that_it_cannot_reach_a_member_and_that_it_can_again() {
     NodeRuntime node = start();
     peers.pass(3_000);
     peers.up.remove("n3");
@@ -163,7 +163,7 @@ class MemberMonitorTest {
   }
 
   @Test
-  void a_certificate_that_expires_is_told_once_while_everything_still_works() {
+  void a_certificate_that_expires_is_reported_once_while_everything_still_works() {
     NodeRuntime node = start();
     peers.pass(3_000);
     fixture.certificateTrouble = "the certificate in n1.crt expires on 2027-01-03: renew it";

@@ -41,7 +41,7 @@ class MemberRecoveryTest {
   }
 
   @Test
-  void aDamagedNewestSnapshotGivesWayToTheOlderOneAndTheLog() {
+  void aCorruptNewestSnapshotGivesWayToTheOlderOneAndTheLog() {
     fixture.diskHas(4, 8);
     fixture.diskHasSnapshot(3);
     fixture.diskHasSnapshot(5);
@@ -57,7 +57,7 @@ class MemberRecoveryTest {
   }
 
   @Test
-  void aDamagedSnapshotIsDeletedWhenThereIsANewOne() {
+  void aCorruptSnapshotIsDeletedWhenThereIsANewOne() {
     fixture.diskHas(4, 8);
     fixture.diskHasSnapshot(3);
     fixture.diskHasSnapshot(5);
@@ -71,7 +71,7 @@ class MemberRecoveryTest {
   }
 
   @Test
-  void aSnapshotMayEndWhereADamagedOneEnded() {
+  void aSnapshotMayEndWhereACorruptOneEnded() {
     fixture.diskHas(4, 5);
     fixture.diskHasSnapshot(3);
     fixture.diskHasSnapshot(5);
@@ -86,7 +86,7 @@ class MemberRecoveryTest {
 
   /** A crash between the snapshot that was received and the log that it replaces. */
   @Test
-  void aLogThatEndsBeforeTheSnapshotIsStartedAnewAfterIt() {
+  void aLogThatEndsBeforeTheSnapshotIsResetAfterIt() {
     fixture.diskHas(1, 3);
     fixture.base.snapshots.put(fixture.head(7, 2), SnapshotFixture.stateFile(7));
     fixture.start();
@@ -102,7 +102,7 @@ class MemberRecoveryTest {
   }
 
   @Test
-  void aLogThatContradictsTheSnapshotIsStartedAnewAfterIt() {
+  void aLogThatContradictsTheSnapshotIsResetAfterIt() {
     fixture.diskHas(1, 9);
     fixture.base.snapshots.put(fixture.head(7, 2), SnapshotFixture.stateFile(7));
     fixture.start();
@@ -113,7 +113,7 @@ class MemberRecoveryTest {
   }
 
   @Test
-  void aVoteOfTheSameTermIsNotForgottenWhenTheLogIsStartedAnew() {
+  void aVoteOfTheSameTermIsNotForgottenWhenTheLogIsReset() {
     fixture.diskHas(1, 3);
     fixture.base.diskHardState = new HardState(2, "n3");
     fixture.base.recover();
@@ -125,7 +125,7 @@ class MemberRecoveryTest {
   }
 
   @Test
-  void aSnapshotThatTheLogDoesNotGoOnFromIsOfNoUse() {
+  void aSnapshotThatTheLogDoesNotContinueFromIsOfNoUse() {
     fixture.diskHas(7, 9);
     fixture.diskHasSnapshot(3);
     fixture.diskHasSnapshot(6);
@@ -167,7 +167,7 @@ class MemberRecoveryTest {
 
   /** A disk that is away for a moment must not make all members of a group forget. */
   @Test
-  void aLogIsNotGivenUpForASnapshotThatIsNotDamagedButCannotBeReadNow() {
+  void aTemporarilyUnreadableSnapshotDoesNotDiscardTheLog() {
     fixture.diskHas(7, 9);
     fixture.diskHasSnapshot(6);
     fixture.base.snapshots.fault(Step.OPEN, MemorySnapshots.Fault.FAILS);
@@ -290,7 +290,7 @@ class MemberRecoveryTest {
 
   /** Its log has lost the end, and a snapshot brings it no further than its state is. */
   @Test
-  void aStateThatIsAheadOfADamagedLogIsCaughtUpWith() {
+  void aStateThatIsAheadOfACorruptLogIsCaughtUpWith() {
     fixture.diskHas(1, 3);
     fixture.base.recovered =
         new RecoveredLog(
@@ -315,7 +315,7 @@ class MemberRecoveryTest {
   // --- closing ----------------------------------------------------------------------------------
 
   @Test
-  void closingDoesNotWaitForAStateMachineThatDoesNotSayWhereItIs() {
+  void closingDoesNotWaitForAStateMachineThatDoesNotReportWhereItIs() {
     fixture.base.stateMachine =
         new StateMachine() {
           @Override

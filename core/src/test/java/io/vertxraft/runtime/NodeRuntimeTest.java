@@ -201,7 +201,7 @@ class NodeRuntimeTest {
 
   /** What others hear of a member that serves no more would keep them counting on it. */
   @Test
-  void aMemberWhoseDiskHasFailedSaysNothingMore() {
+  void aMemberWhoseDiskHasFailedSendsNoMoreMessages() {
     NodeRuntime node = fixture.start(NodeFixture.options(3));
     fixture.receiver.receive("n2", append(0, 0, 1, 1, 1));
     fixture.scheduler.run();
@@ -220,7 +220,7 @@ class NodeRuntimeTest {
 
   /** Else a command that stops every state machine would leave nobody to decide about it. */
   @Test
-  void aMemberWhoseStateMachineHasFailedStillConfirmsWhatItsDiskHolds() {
+  void aMemberWhoseStateMachineHasFailedStillAcknowledgesDurableEntries() {
     List<Promise<List<Buffer>>> batches = hangingStateMachine();
     NodeRuntime node = fixture.start(NodeFixture.options(3));
     fixture.receiver.receive("n2", append(0, 0, 1, 1, 1));
@@ -241,7 +241,7 @@ class NodeRuntimeTest {
   }
 
   @Test
-  void aCallerWhoseContextIsGoneHarmsNobodyElse() {
+  void aClosedCallerContextDoesNotAffectOtherCallers() {
     NodeRuntime node = fixture.lead(NodeFixture.options(1));
     fixture.scheduler.callFrom(
         task -> {
@@ -257,7 +257,7 @@ class NodeRuntimeTest {
   }
 
   @Test
-  void aSubscriberWhoseContextIsGoneHarmsNobodyElse() {
+  void aClosedSubscriberContextDoesNotAffectOtherSubscribers() {
     NodeRuntime node = fixture.start(NodeFixture.options(1));
     fixture.scheduler.callFrom(
         task -> {
@@ -290,7 +290,7 @@ class NodeRuntimeTest {
   }
 
   @Test
-  void aLateForwardOfAnEarlierLifeDoesNotSilenceThePresentOne() {
+  void aLateForwardOfAnEarlierProcessDoesNotSilenceThePresentOne() {
     PeerCalls calls = new PeerCalls(fixture.scheduler, null, SECOND, 0);
     long oldLife = 7L << 40;
     long newLife = 9L << 40;

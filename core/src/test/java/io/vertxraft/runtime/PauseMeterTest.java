@@ -39,7 +39,7 @@ class PauseMeterTest {
     "350, 0, 0, STOPPED",
     "0, 0, 0, EVENT_LOOP",
   })
-  void theReasonIsWhatKeptTheProcess(
+  void theReasonNamesTheCauseOfThePause(
       long stoppedMs, long collectorMs, long cpuWaitMs, PauseReason reason) {
     scheduler.advance(100 * MS);
     scheduler.advance(450 * MS);
@@ -52,7 +52,7 @@ class PauseMeterTest {
   }
 
   @Test
-  void whatExplainsOnePauseDoesNotExplainTheNext() {
+  void theCauseOfOnePauseIsNotReusedForTheNext() {
     scheduler.advance(450 * MS);
     used(1_350, 2_340, 3_000);
     scheduler.advance(450 * MS);
@@ -80,7 +80,7 @@ class PauseMeterTest {
   }
 
   @Test
-  void whoStopsLooksNoMore() {
+  void aStoppedMeterTakesNoSamples() {
     meter.stop();
     assertThat(scheduler.pending()).isZero();
   }

@@ -111,7 +111,7 @@ class PendingReadsTest {
   }
 
   @Test
-  void aQueryThatOutlastsTheAttemptOfAClientFailsInTimeAndForGood() {
+  void aQueryThatOutlastsTheAttemptOfAClientFailsInTimeAndPermanently() {
     NodeRuntime node = fixture.lead(NodeFixture.options(1));
     Future<ClientReply> attempt =
         node.serve(ClientRequest.read("linearizable", 1_000, Buffer.buffer("slow")));
@@ -184,7 +184,7 @@ class PendingReadsTest {
   }
 
   @Test
-  void aReadThatNobodyCanAnswerIsRejectedAndNeverUndecided() {
+  void anUnanswerableReadIsRejectedAndNeverUnknown() {
     NodeRuntime node = follower(NodeFixture.options(3).setReadTimeoutMs(50));
     Future<Buffer> refused = fixture.read(node, Consistency.LINEARIZABLE, "all");
     fixture.receiver.receive("n2", new ReadIndexReply(question().requestId(), false, 0, "n3"));
@@ -205,7 +205,7 @@ class PendingReadsTest {
   }
 
   @Test
-  void aBoundedReadUsesWhatTheLeaderSaidLatelyAndAsksAgainWhenThatIsTooOld() {
+  void aBoundedReadReusesARecentReadIndexAndRefreshesAStaleOne() {
     NodeRuntime node = follower(NodeFixture.options(3));
     fixture.read(node, Consistency.LINEARIZABLE, "all");
     fixture.receiver.receive("n2", new ReadIndexReply(question().requestId(), true, 2, null));
@@ -266,7 +266,7 @@ class PendingReadsTest {
   }
 
   @Test
-  void aStateMachineThatIsAheadOfTheLogDoesNotStartAndIsToldWhy() {
+  void aStateMachineThatIsAheadOfTheLogFailsTheStartWithTheReason() {
     journal.durableIndex = 7;
     NodeRuntime node = fixture.start(NodeFixture.options(3));
     assertThat(node.hasFailed()).isTrue();
@@ -276,7 +276,7 @@ class PendingReadsTest {
   }
 
   @Test
-  void theOnlyMemberOfAGroupDoesNotStartWithDamageThatNobodyCanMend() {
+  void aSoleMemberDoesNotStartWithIrreparableCorruption() {
     fixture.recovered =
         new RecoveredLog(
             new HardState(3, null),
@@ -317,7 +317,7 @@ class PendingReadsTest {
   }
 
   @Test
-  void aLeaderWithoutRoomRejectsCommandsNamesTheDiskAndGoesOnWhenThereIsRoom() {
+  void aLeaderWithAFullDiskRejectsCommandsNamesTheDiskAndResumesWhenSpaceIsFreed() {
     NodeRuntime node = fixture.lead(NodeFixture.options(1));
     fixture.room(new Room(true, 5, "disk d has 5 bytes free: free some space"));
     Future<Buffer> refused = fixture.apply(node, "a");

@@ -95,7 +95,7 @@ class RaftFlowablesTest {
   }
 
   @Test
-  void whoCancelsSendsNothingMore() {
+  void aCancelledFlowSendsNothingMore() {
     fixture.diskIsStuck = true;
     TestSubscriber<String> subscriber = subscribe(upstream(1_000), 4, Long.MAX_VALUE);
     subscriber.cancel();
@@ -190,7 +190,7 @@ class RaftFlowablesTest {
   }
 
   @Test
-  void whatIsForAnotherTermEndsTheFlow() {
+  void aCommandForAnotherTermEndsTheFlow() {
     CommandStreamOptions later = new CommandStreamOptions().setExpectedTerm(99);
     TestSubscriber<String> subscriber = new TestSubscriber<>();
     upstream(3).compose(RaftFlowables.apply(node, Buffer::toString, later)).subscribe(subscriber);

@@ -25,7 +25,7 @@ class ReadinessTest {
   }
 
   @Test
-  void aMemberIsReadyWhenItsStateIsThereAndSomebodyLeads() {
+  void aMemberIsReadyWhenItsStateIsLoadedAndALeaderIsKnown() {
     fixture.diskHas(1, 3);
     fixture.node = fixture.base.create(fixture.options);
     Future<Void> before = whenReady();
@@ -48,7 +48,7 @@ class ReadinessTest {
   }
 
   @Test
-  void itIsNotReadyWhileNobodyLeadsAndTellsWhenItIsAgain() {
+  void itIsNotReadyWithoutALeaderAndReportsWhenItIsReadyAgain() {
     fixture.start().commands(1, 1);
     fixture.advanceMs(1_999);
     fixture.advanceMs(1_999);
@@ -80,7 +80,7 @@ class ReadinessTest {
   }
 
   @Test
-  void whoWaitsForANodeThatIsClosedIsTold() {
+  void waitingForAClosedNodeFails() {
     fixture.start();
     Future<Void> waiting = whenReady();
 

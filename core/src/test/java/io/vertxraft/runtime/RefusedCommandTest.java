@@ -63,7 +63,7 @@ class RefusedCommandTest {
   }
 
   @Test
-  void itsCallerIsToldAndTheNextCommandIsApplied() {
+  void itsCallerGetsTheRefusalAndTheNextCommandIsApplied() {
     lead();
     fixture.base.apply(fixture.node, "3");
     Future<String> typed = fixture.node.typed(TEXT, TEXT).apply("8");
@@ -118,7 +118,7 @@ class RefusedCommandTest {
 
   /** The client has not heard the answer, and asks again when other commands have been applied. */
   @Test
-  void aCommandOfASessionThatComesAgainIsRefusedInTheSameWords() {
+  void aRetriedSessionCommandGetsTheSameRefusal() {
     lead();
     fixture.base.apply(fixture.node, "3");
     Future<ClientReply> opened = fixture.node.serve(ClientRequest.openSession(60_000, 0));
@@ -137,7 +137,7 @@ class RefusedCommandTest {
   }
 
   @Test
-  void sessionsAndClientsOfANetworkAreToldTheSame() {
+  void sessionsAndRemoteClientsGetTheSameRefusal() {
     lead();
     fixture.base.apply(fixture.node, "3");
     Future<RaftSession> session = fixture.node.session(new SessionOptions());
@@ -170,7 +170,7 @@ class RefusedCommandTest {
   }
 
   @Test
-  void aStreamGoesOnBehindIt() {
+  void aStreamContinuesAfterIt() {
     lead();
     Future<RaftSession> session = fixture.node.session(new SessionOptions());
     fixture.run();

@@ -78,7 +78,7 @@ class SkippedEntryTest {
   }
 
   @Test
-  void aGroupThatACommandHasStoppedSkipsItAndGoesOnWithEqualStates() {
+  void aGroupThatACommandHasStoppedSkipsItAndContinuesWithEqualStates() {
     poisoned();
 
     Future<Void> skipped = skip("n2", poisonIndex(), poisonTerm());
@@ -95,7 +95,7 @@ class SkippedEntryTest {
 
   /** The first answer may have been lost; that the group works again changes nothing. */
   @Test
-  void whoAsksAgainIsToldAgainThatTheEntryIsSkipped() {
+  void aRepeatedRequestReportsThatTheEntryIsSkipped() {
     poisoned();
     skip("n2", poisonIndex(), poisonTerm());
     group.nodes.keySet().forEach(group::restart);
@@ -107,7 +107,7 @@ class SkippedEntryTest {
   }
 
   @Test
-  void aMemberThatComesUpHoldsTheEntryBackUntilItIsDecided() {
+  void aMemberThatStartsHoldsTheEntryBackUntilItIsDecided() {
     poisoned();
     skip("n1", poisonIndex(), poisonTerm());
     group.nodes.keySet().forEach(id -> group.nodes.get(id).close());
@@ -166,7 +166,7 @@ class SkippedEntryTest {
   }
 
   @Test
-  void aMemberThatHasAppliedWhatTheOthersSkipDoesNotGoOnWithItsOtherState() {
+  void aMemberThatHasAppliedWhatTheOthersSkipDoesNotContinueWithItsOtherState() {
     group.behaviour =
         id ->
             command -> {
@@ -230,7 +230,7 @@ class SkippedEntryTest {
   }
 
   @Test
-  void aDatabaseBetweenASkippedCommandAndTheDecisionIsTakenForWhatItIs() {
+  void aDatabaseBetweenASkippedCommandAndTheDecisionIsAccepted() {
     poisonedWithDatabases();
     Future<Void> skipped = skip("n1", poisonIndex(), poisonTerm());
     assertThat(skipped.succeeded()).as("%s", skipped.cause()).isTrue();
@@ -283,7 +283,7 @@ class SkippedEntryTest {
   }
 
   @Test
-  void theSessionOfASkippedCommandIsToldSoHoweverOftenItAsks() {
+  void everyRetryOfASkippedSessionCommandIsRejectedAsSkipped() {
     fearPoison();
     ClientReply opened = serve(ClientRequest.openSession(3_600_000, 0));
     ClientRequest command =

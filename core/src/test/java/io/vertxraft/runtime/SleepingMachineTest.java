@@ -81,7 +81,7 @@ class SleepingMachineTest {
   }
 
   @Test
-  void what_a_leader_knew_before_it_slept_is_too_old_for_a_bounded_read() {
+  void a_leaders_contact_before_a_sleep_is_too_old_for_a_bounded_read() {
     NodeRuntime node = leaderWithLease();
     fixture.scheduler.sleep();
     Future<Buffer> read = fixture.read(node, Consistency.bounded(5_000), "x");
@@ -91,7 +91,7 @@ class SleepingMachineTest {
   }
 
   @Test
-  void what_a_follower_was_told_before_it_slept_is_too_old_for_a_bounded_read() {
+  void a_followers_read_index_before_a_sleep_is_too_old_for_a_bounded_read() {
     NodeRuntime node = fixture.start(NodeFixture.options(3));
     fixture.receiver.receive("n2", new AppendEntries(1, 0, 0, 0, List.of()));
     fixture.receiver.receive(

@@ -77,7 +77,7 @@ class SnapshotConcurrencyTest {
 
   @ParameterizedTest(name = "{0}: {1} -> {2}")
   @MethodSource("cells")
-  void everyCellIsWhatHappens(String state, String arriving, String said) {
+  void everyCellMatchesTheBehaviour(String state, String arriving, String said) {
     activity = SnapshotActivity.valueOf(state);
     bringTo(activity);
     assertThat(fixture.snapshotStatus().getActivity()).isEqualTo(activity);

@@ -30,7 +30,7 @@ class SnapshotDownloadTest extends DownloadStories {
   // --- the way it goes --------------------------------------------------------------------------
 
   @Test
-  void aSnapshotIsFetchedPieceByPieceWithFewUnderWay() {
+  void aSnapshotIsFetchedChunkByChunkWithFewInFlight() {
     List<Sent> pieces = firstPieces();
     assertThat(pieces).extracting(Sent::to).containsOnly("n2");
     int mostUnderWay = pieces.size();
@@ -49,7 +49,7 @@ class SnapshotDownloadTest extends DownloadStories {
   }
 
   @Test
-  void piecesMayArriveInAnyOrderAndTwice() {
+  void chunksMayArriveInAnyOrderAndTwice() {
     fixture.with(o -> o.setChunksInFlightMax(8));
     List<Sent> pieces = new ArrayList<>(firstPieces());
     assertThat(pieces).hasSize(8);
@@ -76,7 +76,7 @@ class SnapshotDownloadTest extends DownloadStories {
   }
 
   @Test
-  void fiveThousandPiecesGoNoDeeperThanOne() {
+  void fiveThousandChunksDoNotDeepenTheStack() {
     fixture.base.snapshots.immediate = true;
     Map<String, Buffer> files = SnapshotFixture.stateFile(10);
     files.put("big", Buffer.buffer(new byte[20_000]));
@@ -91,7 +91,7 @@ class SnapshotDownloadTest extends DownloadStories {
   }
 
   @Test
-  void piecesMayComeDeflated() {
+  void chunksMayComeDeflated() {
     fixture.with(o -> o.setCompressed(true).setChunkBytes(1_000));
     fixture.remote.put(10L, new LinkedHashMap<>(SnapshotFixture.stateFile(10)));
     fixture.remote.get(10L).put("zeros", Buffer.buffer(new byte[900]));
@@ -151,7 +151,7 @@ class SnapshotDownloadTest extends DownloadStories {
 
   /** Camunda 6092: a late offer must take nothing away. */
   @Test
-  void anOfferOfWhatIsCommittedHereChangesNothing() {
+  void anOfferOfLocallyCommittedEntriesChangesNothing() {
     fixture.start().commands(1, 12);
     fixture.leaderHas(10).offer(10, 10);
 
@@ -188,7 +188,7 @@ class SnapshotDownloadTest extends DownloadStories {
   // --- what gets lost ---------------------------------------------------------------------------
 
   @Test
-  void whatDoesNotArriveIsAskedForAgainAndALateAnswerIsAsGood() {
+  void aMissingChunkIsRequestedAgainAndALateReplyIsAccepted() {
     fixture.with(o -> o.setChunkTimeoutMs(100));
     List<Sent> lost = firstPieces();
     fixture.advanceMs(99);
@@ -220,7 +220,7 @@ class SnapshotDownloadTest extends DownloadStories {
 
   /** The first answer may have been cut short, and its rest been asked for already. */
   @Test
-  void aPieceThatWasAskedForTwiceIsTakenOnce() {
+  void aChunkThatWasAskedForTwiceIsTakenOnce() {
     fixture.with(o -> o.setChunkTimeoutMs(100));
     List<Sent> late = firstPieces();
     fixture.advanceMs(101);
@@ -263,7 +263,7 @@ class SnapshotDownloadTest extends DownloadStories {
   }
 
   @Test
-  void aSourceThatIsSilentIsGivenUpAndWhatIsHereStaysForTheNextAttempt() {
+  void aSilentSourceIsAbandonedAndReceivedChunksAreKeptForTheNextAttempt() {
     fixture.with(o -> o.setChunkTimeoutMs(100));
     firstPieces().forEach(fixture::answer);
     fixture.advanceMs(101);
@@ -332,7 +332,7 @@ class SnapshotDownloadTest extends DownloadStories {
   }
 
   @Test
-  void aSourceThatLosesItsSnapshotsAgainAndAgainIsGivenUp() {
+  void aSourceThatLosesItsSnapshotsAgainAndAgainIsAbandoned() {
     fixture.start();
     fixture.leaderHas(10).offer(10, 10);
     for (int i = 0; i < 20; i++) {
@@ -396,7 +396,7 @@ class SnapshotDownloadTest extends DownloadStories {
   }
 
   @Test
-  void bytesThatAreNotTheAnnouncedOnesAreThrownAwayAndFetchedAnew() {
+  void bytesThatAreNotTheAnnouncedOnesAreThrownAwayAndFetchedAgain() {
     List<Sent> pieces = firstPieces();
     SnapshotRequest first = request(pieces.get(0));
     fixture.base.receiver.receive(
@@ -433,7 +433,7 @@ class SnapshotDownloadTest extends DownloadStories {
   @EnumSource(
       value = Step.class,
       names = {"RECEIVE", "APPEND", "SYNC", "RENAME", "VERIFY"})
-  void aDiskThatFailsAtAnyStepFailsTheAttemptAndTheNextOneGoesOn(Step step) {
+  void aDiskThatFailsAtAnyStepFailsTheAttemptAndTheNextOneContinues(Step step) {
     fixture.base.snapshots.fault(step, Fault.FAILS);
     fixture.start().commands(1, 3);
     fixture.leaderHas(10).offer(10, 10);
@@ -451,7 +451,7 @@ class SnapshotDownloadTest extends DownloadStories {
   }
 
   @Test
-  void aDamagedSnapshotThatEndsWhereTheNewOneEndsMakesPlace() {
+  void aCorruptSnapshotAtTheSameIndexIsReplaced() {
     fixture.diskHas(1, 3);
     fixture.diskHasSnapshot(10);
     fixture.base.snapshots.damage(10);
@@ -463,7 +463,7 @@ class SnapshotDownloadTest extends DownloadStories {
   }
 
   @Test
-  void aRestartAnywhereGoesOnFromWhatIsHere() {
+  void aRestartAtAnyPointResumesTheDownload() {
     long asked = 0;
     fixture.start();
     fixture.leaderHas(10);

@@ -105,7 +105,7 @@ class SnapshotLoadTest {
   }
 
   @Test
-  void whatFollowsTheSnapshotIsAppliedWhenItIsLoadedAndNotBefore() {
+  void laterEntriesAreAppliedOnlyAfterTheSnapshotIsLoaded() {
     holdLoading();
     fixture.start().commands(1, 3);
     install();
@@ -179,7 +179,7 @@ class SnapshotLoadTest {
   }
 
   @Test
-  void aSnapshotThatCannotBeOpenedForLoadingIsFatalForTheMemberAndTheNextLifeStartsAnew() {
+  void aSnapshotThatCannotBeOpenedForLoadingIsFatalForTheMemberAndTheNextProcessStartsOver() {
     fixture.base.snapshots.fault(Step.OPEN, Fault.FAILS);
     fixture.start();
     install();
@@ -201,7 +201,8 @@ class SnapshotLoadTest {
   }
 
   @Test
-  void aSnapshotThatIsDamagedWhileItIsLoadedAtAStartFailsTheMemberAndTheNextLifeTakesTheOlderOne() {
+  void
+      aSnapshotThatIsCorruptWhileItIsLoadedAtAStartFailsTheMemberAndTheNextProcessTakesTheOlderOne() {
     fixture.diskHas(1, 10);
     fixture.diskHasSnapshot(4);
     fixture.diskHasSnapshot(8);
@@ -224,7 +225,8 @@ class SnapshotLoadTest {
   }
 
   @Test
-  void oneThatIsDamagedWhileItIsLoadedAfterAnInstallFailsTheMemberAndTheNextLifeIsGivenItAnew() {
+  void
+      oneThatIsCorruptWhileItIsLoadedAfterAnInstallFailsTheMemberAndTheNextProcessIsGivenItAgain() {
     damageBeforeReading(10);
     fixture.start().commands(1, 3);
     install();

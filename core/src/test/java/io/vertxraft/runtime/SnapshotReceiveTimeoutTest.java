@@ -42,8 +42,7 @@ class SnapshotReceiveTimeoutTest extends DownloadStories {
   @EnumSource(
       value = Step.class,
       names = {"APPEND", "SYNC", "RENAME", "VERIFY"})
-  void aDownloadWhoseDiskDoesNotAnswerIsGivenUpAndAnotherOneSucceedsWhateverTheDiskSaysLater(
-      Step step) {
+  void aDownloadWithAStalledDiskIsAbortedAndTheNextSucceedsDespiteLateCompletions(Step step) {
     hangs(step);
     assertThat(fixture.causes(RaftEventType.SNAPSHOT_FAILED))
         .containsExactly(
@@ -69,7 +68,7 @@ class SnapshotReceiveTimeoutTest extends DownloadStories {
   @EnumSource(
       value = Step.class,
       names = {"APPEND", "SYNC", "RENAME", "VERIFY"})
-  void whatTheDiskSaysTooLateInTheMiddleOfTheNextAttemptDoesNotHarmThat(Step step) {
+  void aLateDiskCompletionDoesNotAffectTheNextAttempt(Step step) {
     hangs(step);
     fixture.advanceMs(1_000);
     fixture.offer(10, 10);
@@ -146,7 +145,7 @@ class SnapshotReceiveTimeoutTest extends DownloadStories {
   }
 
   @Test
-  void ofADownloadThatHasEndedMeanwhileNothingIsTold() {
+  void aFinishedDownloadReportsNoTimeout() {
     fixture.base.snapshots.fault(Step.APPEND, Fault.HANGS);
     fixture.start();
     fixture.leaderHas(10);

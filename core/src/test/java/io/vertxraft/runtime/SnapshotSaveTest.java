@@ -49,7 +49,7 @@ class SnapshotSaveTest {
 
   /** Between two entries, and applying goes on. */
   @Test
-  void theStateIsCapturedBetweenTwoBatchesAndApplyingGoesOnWhileItIsWritten() {
+  void theStateIsCapturedBetweenTwoBatchesAndApplyingContinuesWhileItIsWritten() {
     Promise<Void> batch = Promise.promise();
     Promise<Void> written = Promise.promise();
     fixture.ledger.saving =
@@ -118,7 +118,7 @@ class SnapshotSaveTest {
   }
 
   @Test
-  void timeAloneIsNoOccasionIfNothingIsNew() {
+  void theIntervalTriggersNoSnapshotWithoutNewEntries() {
     fixture.with(o -> o.setIntervalMs(10)).start().commands(1, 1);
     fixture.advanceMs(11);
     fixture.advanceMs(11);
@@ -128,7 +128,7 @@ class SnapshotSaveTest {
   }
 
   @Test
-  void theOccasionsCountFromTheSnapshotThatAnEarlierLifeTook() {
+  void theTriggersCountFromTheSnapshotBeforeARestart() {
     fixture.diskHas(1, 10);
     fixture.diskHasSnapshot(10);
     fixture.with(o -> o.setEntries(5)).start().commands(11, 14);
@@ -141,7 +141,7 @@ class SnapshotSaveTest {
   // --- what is skipped --------------------------------------------------------------------------
 
   @Test
-  void nothingIsSavedBeforeEnoughIsNewAndNothingIsCut() {
+  void nothingIsSavedBeforeEnoughIsNewAndNothingIsCompacted() {
     fixture.with(o -> o.setEntriesMin(3)).start().commands(1, 3);
     assertThat(fixture.save().result().getOutcome()).isEqualTo(SnapshotOutcome.TAKEN);
 
@@ -155,7 +155,7 @@ class SnapshotSaveTest {
   }
 
   @Test
-  void aDiskThatIsShortOfRoomIsNotWrittenToUntilThereIsRoomAgain() {
+  void noSnapshotIsWrittenWhileDiskSpaceIsLow() {
     fixture.with(o -> o.setEntries(2)).start().commands(1, 2, 0);
     fixture.base.room(new Room(true, 10, "10 bytes are left"));
     fixture.base.receiver.receive("n2", new AppendEntries(1, 2, 1, 2, List.of()));
@@ -171,7 +171,7 @@ class SnapshotSaveTest {
   }
 
   @Test
-  void aStateMachineWithoutSnapshotsIsAskedOnceAndNobodyIsTold() {
+  void aStateMachineWithoutSnapshotsIsAskedOnceAndNoFailureIsReported() {
     List<String> asked = new ArrayList<>();
     fixture.base.stateMachine =
         new StateMachine() {
@@ -325,7 +325,7 @@ class SnapshotSaveTest {
   }
 
   @Test
-  void aSaveThatNeverEndsIsGivenUpAndTheNextOneIsTaken() {
+  void aSaveThatNeverEndsIsAbortedAndTheNextOneIsTaken() {
     Promise<Void> never = Promise.promise();
     List<Throwable> told = new ArrayList<>();
     fixture.ledger.saving =
@@ -350,7 +350,7 @@ class SnapshotSaveTest {
   }
 
   @Test
-  void aSaveThatAStuckBatchKeepsFromBeginningIsGivenUpWithoutACall() {
+  void aSaveThatAStuckBatchKeepsFromBeginningIsAbortedWithoutACall() {
     Promise<Void> batch = Promise.promise();
     fixture.with(o -> o.setSaveTimeoutMs(1_000)).start().commands(1, 1);
     fixture.ledger.heldBatch = batch;
@@ -385,7 +385,7 @@ class SnapshotSaveTest {
 
   /** It is there, and verified: a leader may offer it. */
   @Test
-  void aSnapshotThatIsPublishedAfterItWasGivenUpCountsAllTheSame() {
+  void aSnapshotThatIsPublishedAfterItWasAbortedCountsAnyway() {
     fixture.base.snapshots.faultOnce(Step.VERIFY, Fault.HANGS, 0);
     fixture.with(o -> o.setSaveTimeoutMs(1_000)).start().commands(1, 3);
     fixture.save();
@@ -448,7 +448,7 @@ class SnapshotSaveTest {
   }
 
   @Test
-  void aMemberThatFailsTellsWhoWaitsForASnapshot() {
+  void aFailingMemberFailsPendingSnapshotRequests() {
     fixture.ledger.saving = writer -> Promise.<Void>promise().future();
     fixture.start().commands(1, 3);
     Future<SnapshotResult> result = fixture.save();

@@ -64,7 +64,7 @@ class SnapshotServerTest {
   }
 
   @Test
-  void theNewestSnapshotThatHelpsIsGivenPieceByPiece() {
+  void theNewestSnapshotThatHelpsIsGivenChunkByChunk() {
     assertThat(manifest(3).lastIndex()).isEqualTo(5);
 
     SnapshotReply piece = answer(5, "state", 3, 5);
@@ -77,7 +77,7 @@ class SnapshotServerTest {
   }
 
   @Test
-  void aLongManifestIsGivenInPiecesToo() {
+  void aLongManifestIsGivenInChunksToo() {
     byte[] whole = answer(0, "", 0, ALL).data();
     Buffer pieces = Buffer.buffer();
     while (pieces.length() < whole.length) {
@@ -96,7 +96,8 @@ class SnapshotServerTest {
     "5, state, 15, there is no byte 15 of 'state'",
     "5, state, -1, there is no byte -1 of 'state'"
   })
-  void whatIsNotThereIsRefusedWithTheReason(long index, String file, long offset, String why) {
+  void aRequestForMissingDataIsRefusedWithTheReason(
+      long index, String file, long offset, String why) {
     SnapshotReply reply = answer(index, file, offset, ALL);
 
     assertThat(reply.outcome()).isEqualTo(Outcome.NOT_FOUND);
@@ -104,7 +105,7 @@ class SnapshotServerTest {
   }
 
   @Test
-  void aStrangerIsNotAnswered() {
+  void aForeignNodeIsNotAnswered() {
     fixture.base.receiver.receive("n9", new SnapshotRequest(1, 5, "", 0, ALL, false));
     fixture.run();
 
@@ -113,7 +114,7 @@ class SnapshotServerTest {
   }
 
   @Test
-  void aSnapshotThatIsBeingFetchedIsNotDeletedUntilNobodyHasAskedForAMinute() {
+  void aSnapshotInTransferIsKeptUntilAMinuteAfterTheLastRequest() {
     assertThat(manifest(5).lastIndex()).isEqualTo(5);
     answer(3, "state", 0, 1);
     fixture.commands(6, 6);
@@ -149,7 +150,7 @@ class SnapshotServerTest {
   }
 
   @Test
-  void manyQuestionsThatWaitForAnOpeningHaveItVerifiedOnce() {
+  void manyRequestsThatWaitForAnOpeningHaveItVerifiedOnce() {
     int before = fixture.base.snapshots.calls.getOrDefault(Step.OPEN, 0);
     fixture.base.snapshots.fault(Step.OPEN, Fault.HANGS);
     ask(5, "", 0, ALL);
@@ -168,7 +169,7 @@ class SnapshotServerTest {
 
   /** Hashicorp 522: a leader whose snapshots cannot be read must not offer them for ever. */
   @Test
-  void aSnapshotThatTurnsOutDamagedIsOfferedNoMoreAndANewOneIsTakenAtOnce() {
+  void aSnapshotThatTurnsOutCorruptIsOfferedNoMoreAndANewOneIsTakenAtOnce() {
     fixture.base.snapshots.damage(5);
     fixture.commands(6, 6);
 
@@ -182,7 +183,7 @@ class SnapshotServerTest {
 
   /** Verified once, it stays open as long as somebody asks: nobody else would ever look again. */
   @Test
-  void oneThatIsDamagedWhileItIsOpenIsFoundOutWhenSomebodyWhoHadItAllAsksForItAgain() {
+  void corruptionOfAnOpenSnapshotIsDetectedWhenAFollowerFetchesItAgain() {
     manifest(5);
     assertThat(text(answer(5, "state", 0, 8))).isEqualTo("c1,c2,c3");
     fixture.base.snapshots.damage(5);
@@ -198,7 +199,7 @@ class SnapshotServerTest {
   }
 
   @Test
-  void whoAsksAgainAndAgainForAWholeOneGetsItAgainAndAgain() {
+  void anIntactSnapshotCanBeFetchedRepeatedly() {
     for (int i = 0; i < 3; i++) {
       assertThat(manifest(5).lastIndex()).isEqualTo(5);
       assertThat(text(answer(5, "state", 0, ALL))).isEqualTo("c1,c2,c3,c4,c5");
@@ -209,7 +210,7 @@ class SnapshotServerTest {
   }
 
   @Test
-  void ifNothingIsNewTheNewOneTakesThePlaceOfTheDamagedOne() {
+  void ifNothingIsNewTheNewOneTakesThePlaceOfTheCorruptOne() {
     fixture.base.snapshots.damage(5);
     assertThat(answer(5, "", 0, ALL).outcome()).isEqualTo(Outcome.NOT_FOUND);
 
@@ -235,7 +236,7 @@ class SnapshotServerTest {
   }
 
   @Test
-  void aReadThatFailsUnderWayTellsTheOtherToLookAnew() {
+  void aFailedReadMakesTheFollowerLookForASnapshotAgain() {
     manifest(5);
     fixture.commands(6, 6);
     fixture.base.snapshots.failure =
@@ -251,7 +252,7 @@ class SnapshotServerTest {
   @EnumSource(
       value = Step.class,
       names = {"OPEN", "READ"})
-  void troubleThatIsNotTheSnapshotsIsToldAndChangesNothing(Step step) {
+  void aFailureUnrelatedToTheSnapshotIsReportedAndChangesNothing(Step step) {
     fixture.base.snapshots.fault(step, Fault.FAILS);
     SnapshotReply reply = answer(5, "state", 0, 2);
 

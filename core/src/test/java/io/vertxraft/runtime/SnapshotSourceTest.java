@@ -24,7 +24,7 @@ class SnapshotSourceTest extends DownloadStories {
   // --- who leads --------------------------------------------------------------------------------
 
   @Test
-  void aNewTermEndsItAndTheNewLeadersOfferGoesOnFromWhatIsHere() {
+  void aNewTermEndsTheDownloadAndTheNewLeadersOfferResumesIt() {
     List<Sent> pieces = firstPieces();
     pieces.forEach(fixture::answer);
     List<Sent> late = fixture.questions();
@@ -45,7 +45,7 @@ class SnapshotSourceTest extends DownloadStories {
   }
 
   @Test
-  void aLeaderThatIsNotHeardForAWhileIsAskedOnAllTheSame() {
+  void requestsContinueWhileTheLeaderIsBrieflySilent() {
     List<Sent> pieces = firstPieces();
     fixture.advanceMs(4_000);
     assertThat(fixture.node.core().leaderId()).isNull();
@@ -57,7 +57,7 @@ class SnapshotSourceTest extends DownloadStories {
   }
 
   @Test
-  void anOfferThatTheRunningOneDoesNotServeStartsAnew() {
+  void anOfferThatTheRunningOneDoesNotServeStartsOver() {
     List<Sent> old = firstPieces();
     fixture.remote.clear();
     fixture.leaderHas(12).offer(12, 11);
@@ -127,7 +127,7 @@ class SnapshotSourceTest extends DownloadStories {
   }
 
   @Test
-  void aStorageWithoutSnapshotsSaysSo() {
+  void aStorageWithoutSnapshotsReportsIt() {
     fixture.base.snapshots.failure =
         new StorageException(
             StorageException.Kind.IO_ERROR, "this storage does not support snapshots");

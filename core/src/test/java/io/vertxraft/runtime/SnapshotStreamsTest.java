@@ -96,7 +96,7 @@ class SnapshotStreamsTest {
   }
 
   @Test
-  void aFileIsCompleteWhenEndSaysSoAndTheLastPieceIsOnDisk() {
+  void aFileIsCompleteWhenItHasEndedAndTheLastChunkIsOnDisk() {
     saving();
     fixture.base.snapshots.fault(Step.APPEND, Fault.HANGS);
     Future<Void> end = writer.write(Buffer.buffer("x"));
@@ -110,7 +110,7 @@ class SnapshotStreamsTest {
   }
 
   @Test
-  void aBigBufferGoesToTheDiskInPiecesAndFewAtATime() {
+  void aBigBufferGoesToTheDiskInChunksAndFewAtATime() {
     Buffer big = Buffer.buffer(new byte[5 * MIB + 3]).setByte(5 * MIB, (byte) 7);
     saving();
     Future<Void> written = writer.write("big", big);
@@ -124,7 +124,7 @@ class SnapshotStreamsTest {
   }
 
   @Test
-  void tenThousandWritesThatEndAtOnceGoNoDeeper() {
+  void tenThousandSynchronousWritesDoNotDeepenTheStack() {
     fixture.base.snapshots.immediate = true;
     saving();
     WriteStream<Buffer> file = writer.file("state");
@@ -141,7 +141,7 @@ class SnapshotStreamsTest {
   }
 
   @Test
-  void aWriterIsToldWhenToWaitForTheDiskAndWhenToGoOn() {
+  void aWriterGetsBackpressureFromTheDisk() {
     saving();
     fixture.run();
     fixture.base.snapshots.fault(Step.APPEND, Fault.HANGS);
@@ -168,7 +168,7 @@ class SnapshotStreamsTest {
   }
 
   @Test
-  void whoWaitedForTheDiskOnceIsNotCalledAgainWhenTheLastPieceIsWritten() {
+  void aDrainHandlerIsNotCalledAgainForTheLastChunk() {
     Future<SnapshotResult> result = saving();
     WriteStream<Buffer> file = writer.file("state");
     List<String> drained = new ArrayList<>();
@@ -186,7 +186,7 @@ class SnapshotStreamsTest {
   }
 
   @Test
-  void whatIsWrittenAfterTheEndIsRefusedAndHarmsNothing() {
+  void aWriteAfterTheEndIsRefusedWithoutEffect() {
     Future<SnapshotResult> result = saving();
     WriteStream<Buffer> file = writer.file("state");
     file.end(Buffer.buffer("x"));
@@ -214,7 +214,7 @@ class SnapshotStreamsTest {
   }
 
   @Test
-  void onceTheSnapshotIsGivenUpEveryStreamFailsWithTheReason() {
+  void onceTheSnapshotIsAbortedEveryStreamFailsWithTheReason() {
     fixture.with(o -> o.setSaveTimeoutMs(100));
     saving();
     fixture.base.snapshots.fault(Step.APPEND, Fault.HANGS);
@@ -258,7 +258,7 @@ class SnapshotStreamsTest {
   }
 
   @Test
-  void aFileComesInPiecesAsTheReaderWantsThem() {
+  void aFileComesInChunksAsTheReaderWantsThem() {
     Buffer big = Buffer.buffer(new byte[MIB + 5]).setByte(MIB, (byte) 7);
     loading(Map.of("big", big));
     ReadStream<Buffer> stream = reader.file("big");
@@ -280,7 +280,7 @@ class SnapshotStreamsTest {
   }
 
   @Test
-  void whoPausesAtTheLastPieceHearsOfTheEndWhenItGoesOn() {
+  void aReaderPausedAtTheLastChunkGetsTheEndWhenItResumes() {
     loading(Map.of("small", Buffer.buffer("all in one piece")));
     List<String> seen = new ArrayList<>();
     ReadStream<Buffer> stream = reader.file("small");
@@ -322,7 +322,7 @@ class SnapshotStreamsTest {
   }
 
   @Test
-  void aDiskThatFailsTellsTheReader() {
+  void aDiskFailureReachesTheReader() {
     fixture.base.snapshots.fault(Step.READ, Fault.FAILS);
     loading(Map.of("a", Buffer.buffer("content")));
     List<String> told = new ArrayList<>();
@@ -349,7 +349,7 @@ class SnapshotStreamsTest {
   }
 
   @Test
-  void aReaderThatThrowsIsToldOfItAndGetsNothingMore() {
+  void aReaderThatThrowsGetsTheExceptionAndNoMoreData() {
     loading(Map.of("big", Buffer.buffer(new byte[2 * MIB])));
     List<String> told = new ArrayList<>();
     reader
@@ -379,7 +379,7 @@ class SnapshotStreamsTest {
   }
 
   @Test
-  void theLastPieceOfADamagedFileIsNotGivenOutAndTheMemberFailsWithoutWaitingForTheStateMachine() {
+  void theLastChunkOfACorruptFileIsNotGivenOutAndTheMemberFailsWithoutWaitingForTheStateMachine() {
     loadingThreePieces(true);
     List<Integer> pieces = new ArrayList<>();
     List<String> told = new ArrayList<>();
@@ -396,7 +396,7 @@ class SnapshotStreamsTest {
   }
 
   @Test
-  void aDamagedFileIsNotGivenOutAsAWhole() {
+  void aCorruptFileIsNotGivenOutAsAWhole() {
     loadingThreePieces(true);
     Future<Buffer> whole = reader.read("big");
     fixture.run();
@@ -426,7 +426,7 @@ class SnapshotStreamsTest {
   }
 
   @Test
-  void aStateMachineThatCannotMakeSenseOfDamagedBytesIsNotToBlame() {
+  void aLoadFailureOnCorruptBytesIsAttributedToTheSnapshot() {
     loadingThreePieces(true);
     reader.file("big").pause().handler(piece -> {}).fetch(1);
     fixture.run();
@@ -437,7 +437,7 @@ class SnapshotStreamsTest {
   }
 
   @Test
-  void aStateMachineThatCannotMakeSenseOfTheRightBytesIs() {
+  void aLoadFailureOnIntactBytesIsAttributedToTheStateMachine() {
     loadingThreePieces(false);
     reader.file("big").pause().handler(piece -> {}).fetch(1);
     fixture.run();
@@ -448,7 +448,7 @@ class SnapshotStreamsTest {
   }
 
   @Test
-  void damageInAFileThatNobodyReadsIsLeftToTheNextVerification() {
+  void corruptionInAnUnreadFileIsLeftToTheNextVerification() {
     Map<String, Buffer> files = new LinkedHashMap<>();
     files.put("damaged", Buffer.buffer("unread"));
     files.put("whole", Buffer.buffer("content"));
@@ -464,7 +464,7 @@ class SnapshotStreamsTest {
   }
 
   @Test
-  void aFileThatHasBecomeShorterIsDamaged() {
+  void aFileThatHasBecomeShorterIsCorrupt() {
     loadingThreePieces(false);
     fixture.base.snapshots.published.get(3L).files.put("big", Buffer.buffer(new byte[7]));
     Future<Buffer> whole = reader.read("big");

@@ -34,7 +34,7 @@ class StagesTest {
   }
 
   @Test
-  void whatHasNotBeenAppendedYetIsInTheFirstStage() {
+  void commandsBeforeTheAppendAreInTheNodeStage() {
     NodeRuntime node = fixture.lead(NodeFixture.options(1));
     // The status is taken first.
     Future<RaftStatus> status = node.status();
@@ -54,7 +54,7 @@ class StagesTest {
   }
 
   @Test
-  void whatADiskHasNotWrittenIsInTheSecond() {
+  void unwrittenEntriesAreInTheLogStage() {
     NodeRuntime node = fixture.lead(NodeFixture.options(1).setStorageStallMs(60_000));
     long before = stage(node, RaftStage.LOG).getBatches();
     fixture.diskIsStuck = true;
@@ -83,7 +83,7 @@ class StagesTest {
   }
 
   @Test
-  void whatTheStateMachineHasNotAnsweredIsInTheThird() {
+  void unansweredCommandsAreInTheStateMachineStage() {
     NodeRuntime node = fixture.lead(NodeFixture.options(1));
     fixture.stateMachine =
         batch -> {

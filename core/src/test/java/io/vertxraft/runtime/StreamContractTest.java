@@ -57,7 +57,7 @@ class StreamContractTest {
 
   @ParameterizedTest
   @MethodSource(READ)
-  void whoPausesGetsWhatItFetchesAndTheEndOnlyWhenItGoesOnAfterTheLast(ReadSide side) {
+  void aPausedReaderGetsFetchedItemsAndTheEndOnlyAfterItResumes(ReadSide side) {
     ReadStream<Object> stream = open(side, 3);
     stream.handler(
         item -> {
@@ -106,7 +106,7 @@ class StreamContractTest {
 
   @ParameterizedTest
   @MethodSource(READ)
-  void whatComesBeforeThereIsAHandlerIsNotLost(ReadSide side) {
+  void itemsBeforeTheHandlerIsSetAreNotLost(ReadSide side) {
     ReadStream<Object> stream = open(side, 3);
     side.run();
     assertThat(seen).isEmpty();
@@ -119,7 +119,7 @@ class StreamContractTest {
 
   @ParameterizedTest
   @MethodSource(READ)
-  void anotherHandlerGoesOnWhereTheOneBeforeWasTakenAway(ReadSide side) {
+  void aNewHandlerContinuesWhereThePreviousOneWasRemoved(ReadSide side) {
     ReadStream<Object> stream = open(side, 4);
     stream.handler(
         item -> {
@@ -141,7 +141,7 @@ class StreamContractTest {
 
   @ParameterizedTest
   @MethodSource(READ)
-  void whoComesAfterTheEndIsToldOfIt(ReadSide side) {
+  void aLateEndHandlerIsCalled(ReadSide side) {
     ReadStream<Object> stream = open(side, 1);
     stream.handler(note(side));
     side.run();
@@ -160,7 +160,7 @@ class StreamContractTest {
 
   @ParameterizedTest
   @MethodSource(READ)
-  void aFailureIsToldOnceAndAgainToWhoComesLaterAndNothingFollowsIt(ReadSide side) {
+  void aFailureReachesEachExceptionHandlerOnceAndNothingFollowsIt(ReadSide side) {
     ReadStream<Object> stream = open(side, 3);
     stream.handler(
         item -> {
@@ -293,7 +293,7 @@ class StreamContractTest {
 
   @ParameterizedTest
   @MethodSource("io.vertxraft.runtime.WriteSide#commandStreams")
-  void whoWritesGoesOnWhenThePipeOfTheRepliesBreaks(WriteSide.Commands side) {
+  void theWriterContinuesWhenThePipeOfTheRepliesBreaks(WriteSide.Commands side) {
     WriteStream<Buffer> stream = side.stream(new CommandStreamOptions().setCommandsMax(4));
     @SuppressWarnings("unchecked")
     ReadStream<Object> replies = (ReadStream<Object>) (ReadStream<?>) stream;
@@ -390,7 +390,7 @@ class StreamContractTest {
 
   @ParameterizedTest
   @MethodSource(WRITE)
-  void whoWaitsForRoomIsCalledOnceForEachWait(WriteSide side) {
+  void theDrainHandlerIsCalledOnceForEachWait(WriteSide side) {
     WriteStream<Buffer> stream = side.open();
     stream.drainHandler(room -> seen.add("room"));
     side.run();
@@ -415,7 +415,7 @@ class StreamContractTest {
 
   @ParameterizedTest
   @MethodSource(WRITE)
-  void whoAsksForRoomWhenItIsThereAgainIsCalled(WriteSide side) {
+  void aDrainHandlerSetAfterTheDrainIsCalled(WriteSide side) {
     WriteStream<Buffer> stream = side.open();
     side.hold();
     fill(stream);
@@ -430,7 +430,7 @@ class StreamContractTest {
 
   @ParameterizedTest
   @MethodSource(WRITE)
-  void nobodyIsCalledForRoomInAStreamThatHasEnded(WriteSide side) {
+  void anEndedStreamCallsNoDrainHandler(WriteSide side) {
     WriteStream<Buffer> stream = side.open();
     stream.drainHandler(room -> seen.add("room"));
     side.run();
@@ -448,7 +448,7 @@ class StreamContractTest {
 
   @ParameterizedTest
   @MethodSource(WRITE)
-  void whoWaitsForRoomIsCalledWhenTheStreamFailsAndLearnsItFromTheNextWrite(WriteSide side) {
+  void aFailureCallsTheDrainHandlerAndFailsTheNextWrite(WriteSide side) {
     WriteStream<Buffer> stream = side.open();
     side.hold();
     fill(stream);
@@ -467,7 +467,7 @@ class StreamContractTest {
 
   @ParameterizedTest
   @MethodSource(WRITE)
-  void whoAsksLateWhyTheStreamHasFailedIsTold(WriteSide side) {
+  void aLateExceptionHandlerGetsTheFailure(WriteSide side) {
     WriteStream<Buffer> stream = side.open();
     side.fail();
     stream.write(Buffer.buffer("late"));
@@ -542,7 +542,7 @@ class StreamContractTest {
 
   @ParameterizedTest
   @MethodSource(WRITE)
-  void aPipeIntoAStreamThatIsHeldUpGoesOnAndEnds(WriteSide side) {
+  void aPipeIntoAStreamThatIsHeldUpContinuesAndEnds(WriteSide side) {
     WriteStream<Buffer> stream = side.open();
     side.hold();
     Future<Void> piped = new Source(side.scheduler(), 50).pipeTo(stream);

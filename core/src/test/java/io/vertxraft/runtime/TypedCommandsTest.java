@@ -105,7 +105,7 @@ class TypedCommandsTest {
   }
 
   @Test
-  void snapshotsGoThrough() {
+  void snapshotsAreDelegated() {
     lead(StateMachine.typed(DIGITS, DIGITS, counter));
     apply(42);
     SnapshotResult saved = fixture.save().result();
@@ -136,7 +136,7 @@ class TypedCommandsTest {
 
   /** Otherwise it would stop the group at each of its starts. */
   @Test
-  void aCommandThatTheMembersCannotReadIsRejectedAndItsCallerTold() {
+  void anUndecodableCommandIsRejected() {
     lead(StateMachine.typed(DIGITS, DIGITS, counter));
     TypedCommands<String, Integer> foreign = fixture.node.typed(Codec.string(), DIGITS);
     Future<Integer> unreadable = foreign.apply("many");
@@ -218,7 +218,7 @@ class TypedCommandsTest {
   }
 
   @Test
-  void aStreamGoesOnAfterACommandThatTheApplicationRefuses() {
+  void aStreamContinuesAfterACommandThatTheApplicationRefuses() {
     lead(
         StateMachine.typed(
             DIGITS,
@@ -276,7 +276,7 @@ class TypedCommandsTest {
 
   @ParameterizedTest
   @ValueSource(classes = {RaftCommands.class, RaftNode.class, RaftSession.class, RaftClient.class})
-  void whatThereIsForBytesThereIsForObjects(Class<?> untyped) {
+  void theTypedApiMirrorsTheByteApi(Class<?> untyped) {
     Set<String> typed = new TreeSet<>();
     for (Method method : TypedCommands.class.getMethods()) {
       typed.add(shape(method, Object.class, TypedCommandStream.class));

@@ -68,7 +68,7 @@ class BadSectorsTest {
     "watermark, 0, 4096",
     "segment-\\d+, 0, 9000000"
   })
-  void aSectorThatCannotBeReadIsDamageThatTheGroupHeals(String name, long from, long to)
+  void aSectorThatCannotBeReadIsCorruptionThatTheGroupRepairs(String name, long from, long to)
       throws Exception {
     Path directory = Damages.copy(healthy, scratch.resolve("copy"));
     FileCalls disk = new FailingReads(name, from, to, FailingReads.BAD_SECTOR);
@@ -116,7 +116,7 @@ class BadSectorsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"Permission denied", "Too many open files", "Cannot allocate memory"})
-  void whatTheSystemRefusesIsNoDamageAndNothingIsTouched(String reason) throws Exception {
+  void anOperatingSystemRefusalIsNotCorruptionAndChangesNothing(String reason) throws Exception {
     Path directory = Damages.copy(healthy, scratch.resolve("copy"));
     List<String> before = listing(directory);
     FileCalls disk = new FailingReads(".*\\.sst", 0, Long.MAX_VALUE, reason);
@@ -137,7 +137,7 @@ class BadSectorsTest {
   }
 
   @Test
-  void aDamagedIdentityIsRestoredFromItsCopy() throws Exception {
+  void aCorruptIdentityIsRestoredFromItsCopy() throws Exception {
     Path directory = Damages.copy(healthy, scratch.resolve("copy"));
     Path identity = directory.resolve("identity.json");
     String whole = Files.readString(identity);

@@ -253,7 +253,7 @@ class DamagedDirectoryTest {
 
   @ParameterizedTest(name = "no watermark, and {0}")
   @MethodSource("twoFaults")
-  void ifNeitherCopyOfTermAndVoteIsCertainTheMemberIsRefusedForGood(String name, Damage damage)
+  void ifNeitherCopyOfTermAndVoteIsCertainTheMemberIsRefusedPermanently(String name, Damage damage)
       throws Exception {
     Path directory = copyOfHealthy();
     damage.to(directory);
@@ -328,7 +328,7 @@ class DamagedDirectoryTest {
   }
 
   @Test
-  void aRebuildingCutShortByACrashIsDoneAgainOrFinished() throws Exception {
+  void aRebuildingInterruptedByACrashIsDoneAgainOrFinished() throws Exception {
     Path directory = copyOfHealthy();
     Damages.flip(Damages.log(directory), 20);
     Files.createDirectories(directory.resolve("db.rebuilt"));
@@ -358,7 +358,7 @@ class DamagedDirectoryTest {
   }
 
   @Test
-  void aCreationCutShortByACrashIsFinishedAtTheNextStart() throws Exception {
+  void aCreationInterruptedByACrashIsFinishedAtTheNextStart() throws Exception {
     Path directory = scratch.resolve("new");
     DataDirectory.open(directory, "c", "n1").close();
     LevelDbStorage storage = LevelDbStorage.create(options(directory));

@@ -67,7 +67,7 @@ class DirectoryIdentityTest {
   }
 
   @Test
-  void aDamagedNumberIsReplacedSoThatTheMemberCountsAsANewOne() throws Exception {
+  void aCorruptNumberIsReplacedSoThatTheMemberCountsAsANewOne() throws Exception {
     long first = incarnation();
     Files.writeString(directory.resolve("incarnation.json"), "{\"incarnation\": ");
 

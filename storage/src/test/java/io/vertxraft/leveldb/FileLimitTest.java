@@ -19,7 +19,7 @@ class FileLimitTest {
   @TempDir Path directory;
 
   @Test
-  void writesWaitWhileNoFileCanBeOpenedAndGoOnByThemselves() throws Exception {
+  void writesWaitWhileNoFileCanBeOpenedAndContinueByThemselves() throws Exception {
     assumeTrue(System.getProperty("os.name").equals("Linux"), "limits are set as on Linux");
     Shell.assumeWorks("prlimit", "--version");
     Path data = directory.resolve("data");

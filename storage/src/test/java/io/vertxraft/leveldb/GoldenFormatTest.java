@@ -57,7 +57,7 @@ class GoldenFormatTest {
   }
 
   @Test
-  void aRunIsWhatItWas() throws IOException {
+  void theFormatOfARunIsUnchanged() throws IOException {
     List<LogEntry> entries = TestLog.entries(5, 7, 2, 3);
     assertThat(RunCodec.encode(entries)).isEqualTo(golden("run-1.bin"));
     List<LogEntry> decoded = new ArrayList<>();
@@ -66,19 +66,19 @@ class GoldenFormatTest {
   }
 
   @Test
-  void aMetaRecordIsWhatItWas() throws IOException {
+  void theFormatOfAMetaRecordIsUnchanged() throws IOException {
     assertThat(meta().encode("g1")).isEqualTo(golden("meta-2.bin"));
     assertThat(GroupMeta.decode("g1", golden("meta-2.bin"))).isEqualTo(meta());
   }
 
   @Test
-  void aGroupRecordIsWhatItWas() throws IOException {
+  void theFormatOfAGroupRecordIsUnchanged() throws IOException {
     assertThat(GroupRecord.encode(7, "orders")).isEqualTo(golden("group-1.bin"));
     assertThat(GroupRecord.decode(7, golden("group-1.bin"))).isEqualTo("orders");
   }
 
   @Test
-  void aWatermarkIsWhatItWas() throws IOException {
+  void theFormatOfAWatermarkIsUnchanged() throws IOException {
     Path file = directory.resolve("watermark");
     try (Watermark watermark = Watermark.open(file, 0)) {
       watermark.promise(1, new WatermarkEntry.Promise("orders", 5, new HardState(4, "n2")));
@@ -95,7 +95,7 @@ class GoldenFormatTest {
   }
 
   @Test
-  void theManifestOfASnapshotIsWhatItWas() throws IOException {
+  void theFormatOfASnapshotManifestIsUnchanged() throws IOException {
     assertThat(Exported.MANIFEST.encode().getBytes()).isEqualTo(golden("manifest-1.bin"));
     assertThat(SnapshotManifest.decode(Buffer.buffer(golden("manifest-1.bin"))))
         .isEqualTo(Exported.MANIFEST);
@@ -119,7 +119,7 @@ class GoldenFormatTest {
   }
 
   @Test
-  void theManifestsOfImportsAreWhatTheyWere() throws IOException {
+  void theFormatOfImportManifestsIsUnchanged() throws IOException {
     SnapshotManifest earlier = SnapshotManifest.decode(Buffer.buffer(golden("manifest-2.bin")));
     assertThat(earlier.lastIndex() - earlier.skippedIndexes()).isEqualTo(4_711);
     assertThat(earlier.encode().getBytes()).isEqualTo(golden("manifest-2.bin"));
@@ -219,7 +219,7 @@ class GoldenFormatTest {
   }
 
   @Test
-  void aDirectoryOfAnotherFormatIsLeftAloneAndSaysWhoReadsIt() throws Exception {
+  void aDirectoryOfAnotherFormatIsUnchangedAndTheErrorNamesItsRelease() throws Exception {
     unpack(golden("directory-5.zip"), directory);
     Path identity = directory.resolve("identity.json");
     Files.writeString(

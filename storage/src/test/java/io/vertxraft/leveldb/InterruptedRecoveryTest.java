@@ -120,7 +120,7 @@ class InterruptedRecoveryTest {
   }
 
   @Test
-  void aReplayThatIsCutShortIsDoneAgain() throws Exception {
+  void aReplayThatIsInterruptedIsDoneAgain() throws Exception {
     Path killed = killedAfterTheReplay();
     long size = LevelDbLogReader.scan(Damages.log(killed)).keepBytes();
     for (int tenths = 0; tenths <= 10; tenths++) {
@@ -131,7 +131,7 @@ class InterruptedRecoveryTest {
   }
 
   @Test
-  void afterAReplayThatNoSegmentTellsOfNothingIsDoneAgain() throws Exception {
+  void aReplayThatNoSegmentRecordsIsNotRepeated() throws Exception {
     Path killed = killedAfterTheReplay();
     // The third start was killed when the replay was in a table.
     Database.open(killed, database(killed), false, 0, options(killed).settings()).close();
@@ -189,7 +189,7 @@ class InterruptedRecoveryTest {
   }
 
   @Test
-  void whatLevelDbHasCountedAnewIsNotTakenForChangesThatTheJournalLacks() throws Exception {
+  void sequenceNumbersThatLevelDbReassignedAreNotTakenForMissingChanges() throws Exception {
     Path killed = killedWithAllInTables();
     JournalReader reader = JournalReader.read(journal(killed));
     TornTail tail = TornTail.inspect(database(killed), reader);
@@ -208,7 +208,7 @@ class InterruptedRecoveryTest {
   }
 
   @Test
-  void aStartThatReplaysSaysSoBefore() throws Exception {
+  void aReplayIsLoggedBeforeItStarts() throws Exception {
     Path killed = killedWithAllInTables();
     // It ends when the logs are judged, after the replay.
     assertThatThrownBy(
@@ -247,7 +247,7 @@ class InterruptedRecoveryTest {
   }
 
   @Test
-  void aSegmentThatIsGoneIsNoDamageToAGroupThatHasNothingInIt() throws Exception {
+  void aMissingSegmentDoesNotCorruptAGroupWithoutEntriesInIt() throws Exception {
     Path home = directory.resolve("home");
     LevelDbStorage storage = LevelDbStorage.create(options(home));
     GroupStorage group = TestLog.open(storage);

@@ -106,7 +106,7 @@ class JournalTest {
   }
 
   @Test
-  void whatOnlyTheJournalHasIsThereAfterAPowerCut() throws Exception {
+  void changesOnlyInTheJournalSurviveAPowerCut() throws Exception {
     open(inDatabase(directory.resolve("home")));
     append(1, 100);
     Path killed = copy("killed");
@@ -131,7 +131,7 @@ class JournalTest {
   }
 
   @Test
-  void whereverTheLogOfTheDatabaseEndsAfterAPowerCutTheJournalGoesOn() throws Exception {
+  void whereverTheLogOfTheDatabaseEndsAfterAPowerCutTheJournalContinues() throws Exception {
     Path killed = killedWithAllInTheDatabase(options(directory.resolve("home")), 200);
     long size = LevelDbLogReader.scan(Damages.log(killed)).keepBytes();
     Random random = new Random(1);
@@ -177,7 +177,7 @@ class JournalTest {
   }
 
   @Test
-  void aRecordLargerThanASegmentIsWrittenInPieces() throws Exception {
+  void aRecordLargerThanASegmentIsWrittenInChunks() throws Exception {
     open(options(directory.resolve("home")).journalSegmentBytes(32 * 1024));
     TestLog.await(group.write(TestLog.append(1, 4, 1, PAYLOAD)));
     List<LogEntry> large = TestLog.entries(5, 6, 1, 1_700_000);
@@ -219,7 +219,7 @@ class JournalTest {
   }
 
   @Test
-  void damageToTheJournalAloneCostsNothingThatTheDatabaseHas() throws Exception {
+  void corruptionOfTheJournalAloneLosesNothingThatTheDatabaseHas() throws Exception {
     Path killed =
         killedWithAllInTheDatabase(options(directory.resolve("home")).settleBytes(1), 100);
     Damages.flip(segment(killed), 700);
@@ -230,7 +230,7 @@ class JournalTest {
   }
 
   @Test
-  void ifJournalAndDatabaseLoseTheSameTheMemberIsDamagedAndKeepsItsVote() throws Exception {
+  void ifJournalAndDatabaseLoseTheSameTheMemberIsCorruptAndKeepsItsVote() throws Exception {
     Path killed = killedWithAllInTheDatabase(options(directory.resolve("home")), 100);
     Damages.flip(segment(killed), 20_000);
     Damages.truncate(Damages.log(killed), 8_000);
@@ -250,7 +250,7 @@ class JournalTest {
   }
 
   @Test
-  void theJournalOfAnEarlierLifeIsNotTakenForThatOfALaterOne() throws Exception {
+  void theJournalOfAnEarlierProcessIsNotTakenForThatOfALaterOne() throws Exception {
     Path home = directory.resolve("home");
     open(options(home).journalSegmentBytes(64 * 1024));
     append(1, 100);

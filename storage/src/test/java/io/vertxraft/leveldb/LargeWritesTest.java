@@ -50,7 +50,7 @@ class LargeWritesTest {
 
   @ParameterizedTest
   @ValueSource(ints = {LevelDbOptions.LONG_RUN_BYTES, Integer.MAX_VALUE})
-  void whatIsAcknowledgedIsThereAfterAPowerCutThatTheDatabaseDidNotSurvive(int longRunBytes)
+  void acknowledgedWritesSurviveAPowerCutThatTheDatabaseDidNotSurvive(int longRunBytes)
       throws Exception {
     LevelDbStorage storage =
         LevelDbStorage.create(
@@ -82,7 +82,7 @@ class LargeWritesTest {
   }
 
   @Test
-  void whatWasWrittenIsReadWhileMoreIsBeingWritten() throws Exception {
+  void writtenEntriesAreReadableDuringFurtherWrites() throws Exception {
     LevelDbStorage storage = LevelDbStorage.create(options(directory.resolve("home")));
     try {
       GroupStorage group = TestLog.open(storage);

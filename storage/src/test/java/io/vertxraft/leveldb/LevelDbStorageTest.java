@@ -57,7 +57,7 @@ class LevelDbStorageTest {
   }
 
   @Test
-  void aStrangerLeavesNoTraceInADirectory() throws Exception {
+  void aForeignNodeLeavesNoTraceInADirectory() throws Exception {
     TestLog.open(create());
     TestLog.await(storage.close());
     List<String> before = listing();

@@ -137,7 +137,7 @@ class LongRunReaderTest {
   }
 
   @Test
-  void segmentsStayAsLongAsTheirRunsAreNeededThroughLivesThatEndInAnyWay() throws Exception {
+  void neededSegmentsSurviveAnyKindOfRestart() throws Exception {
     long last = 0;
     for (int life = 1; life <= 5; life++) {
       append(last + 1, last + 200);
@@ -156,7 +156,7 @@ class LongRunReaderTest {
   }
 
   @Test
-  void aLogThatIsCutOffGivesItsSegmentsFreeAndTheirFilesAreUsedAgain() throws Exception {
+  void aCompactedLogFreesItsSegmentsForReuse() throws Exception {
     append(1, 1_000);
     assertThat(segments(home)).hasSizeGreaterThan(10);
     TestLog.await(group.truncatePrefix(996));
@@ -177,7 +177,7 @@ class LongRunReaderTest {
   }
 
   @Test
-  void aLogThatStartsAnewNeedsNothingOfTheOldOne() throws Exception {
+  void aLogThatIsResetNeedsNothingOfTheOldOne() throws Exception {
     append(1, 1_000);
     TestLog.await(group.write(new StorageWrite(null, new LogStart(5_001, 1), 0, List.of())));
     drain();
@@ -188,7 +188,7 @@ class LongRunReaderTest {
   }
 
   @Test
-  void aRunThatIsCutInTwoIsReadFromWhereItIs() throws Exception {
+  void aSplitRunIsReadInPlace() throws Exception {
     append(1, 200);
     TestLog.await(group.write(new StorageWrite(null, 16, TestLog.entries(16, 20, 4, PAYLOAD))));
     for (int life = 0; life < 2; life++) {
@@ -199,7 +199,7 @@ class LongRunReaderTest {
   }
 
   @Test
-  void whatIsWrittenOverIsNotNeededAnyMore() throws Exception {
+  void overwrittenRunsAreReleased() throws Exception {
     append(1, 10);
     for (int i = 0; i < 300; i++) {
       List<LogEntry> entries = TestLog.entries(11, 20, 1, PAYLOAD);
@@ -213,7 +213,7 @@ class LongRunReaderTest {
   }
 
   @Test
-  void whatSeveralChangesOfABatchWriteOverCountsOnce() throws Exception {
+  void aRunThatSeveralChangesOfABatchOverwriteCountsOnce() throws Exception {
     append(1, 100);
     CountDownLatch release = TestLog.holdWriter(storage);
     List<Future<Void>> writes = new ArrayList<>();
@@ -244,7 +244,7 @@ class LongRunReaderTest {
   }
 
   @Test
-  void aGroupThatRarelyCutsOffItsLogDoesNotKeepTheSegmentsOfOthers() throws Exception {
+  void aGroupThatRarelyCompactsDoesNotRetainTheSegmentsOfOthers() throws Exception {
     GroupStorage rare = TestLog.await(storage.open(RARE, Runnable::run));
     int rounds = 3 * SegmentReclaimer.SPARSE_SEGMENTS_MAX;
     List<LogEntry> all = new ArrayList<>();
@@ -270,7 +270,7 @@ class LongRunReaderTest {
   }
 
   @Test
-  void aLogEndsBeforeTheFirstEntryThatIsDamagedInASegment() throws Exception {
+  void aLogEndsBeforeTheFirstEntryThatIsCorruptInASegment() throws Exception {
     append(1, 200);
     close();
     Path segment = SegmentFiles.segment(journal(home), segments(home).first());
@@ -283,7 +283,7 @@ class LongRunReaderTest {
   }
 
   @Test
-  void aSegmentThatIsGoneIsDamageAndIsNamed() throws Exception {
+  void aSegmentThatIsGoneIsCorruptionAndIsNamed() throws Exception {
     append(1, 400);
     close();
     Path segment = SegmentFiles.segment(journal(home), 3);
@@ -298,7 +298,7 @@ class LongRunReaderTest {
   }
 
   @Test
-  void damageThatIsMetWhileTheStorageIsOpenIsNamed() throws Exception {
+  void corruptionThatIsMetWhileTheStorageIsOpenIsNamed() throws Exception {
     append(1, 400);
     Damages.truncate(SegmentFiles.segment(journal(home), 1), 10_000);
     assertThatThrownBy(() -> read(group, 1, 100))
@@ -308,7 +308,7 @@ class LongRunReaderTest {
   }
 
   @Test
-  void whatTheInspectorSeesIsTheSameWhereverTheRunsAre() throws Exception {
+  void theInspectorShowsTheSameEntriesWhereverTheRunsAre() throws Exception {
     append(1, 400);
     Path killed = copy("killed");
     try (StorageInspector inspector = StorageInspector.open(killed)) {

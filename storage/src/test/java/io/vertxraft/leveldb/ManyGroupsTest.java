@@ -121,7 +121,7 @@ class ManyGroupsTest {
   }
 
   @Test
-  void aFailedStorageIsStalledForGoodAndChangesNothing() throws Exception {
+  void aFailedStorageIsStalledPermanentlyAndChangesNothing() throws Exception {
     try (TestHost host = TestHost.start(home)) {
       host.create("g1");
       Files.delete(home.resolve("catalog"));

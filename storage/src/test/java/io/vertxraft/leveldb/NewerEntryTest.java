@@ -17,7 +17,7 @@ class NewerEntryTest {
   @TempDir Path directory;
 
   @Test
-  void anEntryOfATypeThatIsNotKnownIsNoDamage() throws Exception {
+  void anEntryOfATypeThatIsNotKnownIsNotCorruption() throws Exception {
     LogEntry newer =
         new EntryCodec(TestLog.GROUP.groupId()).encode(3, 1, EntryType.UNKNOWN, new byte[9]);
     LevelDbStorage before = LevelDbStorage.create(TestLog.options(directory));

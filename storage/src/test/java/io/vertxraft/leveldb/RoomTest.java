@@ -55,12 +55,12 @@ class RoomTest {
   }
 
   @Test
-  void theFloorLeavesRoomForAllThatLevelDbMayWriteOnItsOwnAccount() {
+  void theFloorReservesSpaceForTheBackgroundWritesOfLevelDb() {
     assertThat(floorBytes).isEqualTo(80 * MIB);
   }
 
   @Test
-  void lowRoomIsToldWithoutAnyWriteAndSoIsItsEnd() throws Exception {
+  void theStartAndEndOfLowDiskSpaceAreReportedWithoutAWrite() throws Exception {
     BlockingQueue<Room> told = new LinkedBlockingQueue<>();
     group.roomHandler(told::add);
     assertThat(group.room().low()).isFalse();
@@ -80,7 +80,7 @@ class RoomTest {
   }
 
   @Test
-  void whileRoomIsLowTermsVotesAndTruncationsAreStillWritten() throws Exception {
+  void whileDiskSpaceIsLowTermsVotesAndTruncationsAreStillWritten() throws Exception {
     TestLog.await(group.write(TestLog.append(1, 9, 1, 10)));
     free.set(floorBytes + MIB);
     HardState vote = new HardState(5, "n2");
@@ -114,7 +114,7 @@ class RoomTest {
   }
 
   @Test
-  void belowTheFloorWritesWaitAndGoOnByThemselvesInOrder() throws Exception {
+  void belowTheFloorWritesWaitAndContinueByThemselvesInOrder() throws Exception {
     GroupStorage other = TestLog.await(storage.open(OTHER, Runnable::run));
     TestLog.await(group.write(TestLog.append(1, 3, 1, 10)));
     Future<Void> waiting = writeWithoutRoom(TestLog.append(4, 4, 1, 10));
@@ -148,7 +148,7 @@ class RoomTest {
   }
 
   @Test
-  void aStorageThatIsClosedWhileWritesWaitLetsNobodyWait() throws Exception {
+  void closingTheStorageEndsWaitingWrites() throws Exception {
     TestLog.await(group.write(TestLog.append(1, 3, 1, 10)));
     Future<Void> waiting = writeWithoutRoom(TestLog.append(4, 4, 1, 10));
     TestLog.await(storage.close());
@@ -158,7 +158,7 @@ class RoomTest {
   }
 
   @Test
-  void whatOnlyTheJournalHasIsReadWhenThereIsRoomToGiveItToTheDatabase() throws Exception {
+  void changesOnlyInTheJournalAreReadOnceTheDatabaseHasSpaceForThem() throws Exception {
     BlockingQueue<Room> told = new LinkedBlockingQueue<>();
     group.roomHandler(told::add);
     CountDownLatch release = TestLog.holdWriter(storage);
@@ -205,7 +205,7 @@ class RoomTest {
   }
 
   @Test
-  void aDiskWithoutRoomIsRefusedBeforeAnythingIsCreated() throws Exception {
+  void aFullDiskIsRefusedBeforeAnythingIsCreated() throws Exception {
     free.set(floorBytes - 1);
     LevelDbStorage second =
         LevelDbStorage.create(

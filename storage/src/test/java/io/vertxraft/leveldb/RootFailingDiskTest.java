@@ -19,7 +19,7 @@ class RootFailingDiskTest {
 
   /** A sector of the journal that cannot be read costs what it held, and no start. */
   @Test
-  void aBadSectorOfTheJournalIsDamageThatTheGroupHeals() throws Exception {
+  void aBadSectorOfTheJournalIsCorruptionThatTheGroupRepairs() throws Exception {
     Shell.assumeRoot("gcc");
     Path library = FaultyDisk.library(directory);
     Path data = directory.resolve("data");

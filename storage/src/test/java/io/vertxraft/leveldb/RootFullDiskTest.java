@@ -60,7 +60,7 @@ class RootFullDiskTest {
   }
 
   @Test
-  void theProcessSurvivesAFullDiskAndGoesOnWhenThereIsRoom() throws Exception {
+  void theProcessSurvivesAFullDiskAndContinuesWhenThereIsDiskSpace() throws Exception {
     Path ballast = disk.resolve("ballast");
     try (OutputStream out = Files.newOutputStream(ballast)) {
       for (int i = 0; i < 80; i++) {
@@ -103,7 +103,7 @@ class RootFullDiskTest {
 
   /** Another program is faster than any look at the free space. */
   @Test
-  void aJournalThatMeetsTheEndOfTheDiskGoesOnWhenThereIsRoom() throws Exception {
+  void aJournalThatMeetsTheEndOfTheDiskContinuesWhenThereIsDiskSpace() throws Exception {
     Path database = Files.createDirectory(disk.resolve("db"));
     ChangeBatch large = new ChangeBatch();
     large.put(Keys.of(Keys.RUN, 1, 1), new byte[3 * MIB]);

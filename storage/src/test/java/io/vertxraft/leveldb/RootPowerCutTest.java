@@ -46,7 +46,7 @@ class RootPowerCutTest {
   }
 
   @Test
-  void aStartReliesOnNothingThatTheLifeBeforeHasNotSynced() throws Exception {
+  void aStartReliesOnNothingThatThePreviousProcessHasNotSynced() throws Exception {
     Shell.assumeRoot("losetup", "mkfs.ext4", "mount", "gcc");
     NativeLibrary.load(directory, TestLog.options(directory).settings());
     Path library = FaultyDisk.library(directory);

@@ -85,7 +85,7 @@ class SnapshotArchiveTest {
   }
 
   @Test
-  void whatIsAsItShouldBeIsImported() throws Exception {
+  void aValidArchiveIsImported() throws Exception {
     Path archive = archive(entries(manifest(GOOD), "files/state", STATE));
     assertThat(SnapshotArchive.verify(archive)).isEqualTo(manifest(GOOD));
     SnapshotManifest imported =
@@ -113,7 +113,7 @@ class SnapshotArchiveTest {
   }
 
   @Test
-  void aManifestCannotNameWhatLeadsElsewhere() throws Exception {
+  void aManifestCannotNameAPathOutsideTheSnapshot() throws Exception {
     String json = manifest(GOOD).encode().toString();
     json = json.substring(json.indexOf('\n') + 1).replace("\"state\"", "\"../state\"");
     String sha = HexFormat.of().formatHex(FileHash.sha256().digest(Buffer.buffer(json).getBytes()));
@@ -147,7 +147,7 @@ class SnapshotArchiveTest {
   }
 
   @Test
-  void anArchiveThatIsCutAnywhereIsRefused() throws Exception {
+  void anArchiveTruncatedAtAnyPositionIsRefused() throws Exception {
     Path archive = archive(entries(manifest(GOOD), "files/state", STATE));
     byte[] whole = Files.readAllBytes(archive);
     for (int bytes = 0; bytes < whole.length / 2; bytes += 7) {
@@ -165,8 +165,7 @@ class SnapshotArchiveTest {
   }
 
   @Test
-  void a_small_disk_is_told_to_whoever_imports_and_not_as_to_a_member_that_waits()
-      throws IOException {
+  void an_import_reports_a_small_disk_in_its_own_terms() throws IOException {
     Path archive = archive(entries(manifest(GOOD), "files/state", STATE));
 
     StorageException failure =

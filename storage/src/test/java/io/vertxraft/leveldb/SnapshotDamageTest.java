@@ -187,7 +187,7 @@ class SnapshotDamageTest {
 
   @ParameterizedTest
   @EnumSource(Damage.class)
-  void damageIsFoundBeforeAnybodyReadsAndTheOlderSnapshotIsStillGood(Damage damage)
+  void corruptionIsFoundBeforeAnybodyReadsAndTheOlderSnapshotIsStillGood(Damage damage)
       throws Exception {
     inflict(damage);
     StorageException failure = refusal(() -> TestLog.await(snapshots.open(20)));
@@ -210,7 +210,7 @@ class SnapshotDamageTest {
 
   @ParameterizedTest
   @EnumSource(Damage.class)
-  void aDamagedSnapshotCanBeReplacedByAnotherOfItsIndex(Damage damage) throws Exception {
+  void aCorruptSnapshotCanBeReplacedByAnotherOfItsIndex(Damage damage) throws Exception {
     inflict(damage);
     SnapshotDraft draft = TestLog.await(snapshots.save(head(20)));
     TestLog.await(draft.append("a", chunk("a of 20")));
@@ -236,7 +236,7 @@ class SnapshotDamageTest {
   }
 
   @Test
-  void aDamagedFileIsNotBorrowedForASnapshotThatIsReceived() throws Exception {
+  void aCorruptFileIsNotBorrowedForASnapshotThatIsReceived() throws Exception {
     SnapshotManifest wanted = head(30).withFiles(snapshots.list().get(0).files());
     flip(file("a"), 3);
     SnapshotDraft draft = TestLog.await(snapshots.receive(wanted));
@@ -290,7 +290,7 @@ class SnapshotDamageTest {
   }
 
   @Test
-  void leftoversAreGoneAfterAStartButNotWhatWasReceived() throws Exception {
+  void aStartDeletesLeftoversButKeepsReceivedData() throws Exception {
     TestLog.await(TestLog.await(snapshots.save(head(30))).append("a", chunk("begun")));
     SnapshotManifest wanted = head(40).withFiles(snapshots.list().get(0).files());
     TestLog.await(snapshots.receive(wanted));
@@ -303,7 +303,7 @@ class SnapshotDamageTest {
   }
 
   @Test
-  void noSnapshotTakesTheRoomThatTheLogNeeds() throws Exception {
+  void noSnapshotTakesTheDiskSpaceThatTheLogNeeds() throws Exception {
     stop();
     long floor = DiskSpaceGuard.snapshotFloorBytes(TestLog.options(directory).settings());
     long[] usable = {Long.MAX_VALUE};
@@ -336,7 +336,7 @@ class SnapshotDamageTest {
   }
 
   @Test
-  void nothingIsBegunWhileTheLogIsShortOfRoom() {
+  void nothingIsBegunWhileDiskSpaceIsLow() {
     SnapshotSpaceGuard room =
         new SnapshotSpaceGuard(
             directory,

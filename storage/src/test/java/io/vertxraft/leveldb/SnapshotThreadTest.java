@@ -80,7 +80,7 @@ class SnapshotThreadTest {
   }
 
   @Test
-  void lanesTakeTurnsAfterEveryPieceAndKeepTheirOwnOrder() throws Exception {
+  void lanesTakeTurnsAfterEveryChunkAndKeepTheirOwnOrder() throws Exception {
     SnapshotThread.Lane first = thread.lane();
     SnapshotThread.Lane second = thread.lane();
     submit(first, waitsForADisk());
@@ -94,7 +94,7 @@ class SnapshotThreadTest {
   }
 
   @Test
-  void closingEndsWhatHasManyPiecesAndFinishesTheRest() throws Exception {
+  void closingAbortsChunkedWorkAndFinishesTheRest() throws Exception {
     AtomicReference<Throwable> told = new AtomicReference<>();
     SteppedTask<Void> endless =
         new SteppedTask<>() {
@@ -127,7 +127,7 @@ class SnapshotThreadTest {
   }
 
   @Test
-  void aDiskThatDoesNotAnswerIsNotWaitedForAndWhatWaitedBehindItIsNotDone() {
+  void aStalledDiskIsNotAwaitedAndQueuedWorkIsDropped() {
     SnapshotThread.Lane lane = thread.lane();
     submit(lane, waitsForADisk());
     submit(lane, pieces("behind", 1));
@@ -138,7 +138,7 @@ class SnapshotThreadTest {
   }
 
   @Test
-  void workThatFailsUnexpectedlyIsReportedAndTheLaneGoesOn() throws Exception {
+  void workThatFailsUnexpectedlyIsReportedAndTheLaneContinues() throws Exception {
     SnapshotThread.Lane lane = thread.lane();
     Future<Void> broken =
         submit(
@@ -262,7 +262,7 @@ class SnapshotThreadTest {
   }
 
   @Test
-  void aManifestThatTheDiskCannotReadIsDamageButNotOneThatMayBeReadLater() throws Exception {
+  void aManifestThatTheDiskCannotReadIsCorruptionButNotOneThatMayBeReadLater() throws Exception {
     BadReads files = new BadReads();
     LevelDbStorage storage = storage(files);
     GroupStorage group = TestLog.open(storage);

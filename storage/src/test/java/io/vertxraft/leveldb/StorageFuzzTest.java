@@ -149,7 +149,7 @@ class StorageFuzzTest {
 
   /** As above, with a directory whose process was killed. */
   @FuzzTest
-  void whatAKilledProcessLeavesIsNeverOpenedWithAWrongPrefix(FuzzedDataProvider data)
+  void theDirectoryOfAKilledProcessNeverOpensWithAWrongPrefix(FuzzedDataProvider data)
       throws Exception {
     mutateAndCheck(killed, data);
   }

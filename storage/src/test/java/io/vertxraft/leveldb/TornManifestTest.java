@@ -74,7 +74,7 @@ class TornManifestTest {
   }
 
   @Test
-  void aDamagedEditWhoseLogIsGoneWasSyncedAndIsDamage() throws Exception {
+  void aCorruptEditWhoseLogIsGoneWasSyncedAndIsCorruption() throws Exception {
     Path directory = copy("flush");
     List<Integer> edits = edits(directory);
     Damages.flip(manifest(directory), edits.get(edits.size() - 1) + HEADER_BYTES + 4);
@@ -82,7 +82,7 @@ class TornManifestTest {
   }
 
   @Test
-  void aTornEditIsNotCutOffWhileATableOfTheOnesBeforeIsMissing() throws Exception {
+  void aTornEditIsNotTruncatedWhileATableOfEarlierEditsIsMissing() throws Exception {
     Path directory = copy("table");
     Damages.append(manifest(directory), Damages.torn(60, 1, 4_096));
     Files.delete(Damages.table(directory));
@@ -90,14 +90,14 @@ class TornManifestTest {
   }
 
   @Test
-  void intactEditsBehindADamagedOneMakeItDamage() throws Exception {
+  void intactEditsBehindACorruptOneMakeItCorruption() throws Exception {
     Path directory = copy("middle");
     Damages.flip(manifest(directory), edits(directory).get(1) + HEADER_BYTES + 1);
     assertDamaged(directory, "checksum mismatch");
   }
 
   @Test
-  void aTornEditAfterOneThatCannotBeReadIsDamage() throws Exception {
+  void aTornEditAfterOneThatCannotBeReadIsCorruption() throws Exception {
     Path directory = copy("unknown");
     // Tag 63 is none of LevelDB's.
     Damages.append(manifest(directory), Damages.sealed(1, new byte[] {63, 1}));
@@ -106,7 +106,7 @@ class TornManifestTest {
   }
 
   @Test
-  void aTornManifestNextToADamagedLogCostsOnlyWhatTheLogHeld() throws Exception {
+  void aTornManifestNextToACorruptLogCostsOnlyWhatTheLogHeld() throws Exception {
     Path directory = copy("both");
     Damages.append(manifest(directory), Damages.torn(60, 1, 4_096));
     Damages.flip(Damages.log(directory), 20);

@@ -73,7 +73,7 @@ class TrimmingTest {
   }
 
   @Test
-  void deletingThatWasCutShortGoesOnAfterAStart() throws Exception {
+  void deletingThatWasInterruptedContinuesAfterAStart() throws Exception {
     LevelDbStorage storage = LevelDbStorage.create(TestLog.options(directory));
     GroupStorage group = TestLog.open(storage);
     write(group, 1, 6_000);
@@ -94,7 +94,7 @@ class TrimmingTest {
   }
 
   @Test
-  void aLogThatStartsAnewLeavesNothingBehind() throws Exception {
+  void aLogThatIsResetLeavesNothingBehind() throws Exception {
     LevelDbStorage storage = LevelDbStorage.create(TestLog.options(directory));
     GroupStorage group = TestLog.open(storage);
     write(group, 1, 100);

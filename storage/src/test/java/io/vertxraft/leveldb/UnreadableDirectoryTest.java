@@ -71,7 +71,7 @@ class UnreadableDirectoryTest {
 
   @Test
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs symbolic links")
-  void whatLooksIntoItSaysThatItCannotInsteadOfCallingItDamaged() throws Exception {
+  void inspectionReportsItAsUnreadableInsteadOfCorrupt() throws Exception {
     Path hidden = home.resolve("db");
     Files.move(hidden, directory.resolve("real"));
     Files.createSymbolicLink(hidden, hidden);

@@ -31,7 +31,7 @@ class LocalNetworkTest {
     }
   }
 
-  /** Who heard whom when everybody has spoken to everybody. */
+  /** Sends a message between all pairs of nodes, and returns the deliveries. */
   private List<String> talk() {
     heard.clear();
     for (String from : List.of("n1", "n2", "n3")) {
@@ -45,7 +45,7 @@ class LocalNetworkTest {
   }
 
   @Test
-  void aCutLosesWhatOneSaysToTheOtherAndNothingElse() {
+  void aCutDropsMessagesInOneDirectionOnly() {
     assertThat(talk()).hasSize(6);
 
     network.cut("n1", "n2");
@@ -54,7 +54,7 @@ class LocalNetworkTest {
   }
 
   @Test
-  void whoIsIsolatedNeitherHearsNorIsHeard() {
+  void anIsolatedNodeNeitherSendsNorReceives() {
     network.isolate("n2");
 
     assertThat(talk()).containsExactly("n1 to n3", "n3 to n1");

@@ -79,7 +79,7 @@ class UpgradingTest {
   }
 
   @Test
-  void aProxyThatNeverAnswersUpgradesLetsMembersMeetAllTheSame() {
+  void aProxyThatNeverAnswersUpgradesLetsMembersMeetAnyway() {
     proxy(true).ignore(opening -> opening.startsWith("GET "));
     assertMeet(new GrpcTransportOptions().setConnectTimeoutMs(1_000), new GrpcTransportOptions());
     assertThat(openings).anyMatch(opening -> opening.startsWith("PRI * HTTP/2"));

@@ -44,7 +44,7 @@ class EventLoopTest {
   }
 
   @Test
-  void itIsOthersIfTheOptionsSaySo() {
+  void otherEventLoopsAreUsedIfConfigured() {
     EventLoop home = join(new PlainOptions().setOwnEventLoops(true));
     assertThat(port).isNotSameAs(home);
     assertThat(streams.values()).doesNotContain(home).doesNotHaveDuplicates();

@@ -50,7 +50,7 @@ public abstract class MovingPeersContract extends ContractTest {
   }
 
   @Test
-  void a_member_that_restarts_elsewhere_tells_the_others_where() {
+  void a_member_that_restarts_elsewhere_announces_its_address() {
     TestNode a = join("n1", null, n1, n2);
     TestNode b = join("n2", null, n1, n2);
     a.awaitStreams(b, "n2");
@@ -76,7 +76,7 @@ public abstract class MovingPeersContract extends ContractTest {
   }
 
   @Test
-  void a_resolver_is_asked_anew_for_each_attempt() {
+  void a_resolver_is_asked_again_for_each_attempt() {
     AtomicReference<PeerAddress> registered = new AtomicReference<>(NOWHERE);
     PeerResolver registry = id -> Future.succeededFuture(id.equals("n2") ? registered.get() : null);
     // n2 does not know where n1 is, and so cannot tell.
@@ -91,7 +91,7 @@ public abstract class MovingPeersContract extends ContractTest {
   }
 
   @Test
-  void a_resolver_that_fails_or_never_answers_keeps_nobody_from_being_found() {
+  void a_failing_or_silent_resolver_does_not_block_other_address_sources() {
     TestNode b = join("n2", id -> Promise.<PeerAddress>promise().future(), n1, n2);
     PeerTransport impatient = transport(o -> o.setConnectTimeoutMs(200));
     PeerResolver failing =

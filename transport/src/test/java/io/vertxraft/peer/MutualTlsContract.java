@@ -162,7 +162,7 @@ public abstract class MutualTlsContract extends ContractTest {
   }
 
   @Test
-  void anExpiryIsToldWeeksBeforeWithTheFileAndWhatToDo() throws Exception {
+  void anExpiryIsReportedWeeksBeforeWithTheFileAndTheRemedy() throws Exception {
     var dates =
         CertificateDates.of(
             KeysInUse.of(Certificates.key("cn"), Certificates.trust("dns", "cn")).read(vertx));

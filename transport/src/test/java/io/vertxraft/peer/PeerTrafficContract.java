@@ -152,7 +152,7 @@ public abstract class PeerTrafficContract extends ContractTest {
   }
 
   @Test
-  void aPeerThatFallsSilentIsGivenUpAndReachedAgain() throws Exception {
+  void aPeerThatFallsSilentIsAbandonedAndReachedAgain() throws Exception {
     int frontPort = FreePorts.next();
     Proxy proxy = new Proxy(vertx, frontPort, n2.port());
     // All that anybody knows of it, itself included.
@@ -175,7 +175,7 @@ public abstract class PeerTrafficContract extends ContractTest {
   }
 
   @Test
-  void whoConnectsAndSaysNothingIsNotKept() throws Exception {
+  void aSilentConnectionIsClosed() throws Exception {
     join("n1", o -> o.setPeerIdleTimeoutMs(100));
     try (Socket silent = new Socket(HOST, n1.port())) {
       silent.setSoTimeout((int) TimeUnit.SECONDS.toMillis(TestNode.WAIT_SECONDS));

@@ -137,7 +137,7 @@ public abstract class TransportContract extends ContractTest {
   }
 
   @Test
-  void aNameThatNobodyKnowsIsToldFromAPeerThatIsDown() throws Exception {
+  void anUnknownHostNameIsDistinguishedFromAPeerThatIsDown() throws Exception {
     try (DatagramSocket silent = new DatagramSocket(0, InetAddress.getByName(HOST))) {
       AddressResolverOptions nobody =
           new AddressResolverOptions()
@@ -270,7 +270,7 @@ public abstract class TransportContract extends ContractTest {
   }
 
   @Test
-  void sendingToNobodyIsHarmless() {
+  void sendingToAnUnknownPeerIsHarmless() {
     TestNode a = join("n1");
     a.endpoint.send("n2", new ForwardRequest(1, 1, new byte[10]));
     a.endpoint.send("n2", new HeartbeatReply(1, 1, 0, 0));

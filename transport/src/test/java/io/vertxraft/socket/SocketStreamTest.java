@@ -122,7 +122,7 @@ class SocketStreamTest {
   }
 
   @Test
-  void strangersAreAFewLinesInTheLog() {
+  void foreignConnectionsLogOnlyAFewLines() {
     TestNode a = join("n1", new SocketTransportOptions());
     try (LogCapture log = new LogCapture(SocketTransport.class)) {
       for (int i = 0; i < 20; i++) {

@@ -31,7 +31,7 @@ class IneffectiveCommandsTest {
   }
 
   @Test
-  void whatASnapshotTellsIsWhatWasSeen() {
+  void aSnapshotPreservesTheRecordedCommands() {
     Set<Long> expected = new TreeSet<>();
     for (long index = 1; index < 3_000; index++) {
       if (index % 7 < 3 || index / 500 == 3) {
@@ -79,7 +79,7 @@ class IneffectiveCommandsTest {
   }
 
   @Test
-  void aSnapshotThatDoesNotTellIsOnlyKnownFromItsEndOn() {
+  void aSnapshotWithoutTheRecordIsKnownOnlyFromItsLastIndex() {
     IneffectiveCommands untold = IneffectiveCommands.decode(ByteBuffer.allocate(0));
 
     untold.seenFrom(51);

@@ -35,7 +35,7 @@ class LogSizesTest {
   }
 
   @Test
-  void ofWhatCameBeforeTheAverageIsAssumed() {
+  void earlierEntriesAreAssumedToHaveTheAverageSize() {
     LogSizes sizes = new LogSizes(100);
     sizes.add(110, 1_000);
 

@@ -67,7 +67,7 @@ class SessionOrderTest {
   }
 
   @Test
-  void whatKeepsNoOrderIsNeverRefused() {
+  void unorderedCommandsAreNeverRefused() {
     assertThat(admits(1, 7, 0)).isTrue();
     assertThat(admits(1, 8, 7)).as("nor does it count as there before it is applied").isFalse();
   }

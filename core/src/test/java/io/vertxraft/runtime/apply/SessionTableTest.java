@@ -52,7 +52,7 @@ class SessionTableTest {
   }
 
   @Test
-  void aCommandThatComesAgainIsNotAppliedAgainAndGetsTheFirstReply() {
+  void aDuplicateIsNotAppliedAgainAndGetsTheFirstReply() {
     long session = open(0);
 
     assertThat(command(1, session, 1, 1)).isEqualTo("reply at 2");
@@ -82,7 +82,7 @@ class SessionTableTest {
   }
 
   @Test
-  void whatTheClientHasAcknowledgedIsForgottenAndNeverAppliedAgain() {
+  void acknowledgedCommandsAreForgottenAndNeverAppliedAgain() {
     long session = open(0);
     command(1, session, 1, 1);
     assertThat(table.replyBytes()).isPositive();
@@ -107,7 +107,7 @@ class SessionTableTest {
   }
 
   @Test
-  void logTimeNeverGoesBack() {
+  void logTimeNeverDecreases() {
     long session = open(5_000);
     command(100, session, 1, 1);
 
@@ -116,7 +116,7 @@ class SessionTableTest {
   }
 
   @Test
-  void aSignOfLifeKeepsASessionAndAnEndEndsIt() {
+  void aKeepAliveExtendsASessionAndACloseEndsIt() {
     long session = open(0);
     SessionTable.Admission alive = admit(Kind.KEEP_ALIVE, 900, session, 0, 1);
     assertThat(table.settle(alive, null)).isEqualTo(Buffer.buffer());
@@ -131,7 +131,7 @@ class SessionTableTest {
   }
 
   @Test
-  void oneSessionMoreThanAllowedMakesRoomByTheOneClosestToItsEnd() {
+  void aSessionBeyondTheLimitEvictsTheOneClosestToExpiry() {
     countMax = 2;
     long first = open(0);
     long second = open(10);
@@ -145,7 +145,7 @@ class SessionTableTest {
   }
 
   @Test
-  void repliesBeyondTheLimitGoOldestFirstButWhatWasAppliedStaysKnown() {
+  void theOldestRepliesAreEvictedButDuplicatesAreStillDetected() {
     replyBytesMax = 25;
     long session = open(0);
     command(1, session, 1, 1);
@@ -176,7 +176,7 @@ class SessionTableTest {
   }
 
   @Test
-  void theTableOfASnapshotGoesOnAsTheOneItWasTakenOf() {
+  void aTableLoadedFromASnapshotBehavesLikeTheOriginal() {
     long first = open(0);
     long second = open(10);
     command(20, first, 1, 1);
@@ -201,13 +201,13 @@ class SessionTableTest {
   }
 
   @Test
-  void anEmptyTableIsNoBytes() {
+  void anEmptyTableEncodesToZeroBytes() {
     assertThat(table.encode().length()).isZero();
     assertThat(SessionTable.decode(Buffer.buffer()).encode().length()).isZero();
   }
 
   @Test
-  void aTableOfALaterVersionOrCutShortIsRefused() {
+  void aNewerOrTruncatedTableIsRefused() {
     long session = open(0);
     command(1, session, 1, 1);
     Buffer encoded = table.encode();
@@ -246,7 +246,7 @@ class SessionTableTest {
   }
 
   @Test
-  void whatACallerDoesWithItsReplyChangesNoOtherReply() {
+  void modifyingAReplyChangesNoOtherReply() {
     long session = open(0);
     SessionTable.Admission admission = admit(Kind.COMMAND, 1, session, 1, 1);
     Buffer reply = Buffer.buffer("reply");
@@ -260,7 +260,7 @@ class SessionTableTest {
   }
 
   @Test
-  void noSessionIsKeptForEver() {
+  void noSessionIsKeptIndefinitely() {
     byte[] entry = Envelope.openSession(new SessionTerms(Long.MAX_VALUE, 10, 10));
     table.settle(table.admit(++index, Envelope.ofUnsealed(entry)), null);
     admit(Kind.KEEP_ALIVE, SessionTable.KEPT_MS_MAX - 1, 0, 0, 0);

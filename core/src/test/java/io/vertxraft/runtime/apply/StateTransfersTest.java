@@ -83,7 +83,7 @@ class StateTransfersTest {
   }
 
   @Test
-  void anAbandonedTransferIsReleasedAndMakesRoomForAnotherLargeState() {
+  void anAbandonedTransferFreesCapacityForAnotherLargeState() {
     state = Buffer.buffer(new byte[129 * 1024 * 1024]);
     Chunk abandoned = first("all", 0);
     Future<Chunk> second = begin("other", 0);

@@ -59,7 +59,7 @@ class StoredEntriesTest {
   }
 
   @Test
-  void theNextPieceIsReadWhileTheStateMachineIsBusyWithTheFirst() {
+  void theNextChunkIsReadWhileTheStateMachineIsBusyWithTheFirst() {
     Future<List<LogEntry>> first = entries.read(5, 100, ANY_BYTES, 1_000_000);
     assertThat(first.isComplete()).isFalse();
     long last = diskAnswers();
@@ -102,7 +102,7 @@ class StoredEntriesTest {
   }
 
   @Test
-  void whatWasOnItsWayWhenItWasForgottenIsReadAgain() {
+  void aReadThatWasDiscardedInFlightIsRepeated() {
     Future<List<LogEntry>> old = entries.read(1, 1, ANY_BYTES, 5);
     entries.forget();
     diskAnswers();
@@ -115,7 +115,7 @@ class StoredEntriesTest {
   }
 
   @Test
-  void aDiskThatCannotReadAheadIsToldOfWhenTheEntriesAreNeeded() {
+  void aFailedReadAheadIsReportedWhenTheEntriesAreNeeded() {
     Future<List<LogEntry>> first = entries.read(1, 1, ANY_BYTES, 1_000_000);
     long last = diskAnswers();
     asked.remove().answer.fail("a bad sector");

@@ -13,14 +13,14 @@ class LogClockTest {
   private final LogClock clock = new LogClock();
 
   @Test
-  void itGoesOnFromWhatTheSessionsHaveSeen() {
+  void itContinuesFromTheTimeOfTheSessions() {
     clock.restart(5_000, 0);
     assertThat(clock.nowMs(5_000, 10 * MS, GAP)).isEqualTo(5_010);
   }
 
   /** After a restart the log of before is applied while the new leader leads already. */
   @Test
-  void itGoesOnFromWhatIsAppliedLater() {
+  void itContinuesFromTheTimeOfEntriesAppliedLater() {
     clock.restart(0, 0);
     assertThat(clock.nowMs(90_000, 10 * MS, GAP)).isEqualTo(90_000);
     assertThat(clock.nowMs(90_000, 30 * MS, GAP)).isEqualTo(90_020);
@@ -43,7 +43,7 @@ class LogClockTest {
   }
 
   @Test
-  void itNeverGoesBack() {
+  void itNeverDecreases() {
     clock.restart(5_000, 0);
     assertThat(clock.nowMs(5_000, 100 * MS, GAP)).isEqualTo(5_100);
     assertThat(clock.nowMs(5_050, 100 * MS, GAP)).isEqualTo(5_100);

@@ -39,7 +39,7 @@ class PendingProposalsTest {
 
   /** The two commands at 5 and 6 are gone; at 5 the next leader's first entry is applied. */
   @Test
-  void aPlaceThatAnEntryWithoutAnAnswerHasTakenIsNotHeldForEver() {
+  void theSlotOfAnEntryWithoutAReplyIsEventuallyReleased() {
     proposals.open();
     Future<Buffer> replaced = append("replaced", 5);
     Future<Buffer> next = append("next", 6);

@@ -19,7 +19,7 @@ class LatencyMeterTest {
   }
 
   @Test
-  void nothingIsToldWhereNothingWasMeasured() {
+  void nothingIsReportedWhereNothingWasMeasured() {
     assertThat(meter.describe(5)).isNull();
   }
 
@@ -39,7 +39,7 @@ class LatencyMeterTest {
 
   @ParameterizedTest
   @ValueSource(longs = {0, 1, 15, 16, 17, 31, 32, 1_000, 123_456, 67_000_000, 4_000_000_000L})
-  void oneDurationIsToldAsItIs(long micros) {
+  void oneDurationIsReportedAsItIs(long micros) {
     add(micros, 0);
     LatencyStatus told = meter.describe(0);
     assertThat(told.getMaxMicros()).isEqualTo(micros);
@@ -48,7 +48,7 @@ class LatencyMeterTest {
   }
 
   @Test
-  void whatWasLongAgoIsForgottenThoughNothingElseHappens() {
+  void oldSamplesExpireWithoutNewOnes() {
     long start = 7 * SECOND;
     add(100, start);
     add(200, start + 9 * SECOND);

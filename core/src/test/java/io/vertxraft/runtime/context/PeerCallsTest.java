@@ -37,7 +37,7 @@ class PeerCallsTest {
   }
 
   @Test
-  void aQuestionForAStatusThatIsLostIsRepeatedUntilItIsAnswered() {
+  void aRequestForAStatusThatIsLostIsRepeatedUntilItIsAnswered() {
     Future<StatusReply> status = calls.status("n2", TIMEOUT_MS);
     pass(TIMEOUT_MS / 2);
     assertThat(sent).hasSizeGreaterThan(1).containsOnly(sent.get(0));
@@ -51,7 +51,7 @@ class PeerCallsTest {
   }
 
   @Test
-  void whoNeverAnswersIsAskedNoLongerThanSomebodyWaits() {
+  void aSilentPeerIsQueriedOnlyWhileACallerWaits() {
     Future<StatusReply> status = calls.status("n2", TIMEOUT_MS);
     pass(2 * TIMEOUT_MS);
     assertThat(status.cause()).hasMessage("n2 does not answer within 1000 ms");

@@ -24,7 +24,7 @@ class SleepDetectorTest {
   }
 
   @Test
-  void while_both_clocks_go_on_nothing_begins() {
+  void no_sleep_is_detected_while_both_clocks_advance() {
     long epoch = gap.epoch();
     for (int i = 0; i < 1_000; i++) {
       pass(i);

@@ -44,7 +44,7 @@ class SlowdownDetectorTest implements SlowdownDetector.Listener {
   }
 
   @Test
-  void beginAndEndAreToldOnce() {
+  void beginAndEndAreReportedOnce() {
     seconds(20, 27);
     seconds(10, 200);
     seconds(10, 30);
@@ -53,7 +53,7 @@ class SlowdownDetectorTest implements SlowdownDetector.Listener {
   }
 
   @Test
-  void oneBadSecondIsNoSlowness() {
+  void oneSlowSecondIsNotASlowdown() {
     seconds(20, 27);
     seconds(1, 900);
     seconds(20, 27);
@@ -61,7 +61,7 @@ class SlowdownDetectorTest implements SlowdownDetector.Listener {
   }
 
   @Test
-  void whatDoesNotComeThroughAtAllIsSlowToo() {
+  void aCompleteStallIsASlowdown() {
     seconds(20, 1);
     look(400);
     look(1_400);
@@ -78,7 +78,7 @@ class SlowdownDetectorTest implements SlowdownDetector.Listener {
   }
 
   @Test
-  void whatLastsBecomesUsual() {
+  void aLastingSlowdownBecomesTheBaseline() {
     seconds(20, 10);
     seconds(700, 200);
     assertThat(told).hasSize(2);

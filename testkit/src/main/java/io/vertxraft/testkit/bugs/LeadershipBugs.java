@@ -128,8 +128,8 @@ final class LeadershipBugs {
   }
 
   /**
-   * n2 is alone in term 2 with a short log, n1 and n3 commit in term 1; then n3 is gone for good,
-   * and n1 and n2 are a quorum only together.
+   * n2 is alone in term 2 with a short log, n1 and n3 commit in term 1; then n3 is permanently
+   * lost, and n1 and n2 are a quorum only together.
    */
   private static void theLongestLogIsInTheLowerTerm() {
     HandMovedGroup group = new HandMovedGroup(3);

@@ -259,8 +259,8 @@ private long answeredSince() {
         .toList();
   }
 
-  // --- what the stories share
-  // -----------------------------------------------------------------------
+  // --- shared setup
+  // -------------------------------------------------------------------------
 
   /** Three members of which n1 leads, and nodes that wait. */
   static SimCluster begun(int... waiting) {
@@ -331,8 +331,8 @@ private long answeredSince() {
     return node.isRunning() && node.configuration().isJoint();
   }
 
-  // --- the stories
-  // ----------------------------------------------------------------------------------
+  // --- scenarios
+  // ----------------------------------------------------------------------------
 
   private static void aMemberStartsAgainAfterAChange() {
     SimCluster cluster = begun(4);

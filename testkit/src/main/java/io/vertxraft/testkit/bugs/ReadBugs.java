@@ -72,7 +72,7 @@ final class ReadBugs {
         LEASE_READ_BY_ROLE_ALONE);
   }
 
-  /** n1 commits by n3's answer and dies; n2 leads, and nobody has told it of the commit. */
+  /** n1 commits with n3's reply and crashes; n2 leads without knowing of the commit. */
   private static void aNewLeaderDoesNotKnowWhatWasCommitted() {
     HandMovedGroup group = new HandMovedGroup(3);
     group.elect("n1");

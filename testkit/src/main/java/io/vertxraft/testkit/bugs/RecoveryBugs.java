@@ -203,7 +203,7 @@ foreignGroups.heardForeign(from, sender, message);
   /**
    * A rolling change shortens the election timeout of the followers.
    *
-   * @param atOnce whether n1 is cut off during their restart, rather than some time after it
+   * @param atOnce whether n1 is partitioned during their restart, rather than some time after it
    */
   private static void aLeaderWithALongTimeoutIsCutOff(boolean atOnce) {
     SimCluster cluster = Stories.ledByFirst(Stories.options().setElectionTimeoutMs(2_000));

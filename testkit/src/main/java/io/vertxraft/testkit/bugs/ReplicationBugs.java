@@ -113,7 +113,7 @@ final class ReplicationBugs {
   }
 
   /**
-   * n1 has an entry at index 2 that nobody else saw, n2 leads term 2 by n3's vote and has its own
+   * n1 has an entry at index 2 that is unreplicated, n2 leads term 2 by n3's vote and has its own
    * entry there. n1 is back; nothing of term 2 has reached it.
    */
   private static HandMovedGroup anOldLeaderIsBack() {

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Bugs of the runtime: the order of disk and network, applying, and what clients are told. */
+/** Bugs of the runtime: the order of disk and network, applying, and replies to clients. */
 @SuppressWarnings("deprecation")
 final class RuntimeBugs {
   private static final long MS = 1_000_000;

@@ -9,7 +9,7 @@ package io.vertxraft.testkit.bugs;
 @FunctionalInterface
 public interface Scenario {
   /**
-   * Plays the story, the same way each time.
+   * Runs the scenario, the same way each time.
    *
    * @throws io.vertxraft.testkit.oracle.Violation if a rule is broken
    */

@@ -178,7 +178,7 @@ final class SessionBugs {
     cluster.bootAll();
     Stories.letLead(cluster, "n1");
     await(cluster, add(leader, session, 2));
-    // What comes after shows that it was left out.
+    // The next command shows that it was omitted.
     await(cluster, leader.runtime().apply(command(3)));
     cluster.runUntil(cluster::hasConverged, PATIENCE_MS);
     cluster.finish();

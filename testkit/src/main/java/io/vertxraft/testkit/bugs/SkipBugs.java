@@ -116,7 +116,7 @@ final class SkipBugs {
     cluster.finish();
   }
 
-  /** Only the leader has the decision when it crashes, and the others go on without it. */
+  /** Only the leader has the decision when it crashes, and the others continue without it. */
   private static void theDecisionIsLost() {
     SimCluster cluster = stuck();
     SimNode first = cluster.leader();

@@ -7,7 +7,7 @@ import io.vertxraft.testkit.run.Profile;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Bugs of snapshots: what they say they hold, what they do to the log, and how they come in. */
+/** Bugs in the metadata, log compaction and installation of snapshots. */
 @SuppressWarnings("deprecation")
 final class SnapshotBugs {
   private static final PlantedBug OLD_SNAPSHOT_TRUNCATES_LOG =

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/** Three members that take snapshots when they are told to: where stories of snapshots are set. */
+/** Three members that take snapshots on request, for the snapshot scenarios. */
 final class SnapshotStage {
   private static final long PATIENCE_MS = 60_000;
   private static final int REGISTERS = 20;
@@ -29,7 +29,7 @@ final class SnapshotStage {
   final SimNode n3;
   private long sequence;
 
-  /** A stage on which nobody is up yet. */
+  /** Creates a stage with no member running. */
   SnapshotStage(RaftOptions options) {
     cluster = Stories.watched(options);
     n1 = cluster.node("n1");
@@ -53,7 +53,7 @@ final class SnapshotStage {
                 .setChunkTimeoutMs(500));
   }
 
-  /** A stage on which all are up, {@code leader} leads, and everybody has the same. */
+  /** Creates a stage on which all members are in sync and {@code leader} leads. */
   static SnapshotStage ledBy(String leader) {
     return new SnapshotStage(options()).begin(leader);
   }
@@ -67,7 +67,7 @@ final class SnapshotStage {
     return this;
   }
 
-  /** Commands to a member, of which nobody waits for the end. */
+  /** Submits commands to a member without waiting for their replies. */
   List<Future<Buffer>> submit(SimNode node, int count) {
     List<Future<Buffer>> replies = new ArrayList<>();
     for (int i = 0; i < count; i++) {

@@ -184,7 +184,7 @@ long given = 1 + votes.values().stream().filter(vote -> vote).count();
     group.campaign("n3", "n2");
   }
 
-  /** n1 has three entries that nobody saw; meanwhile the others commit one of a later term. */
+  /** n1 has three unreplicated entries; meanwhile the others commit one of a later term. */
   private static void aLongLogOfAnOldTermCampaigns() {
     HandMovedGroup group = new HandMovedGroup(3);
     group.elect("n1");

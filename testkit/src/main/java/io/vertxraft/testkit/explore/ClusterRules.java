@@ -57,7 +57,7 @@ final class ClusterRules {
     return null;
   }
 
-  /** What is committed is and stays on the disks of a majority. */
+  /** Committed entries stay on the disks of a majority. */
   private static String durability(World world, int[] state) {
     int committed = world.commits().log(world.history(state));
     int count = 0;

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Histories of what has been committed, as a tree: each says which log was committed first in which
- * term, after which other. 0 is the history in which nothing was. A member may crash and forget; a
- * history does not.
+ * Histories of what has been committed, as a tree: each records which log was committed first in
+ * which term, after which other. 0 is the history in which nothing was. A member may crash and
+ * forget; a history does not.
  */
 final class Commits {
   private record Commit(int before, int log, long term) {}

@@ -1,7 +1,7 @@
 package io.vertxraft.testkit.explore;
 
 /**
- * What can happen to one member, as a number: some kinds stand alone, some carry an argument, and
+ * An event of one member, as a number: some kinds stand alone, some carry an argument, and
  * everything from {@link #MESSAGE} on is the arrival of a message.
  */
 @SuppressWarnings("deprecation")

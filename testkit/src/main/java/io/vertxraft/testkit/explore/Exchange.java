@@ -23,7 +23,7 @@ final class Exchange {
   /** An exchange of more messages is reported as endless. */
   private static final int MESSAGES_MAX = 255;
 
-  /** What happens to the message at the position of a {@link Move}. */
+  /** The fate of the message at the position of a {@link Move}. */
   enum Fault {
     NONE,
     /** The message and all others in flight are lost. */

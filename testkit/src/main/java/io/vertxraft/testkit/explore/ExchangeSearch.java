@@ -203,7 +203,7 @@ final class ExchangeSearch {
     }
   }
 
-  /** Tries the events of a leader that depend on who has answered its heartbeats. */
+  /** Tries the events of a leader that depend on which followers have answered its heartbeats. */
   private void afterRound(int leader, int heard) {
     if (exchange.runRound(current, leader, heard) == Outcome.VIOLATION) {
       violation = exchange.violation() + trace(Move.of(leader, NodeEvent.TICK.code(), 0, heard));

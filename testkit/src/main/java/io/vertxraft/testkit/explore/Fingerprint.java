@@ -36,9 +36,9 @@ final class Fingerprint {
   static final long INSTANTS = 1L << 40;
 
   /**
-   * What the core keeps for reports and never reads itself, as Class.field; what only reads,
-   * leases, hosts, stalled disks and lost or mixed-up directories depend on, which small scopes do
-   * not have; and second ways to the same object.
+   * Fields that the core keeps for reports and never reads itself, as Class.field; fields that only
+   * reads, leases, hosts, stalled disks and lost or mixed-up directories depend on, which small
+   * scopes do not have; and second references to the same object.
    */
   static final Set<String> REPORTED =
       Set.of(

@@ -20,7 +20,7 @@ final class GroupRules {
   private record Leadership(int group, long term, long incarnation) {}
 
   /**
-   * What has happened in a deployment.
+   * The history of a deployment.
    *
    * @param commits the longest log that was first committed in each term, in order
    */

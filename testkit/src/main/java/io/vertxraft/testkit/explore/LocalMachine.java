@@ -27,11 +27,11 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * One member: the real {@link RaftCore}, its disk, and what it has asked for and not got yet. It
- * does nothing by itself; {@link #take} takes one {@link Event} through one turn.
+ * One member: the real {@link RaftCore}, its disk, and its pending requests. It does nothing by
+ * itself; {@link #take} takes one {@link Event} through one turn.
  *
  * <p><b>Time.</b> Real time would make every state new. Here the member's clock is paused, and
- * jumps only in the events that tell of time:
+ * jumps only in these events:
  *
  * <ul>
  *   <li>{@link Event#TIME_OUT}: to the election deadline. Any member that does not lead may time
@@ -39,11 +39,11 @@ import java.util.TreeSet;
  *   <li>{@link Event#AGE}: by the shortest election timeout, while the deadline, which has the
  *       longest random part, is still ahead. So a follower that heard its leader is met with a
  *       fresh and with an old contact.
- *   <li>{@link Event#HEARTBEAT}: the interval is nothing, so heartbeats are due whenever the
- *       explorer says so, and all of one leader are sent at the same instant. The send time that
- *       heartbeats and their replies carry therefore tells nothing: it is left out in flight, and
- *       set to the present when a reply arrives. A leader takes replies of its own term only, and
- *       never leads a term twice, so this is the time the heartbeat was really sent at.
+ *   <li>{@link Event#HEARTBEAT}: the interval is zero, so heartbeats are due whenever the explorer
+ *       chooses, and all of one leader are sent at the same instant. The send time that heartbeats
+ *       and their replies carry therefore is irrelevant: it is left out in flight, and set to the
+ *       present when a reply arrives. A leader takes replies of its own term only, and never leads
+ *       a term twice, so this is the time the heartbeat was really sent at.
  *   <li>{@link Event#SILENCE}: by an election timeout, so that no answer is recent and the quorum
  *       check fails. A leader may meet this in any state: whether answers came or not, a real one
  *       may miss those that come next.
@@ -59,15 +59,15 @@ final class LocalMachine {
   private static final long START = Fingerprint.INSTANTS << 8;
   private static final long ELECTION_TIMEOUT = 1_000_000;
 
-  /** Longer than any exploration: a disk here is slow without ever being given up. */
+  /** Longer than any exploration, so that a slow disk never counts as stalled. */
   private static final long STORAGE_STALL = 1L << 62;
 
   private static final int BYTES_MAX = 1 << 20;
   private static final int WINDOW = 4;
 
   /**
-   * A write that is not durable yet, and the messages that wait for it, each with how often: their
-   * order tells nothing.
+   * A write that is not durable yet, and the messages that wait for it, with their counts; their
+   * order is irrelevant.
    */
   private record Write(
       long seq,
@@ -359,7 +359,7 @@ final class LocalMachine {
     List<LogEntry> entries = new ArrayList<>();
     for (long index = 1; index <= view.lastIndex(); index++) {
       LogEntry cached = view.entryIfCached(index);
-      // What has left memory, or was never read into it, is on disk.
+      // Entries that are not cached are on disk.
       entries.add(cached != null ? cached : disk.get((int) index - 1));
     }
     return entries;
@@ -382,7 +382,7 @@ final class LocalMachine {
     return issuedWrite;
   }
 
-  /** What the last event sent. */
+  /** The messages that the last event sent. */
   List<Packet> sent() {
     return sent;
   }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What the explorer must know of one state of one member, without having the member at hand.
+ * A summary of one member's state, which the explorer uses without the member.
  *
  * @param node position of the member
  * @param parent the state it was first reached from, itself if it was first
@@ -45,7 +45,7 @@ record LocalState(
     long[] highs,
     long[] lows) {
 
-  /** What survives a crash. */
+  /** The durable state. */
   record Disk(HardState hardState, List<LogEntry> entries) {}
 
   static LocalState of(

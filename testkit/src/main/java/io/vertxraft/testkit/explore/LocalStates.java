@@ -24,7 +24,7 @@ import java.util.Set;
 @SuppressWarnings("deprecation")
 final class LocalStates {
   /**
-   * What an event does to a member.
+   * The effect of an event on a member.
    *
    * @param next number of the state it leads to, or {@link #IMPOSSIBLE}
    * @param sent numbers of the messages sent
@@ -59,7 +59,7 @@ final class LocalStates {
   private final LongIntMap taken = new LongIntMap();
   private final List<Step> steps = new ArrayList<>();
 
-  /** The states of {@code nodes}; {@code renamings} starts with the one that renames nobody. */
+  /** The states of {@code nodes}; {@code renamings} starts with the identity. */
   LocalStates(
       Bounds bounds, List<String> nodes, int[][] renamings, Fingerprint fingerprint, LogTree logs) {
     this.bounds = bounds;
@@ -98,7 +98,7 @@ final class LocalStates {
     return number(machine, node, states.size(), Event.CRASH);
   }
 
-  /** What {@code event} does to a member in {@code state}. */
+  /** Returns the effect of {@code event} on a member in {@code state}. */
   Step step(int state, int event) {
     long key = ((long) state << Integer.SIZE) | event;
     int known = taken.get(key);

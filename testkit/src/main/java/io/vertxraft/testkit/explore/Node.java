@@ -293,7 +293,10 @@ final class Node implements Probe {
     core.quiescence().refreshContacts(now);
   }
 
-  /** Tells the other hosts what could delete or create their replicas, then audits its own. */
+  /**
+   * Sends the other hosts the facts that could delete or create their replicas, then audits its
+   * own.
+   */
   private void audit() {
     if (disk.entries().stream().limit(core.commitIndex()).anyMatch(Node::isTerminal)) {
       obey(new HostCall.Destroyed(), origin());

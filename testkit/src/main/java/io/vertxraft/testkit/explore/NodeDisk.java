@@ -43,7 +43,7 @@ record NodeDisk(
   /** The term of the imported snapshot and of its last entry. */
   static final long IMPORT_TERM = 1;
 
-  /** What a node can know about a group when it votes. */
+  /** A node's knowledge of a group when it votes. */
   enum Awareness {
     /** It has entries or a snapshot, or evidence that a group exists. */
     AWARE,

@@ -58,9 +58,9 @@ public enum Preset {
       few().values(1).timeouts(1).heartbeats(1).duplicates(1).entriesPerAppend(1).build(), led()),
 
   /**
-   * The situation of figure 8: a has an entry of term 1 that nobody else has and has stood down, b
-   * has one of term 2, and a has just been elected again, by c. It may now bring c its old entry,
-   * which must not count as committed: b can still be elected and replace it.
+   * The situation of figure 8: a has an unreplicated entry of term 1 and has stepped down, b has
+   * one of term 2, and a has just been elected again, by c. It may now bring c its old entry, which
+   * must not count as committed: b can still be elected and replace it.
    */
   FIGURE_8(
       few().values(0).timeouts(1).restarts(1).entriesPerAppend(1).build(),
@@ -85,7 +85,7 @@ public enum Preset {
     return Bounds.builder().inFlight(2);
   }
 
-  /** a leads term 1 and nobody has heard of it but b, who voted. */
+  /** a leads term 1, and only its voter b knows of that term. */
   private static Script led() {
     return Script.EMPTY.elect("a", "b").loseMessages();
   }
@@ -95,7 +95,7 @@ public enum Preset {
     return bounds;
   }
 
-  /** What happens before the search. */
+  /** The steps before the search. */
   public Script script() {
     return script;
   }

@@ -8,7 +8,7 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * What an exploration found.
+ * The result of an exploration.
  *
  * @param states distinct global states reached
  * @param transitions actions taken
@@ -17,7 +17,7 @@ import java.util.Set;
  *     was too large, or a violation ended the search
  * @param memberStates distinct states of single members
  * @param memberSteps events really taken by a core; all others were known
- * @param marks corners of the core that members got to
+ * @param marks coverage points that members reached
  * @param violation the rule broken and the shortest way to break it, or null
  * @deprecated Not for applications: this type is part of the project's own verification tools.
  */

@@ -9,9 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What happens before an exploration starts, so that it can search around a situation that is far
- * from the beginning. Members are called a, b, c and so on. A script has no budgets, and its writes
- * are durable at once. Immutable: each method gives a longer script.
+ * The steps before an exploration starts, so that it can search around a situation that is far from
+ * the beginning. Members are called a, b, c and so on. A script has no budgets, and its writes are
+ * durable at once. Immutable: each method gives a longer script.
  *
  * @deprecated Not for applications: this type is part of the project's own verification tools.
  */
@@ -38,7 +38,7 @@ public final class Script {
   }
 
   /**
-   * {@code node} times out and asks {@code voter} for its pre-vote, then everybody for the vote.
+   * {@code node} times out and asks {@code voter} for its pre-vote, then all members for the vote.
    */
   public Script campaign(String node, String voter) {
     return then(Action.CAMPAIGN, node, voter, null);

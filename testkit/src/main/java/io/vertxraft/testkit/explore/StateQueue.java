@@ -20,7 +20,7 @@ final class StateQueue {
   void add(int stateNumber, int stateDepth, int[] state, int count) {
     if (writeAt + HEADER + count > BLOCK) {
       if (!blocks.isEmpty() && writeAt < BLOCK) {
-        // An impossible length says that the rest of the block is empty.
+        // An impossible length means that the rest of the block is empty.
         blocks.getLast()[writeAt] = -1;
       }
       blocks.add(spare.isEmpty() ? new int[BLOCK] : spare.poll());

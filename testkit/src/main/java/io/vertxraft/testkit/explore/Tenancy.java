@@ -1,7 +1,7 @@
 package io.vertxraft.testkit.explore;
 
 /**
- * What the catalogue of a {@link Node}'s host stores about the group.
+ * The group's record in the catalogue of a {@link Node}'s host.
  *
  * @param admission the index of a committed configuration that lists the replica; 0 if the node has
  *     no replica

@@ -14,12 +14,12 @@ import java.util.List;
  * The cluster: takes one {@link Action} at a time from one global state to the next.
  *
  * <p>A global state is a row of numbers: the {@link LocalState} of each member, the {@link Commits}
- * so far, who has led which term, the {@link Budget}s, and then the messages on their way, sorted,
+ * so far, the leader of each term, the {@link Budget}s, and then the messages in flight, sorted,
  * each as often as it is there.
  */
 @SuppressWarnings("deprecation")
 final class World {
-  /** What came of an action. */
+  /** The outcome of an action. */
   enum Outcome {
     /** {@link World#next} holds the state reached. */
     REACHED,
@@ -27,7 +27,7 @@ final class World {
     NOTHING,
     /** The action leads out of the bounds. */
     OUTSIDE,
-    /** {@link World#violation} tells which rule the action breaks. */
+    /** {@link World#violation} names the rule that the action breaks. */
     BROKEN
   }
 
@@ -160,7 +160,7 @@ final class World {
     step(node, code, Action.isSlow(action));
   }
 
-  /** A whole pre-vote round; answers that nobody waits for any more are ignored by the core. */
+  /** A whole pre-vote round; the core ignores late replies. */
   private void campaign(int node, int voters, boolean slow) {
     LocalStates.Step timedOut = step(node, Event.TIME_OUT, slow);
     for (int i = 0; timedOut != null && i < timedOut.sent().length; i++) {
@@ -216,7 +216,7 @@ final class World {
     return outcome == Outcome.REACHED ? step : null;
   }
 
-  /** Notes who leads and what is committed, and compares with what was. */
+  /** Records the leaders and committed entries, and checks them against the history. */
   private void remember(int node) {
     LocalState state = state(next, node);
     if (state.isLeader()) {

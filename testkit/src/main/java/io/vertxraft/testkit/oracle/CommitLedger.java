@@ -22,7 +22,7 @@ import java.util.function.Predicate;
  * effect. Iterate with {@link #next}.
  */
 public final class CommitLedger {
-  /** What is known of one committed entry. */
+  /** The record of one committed entry. */
   private static final class Slot {
     private final LogEntry entry;
     private final long chain;

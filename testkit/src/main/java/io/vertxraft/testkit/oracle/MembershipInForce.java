@@ -20,7 +20,7 @@ public final class MembershipInForce implements Oracle {
   private final OracleContext context;
   private final PerNode<Known> logs = new PerNode<>(Known::new);
 
-  /** What was committed, by index. */
+  /** The committed configurations, by index. */
   private final TreeMap<Long, Configuration> committed = new TreeMap<>();
 
   private long committedUpTo;

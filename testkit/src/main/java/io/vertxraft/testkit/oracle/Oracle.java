@@ -52,7 +52,7 @@ public interface Oracle {
   /**
    * A node's state machine is about to save its state.
    *
-   * @param index index of the last entry that the snapshot is said to hold
+   * @param index index of the last entry that the snapshot claims to hold
    * @param term term of that entry
    * @param stateHash hash of the state that is saved
    */

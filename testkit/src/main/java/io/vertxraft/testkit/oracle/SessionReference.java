@@ -15,7 +15,7 @@ import java.util.TreeSet;
 final class SessionReference {
   private static final int WINDOW = 1_024;
 
-  /** What is known of a session. */
+  /** The expected state of a session. */
   private static final class Session {
     private final long id;
     private final long keptMs;

@@ -23,7 +23,7 @@ public final class SkippedEntries implements Oracle {
     this.context = context;
   }
 
-  /** What is known of a member. */
+  /** The observed state of a member. */
   private static final class Member {
     /** The decisions in its log, by index. */
     private final TreeMap<Long, Decision> decisions = new TreeMap<>();

@@ -31,7 +31,7 @@ final class BootstrapWatch {
   private final List<SimNode> founders;
   private final Map<String, Contact> contacts = new HashMap<>();
 
-  /** What a node has heard of its group with its current disk. */
+  /** A node's contact with its group since it got its current disk. */
   private static final class Contact {
     private int disk;
 

@@ -72,7 +72,8 @@ final class DirectoryFaults {
    * Any node loses its disk. During the first election it must restart with bootstrap NEVER: in
    * AUTO it would complete a majority that is empty and cannot know of the group.
    *
-   * @param evenWithoutQuorum whether the loss may stop the group for good; safety must still hold
+   * @param evenWithoutQuorum whether the loss may stop the group permanently; safety must still
+   *     hold
    */
   void lose(SimNode node, boolean evenWithoutQuorum) {
     boolean isAllowed =

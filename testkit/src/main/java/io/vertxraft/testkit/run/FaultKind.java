@@ -1,6 +1,6 @@
 package io.vertxraft.testkit.run;
 
-/** What a {@link Fault} does. */
+/** The kind of a {@link Fault}. */
 public enum FaultKind {
   /** The node's machine loses power. */
   CRASH(FaultFamily.CRASHES),
@@ -26,7 +26,7 @@ public enum FaultKind {
   HEAL(null),
   /** The connection between two nodes breaks; what is in flight is lost. */
   RESET(FaultFamily.CONNECTIONS),
-  /** What the first node sends to the second is held back; value: milliseconds. */
+  /** Messages from the first node to the second are delayed; value: milliseconds. */
   CLOG(FaultFamily.CONNECTIONS),
   /** Links stall one by one and resume in another order; value: milliseconds. */
   SWIZZLE_CLOG(FaultFamily.CONNECTIONS),

@@ -97,7 +97,7 @@ public final class OutageTrial {
   public enum Judgement {
     /** One report, with the right cause, member and times; none where nothing went wrong. */
     RIGHT,
-    /** The report says that the cause is not known. */
+    /** The report states that the cause is not known. */
     NOT_KNOWN,
     /** There is no report, although writes stalled. */
     MISSING,

@@ -46,8 +46,8 @@ final class ReadyMembers {
   }
 
   /**
-   * Leaves out the leaders that the member does not query before it follows them. It cannot tell
-   * their messages from delayed ones that were meant for its earlier run.
+   * Leaves out the leaders that the member does not query before it follows them. It cannot
+   * distinguish their messages from delayed ones that were meant for its earlier run.
    */
   private Map<Long, Long> committedByTerm(SimNode starting) {
     Map<Long, Long> committed = new HashMap<>();

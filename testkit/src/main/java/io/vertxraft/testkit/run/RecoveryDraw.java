@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Draws what happens to a deployment over its life: it grows and shrinks, loses disks, changes its
- * options and receives foreign traffic. Further faults wait for the states of each recovery. The
- * result is a flat list, so any part of an episode can be left out.
+ * Draws the history of a deployment: it grows and shrinks, loses disks, changes its options and
+ * receives foreign traffic. Further faults wait for the states of each recovery. The result is a
+ * flat list, so any part of an episode can be left out.
  */
 final class RecoveryDraw {
   /** Election timeouts that an episode gets at most. A leader begins a refill after ten. */

@@ -75,7 +75,7 @@ public final class ClientOperation {
     return completedNanos;
   }
 
-  /** What the client knows. */
+  /** The outcome as the client sees it. */
   public Outcome outcome() {
     return outcome;
   }

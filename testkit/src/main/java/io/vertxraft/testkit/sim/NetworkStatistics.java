@@ -2,7 +2,7 @@ package io.vertxraft.testkit.sim;
 
 import static io.vertxraft.impl.text.Text.format;
 
-/** What a simulated network has carried and lost, by kind of message. */
+/** The messages that a simulated network has delivered and lost, by kind. */
 public final class NetworkStatistics {
   private final long[] sent = new long[MessageKind.values().length];
   private final long[] sentBytes = new long[sent.length];

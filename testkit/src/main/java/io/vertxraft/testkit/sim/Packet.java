@@ -4,7 +4,7 @@ import io.vertxraft.protocol.Message;
 import io.vertxraft.spi.GroupIdentity;
 
 /**
- * A message on its way.
+ * A message in flight.
  *
  * @param from number of the sender
  * @param to number of the receiver

@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
  * A command of {@link SimStateMachine}: an operation on one of its keys.
  *
  * @param operation what to do; one that the key's {@link KeyModel} takes
- * @param client who sends it
+ * @param client the sender
  * @param sequence unique per client
  * @param key which key
  * @param value operand; without meaning for a read
@@ -33,7 +33,7 @@ public record SimCommand(
   private static final int NEWER_KEY = (3 << 28) + 3;
   private static final Operation[] OPERATIONS = Operation.values();
 
-  /** What a command does to its key. */
+  /** The operation of a command on its key. */
   public enum Operation {
     /** Sets a register; the reply has the value before. */
     PUT,

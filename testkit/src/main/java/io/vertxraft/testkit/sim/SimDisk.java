@@ -539,7 +539,7 @@ public final class SimDisk {
   }
 
   /**
-   * Recovers what the last life left un-synced. What is in the page cache only is written again.
+   * Recovers the unsynced writes of the last life. Data in the page cache only is written again.
    *
    * @param opened null for the catalogue
    * @return completes when all that a reader finds is durable, or the storage has failed

@@ -13,12 +13,12 @@ abstract class SimEvent {
   /** Executes the event. */
   abstract void run();
 
-  /** What the trace calls it; null if the event records itself. */
+  /** Its name in the trace; null if the event records itself. */
   TraceKind kind() {
     return TraceKind.OTHER;
   }
 
-  /** Returns the number of the node or client concerned; negative for the world itself. */
+  /** Returns the number of the node or client concerned; negative for the simulation itself. */
   int owner() {
     return -1;
   }

@@ -63,7 +63,7 @@ public final class SimLoop {
     return now;
   }
 
-  /** What happened so far. */
+  /** The events so far. */
   public Trace trace() {
     return trace;
   }

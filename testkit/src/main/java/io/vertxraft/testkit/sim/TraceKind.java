@@ -1,6 +1,6 @@
 package io.vertxraft.testkit.sim;
 
-/** What a line of the {@link Trace} is about. The order is part of the trace hash. */
+/** The kind of a line of the {@link Trace}. The order is part of the trace hash. */
 public enum TraceKind {
   /** A task ran on a context. */
   TASK,

@@ -49,7 +49,7 @@ public enum WorldMark {
   SNAPSHOT_NAME_LOST,
   /** A power cut left a beginning of a snapshot that was being received. */
   SNAPSHOT_DRAFT_LEFT,
-  /** A power cut lost a snapshot that a disk had said was synced. */
+  /** A power cut lost a snapshot that a disk had reported as synced. */
   SNAPSHOT_SYNC_LOST,
   /** A received snapshot began with what an earlier draft, or another snapshot, had of it. */
   SNAPSHOT_DRAFT_RESUMED,

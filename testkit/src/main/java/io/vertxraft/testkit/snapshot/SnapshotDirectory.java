@@ -188,7 +188,7 @@ public final class SnapshotDirectory {
   /**
    * No file will grow any more.
    *
-   * @throws StorageException if a received file is not what the manifest says
+   * @throws StorageException if a received file differs from the manifest
    */
   void complete() {
     if (received) {

@@ -65,7 +65,7 @@ public final class SnapshotShelf {
     return directory == null || !directory.isReadable() ? null : directory;
   }
 
-  /** What was received of a snapshot that is not published, or null. */
+  /** The received part of an unpublished snapshot, or null. */
   public SnapshotDirectory received() {
     return receiving;
   }
@@ -107,7 +107,7 @@ public final class SnapshotShelf {
     return receiving;
   }
 
-  /** What an earlier draft has of a file: all of it, or the beginning, or null. */
+  /** Returns an earlier draft's copy of a file, which may be a prefix, or null. */
   private static Buffer left(SnapshotDirectory earlier, SnapshotFile file) {
     Buffer content = earlier == null ? null : earlier.get(file.name());
     if (content == null) {

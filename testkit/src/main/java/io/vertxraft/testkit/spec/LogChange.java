@@ -3,7 +3,7 @@ package io.vertxraft.testkit.spec;
 import java.util.List;
 
 /**
- * What an event did to a log: first everything from an index on was removed, then entries were
+ * The effect of an event on a log: first everything from an index on was removed, then entries were
  * added.
  *
  * @param truncateFrom first index removed; 0 if nothing was

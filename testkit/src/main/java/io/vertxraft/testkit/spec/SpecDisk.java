@@ -30,7 +30,7 @@ final class SpecDisk {
   /** First index at which the log in memory differs from what was issued. */
   private long changedFrom = Long.MAX_VALUE;
 
-  /** What the next life found: the writes up to here; -1 while there is none. */
+  /** The last write that the next life recovered; -1 while there is no next life. */
   private long recoveredSeq = -1;
 
   /** A write, and the minimum durable index after its acknowledgement; 0 if unknown. */
@@ -56,7 +56,7 @@ final class SpecDisk {
   void changed(LogChange change) {
     if (change.truncateFrom() > 0) {
       changedFrom = Math.min(changedFrom, change.truncateFrom());
-      // What was expected of earlier writes may never come true in the log that is left.
+      // Expectations of earlier writes may not hold for the remaining log.
       pending.forEach(waiting -> waiting.expectedIndex = 0);
     }
     if (!change.append().isEmpty()) {

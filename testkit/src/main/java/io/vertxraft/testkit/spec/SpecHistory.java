@@ -18,7 +18,7 @@ final class SpecHistory {
 
   private record Place(long index, long term) {}
 
-  /** What is known of an entry: its command, and the term of the entry before it. */
+  /** An entry's command, and the term of the entry before it. */
   private record Known(String hash, long previousTerm) {}
 
   /** A committed entry and the term in which it was first seen to be. */

@@ -41,7 +41,7 @@ final class SpecJudge {
     line++;
   }
 
-  /** What follows is judged as this action. */
+  /** Attributes the following checks to this action. */
   void action(SpecAction next) {
     action = next;
     actions.merge(next, 1L, Long::sum);

@@ -122,7 +122,8 @@ final class SpecMember {
   }
 
   /**
-   * Returns whether those who fulfil the condition, with the member itself or not, are a quorum.
+   * Returns whether the members that fulfil the condition, with the member itself or not, are a
+   * quorum.
    */
   boolean isQuorum(boolean self, Predicate<String> others) {
     return members().isQuorum(voter -> voter.equals(id) ? self : others.test(voter));

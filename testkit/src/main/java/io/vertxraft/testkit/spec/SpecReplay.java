@@ -133,7 +133,7 @@ public final class SpecReplay {
     }
   }
 
-  /** What has been seen so far. */
+  /** Returns the report of the events so far. */
   public SpecReport report() {
     SpecReport report = judge.report();
     return new SpecReport(report.events() - skipped, report.actions());

@@ -5,7 +5,7 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * What a check has seen.
+ * The statistics of a check.
  *
  * @param events lines of the trace
  * @param actions how often each action was seen and found legal; actions never seen are absent

@@ -20,7 +20,7 @@ public enum SpecRule {
       "voters change by joint consensus or one at a time, so that any two" + " majorities overlap"),
   /** A start is the start of a follower. */
   STARTS_AS_FOLLOWER("§5.2", "a member starts as a follower that knows no leader"),
-  /** What was promised survives a restart. */
+  /** Acknowledged state survives a restart. */
   PROMISES_KEPT(
       "figure 2, persistent state", "a restart recovers every acknowledged term, vote and entry"),
   /** Nothing comes from nowhere. */
@@ -33,7 +33,7 @@ public enum SpecRule {
   /** A turn's write holds a turn's changes. */
   WRITE_COMPLETE(
       "figure 2, persistent state", "a turn writes exactly what changed in term, vote and log"),
-  /** What is said to be durable is. */
+  /** State that is reported as durable is on disk. */
   DURABLE_INDEX(
       "figure 2, persistent state", "only writes that the storage acknowledged are durable"),
 
@@ -126,9 +126,9 @@ public enum SpecRule {
       "§5.3",
       "a leader announces only committed indexes, and in a heartbeat only those"
           + " that the follower holds"),
-  /** Replies tell the term. */
+  /** Replies carry the sender's term. */
   REPLY_TERM("§5.1", "a reply carries the member's own term"),
-  /** Votes told are true. */
+  /** A granted vote matches the voter's state. */
   REPLY_VOTE("§5.2", "a vote reply matches the recorded vote"),
   /** Acceptances are true. */
   REPLY_MATCH("§5.3", "entries are accepted as far as the log is known to equal the leader's"),

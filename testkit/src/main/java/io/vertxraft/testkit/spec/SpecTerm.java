@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** What a member learned in one term of one life; most of it only grows. */
+/** A member's knowledge in one term of one life; most of it only grows. */
 final class SpecTerm {
   /** The leader of the term that contacted it, or null. */
   private String leader;
@@ -48,7 +48,7 @@ final class SpecTerm {
     leaderCommit = Math.max(leaderCommit, index);
   }
 
-  /** What the leader called committed and this log was checked for. */
+  /** The leader's commit index, as far as this log is known to match. */
   long committed() {
     return Math.min(leaderCommit, verified);
   }

@@ -3,7 +3,7 @@ package io.vertxraft.testkit.spec;
 import io.vertxraft.testkit.spec.SpecStep.Basis;
 import io.vertxraft.testkit.spec.TraceState.Role;
 
-/** What holds in every transition, whatever caused it. */
+/** The invariants of every transition, whatever its cause. */
 final class StateGuards {
   private final SpecJudge judge;
   private final SpecHistory history;
@@ -13,7 +13,7 @@ final class StateGuards {
     this.history = history;
   }
 
-  /** A process starts: against what the lives before it promised. */
+  /** Checks a starting process against the promises of its earlier lives. */
   void restart(SpecMember member, TraceEvent.Start start) {
     judge.action(SpecAction.RESTART);
     judge.require(

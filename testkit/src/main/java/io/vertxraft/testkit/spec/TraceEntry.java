@@ -6,10 +6,10 @@ package io.vertxraft.testkit.spec;
  * @param index place in the log, from 1
  * @param term term of the leader that created it
  * @param hash stands for the command: equal hashes mean equal commands
- * @param members what it says of the members, or null
+ * @param members its configuration, or null
  */
 public record TraceEntry(long index, long term, String hash, TraceMembers members) {
-  /** An entry that says nothing of the members. */
+  /** Creates an entry without a configuration. */
   public TraceEntry(long index, long term, String hash) {
     this(index, term, hash, null);
   }

@@ -35,13 +35,13 @@ public sealed interface TraceEvent {
     }
   }
 
-  /** What an own step of a member was about. */
+  /** The cause of a member's local step. */
   enum StepKind {
     /** Time passed; a timeout may have fired. */
     TICK,
     /** Clients proposed commands. */
     PROPOSE,
-    /** The storage said that writes are durable. */
+    /** The storage reported that writes are durable. */
     PERSISTED,
     /** The state machine applied entries. */
     APPLIED,

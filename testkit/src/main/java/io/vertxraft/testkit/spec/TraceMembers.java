@@ -37,7 +37,8 @@ public record TraceMembers(List<String> voters, List<String> outgoing, List<Stri
   }
 
   /**
-   * Returns whether those who fulfil the condition are a majority, of both halves if there are two.
+   * Returns whether the members that fulfil the condition are a majority, of both halves if there
+   * are two.
    */
   boolean isQuorum(Predicate<String> test) {
     return isMajority(voters, test) && (!isJoint() || isMajority(outgoing, test));

@@ -80,7 +80,7 @@ public sealed interface TraceMessage {
    * @param term the follower's term
    * @param accepted whether the entries are in its log
    * @param matchIndex accepted: its log equals the leader's up to here, durably; refused: the
-   *     previous index that was refused, 0 if only the term is told
+   *     previous index that was refused, 0 if only the term is reported
    * @param conflictTerm a hint
    * @param conflictIndex a hint
    */
@@ -89,7 +89,7 @@ public sealed interface TraceMessage {
       implements TraceMessage {}
 
   /**
-   * Tells that the leader lives, and what is committed.
+   * A leader's heartbeat, with its commit index.
    *
    * @param term the leader's term
    * @param commitIndex a committed index the follower is known to hold

@@ -6,9 +6,9 @@ import static io.vertxraft.impl.text.Text.format;
  * A member's state as it reports it after an event.
  *
  * @param term current term
- * @param votedFor whom it voted for in this term, or null
+ * @param votedFor its vote in this term, or null
  * @param role its role
- * @param leader whom it takes for the leader of this term, or null
+ * @param leader the known leader of this term, or null
  * @param commitIndex last index it knows to be committed
  * @param lastIndex last index of its log; 0 if empty
  * @param lastTerm term of that entry; 0 if empty

@@ -19,10 +19,10 @@ public record TraceWrite(
   }
 
   /**
-   * What a member must never forget about elections.
+   * A member's durable term and vote.
    *
    * @param term its term
-   * @param votedFor whom it voted for in it, or null
+   * @param votedFor its vote in that term, or null
    */
   public record HardState(long term, String votedFor) {}
 }

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Text in columns, one per node, with the time on the left. What happens at one instant stands side
- * by side. Long texts go on in further rows.
+ * Text in columns, one per node, with the time on the left. Simultaneous events appear side by
+ * side. Long texts wrap.
  */
 final class ColumnPicture {
   private static final int TIME_WIDTH = 12;
@@ -20,13 +20,13 @@ final class ColumnPicture {
   private final int columnWidth;
   private final StringBuilder picture = new StringBuilder();
 
-  /** The rows of each column at the last instant, which are not in the picture yet. */
+  /** The rows of each column at the last instant, which are not rendered yet. */
   private final List<List<String>> rows = new ArrayList<>();
 
   private long instant;
 
   /**
-   * An empty picture.
+   * Creates an empty diagram.
    *
    * @param names of the columns
    * @param width characters per line at most
@@ -72,7 +72,7 @@ final class ColumnPicture {
     }
   }
 
-  /** Moves the rows of the last instant to the picture. */
+  /** Moves the rows of the last instant to the diagram. */
   private void flush(String time) {
     int height = 0;
     for (List<String> column : rows) {
@@ -118,7 +118,7 @@ final class ColumnPicture {
     picture.append(text.stripTrailing()).append('\n');
   }
 
-  /** Returns the picture with everything added. */
+  /** Returns the complete diagram. */
   String finish() {
     flush(seconds(instant));
     return picture.toString();

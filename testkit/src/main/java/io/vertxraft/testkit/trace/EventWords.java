@@ -32,7 +32,7 @@ import java.util.StringJoiner;
 
 /** Describes an event and its effects briefly. Positions are written as term/index. */
 final class EventWords {
-  /** What the signs mean that {@link #of} and {@link Timeline} use. */
+  /** The legend of the symbols that {@link #of} and {@link Timeline} use. */
   static final String LEGEND =
       "-> leaves at once   => leaves after the write   <- is handled   -x is lost   -| is held back"
           + "   a/b term/index";

@@ -8,9 +8,9 @@ import io.vertxraft.consensus.RoleKind;
  * A member's state after an event.
  *
  * @param term its term
- * @param votedFor who got its vote in the term, or null
+ * @param votedFor its vote in the term, or null
  * @param role its role
- * @param leader whom it takes for the leader of the term, itself included, or null
+ * @param leader the known leader of the term, itself included, or null
  * @param commitIndex last entry it knows to be committed
  * @param lastIndex last entry of its log, durable or not
  * @param lastTerm term of that entry, 0 for an empty log

@@ -13,8 +13,8 @@ import java.util.function.LongSupplier;
  * Records what the members of a group do, event by event: what came in, what it did to state and
  * log, and what each turn sent and wrote.
  *
- * <p>Each life of a member gets a probe of its own ({@link #probeOf}); the simulation says when a
- * life ends ({@link #stop}). Events go to the sink in the order in which they happen. A sink for
+ * <p>Each life of a member gets a probe of its own ({@link #probeOf}); the simulation reports when
+ * a life ends ({@link #stop}). Events go to the sink in the order in which they happen. A sink for
  * text is made by {@link TraceJson#lines}, and several sinks become one by {@link
  * Consumer#andThen}.
  *

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * are formatted only when drawn, so keeping them is cheap. Confined to one thread.
  */
 public final class Timeline implements Consumer<TraceEvent> {
-  /** Characters per line unless {@link #width} says otherwise. */
+  /** The default of {@link #width}, in characters. */
   public static final int DEFAULT_WIDTH = 160;
 
   private final int eventsMax;
@@ -36,7 +36,7 @@ public final class Timeline implements Consumer<TraceEvent> {
   private record Protocol(TraceEvent event) implements Moment {}
 
   /**
-   * An event of the world.
+   * An event of the simulated environment.
    *
    * @param time when
    * @param kind what it was
@@ -47,7 +47,7 @@ public final class Timeline implements Consumer<TraceEvent> {
   private record World(long time, TraceKind kind, String node, String peer, Object detail)
       implements Moment {}
 
-  /** A line of the picture. A null node means all. */
+  /** A line of the diagram. A null node means all. */
   private record Line(long time, String node, String text) {}
 
   /**
@@ -130,8 +130,8 @@ public final class Timeline implements Consumer<TraceEvent> {
   /**
    * Draws the last events of some nodes, oldest first.
    *
-   * @param nodes who gets a column, from left to right
-   * @param linesMax how many things to tell at most, each of which may take several rows
+   * @param nodes the nodes that get a column, from left to right
+   * @param linesMax the maximum number of events, each of which may take several rows
    * @throws IllegalArgumentException if there are no nodes, or too many for the width
    */
   public String draw(Collection<String> nodes, int linesMax) {
@@ -171,7 +171,7 @@ public final class Timeline implements Consumer<TraceEvent> {
     return lines;
   }
 
-  /** A line about the world, or null if it concerns none of the columns. */
+  /** A line about the environment, or null if it concerns none of the columns. */
   private static Line line(World world, List<String> columns) {
     boolean shown = world.node == null || columns.contains(world.node);
     String text =
@@ -196,7 +196,7 @@ public final class Timeline implements Consumer<TraceEvent> {
     return arrow + world.peer + " " + message;
   }
 
-  /** Makes one line of what is done to the whole world at one instant. */
+  /** Merges simultaneous events that affect all nodes into one line. */
   private static List<Line> joined(List<Line> lines) {
     List<Line> joined = new ArrayList<>();
     for (Line line : lines) {

@@ -26,7 +26,7 @@ public sealed interface TraceEvent {
    * @param voters the members that vote, in the order of their ids
    * @param state as recovered
    * @param log all entries as recovered
-   * @param damaged whether the storage said that entries may be missing
+   * @param damaged whether the storage reported that entries may be missing
    */
   record Start(
       long time,

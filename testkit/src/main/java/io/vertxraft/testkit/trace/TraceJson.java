@@ -95,7 +95,7 @@ public final class TraceJson {
     return json;
   }
 
-  /** What stands for an entry's type and payload: 16 hexadecimal digits. */
+  /** Returns the hash of an entry's type and payload: 16 hexadecimal digits. */
   public static String hash(LogEntry entry) {
     return HEX.toHexDigits(ChainHash.link(ChainHash.type(entry), ChainHash.payload(entry)));
   }

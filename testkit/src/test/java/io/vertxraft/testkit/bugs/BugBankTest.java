@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every planted bug is found by its story, and the product as it is passes all of them. */
+/** Each scenario finds its injected bug, and passes without it. */
 @SuppressWarnings("deprecation")
 class BugBankTest {
   private static final BugPlanter PLANTER = new BugPlanter();
@@ -23,7 +23,7 @@ class BugBankTest {
   @ParameterizedTest
   @MethodSource("plantable")
   @Tag("search")
-  void itsStoryFindsTheBug(PlantedBug bug) {
+  void itsScenarioFindsTheBug(PlantedBug bug) {
     Optional<Finding> found = PLANTER.plant(bug).playScenario();
 
     assertThat(found)
@@ -35,7 +35,7 @@ class BugBankTest {
   @ParameterizedTest
   @MethodSource("plantable")
   @Tag("search")
-  void withoutTheBugNothingGoesWrongInTheStory(PlantedBug bug) {
+  void withoutTheBugNothingGoesWrongInTheScenario(PlantedBug bug) {
     bug.scenario().play();
   }
 

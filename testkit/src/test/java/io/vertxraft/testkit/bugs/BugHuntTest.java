@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Random runs find injected bugs without being told where to look. */
+/** Random runs find injected bugs without a scenario. */
 @SuppressWarnings("deprecation")
 @Tag("search")
 class BugHuntTest {
@@ -99,7 +99,7 @@ class BugHuntTest {
   }
 
   @Test
-  void aHuntThatFindsNothingSaysSoAndKeepsWhatTheStoryFound() {
+  void aHuntThatFindsNothingReportsItAndKeepsWhatTheScenarioFound() {
     BugHunt.Result result = new BugHunt(1, 1, 2).hunt(BugBank.find("repeated-vote-refused"));
 
     assertThat(result.medianSeeds()).isEqualTo(Integer.MAX_VALUE);

@@ -25,7 +25,7 @@ class BugPlanterTest {
   }
 
   @Test
-  void theWholeToolkitIsLoadedAnewAndEverythingElseIsShared() throws ClassNotFoundException {
+  void theWholeToolkitIsLoadedAgainAndEverythingElseIsShared() throws ClassNotFoundException {
     ClassLoader loader = planter.plant(bug(edit("voters / 2 + 1", "voters / 2"))).loader();
 
     assertThat(loader.loadClass("io.vertxraft.consensus.RaftCore").getClassLoader())

@@ -105,7 +105,7 @@ class SimulatorMainTest {
   }
 
   @Test
-  void aPlantedBugIsFoundAndEndsWithOne() throws InterruptedException {
+  void anInjectedBugIsFoundAndEndsWithOne() throws InterruptedException {
     int code = run("--bug", "commit-without-quorum", "--seeds", "1..50", "--time", "10s");
 
     assertThat(code).isEqualTo(1);
@@ -159,7 +159,7 @@ class SimulatorMainTest {
   }
 
   @Test
-  void aFileThatIsNoPlanIsNamed() throws InterruptedException, IOException {
+  void anInvalidPlanFileIsNamed() throws InterruptedException, IOException {
     Path file = Files.writeString(directory.resolve("odd.json"), "not a plan");
 
     assertThat(run("--plan", file.toString())).isEqualTo(2);

@@ -7,7 +7,7 @@ import io.vertxraft.StateMachine;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Adds up what it is sent. */
+/** Sums its commands. */
 final class CounterStateMachine implements StateMachine {
   private long total;
 

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** What the guide shows of the simulator is the test that runs here. */
+/** The guide's simulator example equals the test that runs here. */
 class GuideExampleTest {
   @Test
   void showsTheTestThatRunsHere() throws IOException {

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The explorer finds what is wrong with cores that are wrong. */
+/** The explorer finds injected bugs in the core. */
 @Tag("search")
 class BrokenCoreTest {
   @TempDir Path directory;
@@ -20,7 +20,7 @@ class BrokenCoreTest {
   }
 
   @Test
-  void who_is_who_does_not_change_what_is_found() {
+  void renaming_members_does_not_change_the_result() {
     assertThat(figure8Forgotten().explore("figure-8", "restarts=0", "symmetry=0"))
         .contains("leader completeness: b leads term 4 with [2- 4-], but committed was [1-]");
   }
@@ -51,7 +51,7 @@ class BrokenCoreTest {
   }
 
   @Test
-  void a_vote_that_is_told_but_not_written_is_found() {
+  void a_vote_that_is_sent_but_not_persisted_is_found() {
     MutantCore mutant =
         MutantCore.of(
             directory,

@@ -17,7 +17,7 @@ class ExplorerMainTest {
   }
 
   @Test
-  void it_tells_its_bounds_how_far_it_is_and_what_it_found() {
+  void it_prints_its_bounds_progress_and_result() {
     assertThat(run("slow-disk", "states=100000", "inFlight=3")).isTrue();
 
     assertThat(printed.toString(StandardCharsets.UTF_8))
@@ -28,7 +28,7 @@ class ExplorerMainTest {
   }
 
   @Test
-  void arguments_that_make_no_sense_are_named() {
+  void invalid_arguments_are_named() {
     assertThatThrownBy(() -> run("figure-9"))
         .hasMessageContaining("unknown preset figure-9; use one of [BROAD, ")
         .hasMessageContaining(" and [DISK_LOSS, ");

@@ -134,7 +134,7 @@ class ExplorerTest {
   }
 
   @Test
-  void a_script_that_cannot_be_played_says_where_and_why() {
+  void a_script_that_cannot_be_played_reports_where_and_why() {
     assertThatThrownBy(() -> play(Script.EMPTY.deliver("b", "a", VoteReply.class)))
         .hasMessage("the script delivers a VoteReply from b to a, but none is in flight");
     assertThatThrownBy(() -> play(Script.EMPTY.crash("x")))
@@ -155,7 +155,7 @@ class ExplorerTest {
   }
 
   @Test
-  void bounds_that_make_no_sense_are_refused_with_their_range() {
+  void invalid_bounds_are_refused_with_their_range() {
     assertThatThrownBy(() -> Bounds.builder().nodes(6).build())
         .hasMessage("nodes is 6, but must be between 1 and 5");
     assertThatThrownBy(() -> Bounds.builder().restarts(16).build())

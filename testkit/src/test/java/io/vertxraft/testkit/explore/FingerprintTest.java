@@ -78,7 +78,7 @@ class FingerprintTest {
   }
 
   @Test
-  void objects_that_refer_to_each_other_are_told_apart_by_what_they_hold() {
+  void objects_that_refer_to_each_other_are_distinguished_by_what_they_hold() {
     assertThat(of(ring(1))).isEqualTo(of(ring(1))).isNotEqualTo(of(ring(2)));
   }
 

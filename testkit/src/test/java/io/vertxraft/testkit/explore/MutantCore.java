@@ -87,7 +87,7 @@ final class MutantCore {
     }
   }
 
-  /** What {@link ExplorerMain} prints with the given arguments. */
+  /** Returns the output of {@link ExplorerMain} for the given arguments. */
   String explore(String... arguments) {
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
     URL[] path =

@@ -16,7 +16,7 @@ import java.util.function.Function;
 final class Histories {
   private Histories() {}
 
-  /** What an execution is like; times are in units of the mean gap between two operations. */
+  /** The parameters of an execution; times are in units of the mean gap between two operations. */
   record Shape(int operations, int clients, long spread, double unknown) {}
 
   /**

@@ -41,7 +41,7 @@ class HistoryRecorderTest {
   }
 
   @Test
-  void theFailureOfARequestTellsWhetherItMayHaveHadAnEffect() {
+  void theFailureOfARequestReportsWhetherItMayHaveHadAnEffect() {
     Promise<Object> answer = Promise.promise();
     Future<Object> seen = recorder.record(1, "k", new Read<>(), answer::future);
     recorder.record(2, "k", new Write<>("r"), () -> Future.failedFuture(rejected()));

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Histories of which everybody can tell whether one copy could have given them. */
+/** Small histories whose verdicts are evident. */
 class KnownVerdictsTest {
   private final List<Operation<RegisterModel.Input<String>, Object>> register = new ArrayList<>();
   private final List<Operation<AppendListModel.Input<String>, Object>> list = new ArrayList<>();
@@ -102,7 +102,7 @@ class KnownVerdictsTest {
   }
 
   @Test
-  void aValueNobodyWroteIsFound() {
+  void aValueThatWasNeverWrittenIsFound() {
     register(new Write<>("a"), null, 1, 2);
     register(new Read<>(), "z", 3, 4);
     isWrong();
@@ -200,7 +200,7 @@ class KnownVerdictsTest {
   }
 
   @Test
-  void concurrentWritesMayTakeEffectInEitherOrderButForAllTheSame() {
+  void concurrentWritesTakeEffectInEitherOrderButInOneOrderForAllReaders() {
     register(new Write<>("a"), null, 1, 9);
     register(new Write<>("b"), null, 2, 8);
     register(new Read<>(), "a", 10, 11);
@@ -257,7 +257,7 @@ class KnownVerdictsTest {
   }
 
   @Test
-  void anAddThatTellsNothingStillCounts() {
+  void anAddWithoutAResultStillCounts() {
     counter(new Add(5), null, 1, 2);
     counter(new CounterModel.Read(), 5L, 3, 4);
     isRight();
@@ -306,7 +306,7 @@ class KnownVerdictsTest {
   }
 
   @Test
-  void anAnswerBeforeItsQuestionIsRefused() {
+  void anAnswerBeforeItsRequestIsRefused() {
     assertThatThrownBy(() -> register(new Read<>(), "a", 5, 4))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("key 'r'")

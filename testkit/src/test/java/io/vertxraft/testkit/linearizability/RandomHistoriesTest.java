@@ -104,7 +104,7 @@ class RandomHistoriesTest {
   }
 
   @Test
-  void whatReallyWasLinearizableIsFoundSo() {
+  void linearizableHistoriesAreAccepted() {
     SimRandom random = new SimRandom(2, "good");
     for (int n = 0; n < 300; n++) {
       Shape shape =
@@ -205,7 +205,7 @@ class RandomHistoriesTest {
   }
 
   @Test
-  void whatNoSearchCanTellTheOrderOfTheLogProves() {
+  void theLogOrderDecidesHistoriesThatTheSearchCannot() {
     List<Operation<CounterModel.Input, Long>> history = new ArrayList<>();
     SimRandom random = new SimRandom(5, "sums");
     long sum = 0;

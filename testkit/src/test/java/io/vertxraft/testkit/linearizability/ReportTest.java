@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What people get to read when a history is not linearizable. */
+/** The report of a history that is not linearizable. */
 class ReportTest {
   private static final long MS = 1_000_000;
 
@@ -71,7 +71,7 @@ class ReportTest {
   }
 
   @Test
-  void whatIsRightTakesOneLine() {
+  void aLinearizableHistoryIsReportedInOneLine() {
     add(1, new Write<>("a"), null, 1, 2);
 
     assertThat(check().report())

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Passes bytes on between clients and one member, until it is told to keep what comes back, or is
- * cut; new connections then pass again. Confined to the event loop of its server.
+ * A proxy between clients and one member that can withhold replies or close its connections; new
+ * connections then work again. Confined to the event loop of its server.
  */
 final class Cable {
   private final List<Connection> connections = new ArrayList<>();
@@ -17,7 +17,7 @@ final class Cable {
 
   private record Connection(NetSocket front, NetSocket back) {}
 
-  /** Starts to listen on {@code port} for what is meant for {@code memberPort}. */
+  /** Listens on {@code port} and forwards to {@code memberPort}. */
   Cable(Vertx vertx, int port, int memberPort) throws Exception {
     this.port = port;
     NetClient client = vertx.createNetClient();
@@ -48,12 +48,12 @@ final class Cable {
     front.resume();
   }
 
-  /** From now on what is asked gets through, and the answers do not. */
+  /** Keeps forwarding requests, but withholds the replies. */
   synchronized void keepAnswers() {
     connections.forEach(connection -> connection.back.pause());
   }
 
-  /** Cuts all present connections; what was kept is lost. */
+  /** Closes all connections, and drops the withheld replies. */
   synchronized Future<Void> cut() {
     List<Future<Void>> cuts = new ArrayList<>();
     for (Connection connection : connections) {

@@ -51,7 +51,7 @@ class ClosedVertxTest {
     get(Future.all(deployed));
   }
 
-  /** The network is closed first, so that the leader finds nobody to hand over to. */
+  /** The network is closed first, so that the leader finds no target for a transfer. */
   @Test
   void closingVertxDoesNotWaitForMembersThatCannotAnswer() throws Exception {
     deploy();

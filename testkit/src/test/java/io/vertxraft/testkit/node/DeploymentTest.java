@@ -58,11 +58,11 @@ class DeploymentTest {
     vertx.close().await();
   }
 
-  /** A total, and what is awaited in each of its calls. */
+  /** A counter that waits in each of its calls. */
   private static class Counter implements StateMachine {
     long total;
 
-    /** Waits for something in a call, or not at all. */
+    /** An optional wait in a call. */
     Consumer<Future<?>> waiting = future -> {};
 
     @Override
@@ -141,7 +141,7 @@ class DeploymentTest {
   }
 
   @Test
-  void aMemberIsNotDeployedOnWorkersAndSaysWhatToDo() {
+  void aMemberIsNotDeployedOnWorkersAndNamesTheRemedy() {
     RaftVerticle verticle = new RaftVerticle(options, new Counter(), storage, network.transport());
 
     assertThatThrownBy(
@@ -155,7 +155,7 @@ class DeploymentTest {
   }
 
   @Test
-  void aMemberIsNotDeployedSeveralTimesAndSaysWhatToDo() {
+  void aMemberIsNotDeployedSeveralTimesAndNamesTheRemedy() {
     assertThatThrownBy(
             () ->
                 vertx
@@ -220,7 +220,7 @@ class DeploymentTest {
   }
 
   @Test
-  void aVerticleWithOneStateMachineSaysWhyItCannotBeDeployedAgain() throws Exception {
+  void aVerticleWithOneStateMachineReportsWhyItCannotBeDeployedAgain() throws Exception {
     RaftVerticle verticle = new RaftVerticle(options, new Counter(), storage, network.transport());
     String first = deploy(verticle);
     add(verticle.node(), 5);

@@ -45,10 +45,10 @@ import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Whoever calls something that has ended gets an answer that says so, whatever is called. */
+/** Every call on a closed object completes, and reports that it is closed. */
 class EndedApiTest {
 
-  /** What is right to ask after the end: it succeeds, and tells how things are. */
+  /** Status calls, which still succeed after the close. */
   private static final Set<String> SUCCEEDING =
       Set.of("close", "ended", "unregister", "status", "memberStatus", "history", "serve");
 
@@ -125,7 +125,7 @@ class EndedApiTest {
   }
 
   @Test
-  void afterTheNodeIsClosedEveryCallFailsAndSaysWhy() throws Exception {
+  void afterTheNodeIsClosedEveryCallFailsAndReportsWhy() throws Exception {
     start();
     get(vertx.undeploy(deployment));
     get(client.close());
@@ -137,7 +137,7 @@ class EndedApiTest {
   }
 
   @Test
-  void afterVertxIsClosedEveryCallFailsAndSaysWhy() throws Exception {
+  void afterVertxIsClosedEveryCallFailsAndReportsWhy() throws Exception {
     start();
     get(vertx.close());
 
@@ -148,7 +148,7 @@ class EndedApiTest {
   }
 
   @Test
-  void whatIsUnderWayWhenVertxIsClosedGetsAnAnswer() throws Exception {
+  void callsInFlightCompleteWhenVertxIsClosed() throws Exception {
     start();
     RaftSession session = get(client.session(new SessionOptions()));
     List<Future<?>> answers = new ArrayList<>();
@@ -158,7 +158,7 @@ class EndedApiTest {
       answers.add(session.apply(Buffer.buffer("s" + i)));
       answers.add(client.read(Consistency.LINEARIZABLE, Buffer.buffer()));
     }
-    // Nobody answers this one: its member is gone before.
+    // This call gets no reply, because its member closes first.
     RaftClient lost = RaftClient.overEventBus(vertx, new SessionOptions(), "no such", "group");
     answers.add(lost.apply(Buffer.buffer("lost")));
 
@@ -168,7 +168,7 @@ class EndedApiTest {
       answer.otherwiseEmpty().await(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS);
     }
     assertThat(answers.get(answers.size() - 1).cause()).hasMessageContaining("closed");
-    // Vert.x says so of what is on its way to an address when that closes; all have their answer.
+    // Vert.x logs this for messages in flight to a closing address; all calls have completed.
     assertThat(logged).allMatch(line -> line.startsWith("Discarding message"));
   }
 

@@ -74,7 +74,7 @@ class EventBusAddressTest {
 
   @Test
   @Tag("long")
-  void aClientDoesNotGoOnWithAnotherGroupOfTheSameName() throws Exception {
+  void aClientDoesNotContinueWithAnotherGroupOfTheSameName() throws Exception {
     RaftVerticle production = deploy("orders", "n1", "production");
     RaftClient client = client("orders");
     assertThat(get(client.apply(Buffer.buffer("x")))).hasToString("production");

@@ -27,7 +27,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** Three members that write down what they apply. */
+/** Three members that record the commands that they apply. */
 final class GroupOfThree {
   static final String HOST = "127.0.0.1";
 

@@ -76,7 +76,7 @@ class GrpcClientTest {
   }
 
   @Test
-  void whenTheLeaderStopsTheClientGoesOnAndNothingIsAppliedTwice() throws Exception {
+  void whenTheLeaderStopsTheClientContinuesAndNothingIsAppliedTwice() throws Exception {
     RaftClient client = client(group.client());
     get(client.apply(Buffer.buffer("first")));
     TestMember leader = group.leader();
@@ -87,7 +87,7 @@ class GrpcClientTest {
       callers.add(calls(client, caller, 0, halfDone, failures));
     }
     get(halfDone.future());
-    // Like a process that ends: its connections break, and nobody is told.
+    // Simulates a crash: the connections break without notice.
     get(leader.transport().close());
     get(Future.all(callers));
 
@@ -156,7 +156,7 @@ class GrpcClientTest {
   }
 
   @Test
-  void aCommandWhoseAnswerWasLostIsSentAgainAndAppliedOnce() throws Exception {
+  void aCommandWhoseAnswerWasLostIsResentAndAppliedOnce() throws Exception {
     TestMember member = group.leader();
     Cable cable = new Cable(vertx, FreePorts.next(), member.address().getPort());
     Member behindCable = new Member(member.address().getNodeId(), GroupOfThree.HOST, cable.port());

@@ -83,7 +83,8 @@ class MovingMembersTest {
   }
 
   @Test
-  void it_goes_on_when_all_of_them_move_at_once_and_their_options_say_where() throws Exception {
+  void the_group_continues_when_all_members_move_and_their_options_have_the_addresses()
+      throws Exception {
     List<Member> first = members("127.0.0.1");
     start(first, first, null);
     apply("n1");
@@ -99,7 +100,8 @@ class MovingMembersTest {
   }
 
   @Test
-  void it_goes_on_when_all_of_them_move_at_once_and_only_a_registry_knows_where() throws Exception {
+  void it_continues_when_all_of_them_move_at_once_and_only_a_registry_knows_where()
+      throws Exception {
     List<Member> first = members("127.0.0.1");
     Map<String, PeerAddress> registry = new ConcurrentHashMap<>();
     PeerResolver resolver = id -> Future.succeededFuture(registry.get(id));

@@ -24,7 +24,7 @@ import java.util.concurrent.Executor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A transport of an application's own, written before messages said where they come from. */
+/** A custom transport that predates the sender's identity in messages. */
 class PlainTransportTest {
   private static final List<Member> MEMBERS =
       List.of(
@@ -89,7 +89,7 @@ class PlainTransportTest {
     get(group.get(0).node().whenReady());
     assertThat(get(group.get(0).node().apply(Buffer.buffer("all")))).hasToString("all");
 
-    // The one that founded the group, and named only its own disk.
+    // The member that bootstrapped the group, and bound only its own disk.
     String first = get(group.get(0).node().status()).getLeaderId();
     RaftVerticle leader =
         group.remove(MEMBERS.stream().map(Member::getNodeId).toList().indexOf(first));

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What a group writes to the log while all is well: nothing above DEBUG, and there its events. */
+/** A healthy group logs its events at DEBUG, and nothing above. */
 @Tag("long")
 class QuietLogTest {
   private final Logger ours = Logger.getLogger("io.vertxraft");
@@ -26,7 +26,7 @@ class QuietLogTest {
   private final List<String> loud = new CopyOnWriteArrayList<>();
   private final List<String> told = new CopyOnWriteArrayList<>();
 
-  /** Keeps what is logged at a level or above. */
+  /** Collects the log records at or above a level. */
   private static final class Keeper extends Handler {
     private final List<String> kept;
 
@@ -68,8 +68,7 @@ class QuietLogTest {
   }
 
   @Test
-  void a_group_that_starts_works_changes_its_leader_and_stops_says_nothing_above_debug()
-      throws Exception {
+  void normal_operation_logs_nothing_above_debug() throws Exception {
     Vertx vertx = Vertx.vertx();
     GroupOfThree group = new GroupOfThree(vertx);
     TestMember leader = group.leader();

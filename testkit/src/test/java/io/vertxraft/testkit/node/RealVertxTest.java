@@ -137,7 +137,7 @@ class RealVertxTest {
   }
 
   @Test
-  void aFollowerAnswersForTheLeaderAndEverybodyAppliesTheSame() throws Exception {
+  void aFollowerAnswersForTheLeaderAndEveryMemberAppliesTheSame() throws Exception {
     RaftOptions options = options(3);
     List<RaftNode> nodes = new ArrayList<>();
     List<Future<Void>> ready = new ArrayList<>();

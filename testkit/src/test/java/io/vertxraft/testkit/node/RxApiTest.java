@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Whoever works with RxJava misses nothing. */
+/** The RxJava API covers the whole API. */
 class RxApiTest {
   private static final Map<Class<?>, Class<?>> PAIRS =
       Map.of(

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Rules about what members believe: it must rest on votes, confirmations and disks. */
+/** A member's state must be backed by votes, acknowledgements and disks. */
 class EvidenceTest {
   private final FakeNode n1 = new FakeNode("n1");
   private final FakeNode n2 = new FakeNode("n2");
@@ -45,7 +45,7 @@ class EvidenceTest {
   }
 
   @Test
-  void aVoteOfAnEarlierTermElectsNobody() {
+  void aVoteOfAnEarlierTermElectsNoLeader() {
     elected(1);
 
     assertThatThrownBy(() -> step(n1.leads(3)))
@@ -53,7 +53,7 @@ class EvidenceTest {
         .hasMessageContaining("without the votes");
   }
 
-  /** Seed 20704 of the worlds with snapshots: a leader slept while others changed the members. */
+  /** Seed 20704 of the runs with snapshots: a leader slept while others changed the members. */
   @Test
   void aLeaderNeedsNoVotesOfMembersThatHaveComeSince() {
     elected(1);
@@ -67,7 +67,7 @@ class EvidenceTest {
   }
 
   @Test
-  void whatALeaderTakesForReplicatedWasConfirmedInItsTerm() {
+  void aLeadersMatchIndexesWereAcknowledgedInItsTerm() {
     elected(1);
     step(n1.appends(1, 10, 11), n2.appends(1, 10, 11));
     suite.sent("n2", "n1", AppendEntriesReply.accepted(1, 2));
@@ -101,7 +101,7 @@ class EvidenceTest {
   }
 
   @Test
-  void whatAMemberTakesForDurableIsOnItsDisk() {
+  void aMembersDurableIndexIsOnItsDisk() {
     n1.follows(1).appends(1, 10).appendsInMemory(1, 11);
     n1.durableIndex = 1;
     assertThatCode(() -> step(n1)).doesNotThrowAnyException();

@@ -16,7 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A node that does what a test says, right or wrong. */
+/** A scripted node, which may violate the protocol. */
 final class FakeNode implements NodeProbe {
   private final EntryCodec codec = new EntryCodec("g");
   private final String nodeId;
@@ -70,7 +70,7 @@ final class FakeNode implements NodeProbe {
     return this;
   }
 
-  /** Appends commands to the log and the disk, the payload telling them apart. */
+  /** Appends commands with distinct payloads to the log and the disk. */
   FakeNode appends(long entryTerm, int... payloads) {
     writes(log.lastIndex() + 1, 0, entryTerm, payloads);
     return this;

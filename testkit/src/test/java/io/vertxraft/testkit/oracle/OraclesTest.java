@@ -14,7 +14,7 @@ import java.util.Set;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
-/** Each rule fires when it is broken by hand, and stays quiet in the nearest lawful story. */
+/** Each rule fires on a scripted violation, and not in the closest legal scenario. */
 class OraclesTest {
   private final FakeNode n1 = new FakeNode("n1");
   private final FakeNode n2 = new FakeNode("n2");
@@ -25,7 +25,7 @@ class OraclesTest {
               () -> 1_500_000_000L,
               List.of(n1, n2, n3),
               Configuration.of(Set.of("n1", "n2", "n3")))
-          // Here a node leads because the story says so.
+          // The scenario appoints leaders without elections.
           .addAll(oracle -> !(oracle instanceof ElectedByMajority));
 
   private void step(FakeNode... nodes) {
@@ -65,7 +65,7 @@ class OraclesTest {
   }
 
   @Test
-  void i1FiresOnALeaderThatLeadsTheSameTermInItsNextLife() {
+  void i1FiresOnALeaderThatLeadsTheSameTermInItsNextProcess() {
     step(n1.leads(3));
     breaks(
         "I1",
@@ -76,7 +76,7 @@ class OraclesTest {
   }
 
   @Test
-  void i2FiresOnASecondVoteSaidToOthersAfterARestart() {
+  void i2FiresOnASecondVoteSentAfterARestart() {
     n1.inTerm(2, "n2");
     suite.sent("n1", "n2", new VoteReply(2, true));
     n1.restarts();
@@ -270,7 +270,7 @@ class OraclesTest {
   }
 
   @Test
-  void i7FiresOnACommitIndexThatGoesBackButNotAfterARestart() {
+  void i7FiresOnACommitIndexThatDecreasesButNotAfterARestart() {
     twoCommitted();
     lawful(() -> step(n1.restarts()));
     step(n2.commits(2));
@@ -319,13 +319,13 @@ class OraclesTest {
   }
 
   @Test
-  void i9FiresOnATermThatGoesBackAndOnAForgottenVote() {
+  void i9FiresOnATermThatDecreasesAndOnAForgottenVote() {
     step(n1.inTerm(5, "n2"));
     breaks("I9", () -> step(n1.inTerm(5, null)));
   }
 
   @Test
-  void i9FiresOnALifeThatDoesNotStartFromItsDisk() {
+  void i9FiresOnAProcessThatDoesNotStartFromItsDisk() {
     step(n1.inTerm(5, "n2"));
     lawful(() -> step(n1.restarts()));
     n1.restarts().votedFor = null;
@@ -373,14 +373,14 @@ class OraclesTest {
   }
 
   @Test
-  void r49FiresOnAStrangerThatLeads() {
+  void r49FiresOnAForeignNodeThatLeads() {
     n3.stranger = true;
     lawful(() -> step(n3.follows(7)));
     breaks("R-49", () -> step(n3.leads(7)));
   }
 
   @Test
-  void r49FiresOnAStrangerThatVotesOrTakesEntries() {
+  void r49FiresOnAForeignNodeThatVotesOrTakesEntries() {
     n3.stranger = true;
     lawful(
         () -> {

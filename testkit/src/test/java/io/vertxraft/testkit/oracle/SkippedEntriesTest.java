@@ -18,7 +18,7 @@ class SkippedEntriesTest {
   private long now;
   private final OracleSuite suite =
       new OracleSuite(1, () -> now, List.of(n1, n2, n3), Configuration.of(Set.of("n1", "n2", "n3")))
-          // Here a node leads because the story says so.
+          // The scenario appoints leaders without elections.
           .addAll(oracle -> !(oracle instanceof ElectedByMajority));
 
   private void step(FakeNode... nodes) {
@@ -72,7 +72,7 @@ class SkippedEntriesTest {
   }
 
   @Test
-  void whoHasTheDecisionInItsLogIsNotGivenTheEntry() {
+  void aMemberWithTheDecisionInItsLogDoesNotApplyTheEntry() {
     stuck();
     step(n1.leads(2).skips(2, 2, 1));
     n1.restarts();

@@ -21,9 +21,7 @@ import java.util.function.Supplier;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
-/**
- * The rules of snapshots fire when they are broken by hand, and not in the nearest lawful story.
- */
+/** Each snapshot rule fires on a scripted violation, and not in the closest legal scenario. */
 class SnapshotOraclesTest {
   private static final Configuration MEMBERS = Configuration.of(Set.of("n1", "n2", "n3"));
   private static final long AFTER_TWO = 0xcafe;
@@ -35,7 +33,7 @@ class SnapshotOraclesTest {
   private final FakeNode n3 = new FakeNode("n3");
   private final OracleSuite suite =
       new OracleSuite(1, () -> 0, List.of(n1, n2, n3), MEMBERS)
-          // Here a node leads because the story says so.
+          // The scenario appoints leaders without elections.
           .addAll(oracle -> !(oracle instanceof ElectedByMajority));
 
   /** n1 leads term 1, and n1 and n2 have committed and applied four commands. */
@@ -113,7 +111,7 @@ class SnapshotOraclesTest {
     }
   }
 
-  // --- I13: what a snapshot holds ---------------------------------------------------------------
+  // --- I13: snapshot content --------------------------------------------------------------------
 
   @Test
   void i13FiresOnASnapshotThatIsSavedWithAnotherStateThanThatAtItsIndex() {
@@ -139,7 +137,7 @@ class SnapshotOraclesTest {
   }
 
   @Test
-  void i13FiresOnASnapshotThatSaysAnotherTerm() {
+  void i13FiresOnASnapshotWithAnotherTerm() {
     lawful(() -> publish(n1, 4, 1, AFTER_FOUR));
     breaks("I13", "of term 2, but the entry has term 1", () -> publish(n2, 4, 2, AFTER_FOUR));
   }
@@ -166,22 +164,22 @@ class SnapshotOraclesTest {
     breaks("I13", "n2 has on its disk", () -> publish(n2, 4, 1, 99));
   }
 
-  // --- what a disk can give back ----------------------------------------------------------
+  // --- recoverable state ------------------------------------------------------------------
 
   @Test
-  void r23FiresWhenTheLogIsCutAgainstOneSnapshotOnly() {
+  void r23FiresWhenTheLogIsCompactedAgainstOneSnapshotOnly() {
     publish(n1, 4, 1, AFTER_FOUR);
     breaks("R-23", "was compacted before 5", () -> step(n1.cutsLogUpTo(4)));
   }
 
   @Test
-  void r23FiresWhenTheLogIsCutWithoutASnapshotThatIsAsNew() {
+  void r23FiresWhenTheLogIsCompactedWithoutASnapshotThatIsAsNew() {
     publish(n1, 2, 1, AFTER_TWO);
     breaks("R-23", "none is intact", () -> step(n1.cutsLogUpTo(3)));
   }
 
   @Test
-  void r23IsQuietWhenTheLogIsCutUpToTheOlderOfTwoSnapshotsAndTheOlderOneGoesLater() {
+  void r23IsQuietWhenTheLogIsCompactedUpToTheOlderOfTwoSnapshotsAndTheOlderOneGoesLater() {
     publish(n1, 2, 1, AFTER_TWO);
     publish(n1, 4, 1, AFTER_FOUR);
     lawful(() -> step(n1.cutsLogUpTo(2)));
@@ -207,7 +205,7 @@ class SnapshotOraclesTest {
   }
 
   @Test
-  void r23ExcusesADiskThatWasDamaged() {
+  void r23ExcusesADiskThatWasCorrupt() {
     publish(n1, 2, 1, AFTER_TWO);
     publish(n1, 4, 1, AFTER_FOUR);
     step(n1.cutsLogUpTo(2));
@@ -226,7 +224,7 @@ class SnapshotOraclesTest {
     }
   }
 
-  /** The member tells its leader of so many snapshots, each newer, that it fetches. */
+  /** The member reports to its leader that it fetches this many successive snapshots. */
   private void begins(FakeNode node, long from, int times) {
     for (int i = 0; i < times; i++) {
       suite.sent(node.nodeId(), "n1", InstallSnapshotReply.underWay(1, from + i, 1, 100));
@@ -241,7 +239,7 @@ class SnapshotOraclesTest {
   }
 
   @Test
-  void r28CountsAnewWhenACommandIsAppliedAndInEachLife() {
+  void r28ResetsItsCountWhenACommandIsAppliedAndAtEachRestart() {
     loads(n3, MANY - 1);
     lawful(() -> applied(n3, 3, 12, 0xb));
     n3.life++;
@@ -249,7 +247,7 @@ class SnapshotOraclesTest {
   }
 
   @Test
-  void r28LetsAMemberWithoutRoomForEntriesLiveOnSnapshots() {
+  void r28ExemptsAMemberThatIsLowOnDiskSpace() {
     n3.shortOfRoom = true;
     lawful(() -> loads(n3, 2 * MANY));
     n3.shortOfRoom = false;

@@ -112,7 +112,7 @@ final class ApplicationGroup {
     return node(id).read(Consistency.LINEARIZABLE, Buffer.buffer("0"));
   }
 
-  /** Returns what a linearizable read gives on each of the three members. */
+  /** Returns the result of a linearizable read on each of the three members. */
   List<String> states() {
     return IDS.stream().map(id -> await(read(id)).toString()).toList();
   }

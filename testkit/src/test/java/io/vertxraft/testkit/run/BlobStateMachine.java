@@ -11,7 +11,7 @@ import io.vertxraft.testkit.sim.SimLoop;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Keeps all it is told: its snapshots are as large as its commands together. */
+/** Keeps all commands: its snapshots are as large as its commands together. */
 final class BlobStateMachine implements StateMachine {
   private final SimLoop loop;
   private final long batchNanos;

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Empty nodes beside an existing group, and what becomes of a second group. */
+/** Empty nodes beside an existing group, and the handling of a second group. */
 class BootstrapStoriesTest {
   private static final long T = 300;
   private static final long PATIENCE_MS = 60 * T;
@@ -148,7 +148,7 @@ class BootstrapStoriesTest {
   }
 
   @Test
-  void aGrownFounderThatLosesItsDiskHearsTheLeaderBeforeItBootstraps() {
+  void theEmptiedInitialMemberOfAGrownGroupHearsTheLeaderBeforeItBootstraps() {
     begin(3, 1);
     n(1).machine().crash();
     until(() -> cluster.leader() != null, "another member leads");
@@ -164,7 +164,7 @@ class BootstrapStoriesTest {
   }
 
   @Test
-  void aGrownFounderThatMayNotBootstrapWaitsBehindAPartition() {
+  void theInitialMemberOfAGrownGroupWaitsBehindAPartitionIfItMayNotBootstrap() {
     begin(3, 1);
     wipe(n(1));
     n(1).nextOptions().setBootstrap(Bootstrap.NEVER);
@@ -346,7 +346,7 @@ class BootstrapStoriesTest {
   }
 
   @Test
-  void aSecondGroupWithCommandsIsFencedForGoodAndItsAdviceWorks() {
+  void aSecondGroupWithCommandsIsFencedPermanentlyAndItsAdviceWorks() {
     begin(3, 1);
     secondGroupOf(n(1));
     assertThat(put(n(1), 100).cause()).isNull();

@@ -34,7 +34,7 @@ class ComingUpTest {
     assertThat(cluster.runUntil(() -> cluster.leader() != null, withinMs)).isTrue();
   }
 
-  /** Everybody has heard the leader, on whose lease somebody relies. */
+  /** All members have heard the leader, whose lease is in use. */
   private void rely() {
     cluster.bootAll();
     led(SOON);
@@ -67,7 +67,7 @@ class ComingUpTest {
   }
 
   @Test
-  void a_group_that_comes_back_at_once_keeps_what_it_has_promised_to_its_leader() {
+  void a_group_that_restarts_immediately_keeps_its_lease_promises() {
     rely();
     machines().forEach(SimMachine::crash);
 
@@ -78,7 +78,7 @@ class ComingUpTest {
   }
 
   @Test
-  void two_of_three_elect_soon_after_the_second_has_come() {
+  void two_of_three_elect_a_leader_soon_after_the_second_starts() {
     rely();
     machines().forEach(SimMachine::crash);
     cluster.boot(cluster.node("n1"));
@@ -90,7 +90,7 @@ class ComingUpTest {
   }
 
   @Test
-  void who_comes_back_to_a_leader_does_not_campaign() {
+  void a_restarted_member_that_finds_a_leader_does_not_campaign() {
     rely();
     SimNode leader = cluster.leader();
     SimNode other = cluster.nodes().stream().filter(node -> node != leader).findFirst().get();

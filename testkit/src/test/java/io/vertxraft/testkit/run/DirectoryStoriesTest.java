@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What becomes of a group when a member's disk is emptied, put back, or belongs to another one. */
+/** Scenarios in which a member's disk is emptied, restored, or belongs to another group. */
 class DirectoryStoriesTest {
   private static final long T = 300;
   private static final long PATIENCE_MS = 60 * T;
@@ -102,7 +102,7 @@ class DirectoryStoriesTest {
   }
 
   @Test
-  void anOlderCopyOfTheLeadersDiskCostsNothingOnceAFollowerHasSaidWhatIsCommitted() {
+  void anOlderCopyOfTheLeadersDiskCostsNothingOnceAFollowerHasReportedWhatIsCommitted() {
     begin();
     lead(n1);
     until(cluster::hasConverged, "all have the same");
@@ -143,7 +143,7 @@ class DirectoryStoriesTest {
     cluster.boot(n3);
     cluster.run(40 * T);
 
-    // Nobody who is there knows the ten writes, so nobody leads, and both say why.
+    // No running member has the ten writes, so there is no leader, and both report why.
     assertThat(cluster.leader()).isNull();
     assertThat(alarms(status(n2))).contains(RaftAlarm.DISK_FORGOT, RaftAlarm.NO_LEADER);
     assertThat(status(n3).getAlarms())

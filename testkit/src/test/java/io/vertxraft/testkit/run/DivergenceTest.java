@@ -288,7 +288,7 @@ class DivergenceTest {
   }
 
   @Test
-  void aMemberKnownToHaveDivergedAccusesNobody() {
+  void aDivergedMemberDoesNotDisputeTheOthers() {
     start(true);
     corrupt("n3");
     check("n1");

@@ -42,7 +42,7 @@ class EndedLeaderStoriesTest {
   }
 
   @Test
-  void aKilledLeaderIsReplacedLongBeforeItsSilenceWouldTell() {
+  void aKilledLeaderIsReplacedLongBeforeTheElectionTimeout() {
     List<Long> gaps = new ArrayList<>();
     for (long seed = 1; seed <= 40; seed++) {
       SimNode leader = led(seed, options());
@@ -83,7 +83,7 @@ class EndedLeaderStoriesTest {
   }
 
   @Test
-  void whoAloneTakesALivingLeaderForGoneDeposesNobody() {
+  void oneMemberThatWronglySuspectsTheLeaderDoesNotDeposeIt() {
     cluster = new SimCluster(5, 3, options());
     cluster.probes(node -> new Misled(() -> !node.isLeader() && node == firstFollower()));
     cluster.bootAll();

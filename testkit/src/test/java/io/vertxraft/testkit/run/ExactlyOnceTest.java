@@ -25,9 +25,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Fifty clients that send again what is not answered, through kills, pauses and partitions, to
- * members that take snapshots meanwhile: a counter holds each acknowledged addition once, each that
- * ended unknown once or not at all, and none that was rejected (R-06, R-10).
+ * Fifty clients that retry unanswered commands, through kills, pauses and partitions, to members
+ * that take snapshots meanwhile: a counter holds each acknowledged addition once, each that ended
+ * unknown once or not at all, and none that was rejected (R-06, R-10).
  */
 class ExactlyOnceTest {
   private static final int CLIENTS = 50;
@@ -91,7 +91,7 @@ class ExactlyOnceTest {
     }
   }
 
-  /** What the counters must hold by what the clients were told, and the log where that is open. */
+  /** The expected counters, from the clients' replies and, for unknown outcomes, from the log. */
   private static Map<Integer, Long> totals(List<ClientOperation> history, CommitLedger ledger) {
     Set<Long> effective = new TreeSet<>();
     for (long index = 1; index <= ledger.lastIndex(); index++) {

@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Whole members in virtual time: who leads, and what reads may be told. */
+/** Whole members in virtual time: leadership and read consistency. */
 class LeadershipStoriesTest {
   private static final long T = 500;
   private static final int KEY = 0;
@@ -81,7 +81,7 @@ class LeadershipStoriesTest {
   // --- large commands ---------------------------------------------------------------------------
 
   @Test
-  void commandsThatFillTheLineForManyTimeoutsCostNobodyItsLeadership() {
+  void commandsThatSaturateTheLinkForManyTimeoutsCauseNoElection() {
     SimNode leader = led();
     long term = status(leader).getTerm();
     cluster.network().eachLink(link -> link.mode(LinkMode.CONNECTION).bytesPerSecond(1_000_000));
@@ -132,7 +132,7 @@ class LeadershipStoriesTest {
   }
 
   @Test
-  void aLeaderThatStoodStillWhileAnotherWasElectedServesNoStaleRead() {
+  void aLeaderThatPausedWhileAnotherWasElectedServesNoStaleRead() {
     SimNode old = led();
     acknowledged(old, 1);
     old.machine().freeze(5_000_000_000L);
@@ -151,7 +151,7 @@ class LeadershipStoriesTest {
   }
 
   @Test
-  void aBoundedReadOnACutOffFollowerIsAnsweredOnlyWhileWhatItKnowsIsFreshEnough() {
+  void aBoundedReadOnAPartitionedFollowerIsAnsweredOnlyWhileWhatItKnowsIsFreshEnough() {
     SimNode leader = led();
     SimNode follower = otherThan(leader);
     acknowledged(leader, 3);
@@ -226,7 +226,7 @@ class LeadershipStoriesTest {
   }
 
   @Test
-  void theEntryOfAPendingCommandIsOverwrittenWhenTheOthersGoOnWithoutIt() {
+  void theEntryOfAPendingCommandIsOverwrittenWhenTheOthersContinueWithoutIt() {
     SimNode leader = led();
     acknowledged(leader, 1);
     cluster.network().partition(new java.util.TreeSet<>(List.of(leader.nodeId())));
@@ -259,14 +259,14 @@ class LeadershipStoriesTest {
     cluster.run(300);
     cluster.clients().stop();
     cluster.run(11_000);
-    // What comes while nobody leads may be refused; what was taken is committed before.
+    // Commands may be rejected while there is no leader; accepted ones are committed first.
     assertThat(cluster.clients().history())
         .as("commands in the second around the transfer")
         .noneMatch(operation -> operation.reason().equals("LEADERSHIP_LOST"));
   }
 
   @Test
-  void aTransferToWhomItCannotGoSaysWhy() {
+  void aTransferToAnIneligibleMemberReportsTheReason() {
     SimNode leader = led();
     SimNode dead = otherThan(leader);
     Future<Void> stranger = leader.runtime().transferLeadership("n9");
@@ -285,7 +285,7 @@ class LeadershipStoriesTest {
   }
 
   @Test
-  void aLeaderThatIsClosedHandsOverFirst() {
+  void aLeaderThatIsClosedTransfersLeadershipFirst() {
     SimNode leader = led();
     Future<Void> closed = leader.runtime().close();
     cluster.runUntil(
@@ -315,7 +315,7 @@ class LeadershipStoriesTest {
   // --- a disk that does not answer (R-19) -------------------------------------------------------
 
   @Test
-  void aLeaderWhoseDiskStallsHandsOverAndSaysWhyAndCommandsGoOn() {
+  void aLeaderWhoseDiskStallsTransfersLeadershipAndReportsWhyAndCommandsContinue() {
     SimNode leader = led();
     acknowledged(leader, 1);
     leader.machine().disk().stall(60_000_000_000L);
@@ -327,10 +327,10 @@ class LeadershipStoriesTest {
     acknowledged(next, 3);
   }
 
-  // --- damage -----------------------------------------------------------------------------------
+  // --- corruption -------------------------------------------------------------------------------
 
   @Test
-  void aDamagedMemberIsSeenAsSuchAndIsWholeAgainByItself() {
+  void aCorruptMemberIsReportedAndRepairsItself() {
     SimNode leader = led();
     for (int i = 1; i <= 5; i++) {
       acknowledged(leader, i);

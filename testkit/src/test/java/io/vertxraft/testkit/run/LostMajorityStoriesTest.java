@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
-/** A member goes on alone when the others are lost, and what becomes of those that return. */
+/** Forced recovery from one survivor, and the return of the lost members. */
 class LostMajorityStoriesTest {
   private static final long T = 300;
   private static final long PATIENCE_MS = 100 * T;
@@ -35,7 +35,7 @@ class LostMajorityStoriesTest {
           .setGroupId("sim")
           .setElectionTimeoutMs(T)
           .setHeartbeatIntervalMs(50)
-          // Who joins gets a snapshot of before, which names the group that there was.
+          // A new member gets an earlier snapshot, which names the former group.
           .setSnapshots(new SnapshotOptions().setEntries(8).setRetainEntries(0));
 
   private final SimCluster cluster = new SimCluster(5, 4, 3, OPTIONS);
@@ -85,7 +85,7 @@ class LostMajorityStoriesTest {
     cluster.world().loop().onStep(owner -> {});
   }
 
-  /** What an operator does to the directory of a member that does not run. */
+  /** Performs the forced recovery on the directory of a stopped member. */
   private MembershipEntry force(SimNode node, long newId, boolean isCutShort) {
     SimMachine.Life life = node.machine().boot();
     GroupIdentity owner = new GroupIdentity(OPTIONS.getClusterId(), "sim", node.nodeId());
@@ -131,7 +131,7 @@ class LostMajorityStoriesTest {
   }
 
   @Test
-  void aSurvivorGoesOnAloneAndOthersJoinItWithEmptyDirectories() {
+  void aSurvivorContinuesAloneAndOthersJoinItWithEmptyDirectories() {
     loseAll();
     long last = n1.lastIndex();
     force(n1, 77, false);
@@ -156,7 +156,7 @@ class LostMajorityStoriesTest {
   }
 
   @Test
-  void membersThatReturnAreToldToBeginAnewAndCannotGoOnWithoutTheSurvivor() {
+  void returningMembersFailWithTheRemedyAndCannotContinueWithoutTheSurvivor() {
     loseAll();
     force(n1, 77, false);
     cluster.boot(n1);
@@ -175,7 +175,7 @@ class LostMajorityStoriesTest {
   }
 
   @Test
-  void aMemberThatHearsNobodyWhenItStartsIsToldLater() {
+  void aMemberThatIsIsolatedAtItsStartIsFencedLater() {
     loseAll();
     force(n1, 77, false);
     cluster.boot(n1);
@@ -199,7 +199,7 @@ class LostMajorityStoriesTest {
   }
 
   @Test
-  void aCommandThatWasCutShortLeavesTheNewGroup() {
+  void aCommandThatWasInterruptedLeavesTheNewGroup() {
     loseAll();
     force(n1, 77, true);
     cluster.boot(n1);

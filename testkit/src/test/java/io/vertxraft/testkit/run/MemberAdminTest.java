@@ -50,7 +50,7 @@ class MemberAdminTest {
   }
 
   @Test
-  void aSilentMemberLeavesTheOutcomeUnknownAndAStrangerIsRefused() {
+  void aSilentMemberLeavesTheOutcomeUnknownAndAForeignNodeIsRefused() {
     group.crash("n3");
 
     assertThat(group.failure(group.node("n1").admin("n3").triggerElection()))

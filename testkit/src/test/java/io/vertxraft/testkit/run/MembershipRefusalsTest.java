@@ -20,7 +20,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What is said to whoever asks for members that cannot be: the culprit, then the remedy. */
+/** The refusal of an impossible membership change names the cause, then the remedy. */
 class MembershipRefusalsTest {
   private static final long T = 300;
   private static final long PATIENCE_MS = 100 * T;
@@ -100,7 +100,7 @@ class MembershipRefusalsTest {
   }
 
   @Test
-  void somebodyWasFaster() {
+  void aChangeIsRefusedIfAnotherCameFirst() {
     cluster.boot(n4);
     done(ask(new MembershipChange().add(member(4))));
     long version = leader.memberships().inForce().change().version();
@@ -160,7 +160,7 @@ class MembershipRefusalsTest {
   }
 
   @Test
-  void aChangeIsNotCalledOffWhenANewMemberVotes() {
+  void aChangeIsNotCancelledWhenANewMemberVotes() {
     cluster.boot(n4);
     Future<?> change = ask(new MembershipChange().add(member(4)));
     until(() -> leader.memberships().inForce().isJoint(), "n4 votes");
@@ -173,7 +173,7 @@ class MembershipRefusalsTest {
   }
 
   @Test
-  void whoIsNoMemberSaysSoToWhoeverAsksItForMore() {
+  void aNonMemberRefusesChangesWithTheReason() {
     cluster.boot(n4);
     cluster.run(T);
     refused(

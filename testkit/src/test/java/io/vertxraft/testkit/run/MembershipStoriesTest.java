@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How members come and go while clients write, and what the group survives meanwhile. */
+/** Membership changes under load and faults. */
 class MembershipStoriesTest {
   private static final long T = 300;
   private static final long PATIENCE_MS = 100 * T;
@@ -74,7 +74,7 @@ class MembershipStoriesTest {
   }
 
   private Future<Buffer> put() {
-    // While one hands over to another, nobody leads for a round trip; no command fails by that.
+    // A transfer leaves the group leaderless for a round trip, which fails no command.
     cluster.runUntil(() -> cluster.leader() != null, T / 2);
     SimNode leader = cluster.leader();
     return leader == null
@@ -140,7 +140,7 @@ class MembershipStoriesTest {
   }
 
   @Test
-  void whoIsRemovedByAnEntryThatNobodyElseHasLeadsToTheEndOfItAfterARestartToo() {
+  void aLeaderRemovedByAnUnreplicatedEntryCompletesTheChangeAfterARestart() {
     begin(1, 2, 3, 4);
     Future<MembershipReport> unused =
         n(1).runtime().changeMembership(new MembershipChange().replace("n3", member(4)));
@@ -240,7 +240,7 @@ class MembershipStoriesTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
-  void whoeverDiesOnTheWayTheChangeIsCarriedOut(int step) {
+  void theChangeCompletesWhicheverMemberCrashes(int step) {
     begin(1, 2, 3, 4);
     Future<MembershipReport> change =
         n(2).runtime().changeMembership(new MembershipChange().replace("n3", member(4)));
@@ -278,7 +278,7 @@ class MembershipStoriesTest {
   }
 
   @Test
-  void aMemberThatNeverAnswersIsGivenUpAndCostsNoWrite() {
+  void aMemberThatNeverAnswersIsAbandonedAndCostsNoWrite() {
     begin(1, 2, 3);
     Future<MembershipReport> change =
         n(1).runtime()
@@ -326,7 +326,7 @@ class MembershipStoriesTest {
   }
 
   @Test
-  void aChangeIsCalledOff() {
+  void aChangeIsCancelled() {
     begin(1, 2, 3);
     Future<MembershipReport> change =
         n(1).runtime().changeMembership(new MembershipChange().add(member(4)));
@@ -340,7 +340,7 @@ class MembershipStoriesTest {
   }
 
   @Test
-  void aDryRunSaysWhatTheGroupSurvivesAndChangesNothing() {
+  void aDryRunReportsWhatTheGroupSurvivesAndChangesNothing() {
     begin(1, 2, 3);
     n(3).machine().crash();
     cluster.run(2 * T);
@@ -375,7 +375,7 @@ class MembershipStoriesTest {
   }
 
   @Test
-  void aRemovedMemberThatWasAwayIsToldAndDisturbsNobody() {
+  void aMemberRemovedWhileDownLearnsOfItAndDoesNotDisturbTheGroup() {
     begin(1, 2, 3);
     n(3).machine().crash();
     cluster.run(3 * T);
@@ -415,7 +415,7 @@ class MembershipStoriesTest {
   }
 
   @Test
-  void aFounderWithAnEmptyLogVotesForAMemberThatItsOptionsDoNotList() {
+  void anInitialMemberWithAnEmptyLogVotesForAMemberThatItsOptionsDoNotList() {
     MessageRule noEntries = cluster.network().drop(AppendEntries.class).to("n2");
     cluster.network().drop(PreVoteRequest.class).from("n2");
     begin(1, 2, 3, 4);
@@ -477,7 +477,7 @@ class MembershipStoriesTest {
   }
 
   @Test
-  void whoCameToALoneMemberGetsAgainWhatItsDiskHasLost() {
+  void aMemberAddedToASoleVoterIsRefilledAfterADiskLoss() {
     begin(1, 2, 3);
     done(n(1).runtime().changeMembership(new MembershipChange().setMembers(List.of(member(1)))));
     write(3);
@@ -495,7 +495,7 @@ class MembershipStoriesTest {
   }
 
   @Test
-  void aLearnerThatKnowsALaterTermDeposesNobody() {
+  void aLearnerThatKnowsALaterTermDeposesNoLeader() {
     begin(1, 2, 3);
     n(1).runtime().transferLeadership("n3");
     until(() -> n(3).term() > n(1).term(), "n3 campaigns");
@@ -517,7 +517,7 @@ class MembershipStoriesTest {
   }
 
   @Test
-  void aLeaderThatIsCutOffWithAChangeLeavesItBehind() {
+  void aLeaderThatIsPartitionedWithAChangeLeavesItBehind() {
     begin(1, 2, 3, 4);
     cluster.network().partition(Set.of("n1"));
     Future<MembershipReport> change =
@@ -527,7 +527,7 @@ class MembershipStoriesTest {
     assertThat(voters()).containsExactly("n1", "n2", "n3");
 
     cluster.network().healAll();
-    // Who has asked gets what it wanted, by way of the new leader.
+    // The new leader completes the request.
     done(change);
     assertThat(voters()).containsExactly("n1", "n2", "n3", "n4");
     cluster.finish();
@@ -553,7 +553,7 @@ class MembershipStoriesTest {
   }
 
   @Test
-  void whatIsRefusedNamesTheCulpritAndTheRemedy() {
+  void aRefusalNamesTheMemberAndTheRemedy() {
     begin(1, 2, 3);
     Future<MembershipReport> all =
         n(1).runtime()

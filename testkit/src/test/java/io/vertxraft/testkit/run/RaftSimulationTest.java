@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** What the simulator tells people about their own state machines. */
+/** The simulator's reports about application state machines. */
 class RaftSimulationTest {
-  /** A sum that goes wrong in the way a test wants. */
+  /** A sum with a configurable bug. */
   private static class Sum implements StateMachine {
     long total;
 
@@ -149,7 +149,7 @@ class RaftSimulationTest {
   }
 
   @Test
-  void whoForgetsTheCommandsIsTold() {
+  void missingCommandsAreReported() {
     assertThatThrownBy(() -> RaftSimulation.of(Sum::new).run())
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("commands(...)");

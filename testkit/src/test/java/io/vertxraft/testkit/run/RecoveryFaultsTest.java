@@ -54,7 +54,7 @@ class RecoveryFaultsTest {
   }
 
   @Test
-  void aSecondDiskIsLostOnlyIfThePlanGivesUpTheQuorum() {
+  void aSecondDiskIsLostOnlyIfThePlanAllowsQuorumLoss() {
     Fault first = at(4_000, FaultKind.LOSE_DISK, 0, "n1");
 
     SimulationResult spared = run(first, at(4_000, FaultKind.LOSE_DISK, 0, "n2"));
@@ -66,7 +66,7 @@ class RecoveryFaultsTest {
   }
 
   @Test
-  void anEmptyMajorityThatHearsNobodyIsExemptAndRejoinsWithNever() {
+  void anEmptyMajorityThatHearsNoPeerIsExemptAndRejoinsWithNever() {
     SimulationResult result =
         run(
             at(3_000, FaultKind.RESIZE, 1, Fault.LEADER),

@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Plans that once broke a rule, as small as they could be made: the product must bear them for
- * ever. Their names tell what went wrong. They are written by {@code --shrink --save-plan}.
+ * Minimized plans that once violated an invariant, named after the failure. They are written by
+ * {@code --shrink --save-plan}.
  */
 @Tag("search")
 class RegressionPlansTest {
@@ -34,7 +34,7 @@ class RegressionPlansTest {
   void isBorne(String name) {
     JsonObject json = new JsonObject(read(name));
     SimulationPlan plan = SimulationPlan.fromJson(json);
-    // The specification says nothing of snapshots, and leaves out faults that it has no words for.
+    // The specification does not model snapshots and some faults.
     boolean takesSnapshots = json.getJsonObject("options").containsKey("snapshots");
 
     requireOk(Simulation.run(plan));

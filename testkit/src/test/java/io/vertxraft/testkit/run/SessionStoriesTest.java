@@ -22,7 +22,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Whole members in virtual time: what is sent twice is applied once. */
+/** Whole members in virtual time: a retried command is applied once. */
 class SessionStoriesTest {
   private static final long T = 500;
   private static final int KEY = 2;
@@ -92,13 +92,13 @@ class SessionStoriesTest {
     return SimReply.decode(reply.body());
   }
 
-  /** What the counter holds, told by a command that adds nothing to it. */
+  /** Reads the counter with a command that adds zero. */
   private long total(SimNode node) {
     return replyOf(apply(node, 0, 0, add(0))).value();
   }
 
   @Test
-  void whatWasAppliedBeforeTheLeaderDiedIsNotAppliedAgainByTheNext() {
+  void aCommandAppliedBeforeAFailoverIsNotAppliedAgain() {
     SimNode first = led();
     long session = open(first);
     Buffer command = add(5);
@@ -113,7 +113,7 @@ class SessionStoriesTest {
   }
 
   @Test
-  void whatGotNowhereIsAppliedWhenItComesAgain() {
+  void aLostCommandIsAppliedWhenItIsRetried() {
     SimNode first = led();
     long session = open(first);
     cluster.network().partition(new TreeSet<>(List.of(first.nodeId())));
@@ -171,7 +171,7 @@ class SessionStoriesTest {
   }
 
   @Test
-  void aSessionOfWhichNothingIsHeardExpiresWhileOthersGoOn() {
+  void aSessionOfWhichNothingIsHeardExpiresWhileOthersContinue() {
     SimNode leader = led();
     long quiet = open(leader);
     long busy = open(leader);
@@ -188,7 +188,7 @@ class SessionStoriesTest {
   }
 
   @Test
-  void whileNobodyLeadsNoSessionGrowsOlder() {
+  void sessionsDoNotAgeWithoutALeader() {
     SimNode leader = led();
     long session = open(leader);
     cluster.nodes().forEach(node -> node.machine().crash());
@@ -213,7 +213,7 @@ class SessionStoriesTest {
     assertThat(total(leader)).isEqualTo(12);
   }
 
-  // --- what became of it (R-06, R-08) -----------------------------------------------------------
+  // --- resolving outcomes (R-06, R-08) ----------------------------------------------------------
 
   private CommandFate fateOf(SimNode node, Unknown unknown) {
     Future<CommandFate> fate = node.runtime().resolve(unknown.term(), unknown.index());
@@ -257,7 +257,7 @@ class SessionStoriesTest {
   }
 
   @Test
-  void whileItsLeaderIsStillAtItTheQuestionWaits() {
+  void resolvingWaitsWhileTheCommandIsPendingOnItsLeader() {
     SimNode leader = led();
     long next = leader.lastIndex() + 1;
     Future<CommandFate> fate = leader.runtime().resolve(leader.term(), next);

@@ -7,7 +7,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A failing plan becomes small, and stays what it is as JSON. */
+/** A failing plan shrinks, and survives a round trip through JSON. */
 class ShrinkerTest {
   private static final SimulationPlan PLAN = Simulation.plan(5, Profile.DEFAULT, 30_000);
 
@@ -77,7 +77,7 @@ class ShrinkerTest {
   }
 
   @Test
-  void aPlanThatLacksSomethingSaysWhat() {
+  void anIncompletePlanNamesTheMissingPart() {
     JsonObject json = PLAN.toJson();
     json.remove("links");
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The real node in simulated worlds, under all rules.
+ * The real node in simulation runs, under all rules.
  *
  * <p>System properties: {@code sim.first} and {@code sim.seeds} choose the batch, {@code
  * sim.seconds} one length for all its runs. For a single seed in detail there is the command line.
@@ -36,7 +36,7 @@ class SimulationTest {
 
   private static final int SPEC_SEEDS_MAX = 60;
 
-  /** So many worlds reach every corner, whatever the seeds. */
+  /** This many runs reach every coverage point, whatever the seeds. */
   private static final int SEEDS_FOR_MARKS = 2_000;
 
   @Test
@@ -93,7 +93,7 @@ class SimulationTest {
   }
 
   @Test
-  void aQuietWorldElectsOnceAndLosesNothing() {
+  void aQuietRunElectsOnceAndLosesNothing() {
     SimulationPlan calm = Simulation.plan(3, Profile.CALM, 60_000, 3).withChoices(List.of());
     // On connections nothing overtakes anything.
     SimulationResult result =
@@ -107,7 +107,7 @@ class SimulationTest {
 
   /** One message in a hundred is lost and each takes 20 ms: no reason to change the leader. */
   @Test
-  void twentyMinutesOfMildTroubleDeposeNobody() {
+  void twentyMinutesOfMildFaultsDeposeNoLeader() {
     SimulationPlan calm = Simulation.plan(3, Profile.CALM, 1_200_000, 3).withChoices(List.of());
     SimulationPlan mild =
         calm.withLinks(new Links(20_000_000, 2_000_000, false, 0.01, 0, 0, 1, 0))

@@ -14,7 +14,7 @@ class SlowFailOverTest {
 
   @ParameterizedTest(name = "{0} members, {1} ms a sync, {2} ms each way")
   @CsvSource({"3, 1, 1", "3, 150, 1", "5, 150, 1", "3, 1, 40", "3, 10, 75", "5, 10, 75"})
-  void nobodyGivesUpOrSpoilsAnElectionThatIsUnderWay(int members, long syncMs, long wayMs) {
+  void noMemberAbandonsOrDisruptsAnElectionInProgress(int members, long syncMs, long wayMs) {
     // Three ways to notice it, two for the pre-vote and two for the vote, which both sides sync.
     long neededMs = 7 * wayMs + 2 * syncMs;
     for (long seed = 1; seed <= 10; seed++) {

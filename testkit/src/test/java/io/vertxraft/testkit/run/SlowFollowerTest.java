@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A follower whose disk is slow says how much it can take, and gets that much. */
+/** A follower with a slow disk reports its capacity, and the leader respects it. */
 class SlowFollowerTest {
   private static final long T = 500;
   private static final long MS = 1_000_000;
@@ -56,7 +56,7 @@ class SlowFollowerTest {
     assertThat(puts).allMatch(Future::succeeded);
   }
 
-  /** Writes for a while, and tells the most that the follower was sent and had not confirmed. */
+  /** Writes for a while, and returns the follower's largest unacknowledged backlog. */
   private long mostBytesAhead(SimNode leader, SimNode follower, long millis) {
     long most = 0;
     for (long passed = 0; passed < millis; passed += 10) {

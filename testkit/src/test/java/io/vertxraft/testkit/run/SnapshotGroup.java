@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 
-/** Three members n1, n2, n3 with large states, which take snapshots when they are told to. */
+/** Three members n1, n2, n3 with large states, which take snapshots on request. */
 final class SnapshotGroup {
   static final long T = 500;
   static final long MS = 1_000_000;
@@ -34,7 +34,7 @@ final class SnapshotGroup {
   final SimNode n3;
   private final Map<String, BlobStateMachine> states = new HashMap<>();
 
-  /** A group of which nobody is up. */
+  /** Creates a group with no member running. */
   SnapshotGroup(SnapshotOptions snapshots) {
     RaftOptions options =
         new RaftOptions()
@@ -80,12 +80,12 @@ final class SnapshotGroup {
     return state;
   }
 
-  /** What the state machine of the member's present life holds. */
+  /** Returns the state of the member's current state machine. */
   Buffer contentOf(SimNode node) {
     return states.get(node.nodeId()).content();
   }
 
-  /** All come up, n1 leads, and everybody has the same. */
+  /** Starts all members, elects n1, and waits until they are in sync. */
   SnapshotGroup begin() {
     cluster.bootAll();
     letLead(n1);
@@ -94,13 +94,13 @@ final class SnapshotGroup {
     return this;
   }
 
-  /** The member comes to lead, and has applied the first entry of its term. */
+  /** Elects the member, and waits until it has applied the first entry of its term. */
   void letLead(SimNode next) {
     elect(next);
     until(() -> next.runtime().core().isReady());
   }
 
-  /** The member comes to lead, for no other one campaigns meanwhile. */
+  /** Elects the member while no other one campaigns. */
   void elect(SimNode next) {
     List<MessageRule> quiet = new ArrayList<>();
     for (SimNode node : cluster.nodes()) {
@@ -112,7 +112,7 @@ final class SnapshotGroup {
     quiet.forEach(MessageRule::stop);
   }
 
-  /** Commands of so many bytes to whoever leads, all of which are applied. */
+  /** Applies commands of this size through the current leader. */
   void put(int count, int bytes) {
     List<Future<Buffer>> replies = new ArrayList<>();
     for (int i = 0; i < count; i++) {
@@ -134,9 +134,9 @@ final class SnapshotGroup {
   }
 
   /**
-   * Two snapshots at each of the members, and so their logs are cut off up to the first.
+   * Takes two snapshots on each member, which compacts their logs up to the first.
    *
-   * @param bytes of the state that comes in between
+   * @param bytes of the state added in between
    * @return the second snapshot of the first of them
    */
   SnapshotResult cutLogsOf(int bytes, SimNode... members) {
@@ -154,7 +154,7 @@ final class SnapshotGroup {
     return second.get(0);
   }
 
-  /** While n3 is cut off, the others go on, and have logs that begin after what n3 has. */
+  /** Partitions n3, and lets the others compact their logs beyond its last entry. */
   SnapshotResult leaveBehind(int bytes) {
     cluster.network().isolate("n3");
     SnapshotResult newest = cutLogsOf(bytes, n1, n2);
@@ -205,7 +205,7 @@ final class SnapshotGroup {
     assertThat(cluster.runUntil(condition, PATIENCE_MS)).as("it happens in time").isTrue();
   }
 
-  /** All come to the same log and the same state, and every rule holds. */
+  /** Waits for equal logs and states, and checks all invariants. */
   void converge() {
     until(cluster::hasConverged);
     cluster.run(10);

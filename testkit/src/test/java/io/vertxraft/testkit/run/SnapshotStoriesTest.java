@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Whole members in virtual time, their snapshots, and what happens to them. */
+/** Whole members in virtual time: snapshots under faults. */
 class SnapshotStoriesTest {
   private static final int SMALL = 4_000;
   private static final int LARGE = 200_000;
@@ -43,7 +43,7 @@ class SnapshotStoriesTest {
 
   @ParameterizedTest
   @EnumSource(names = {"SHORT_WRITE", "NO_ROOM", "SYNC_ERROR", "READ_ERROR"})
-  void threeSavesThatFailAndARestartCostNothingAndCutNothing(SnapshotFault fault) {
+  void threeFailedSavesAndARestartLoseAndCompactNothing(SnapshotFault fault) {
     group.begin();
     for (int i = 0; i < 3; i++) {
       group.put(10, 200);
@@ -100,7 +100,7 @@ class SnapshotStoriesTest {
   }
 
   @Test
-  void whenTheLeaderChangesUnderWayTheNextOneGoesOnFromWhatIsThere() {
+  void theNextLeaderResumesADownload() {
     group.begin();
     SnapshotResult newest = group.leaveBehind(LARGE);
     slowLinks();
@@ -124,7 +124,7 @@ class SnapshotStoriesTest {
   }
 
   @Test
-  void aTransferUnderWayEndsTheDownloadAndTheNewLeadersGoesOn() {
+  void aLeadershipTransferEndsTheDownloadAndTheNewLeaderResumesIt() {
     group.begin();
     SnapshotResult newest = group.leaveBehind(LARGE);
     slowLinks();
@@ -174,7 +174,7 @@ class SnapshotStoriesTest {
   }
 
   @Test
-  void whatIsDamagedOnItsSourceWhileItIsFetchedIsNotInstalled() {
+  void aSnapshotCorruptedAtItsSourceDuringTheDownloadIsNotInstalled() {
     group.begin();
     SnapshotResult newest = group.leaveBehind(LARGE);
     slowLinks();
@@ -185,7 +185,7 @@ class SnapshotStoriesTest {
     group.until(() -> group.snapshots(n3).getLastFailure() != null);
     assertThat(n3.snapshots().newestIndex()).isZero();
 
-    // What n1 holds open it has verified once; it looks again, and finds out.
+    // n1 has verified the open snapshot once; the second verification finds the corruption.
     group.until(() -> n3.commitIndex() >= newest.getLastIndex());
     group.converge();
   }
@@ -248,10 +248,10 @@ class SnapshotStoriesTest {
     assertThat(n3.log().firstIndex()).isEqualTo(newest.getLastIndex() + 1);
   }
 
-  // --- what happens at the same time ------------------------------------------------------------
+  // --- concurrent operations --------------------------------------------------------------------
 
   @Test
-  void anInstallTakesThePlaceOfASaveThatIsUnderWay() {
+  void anInstallTakesThePlaceOfASaveThatIsInProgress() {
     n3.saving(0, 1);
     group.begin();
     Future<SnapshotResult> save = n3.runtime().snapshot();
@@ -288,7 +288,7 @@ class SnapshotStoriesTest {
   }
 
   @Test
-  void oneInstallIsEnoughHoweverFastWritesGoOn() {
+  void oneInstallIsEnoughHoweverFastWritesContinue() {
     RaftOptions options =
         new RaftOptions()
             .setGroupId("sim")
@@ -320,10 +320,10 @@ class SnapshotStoriesTest {
     busy.finish();
   }
 
-  // --- damage, and members that have nothing ----------------------------------------------------
+  // --- corruption and empty members -------------------------------------------------------------
 
   @Test
-  void aDamagedSnapshotGivesWayToTheOneBeforeAndTheLog() {
+  void aCorruptSnapshotGivesWayToTheOneBeforeAndTheLog() {
     group.begin();
     SnapshotResult newest = group.cutLogsOf(SMALL, n3);
     group.put(5, 100);
@@ -341,7 +341,7 @@ class SnapshotStoriesTest {
   }
 
   @Test
-  void aMemberWhoseSnapshotsAreAllDamagedIsGivenEverythingByTheOthers() {
+  void aMemberWhoseSnapshotsAreAllCorruptIsGivenEverythingByTheOthers() {
     group.begin();
     group.cutLogsOf(SMALL, n1, n2, n3);
     group.put(5, 100);

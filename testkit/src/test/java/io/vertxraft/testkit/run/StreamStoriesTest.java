@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Whole members in virtual time: streams of commands, and feeds of what is applied. */
+/** Whole members in virtual time: streams of commands, and change feeds. */
 class StreamStoriesTest {
   private static final long T = 500;
 
@@ -51,7 +51,7 @@ class StreamStoriesTest {
     return new SimCommand(Operation.PUT, 9, ++sequence, 0, sequence, 0, 0).encode();
   }
 
-  /** Payloads of the stream's commands in what a member has applied, in log order. */
+  /** Payloads of the stream's commands that a member has applied, in log order. */
   private List<Buffer> applied(SimNode node) {
     List<Buffer> payloads = new ArrayList<>();
     node.runtime().committed(1).handler(command -> payloads.add(command.payload()));
@@ -60,7 +60,7 @@ class StreamStoriesTest {
   }
 
   @Test
-  void aWriterThatWaitsForRoomGetsAllItsCommandsAppliedInOrder() {
+  void aWriterThatWaitsForCapacityGetsAllItsCommandsAppliedInOrder() {
     SimNode leader = led();
     CommandStream stream = stream(leader, 8);
     List<Buffer> written = new ArrayList<>();
@@ -86,7 +86,7 @@ class StreamStoriesTest {
   }
 
   @Test
-  void aLeaderThatIsCutOffEndsItsStreamsAndSaysHowFarTheyCame() {
+  void aPartitionedLeaderEndsItsStreamsAndReportsTheirProgress() {
     SimNode leader = led();
     CommandStream stream = stream(leader, 4);
     List<Buffer> written = new ArrayList<>();

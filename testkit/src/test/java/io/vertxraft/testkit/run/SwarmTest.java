@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** What seeds draw. */
+/** The distribution of the plans that seeds generate. */
 class SwarmTest {
   private static List<SimulationPlan> plans(Profile profile) {
     return LongStream.rangeClosed(1, 300)
@@ -30,7 +30,7 @@ class SwarmTest {
   }
 
   @Test
-  void mostWorldsAreShortSomeAreLongAndAllHaveTimeToElect() {
+  void mostRunsAreShortSomeAreLongAndAllHaveTimeToElect() {
     List<SimulationPlan> plans =
         LongStream.rangeClosed(1, 300)
             .mapToObj(seed -> Simulation.plan(seed, Profile.DEFAULT, 0))
@@ -56,7 +56,7 @@ class SwarmTest {
   }
 
   @Test
-  void fewerThanHalfLoseWhatTheyConfirmedAndTheCoreIsAMajorityOfTheOthers() {
+  void fewerThanHalfLoseAcknowledgedDataAndTheCoreIsAMajorityOfTheOthers() {
     for (SimulationPlan plan : plans(Profile.DEFAULT)) {
       List<String> damaged =
           plan.faults().stream()

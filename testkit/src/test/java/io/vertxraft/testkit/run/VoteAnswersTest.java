@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** A vote that was given is given again to whoever it was given to. */
+/** A voter repeats its vote for the same candidate. */
 class VoteAnswersTest {
   private static final VoteRequest REQUEST = VoteRequest.of(1, 0, 0);
 
@@ -73,7 +73,7 @@ class VoteAnswersTest {
   }
 
   @Test
-  void whoDidNotGetTheVoteIsOwedNone() {
+  void aRefusedCandidateIsOwedNoVote() {
     receives("n2");
     rule.turnEnded(voter, voter.endTurn(2));
     receives("n3");
@@ -84,7 +84,7 @@ class VoteAnswersTest {
   }
 
   @Test
-  void whoKnowsTheLeaderOfTheTermOwesNoVote() {
+  void aVoterThatKnowsTheLeaderOfTheTermOwesNoVote() {
     receives("n2");
     rule.turnEnded(voter, voter.endTurn(2));
     voter.receive("n2", new Heartbeat(1, 0, 0, 2, 0), 3);

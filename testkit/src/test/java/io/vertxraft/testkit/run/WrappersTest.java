@@ -14,7 +14,7 @@ import io.vertxraft.testkit.sim.SimRandom;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What the simulator puts around an application's state machine takes no ability away from it. */
+/** The simulator's wrappers delegate every optional method of a state machine. */
 class WrappersTest {
   private static final RecordingStateMachine.Listener NOBODY =
       new RecordingStateMachine.Listener() {
@@ -66,7 +66,7 @@ class WrappersTest {
   }
 
   @Test
-  void what_a_state_machine_has_applied_by_itself_is_told_through_every_wrapper() {
+  void every_wrapper_delegates_the_durable_applied_index() {
     StateMachine inside = new Ambitious(7);
 
     assertThat(paced(inside).durableAppliedIndex().result()).isEqualTo(7);
@@ -75,7 +75,7 @@ class WrappersTest {
   }
 
   @Test
-  void a_new_state_machine_that_pretends_to_have_applied_something_is_found_and_told_why() {
+  void a_new_state_machine_that_claims_applied_entries_is_reported() {
     RaftSimulation<Ambitious> simulation =
         RaftSimulation.of(() -> new Ambitious(7))
             .commands(random -> Buffer.buffer("x"))

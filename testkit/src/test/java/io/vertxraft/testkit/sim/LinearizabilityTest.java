@@ -17,14 +17,14 @@ import io.vertxraft.testkit.sim.ClientOperation.Outcome;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The simulated clients against one state machine without a log, which goes wrong on purpose. */
+/** The simulated clients against one state machine without a log, with injected bugs. */
 class LinearizabilityTest {
   private static final long MS = 1_000_000;
 
-  /** What comes later is unknown to the past. */
+  /** Later operations do not affect earlier ones. */
   private static final int LAST_OF_THE_PAST = 1_000;
 
-  /** What happens to a command, by its number; the rest goes well. */
+  /** The fault for each command number; other commands succeed. */
   private enum Fate {
     FINE,
     UNKNOWN_APPLIED,
@@ -147,7 +147,7 @@ class LinearizabilityTest {
   }
 
   @Test
-  void whatOneStateMachineAnswersIsRight() {
+  void theRepliesOfOneStateMachineAreLinearizable() {
     CheckResult result = run();
 
     assertThat(result.ok()).as(result.report()).isTrue();
@@ -173,7 +173,7 @@ class LinearizabilityTest {
   }
 
   @Test
-  void whatTheLogDoesNotHoldNeedNotBeGuessedAt() {
+  void commandsAbsentFromTheLogAreExcludedFromTheSearch() {
     exception = Fate.UNKNOWN_APPLIED;
 
     CheckResult withoutHelp = run();

@@ -13,7 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Three nodes that have joined a group and note what they receive. */
+/** Three nodes that have joined a group and record their incoming messages. */
 abstract class NetworkFixture {
   static final long MS = 1_000_000;
   static final List<PeerAddress> MEMBERS =

@@ -21,7 +21,7 @@ import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
 
-/** What a disk does to data that is not synced, and to data that is. */
+/** The effect of disk faults on synced and unsynced data. */
 class SimDiskFaultsTest {
   private static final long MS = 1_000_000;
   private static final GroupIdentity N1 = new GroupIdentity("cluster", "g", "n1");
@@ -125,7 +125,7 @@ class SimDiskFaultsTest {
   }
 
   @Test
-  void whatBecomesOfAFailedSyncIsOpenUntilTheProcessEnds() {
+  void theOutcomeOfAFailedSyncIsOpenUntilTheProcessEnds() {
     TreeSet<Long> survivors = new TreeSet<>();
     for (int seed = 0; seed < 40; seed++) {
       world = new SimWorld(seed, List.of("n1"));
@@ -149,7 +149,7 @@ class SimDiskFaultsTest {
   }
 
   @Test
-  void whatAKilledProcessWroteIsReadAndDurableBeforeTheGroupIsOpen() {
+  void theWritesOfAKilledProcessAreDurableBeforeTheGroupOpens() {
     TreeSet<Long> survivors = new TreeSet<>();
     for (int seed = 0; seed < 40; seed++) {
       world = new SimWorld(seed, List.of("n1"));
@@ -188,7 +188,7 @@ class SimDiskFaultsTest {
   }
 
   @Test
-  void aFullDiskRefusesChangesUntilThereIsRoomAndTheGroupIsOpenedAgain() {
+  void aFullDiskRefusesChangesUntilThereIsDiskSpaceAndTheGroupIsOpenedAgain() {
     GroupStorage group = open();
     Future<Void> fits = group.write(append(1));
     run(100);
@@ -219,7 +219,7 @@ class SimDiskFaultsTest {
   }
 
   @Test
-  void whenRoomRunsLowTheGroupIsToldOnceAndSmallChangesAreStillTaken() {
+  void lowDiskSpaceIsReportedOnceAndSmallChangesAreStillAccepted() {
     GroupStorage group = open();
     List<Boolean> told = new ArrayList<>();
     group.roomHandler(room -> told.add(room.low()));
@@ -236,7 +236,7 @@ class SimDiskFaultsTest {
   }
 
   @Test
-  void writesUseUpTheRoom() {
+  void writesUseUpTheDiskSpace() {
     GroupStorage group = open();
     disk().freeBytes(1_000);
     long written = 0;
@@ -253,7 +253,7 @@ class SimDiskFaultsTest {
   }
 
   @Test
-  void damageAtRestIsFoundWhenTheEntryIsRead() {
+  void corruptionAtRestIsFoundWhenTheEntryIsRead() {
     GroupStorage group = open();
     for (long i = 1; i <= 3; i++) {
       group.write(append(i));
@@ -284,7 +284,7 @@ class SimDiskFaultsTest {
   }
 
   @Test
-  void aDamagedLogMayBeOpenedAsFarAsItIsWholeAndSaysSoUntilItIsHealed() {
+  void aCorruptLogOpensWithItsIntactPrefixAndIsReportedUntilItIsRepaired() {
     GroupStorage group = open();
     for (long i = 1; i <= 3; i++) {
       group.write(append(i));
@@ -311,7 +311,7 @@ class SimDiskFaultsTest {
   }
 
   @Test
-  void damageGoesWithTheEntry() {
+  void removingAnEntryRemovesItsCorruption() {
     GroupStorage group = open();
     group.write(append(1));
     group.write(append(2));
@@ -329,7 +329,7 @@ class SimDiskFaultsTest {
   }
 
   @Test
-  void anEmptyDiskHasNothingToDamage() {
+  void anEmptyDiskCannotBeCorrupted() {
     assertThat(disk().flipBit(draw)).isZero();
   }
 

@@ -144,7 +144,7 @@ class SimDiskTest {
   }
 
   @Test
-  void aFailedSyncIsFinalForTheLife() {
+  void aFailedSyncIsFatalUntilARestart() {
     GroupStorage group = open();
     machine().disk().failNextSync(Kind.IO_ERROR);
     Future<Void> first = group.write(append(1, 1));
@@ -173,7 +173,7 @@ class SimDiskTest {
   }
 
   @Test
-  void nobodyElseOpensTheDiskAndNobodyTwice() {
+  void theDiskRefusesAnotherOwnerAndASecondOpen() {
     open();
     SimMachine.Life life = machine().life();
     Future<GroupStorage> twice = life.storage().open(N1, life.scheduler());

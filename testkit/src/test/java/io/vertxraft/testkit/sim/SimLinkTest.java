@@ -28,7 +28,7 @@ class SimLinkTest extends NetworkFixture {
         1, 0, 0, 0, List.of(codec.encode(1, 1, EntryType.COMMAND, new byte[bytes])));
   }
 
-  /** Who hears whom, as pairs such as {@code n1>n2}. */
+  /** Returns the working links, as pairs such as {@code n1>n2}. */
   private Set<String> hearing() {
     inbox.values().forEach(List::clear);
     Set<String> heard = new TreeSet<>();
@@ -122,7 +122,7 @@ class SimLinkTest extends NetworkFixture {
   }
 
   @Test
-  void aLateCopyComesOverAConnectionTooAndMayMeetAnotherLife() {
+  void aLateCopyComesOverAConnectionTooAndMayMeetAnotherProcess() {
     network.link("n1", "n2").mode(LinkMode.CONNECTION).lateReplay(1, 60_000 * MS);
     send("n1", "n2", 20);
     run(100);
@@ -167,7 +167,7 @@ class SimLinkTest extends NetworkFixture {
   }
 
   @Test
-  void healingLetsGoWhatWasCloggedAtOnceAndInOrder() {
+  void healingReleasesCloggedMessagesImmediatelyAndInOrder() {
     network.link("n1", "n2").mode(LinkMode.CONNECTION);
     network.clog("n1", "n2", 60_000 * MS);
     send("n1", "n2", 3);
@@ -228,7 +228,7 @@ class SimLinkTest extends NetworkFixture {
   }
 
   @Test
-  void healingEndsSwizzlingForGood() {
+  void healingEndsSwizzlingPermanently() {
     network.swizzleClog(new SimRandom(5, "swizzle"), 1_000 * MS);
     run(1);
     network.healAll();

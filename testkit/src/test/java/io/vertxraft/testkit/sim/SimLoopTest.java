@@ -75,7 +75,7 @@ class SimLoopTest {
   }
 
   @Test
-  void aKilledNodeDoesNothingAnyMoreAndItsNextLifeDoesNotInheritTasks() {
+  void aKilledNodeDoesNothingAnyMoreAndItsNextProcessDoesNotInheritTasks() {
     SimMachine machine = world.machine("n1");
     SimScheduler first = machine.boot().scheduler();
     first.execute(() -> seen.add("old task"));
@@ -115,7 +115,7 @@ class SimLoopTest {
   }
 
   @Test
-  void aCallerIsToldApartByTheContextItRunsOn() {
+  void aCallerIsDistinguishedByTheContextItRunsOn() {
     SimScheduler node = world.machine("n1").boot().scheduler();
     SimContext client = world.clientContext("client");
     node.execute(() -> seen.add(node.inContext() && node.callerContext() == node));
@@ -126,7 +126,7 @@ class SimLoopTest {
   }
 
   @Test
-  void whatATaskThrowsStopsTheRunWithSeedAndTime() {
+  void anExceptionInATaskStopsTheRunWithSeedAndTime() {
     SimScheduler node = world.machine("n1").boot().scheduler();
     node.schedule(
         MS,
@@ -143,7 +143,7 @@ class SimLoopTest {
   }
 
   @Test
-  void aNodeThatIsBusyForEverAtOneInstantStopsTheRun() {
+  void aNodeThatIsBusyIndefinitelyAtOneInstantStopsTheRun() {
     SimScheduler node = world.machine("n1").boot().scheduler();
     Runnable[] task = new Runnable[1];
     task[0] = () -> node.execute(task[0]);

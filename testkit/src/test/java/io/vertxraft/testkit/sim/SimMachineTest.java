@@ -38,7 +38,7 @@ class SimMachineTest extends NetworkFixture {
     run(50);
   }
 
-  /** A turn as a node has it: it writes, and goes on in every way a node can. */
+  /** A node's turn: it writes, and then continues in every possible way. */
   private void turn(SimContext client) {
     SimMachine.Life life = machine.life();
     SimScheduler node = life.scheduler();
@@ -85,7 +85,7 @@ class SimMachineTest extends NetworkFixture {
   }
 
   @Test
-  void aWriteWhoseCallWasCutOffAtTheStartIsLostAndAnAcceptedOneMaySurvive() {
+  void aWriteInterruptedAtItsStartIsLostAndAnAcceptedOneMaySurvive() {
     for (StorageCallMoment moment : StorageCallMoment.values()) {
       TreeSet<Long> lastIndexes = new TreeSet<>();
       for (int round = 0; round < 30; round++) {
@@ -109,7 +109,7 @@ class SimMachineTest extends NetworkFixture {
   }
 
   @Test
-  void thePowerGoesAtTheCallThatWasNamedAndOnlyThere() {
+  void thePowerFailsExactlyAtTheNamedCall() {
     machine.crashAtStorageCall(3, StorageCallMoment.ACCEPTED);
     openStorage();
     group.write(append(1));
@@ -223,7 +223,7 @@ class SimMachineTest extends NetworkFixture {
   }
 
   @Test
-  void theClockOfAMachineThatSleepsStandsStillAndItsTimersRunLate() {
+  void theClockOfAMachineThatSleepsStopsAndItsTimersRunLate() {
     SimScheduler node = machine.life().scheduler();
     long before = node.nanoTime();
     long epoch = node.clockEpoch();

@@ -150,7 +150,7 @@ class SimNetworkTest extends NetworkFixture {
   }
 
   @Test
-  void aMessageMayReachTheNextLifeUnlessTheLinkIsAConnection() {
+  void aMessageMayReachTheNextProcessUnlessTheLinkIsAConnection() {
     network.link("n3", "n2").mode(LinkMode.CONNECTION);
     send("n1", "n2", 3);
     send("n3", "n2", 3);
@@ -172,7 +172,7 @@ class SimNetworkTest extends NetworkFixture {
   }
 
   @Test
-  void anotherClusterAndAStrangerAreNotHeard() {
+  void anotherClusterAndAForeignNodeAreNotHeard() {
     world.machine("n3").crash();
     join("n3", "other");
     send("n3", "n1", 3);
@@ -184,7 +184,7 @@ class SimNetworkTest extends NetworkFixture {
   }
 
   @Test
-  void joiningTwiceOrAsSomebodyElseIsRefused() {
+  void joiningTwiceOrWithAnotherIdIsRefused() {
     SimMachine.Life life = world.machine("n1").life();
     for (GroupIdentity identity :
         List.of(
@@ -207,7 +207,7 @@ class SimNetworkTest extends NetworkFixture {
   }
 
   @Test
-  void entriesAreDecodedAnewSoThatDamageShows() {
+  void entriesAreDecodedAgainSoThatCorruptionShows() {
     LogEntry entry = new EntryCodec("g").encode(1, 1, EntryType.COMMAND, new byte[] {1, 2, 3});
     AppendEntries message = new AppendEntries(1, 0, 0, 0, List.of(entry));
     endpoints.get("n1").send("n2", message);

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 
-/** Simulated disks by name, in a world of their own. */
+/** Simulated disks by name, in a simulation of their own. */
 final class SimPlaces {
   private static final long LIMIT_NANOS = 600_000_000_000L;
 

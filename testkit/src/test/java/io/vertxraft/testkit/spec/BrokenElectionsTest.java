@@ -25,7 +25,7 @@ class BrokenElectionsTest {
   }
 
   @Test
-  void twoVotesInATermOneOfThemFromTheLifeBefore() {
+  void twoVotesInATermAcrossARestart() {
     group
         .campaigns("n1")
         .campaigns("n3")
@@ -39,7 +39,7 @@ class BrokenElectionsTest {
   }
 
   @Test
-  void aVoteNobodyAskedFor() {
+  void anUnrequestedVote() {
     group.campaigns("n1");
     group
         .receive("n2", "n1", voteRequest(1, 0, 0), m -> m.follow(1).vote("n3"))
@@ -64,7 +64,7 @@ class BrokenElectionsTest {
   }
 
   @Test
-  void aVoteToldThatWasNotGiven() {
+  void aVoteThatWasSentButNotRecorded() {
     group
         .campaigns("n1")
         .receive("n2", "n1", voteRequest(1, 0, 0), m -> m.follow(1))
@@ -137,7 +137,7 @@ class BrokenElectionsTest {
   }
 
   @Test
-  void aTermThatGoesBack() {
+  void aTermThatDecreases() {
     group.campaigns("n1").tick("n1", m -> m.follow(0)).breaks(SpecRule.TERM_NEVER_BACK);
   }
 
@@ -193,7 +193,7 @@ class BrokenElectionsTest {
   }
 
   @Test
-  void aLeaderNobodyHeard() {
+  void aLeaderKnownWithoutAMessage() {
     group.tick("n1", m -> m.leader("n2")).breaks(SpecRule.LEADER_HINT);
   }
 

@@ -151,7 +151,7 @@ class BrokenLogsTest {
   }
 
   @Test
-  void aCommitIndexToldBeforeItIsTrue() {
+  void aCommitIndexAnnouncedTooEarly() {
     group
         .elects("n1", "n2")
         .turn("n1", now("n2", entries(1, 1, 1, 1)))
@@ -159,7 +159,7 @@ class BrokenLogsTest {
   }
 
   @Test
-  void aHeartbeatThatTellsWhatTheFollowerMayNotHold() {
+  void aHeartbeatThatCommitsEntriesTheFollowerMayLack() {
     group
         .elects("n1", "n2")
         .replicates("n1", "n2", 0)
@@ -243,7 +243,7 @@ class BrokenLogsTest {
   }
 
   @Test
-  void aCommitIndexThatGoesBack() {
+  void aCommitIndexThatDecreases() {
     committed().tick("n1", m -> m.commit(0)).breaks(SpecRule.COMMIT_NEVER_BACK);
   }
 

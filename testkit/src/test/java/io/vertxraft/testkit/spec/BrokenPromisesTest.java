@@ -42,7 +42,7 @@ class BrokenPromisesTest {
   }
 
   @Test
-  void aMessageToAStranger() {
+  void aMessageToAForeignNode() {
     group
         .tick("n1", m -> m.campaign())
         .turn("n1", whenDurable("n9", voteRequest(1, 0, 0)))
@@ -119,7 +119,7 @@ class BrokenPromisesTest {
   }
 
   @Test
-  void aTermThatGoesBackAfterARestart() {
+  void aTermThatDecreasesAfterARestart() {
     group
         .campaigns("n1")
         .votes("n2", "n1")
@@ -253,7 +253,7 @@ class BrokenPromisesTest {
   }
 
   @Test
-  void aDurableIndexNobodyConfirmed() {
+  void aDurableIndexWithoutACompletedWrite() {
     group
         .elects("n1", "n2")
         .propose("n1", "a")
@@ -291,7 +291,7 @@ class BrokenPromisesTest {
   }
 
   @Test
-  void aLifeThatIsNotTheNext() {
+  void aProcessThatIsNotTheNext() {
     JsonObject first = new JsonObject(group.text().lines().findFirst().orElseThrow());
     group.stop("n1").line(first).breaks(SpecRule.LIFE_CYCLE);
   }
@@ -359,12 +359,12 @@ class BrokenPromisesTest {
   }
 
   @Test
-  void aConfirmationOfAWriteToCome() {
+  void aCompletionOfAFutureWrite() {
     group.campaigns("n1").persistedUpTo("n1", 2, m -> m).breaks(SpecRule.DURABLE_INDEX);
   }
 
   @Test
-  void aDurableIndexThatGoesBack() {
+  void aDurableIndexThatDecreases() {
     group.elects("n1", "n2").persisted("n1", m -> m.durable(0)).breaks(SpecRule.DURABLE_INDEX);
   }
 }

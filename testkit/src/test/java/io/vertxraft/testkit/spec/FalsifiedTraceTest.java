@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A legal history in which one value is falsified: none may go unchecked. */
 class FalsifiedTraceTest {
-  /** The lines that start the group: what it starts with is believed, whatever it is. */
+  /** The lines that start the group; the checker accepts any initial state. */
   private static final int STARTS = 3;
 
   private final List<String> lines = legalHistory().text().lines().toList();

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** What a member of a hand-written trace would report. */
+/** The state that a member of a scripted trace reports. */
 final class ScriptMember {
   private final String node;
   private final List<JsonArray> log = new ArrayList<>();
@@ -21,12 +21,12 @@ final class ScriptMember {
   private long claimedLast;
   private long claimedLastTerm;
 
-  /** What this event did to the log. */
+  /** This event's change to the log. */
   private long truncateFrom;
 
   private List<JsonArray> appended = new ArrayList<>();
 
-  /** What the next turn has to write. */
+  /** The pending write of the next turn. */
   private long written;
 
   private long writtenTerm;
@@ -39,7 +39,7 @@ final class ScriptMember {
     this.node = node;
   }
 
-  // --- what changes
+  // --- changes
 
   ScriptMember term(long newTerm) {
     term = newTerm;
@@ -150,7 +150,7 @@ final class ScriptMember {
     return this;
   }
 
-  // --- what is
+  // --- state
 
   long term() {
     return term;
@@ -177,7 +177,7 @@ final class ScriptMember {
         log.subList((int) previous, log.size()).toArray(JsonArray[]::new));
   }
 
-  // --- what is told
+  // --- reports
 
   long nextLife() {
     appended = new ArrayList<>();
@@ -228,7 +228,7 @@ final class ScriptMember {
     return report;
   }
 
-  /** The write of a turn: what changed since the last one; null if nothing did. */
+  /** The write of a turn: the changes since the last one, or null. */
   JsonObject write() {
     boolean hard = term != writtenTerm || !Objects.equals(votedFor, writtenVote);
     if (!hard && unwrittenFrom == Long.MAX_VALUE) {

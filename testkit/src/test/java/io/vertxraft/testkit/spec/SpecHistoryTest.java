@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import org.junit.jupiter.api.Test;
 
-/** What no trace reaches, because another rule breaks first. */
+/** Violations that no trace reaches, because another rule fires first. */
 class SpecHistoryTest {
   @Test
   void twoLeadersInATerm() {

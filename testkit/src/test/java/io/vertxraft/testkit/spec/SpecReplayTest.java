@@ -90,7 +90,7 @@ class SpecReplayTest {
   }
 
   @Test
-  void aRestartThatLosesWhatNobodySaw() {
+  void aRestartThatLosesUnacknowledgedWrites() {
     group
         .campaigns("n1")
         .receive("n2", "n1", voteRequest(1, 0, 0), m -> m.follow(1).vote("n1"))
@@ -147,7 +147,7 @@ class SpecReplayTest {
   }
 
   @Test
-  void aGroupOfOneThatForgetsWhatItsDiskHadNot() {
+  void aGroupOfOneThatLosesUnsyncedWrites() {
     TraceScript alone = TraceScript.group("n1");
     alone.tick("n1", m -> m.campaign().lead()).propose("n1", "a").turn("n1").stop("n1");
     alone

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /**
- * Writes a trace by hand: each call is a line. The script keeps track of what members would report,
- * so that a story tells only what changes; it has no idea whether that is right.
+ * Builds a trace, one line per call. It tracks the members' state, so that a scenario gives only
+ * the changes; it validates nothing.
  */
 final class TraceScript {
   private final List<String> lines = new ArrayList<>();
@@ -82,7 +82,7 @@ final class TraceScript {
     return step(node, "persisted", change);
   }
 
-  /** As {@link #persisted(String, UnaryOperator)}, telling up to which write. */
+  /** As {@link #persisted(String, UnaryOperator)}, up to the given write. */
   TraceScript persistedUpTo(String node, long seq, UnaryOperator<ScriptMember> change) {
     ScriptMember member = change.apply(members.get(node));
     return add(node, "persisted", member.report().put("seq", seq));
@@ -233,7 +233,7 @@ final class TraceScript {
     return campaigns(node).votes(voter, node).leads(node, voter);
   }
 
-  /** A leader sends a follower what follows an index; the entries are on their way. */
+  /** A leader sends a follower the entries after an index; they stay in flight. */
   JsonObject sends(String leader, String follower, long previous) {
     JsonObject message = members.get(leader).entriesAfter(previous);
     turn(leader, now(follower, message));

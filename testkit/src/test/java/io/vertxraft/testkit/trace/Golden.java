@@ -8,8 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A text that a test compares with a file beside it. {@code -Dflows.update=true} writes the file
- * anew instead: look at what changed before you commit it.
+ * A text that a test compares with a file beside it. {@code -Dflows.update=true} rewrites the file
+ * instead; review the diff before you commit it.
  */
 final class Golden {
   private static final Path FOLDER = Path.of("src/test/resources/io/vertxraft/testkit/trace");

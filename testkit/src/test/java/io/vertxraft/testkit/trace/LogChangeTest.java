@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** What the trace says that an event did to a follower's log. */
+/** The changes to a follower's log that the trace records. */
 class LogChangeTest {
   private final EntryCodec codec = new EntryCodec("g");
   private final List<TraceEvent> events = new ArrayList<>();

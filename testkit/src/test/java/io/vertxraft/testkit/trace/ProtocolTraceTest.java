@@ -151,7 +151,7 @@ class ProtocolTraceTest {
   }
 
   @Test
-  void aLifeThatStartsBeforeTheLastOneEndedIsReported() {
+  void aProcessThatStartsBeforeTheLastOneEndedIsReported() {
     TracedGroup group = new TracedGroup(1, 3, OPTIONS, event -> {});
     group.runMs(10);
     group.world().machine("n2").crash();
@@ -165,7 +165,7 @@ class ProtocolTraceTest {
   }
 
   @Test
-  void aLifeThatGoesOnAfterItsEndIsReported() {
+  void aProcessThatContinuesAfterItsEndIsReported() {
     TracedGroup group = new TracedGroup(1, 3, OPTIONS, event -> {});
     group.runMs(10);
     group.trace().stop("n1", "process ended");
@@ -178,7 +178,7 @@ class ProtocolTraceTest {
   }
 
   @Test
-  void aLifeThatEndsBeforeItKnowsItsLogLeavesNoTrace() {
+  void aProcessThatEndsBeforeItKnowsItsLogLeavesNoTrace() {
     List<String> lines = new ArrayList<>();
     TracedGroup group = new TracedGroup(1, 1, OPTIONS, TraceJson.lines(lines::add));
     group.crash("n1");

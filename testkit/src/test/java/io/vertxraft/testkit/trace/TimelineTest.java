@@ -21,7 +21,7 @@ class TimelineTest {
     return group;
   }
 
-  /** A leader that is cut off takes a command, and in the end gives it up for the others' log. */
+  /** A partitioned leader appends a command, which the others' log later overwrites. */
   private static void cutOffLeader(TracedGroup group) {
     String old = group.awaitLeader();
     group.runMs(5);
@@ -42,7 +42,7 @@ class TimelineTest {
   }
 
   @Test
-  void theStoryOfACutOffLeaderReadsAsItIsWrittenDown() {
+  void theTimelineOfAPartitionedLeaderMatchesItsGoldenFile() {
     Timeline timeline = new Timeline(10_000);
     cutOffLeader(group(3, timeline));
 
@@ -86,7 +86,7 @@ class TimelineTest {
   }
 
   @Test
-  void whatIsHeldBackShowsAtItsSenderOrElseAtItsReceiver() {
+  void aDelayedMessageShowsAtItsSenderOrElseAtItsReceiver() {
     Timeline timeline = new Timeline(10_000);
     TracedGroup group = group(3, timeline);
     String leader = group.awaitLeader();
@@ -113,7 +113,7 @@ class TimelineTest {
   }
 
   @Test
-  void eventsAreWhatTheyWereWhenTheyHappened() {
+  void recordedEventsDoNotChangeLater() {
     List<TraceEvent> events = new ArrayList<>();
     List<String> lines = new ArrayList<>();
     TracedGroup group =
@@ -138,7 +138,7 @@ class TimelineTest {
   }
 
   @Test
-  void withoutNodesOrWithTooManyForTheWidthThereIsNoPicture() {
+  void noTimelineIsDrawnWithoutNodesOrWithTooManyForTheWidth() {
     Timeline timeline = new Timeline(10);
     assertThatThrownBy(timeline::draw).hasMessage("a timeline without nodes: name those to draw");
     assertThatThrownBy(() -> timeline.width(80).draw(List.of("a", "b", "c", "d"), 10))
@@ -150,7 +150,7 @@ class TimelineTest {
   }
 
   @Test
-  void longTextsGoOnInTheNextRow() {
+  void longTextsWrap() {
     assertThat(ColumnPicture.wrap("one two three four", 9))
         .containsExactly("one two", "  three", "  four");
     assertThat(ColumnPicture.wrap("abcdefghijkl mn", 6))

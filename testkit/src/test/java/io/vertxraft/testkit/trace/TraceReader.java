@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Reads a protocol trace line by line and fails where it does not hang together. It knows nothing
- * of Raft: only that events continue each other, and that what arrives was sent.
+ * Reads a protocol trace line by line and fails where it is inconsistent. It knows nothing of Raft:
+ * only that events continue each other, and that what arrives was sent.
  */
 final class TraceReader {
   private final Map<String, Node> nodes = new TreeMap<>();
@@ -23,7 +23,7 @@ final class TraceReader {
   private int truncations;
   private int replacements;
 
-  /** What the trace has told of a node. */
+  /** A node's state according to the trace. */
   private static final class Node {
     /** The log in memory, by the changes of the events. */
     final List<String> log = new ArrayList<>();
@@ -127,7 +127,7 @@ final class TraceReader {
       node.writeSeq = write.getLong("seq");
       change(node.written, write.getLong("truncateFrom"), write.getJsonArray("entries"), line);
     }
-    // The writes repeat what the events did to the log: so the changes told are exact.
+    // The writes repeat the events' log changes, which proves that those are exact.
     assertThat(node.written).as(line).isEqualTo(node.log);
     node.changedSinceTurn = false;
   }

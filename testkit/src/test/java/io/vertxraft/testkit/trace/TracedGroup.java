@@ -50,7 +50,7 @@ final class TracedGroup {
     return trace;
   }
 
-  /** What a node's disk holds for certain. */
+  /** The durable content of a node's disk. */
   LogChain disk(String nodeId) {
     return world.machine(nodeId).disk().image(GROUP).log();
   }

@@ -72,7 +72,7 @@ class KvProcessesIT extends ProcessStory {
   }
 
   @Test
-  void trouble_at_the_start_is_one_clear_line_and_strangers_do_no_harm() throws Exception {
+  void a_failed_start_prints_one_line_and_foreign_connections_do_no_harm() throws Exception {
     describe("n1");
     start("n1");
     ChildProcess first = running.get("n1");

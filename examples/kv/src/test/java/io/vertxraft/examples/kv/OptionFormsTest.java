@@ -169,7 +169,7 @@ class OptionFormsTest {
           grpc      | {'maxQueueMessages':5}             | {'queueMessagesMax':16384}    | maxQueueMessages queueMessagesMax
           grpc      | {'tls':false,'keyCertOptions':{'type':'pem'},'trustOptions':{'type':'pem','certPaths':['x']}} | {'trustOptions':{}} | tls
           """)
-  void isToldAndLeftAsItWas(String type, String typed, String wanted, String words) {
+  void isReportedAndLeftAsItWas(String type, String typed, String wanted, String words) {
     assertHas(read(type, typed), json(wanted));
     assertThat(String.join("\n", warnings)).contains(words.split(" "));
   }

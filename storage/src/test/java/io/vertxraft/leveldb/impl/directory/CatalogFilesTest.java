@@ -52,7 +52,7 @@ class CatalogFilesTest {
   }
 
   @Test
-  void theFormatsAreWhatTheyWere() throws IOException {
+  void theFormatsAreUnchanged() throws IOException {
     write(home);
     assertThat(home.resolve("catalog")).hasBinaryContent(golden("catalog-1.bin"));
     assertThat(home.resolve("catalog.copy")).hasBinaryContent(golden("catalog-1.bin"));

@@ -34,7 +34,7 @@ class EventFilesTest {
   }
 
   @Test
-  void theNextProcessFindsThemInOrderAndGoesOn() throws Exception {
+  void theNextProcessFindsThemInOrderAndContinues() throws Exception {
     EventFiles first = open();
     first.append(event("one"));
     first.append(event("two"));
@@ -55,7 +55,7 @@ class EventFilesTest {
   }
 
   @Test
-  void theOldestGoWhenThereIsNoMoreRoomForThem() throws Exception {
+  void theOldestEventsAreDroppedAtTheSizeLimit() throws Exception {
     EventFiles files = open();
     for (int i = 1_000; i < 1_500; i++) {
       files.append(event("event " + i));
@@ -69,7 +69,7 @@ class EventFilesTest {
   }
 
   @Test
-  void aRecordThatWasCutShortTakesNoOtherWithIt() throws Exception {
+  void aTruncatedRecordDoesNotAffectTheOthers() throws Exception {
     EventFiles first = open();
     first.append(event("whole"));
     read(first);
@@ -80,7 +80,7 @@ class EventFilesTest {
   }
 
   @Test
-  void aDiskThatTakesNothingIsNobodysTrouble() throws Exception {
+  void aFailingDiskCausesNoError() throws Exception {
     Files.writeString(home.resolve("events"), "a file where the directory should be");
     EventFiles files = open();
     files.append(event("lost"));
@@ -91,7 +91,7 @@ class EventFilesTest {
   }
 
   @Test
-  void theLastRoomOnADiskIsLeftToWhatIsNeeded() throws Exception {
+  void eventsDoNotUseTheLastFreeDiskSpace() throws Exception {
     EventFiles files = open();
     isShort.set(true);
     files.append(event("left out"));
@@ -101,7 +101,7 @@ class EventFilesTest {
   }
 
   @Test
-  void filesOfAnotherVersionAreBegunAnew() throws IOException, Exception {
+  void filesOfAnotherVersionAreRecreated() throws IOException, Exception {
     Files.createDirectories(home.resolve("events"));
     Files.write(home.resolve("events/7.a"), event("REV\u0002 something newer than this version"));
     EventFiles files = open();

@@ -16,7 +16,7 @@ class PresenceTest {
   @TempDir Path directory;
 
   @Test
-  void whatIsThereAndWhatIsNotIsSaid() throws IOException {
+  void presentAndAbsentFilesAreDistinguished() throws IOException {
     Path file = Files.writeString(directory.resolve("file"), "");
 
     assertThat(Presence.exists(file)).isTrue();
@@ -31,7 +31,7 @@ class PresenceTest {
 
   @Test
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs symbolic links")
-  void whatTheSystemCannotSayIsNoAnswer() throws IOException {
+  void anOperatingSystemErrorDoesNotCountAsAbsence() throws IOException {
     Path loop = directory.resolve("loop");
     Files.createSymbolicLink(loop, loop);
     Path beyond = loop.resolve("CURRENT");

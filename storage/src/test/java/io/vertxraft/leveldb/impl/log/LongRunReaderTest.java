@@ -49,7 +49,7 @@ class LongRunReaderTest {
   }
 
   @Test
-  void what_is_not_there_is_told() throws IOException {
+  void missing_data_is_reported() throws IOException {
     try (LongRunReader reader = new LongRunReader(journal)) {
       assertThat(reader.read(new RunPointer(9, 0, 10, 0))).isNull();
       assertThat(reader.read(new RunPointer(1, SEGMENT_BYTES - 5, 10, 0))).isNull();
@@ -60,7 +60,7 @@ class LongRunReaderTest {
   }
 
   @Test
-  void what_was_written_meanwhile_is_seen_once_the_reader_forgets() throws IOException {
+  void new_data_is_visible_after_the_reader_drops_its_cache() throws IOException {
     try (LongRunReader reader = new LongRunReader(journal)) {
       reads(reader, 1, 0, 100);
       reads(reader, 1, 100, 100);

@@ -75,7 +75,7 @@ class SegmentFileTest {
   }
 
   @Test
-  void aWriteLargerThanTheMemoryForItGoesThroughThatInPieces() throws IOException {
+  void aWriteLargerThanTheMemoryForItGoesThroughThatInChunks() throws IOException {
     try (SegmentFiles files = new SegmentFiles(directory, SEGMENT_BYTES, true);
         SegmentFile file = create(files)) {
       write(file, SMALL, 3 * 1024 * 1024 + 17, 5);
@@ -172,7 +172,7 @@ class SegmentFileTest {
   }
 
   @Test
-  void behindAWriteThatWasBrokenOffThereIsNoOther() throws IOException {
+  void noWriteFollowsAnInterruptedOne() throws IOException {
     try (SegmentFile file = open(SegmentFileTest::notAtAll)) {
       write(file, SMALL);
       file.begin(SMALL);
@@ -185,7 +185,7 @@ class SegmentFileTest {
 
   @ParameterizedTest
   @ValueSource(ints = {SMALL, PAST_CACHE, 3 * 1024 * 1024})
-  void inThePlaceOfAWriteThatWasGivenUpStandsTheNextOne(int given) throws IOException {
+  void theNextWriteReplacesAnAbortedOne(int given) throws IOException {
     try (SegmentFiles files = new SegmentFiles(directory, SEGMENT_BYTES, true);
         SegmentFile file = create(files)) {
       write(file, 512);

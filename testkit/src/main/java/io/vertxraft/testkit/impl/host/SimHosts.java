@@ -187,7 +187,7 @@ public final class SimHosts {
     return future.cause();
   }
 
-  /** Creates a group through its first founder, and waits until it has converged. */
+  /** Creates a group through its first initial member, and waits until it has converged. */
   public void create(String groupId, String... founders) {
     await(api(founders[0]).createGroup(groupId, new GroupOptions().setReplicas(founders)));
     require(() -> hasConverged(groupId), AWAIT_MS, groupId + " converges");

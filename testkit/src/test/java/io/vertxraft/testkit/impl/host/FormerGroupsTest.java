@@ -13,7 +13,7 @@ import io.vertxraft.RaftHostOptions;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What remains of a destroyed or recovered group must not affect its successor of the same id. */
+/** The remains of a destroyed or recovered group must not affect its successor of the same id. */
 class FormerGroupsTest {
   private boolean failsToStart;
 

@@ -129,7 +129,7 @@ class GroupCreationTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"n1", "n3"})
-  void aFounderThatIsDownIsNamed(String founder) {
+  void anInitialMemberThatIsDownIsNamed(String founder) {
     SimHosts hosts = started(7, 3);
     hosts.host(founder).crash();
 
@@ -139,7 +139,7 @@ class GroupCreationTest {
   }
 
   @Test
-  void aFounderThatPausesRepeatedlyIsWaitedFor() {
+  void anInitialMemberThatPausesRepeatedlyIsWaitedFor() {
     SimHosts hosts = started(17, 3);
     Runnable heal = hosts.traffic().drop(sent -> sent.mentions("group.create.prepare"));
     Future<Void> call = hosts.api("n1").createGroup("g", on("n1", "n2", "n3"));
@@ -153,7 +153,7 @@ class GroupCreationTest {
   }
 
   @Test
-  void aFounderThatRunsNoHostIsNamed() {
+  void anInitialMemberThatRunsNoHostIsNamed() {
     SimHosts hosts = started(8, 3);
     hosts.host("n3").kill();
     hosts.host("n3").startPlain("old", "n1", "n2", "n3");
@@ -188,7 +188,7 @@ class GroupCreationTest {
     }
   }
 
-  /** n1 coordinates, n2 is another founder, and n4 calls. */
+  /** n1 coordinates, n2 is another initial member, and n4 calls. */
   @ParameterizedTest
   @ValueSource(strings = {"n1", "n2", "n4"})
   void afterACrashAtAnyStepTheGroupIsWholeOrAbsent(String victim) {
@@ -211,7 +211,7 @@ class GroupCreationTest {
   }
 
   @Test
-  void foundersThatMissTheStartNeedNoRetry() {
+  void initialMembersThatMissTheStartNeedNoRetry() {
     SimHosts hosts = started(10, 3);
     hosts.traffic().drop(sent -> sent.mentions("group.create.start"));
     hosts.api("n1").createGroup("g", on());
@@ -238,7 +238,7 @@ class GroupCreationTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"n1", "n2"})
-  void anEmptiedFounderIsRefilledAndFoundsNothing(String founder) {
+  void anEmptiedInitialMemberIsRefilledAndDoesNotBootstrap(String founder) {
     SimHosts hosts = started(12, 3);
     List<HostTraffic.Sent> creation = record(hosts, "group.create");
     hosts.await(hosts.api("n3").createGroup("g", on()));
@@ -258,7 +258,7 @@ class GroupCreationTest {
   }
 
   @Test
-  void twoEmptiedFoundersElectNobody() {
+  void twoEmptiedInitialMembersElectNoLeader() {
     SimHosts hosts = started(13, 3);
     List<HostTraffic.Sent> creation = record(hosts, "group.create");
     hosts.create("g", "n1", "n2", "n3");

@@ -138,7 +138,7 @@ class GroupDestructionTest {
   }
 
   @Test
-  void aNewGroupReplacesTheOldReplicaOfAReturningFounder() {
+  void aNewGroupReplacesTheOldReplicaOfAReturningInitialMember() {
     SimHosts hosts = started(6, 3);
     hosts.create("g", "n1", "n2", "n3");
     hosts.write("n1", "g");

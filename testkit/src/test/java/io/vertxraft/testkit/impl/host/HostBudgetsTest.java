@@ -115,7 +115,7 @@ class HostBudgetsTest {
   }
 
   @Test
-  void theLargestConsumerIsOverloadedWhileASmallOneGoesOn() {
+  void theLargestConsumerIsOverloadedWhileASmallOneContinues() {
     start(2);
     List<Future<Buffer>> flood = new ArrayList<>();
     for (int i = 0; i < 200; i++) {

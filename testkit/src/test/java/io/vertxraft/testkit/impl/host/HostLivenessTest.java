@@ -159,7 +159,7 @@ class HostLivenessTest {
   }
 
   @Test
-  void aFollowerThatIsCutOffOnlyFromItsLeaderDoesNotDeposeIt() {
+  void aFollowerThatIsPartitionedOnlyFromItsLeaderDoesNotDeposeIt() {
     start(12);
     groups.removeIf(group -> !hosts.leader(group).nodeId().equals("n1"));
     assertThat(groups).isNotEmpty();

@@ -299,7 +299,7 @@ public final class HostScenarios {
     }
   }
 
-  /** The configuration without n3 stays uncommitted, while n3 asks what has become of its group. */
+  /** The configuration without n3 stays uncommitted, while n3 asks for the state of its group. */
   private static void dataIsDeletedOnlyAfterACommittedRemoval() {
     SimHosts hosts = quiescent(4);
     RaftCore leader = hosts.leader(G).core();
@@ -320,7 +320,7 @@ public final class HostScenarios {
     hosts.require(() -> !hosts.host("n3").stores(G), 20 * T, "n3 deletes its replica");
   }
 
-  /** All founders lose power once the last of them has stored the group. */
+  /** All initial members lose power once the last of them has stored the group. */
   private static void creationSurvivesRestarts() {
     SimHosts hosts = hosts(3).startAll();
     hosts.api("n2").createGroup(G, new GroupOptions().setReplicas("n1", "n2", "n3"));
