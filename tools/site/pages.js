@@ -23,7 +23,7 @@ function adapt(page, link, image, text, path, anchor = '') {
     return link;
   }
   const repository = process.env.PROJECT_URL;
-  return repository ? `[${text}](${repository}/blob/HEAD/${target}${anchor})` : text;
+  return repository ? `[${text}](${repository}/blob/${process.env.SOURCE_REF ?? 'HEAD'}/${target}${anchor})` : text;
 }
 
 rmSync(PAGES, { recursive: true, force: true });
