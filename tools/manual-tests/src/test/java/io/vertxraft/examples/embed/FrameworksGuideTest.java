@@ -5,6 +5,7 @@ import static io.vertxraft.examples.embed.InstalledLibrary.found;
 import static io.vertxraft.examples.embed.InstalledLibrary.root;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertxraft.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Pastes the manual's Spring Boot and Kotlin snippets into the projects in {@code
@@ -46,29 +49,28 @@ class FrameworksGuideTest {
     library = new InstalledLibrary(installation);
   }
 
-  @Test
-  void theSnippetsRunOnSpringBoot3() throws Exception {
-    test("spring-boot", "boot3.xml");
-  }
-
-  @Test
-  void theSnippetsRunOnSpringBoot4() throws Exception {
-    test("spring-boot", "boot4.xml");
+  @ParameterizedTest
+  @ValueSource(strings = {"3.5.7", "4.0.0"})
+  void theSnippetsRunOnSpringBoot(String version) throws Exception {
+    Path pom = copy(Path.of("src/test/projects/spring-boot"), project).resolve("pom.xml");
+    String port = String.valueOf(FreePorts.next());
+    Files.writeString(pom, Files.readString(pom).replace("BOOT_VERSION", version).replace("PEER_PORT", port));
+    pasteAndTest();
   }
 
   @Test
   void theKotlinModelRunsWithoutAJacksonModule() throws Exception {
-    test("kotlin", "pom.xml");
+    copy(Path.of("src/test/projects/kotlin"), project);
+    pasteAndTest();
   }
 
-  private void test(String name, String pom) throws Exception {
-    copy(Path.of("src/test/projects", name), project);
+  private void pasteAndTest() throws Exception {
     try (Stream<Path> files = Files.walk(project)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         paste(file);
       }
     }
-    library.maven(project, "-q", "-f", pom, "-DfailIfNoTests", "test");
+    library.maven(project, "-q", "-DfailIfNoTests", "test");
     assertThat(project.resolve("target/surefire-reports")).isNotEmptyDirectory();
   }
 

@@ -1,6 +1,6 @@
 package seats;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.*;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -74,6 +74,13 @@ class SeatsTest {
   void aWriteSucceedsAndARefusalIs422() throws Exception {
     assertEquals(200, post(port, "/hold"));
     assertEquals(422, post(port, "/hold"));
+  }
+
+  @Test
+  void theMetricsWorkWithTheMicrometerOfSpringBoot() throws Exception {
+    URI metrics = URI.create(spring.getBean(RaftApp.class).consoleUrl()).resolve("/metrics");
+    var response = HTTP.send(HttpRequest.newBuilder(metrics).build(), HttpResponse.BodyHandlers.ofString());
+    assertTrue(response.body().contains("raft_term"), response.body());
   }
 
   @Test

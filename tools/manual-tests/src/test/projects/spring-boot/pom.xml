@@ -3,7 +3,7 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
-    <version>3.5.7</version>
+    <version>BOOT_VERSION</version>
     <relativePath/>
   </parent>
   <groupId>com.example</groupId>
@@ -21,4 +21,19 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <environmentVariables>
+            <RAFT_NODE_ID>n1</RAFT_NODE_ID>
+            <RAFT_MEMBERS>n1=127.0.0.1:PEER_PORT</RAFT_MEMBERS>
+            <RAFT_DATA>target/data</RAFT_DATA>
+            <RAFT_CONSOLE>0</RAFT_CONSOLE>
+          </environmentVariables>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>
