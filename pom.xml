@@ -428,7 +428,7 @@
               </group>
               <group>
                 <title>Operations</title>
-                <packages>io.vertxraft.console*:io.vertxraft.metrics:io.vertxraft.outage:io.vertxraft.cli:io.vertxraft.coordinator</packages>
+                <packages>io.vertxraft.console*:io.vertxraft.metrics:io.vertxraft.outage:io.vertxraft.process:io.vertxraft.cli:io.vertxraft.coordinator</packages>
               </group>
               <group>
                 <title>Custom storage and transport</title>

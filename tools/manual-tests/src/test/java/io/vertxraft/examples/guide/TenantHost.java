@@ -6,13 +6,16 @@ import io.vertx.core.buffer.Buffer;
 import io.vertxraft.GroupOptions;
 import io.vertxraft.Member;
 import io.vertxraft.RaftHost;
+import io.vertxraft.RaftHostClient;
 import io.vertxraft.RaftHostOptions;
+import io.vertxraft.SessionOptions;
 import io.vertxraft.grpc.GrpcTransport;
 import io.vertxraft.leveldb.LevelDbOptions;
 import io.vertxraft.leveldb.LevelDbStorage;
 
 final class TenantHost extends VerticleBase {
   private RaftHost host;
+  private RaftHostClient client;
 
   @Override
   public Future<?> start() {
@@ -25,7 +28,7 @@ final class TenantHost extends VerticleBase {
         LevelDbStorage.create(new LevelDbOptions().setDirectory(config().getString("data")));
     host =
         RaftHost.create(vertx, options, storage, GrpcTransport.create(vertx), id -> new Counter());
-    return host.start();
+    return host.start().map(started -> client = host.client(new SessionOptions()));
   }
 
   Future<Void> addTenant(String tenant) {
@@ -33,6 +36,6 @@ final class TenantHost extends VerticleBase {
   }
 
   Future<Buffer> write(String tenant, Buffer command) {
-    return host.group(tenant).apply(command); // on any node
+    return client.group(tenant).apply(command); // on any node
   }
 }
