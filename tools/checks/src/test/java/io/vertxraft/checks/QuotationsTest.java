@@ -2,6 +2,7 @@ package io.vertxraft.checks;
 
 import static io.vertxraft.impl.text.Text.format;
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -9,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -37,6 +40,22 @@ class QuotationsTest {
   private static final Pattern CONTINUATION = Pattern.compile("\"\\s*\\+\\s*\"|\\\\\\n\\s*");
 
   private static final Pattern COMMENT = Pattern.compile("\\s*(//|/?\\*).*");
+
+  /** A flag without a wildcard, or an option or method in camel case. */
+  private static final Pattern NAME =
+      Pattern.compile("--[a-z][\\w-]++(?!\\*)|(?<![\\w-])[a-z]++[A-Z]\\w*");
+
+  /** Names from other software, and variables of examples. */
+  private static final Set<String> FOREIGN_NAMES =
+      Set.of(
+          "cacheDirBase",
+          "clusterPublicHost",
+          "clusterPublicPort",
+          "coAwait",
+          "getHazelcastInstance",
+          "podManagementPolicy",
+          "rxNode",
+          "serialFilter");
 
   @Test
   void every_quoted_message_exists_in_the_source() {
@@ -67,13 +86,45 @@ class QuotationsTest {
         .containsExactly("README.md: the disk is full", "README.md: the log of NODE is too long");
   }
 
+  @Test
+  void every_quoted_option_and_flag_exists_in_the_source() {
+    assertThat(unknownNamesIn(SourceTree.ofRepository())).isSubsetOf(FOREIGN_NAMES);
+  }
+
+  @Test
+  void a_renamed_option_or_flag_is_reported(@TempDir Path root) throws IOException {
+    Files.writeString(
+        Files.createDirectories(root.resolve("core/src/main/java")).resolve("A.java"),
+        "@Option(\"--wait-ms\") long waitMsMax;");
+    Files.writeString(
+        root.resolve("README.md"), "`a.waitMsMax`, `waitMs`, `--wait-ms 1`, `--wait`");
+
+    assertThat(unknownNamesIn(new SourceTree(root))).containsExactly("waitMs", "--wait");
+  }
+
+  private static List<String> unknownNamesIn(SourceTree tree) {
+    Set<String> known = namesIn(codeOf(tree)).collect(toSet());
+    return tree.files(name -> name.matches(PAGES)).stream()
+        .flatMap(page -> new MarkdownPage(page).paragraphs().stream())
+        .flatMap(paragraph -> QUOTATION.matcher(paragraph).results())
+        .flatMap(quotation -> namesIn(quotation.group()))
+        .filter(name -> !known.contains(name))
+        .toList();
+  }
+
+  private static Stream<String> namesIn(String text) {
+    return NAME.matcher(text).results().map(MatchResult::group);
+  }
+
+  private static String codeOf(SourceTree tree) {
+    return tree.files(name -> name.matches(SOURCES)).stream()
+        .flatMap(file -> SourceTree.linesOf(file).stream())
+        .filter(line -> !COMMENT.matcher(line).matches())
+        .collect(joining("\n"));
+  }
+
   private static List<String> missingIn(SourceTree tree) {
-    String code =
-        tree.files(name -> name.matches(SOURCES)).stream()
-            .flatMap(file -> SourceTree.linesOf(file).stream())
-            .filter(line -> !COMMENT.matcher(line).matches())
-            .collect(joining("\n"));
-    String messages = CONTINUATION.matcher(code).replaceAll("");
+    String messages = CONTINUATION.matcher(codeOf(tree)).replaceAll("");
     List<String> missing = new ArrayList<>();
     for (Path page : tree.files(name -> name.matches(PAGES))) {
       for (String quotation : quotationsOf(new MarkdownPage(page))) {

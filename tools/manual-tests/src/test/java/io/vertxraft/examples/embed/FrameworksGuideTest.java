@@ -54,7 +54,8 @@ class FrameworksGuideTest {
   void theSnippetsRunOnSpringBoot(String version) throws Exception {
     Path pom = copy(Path.of("src/test/projects/spring-boot"), project).resolve("pom.xml");
     String port = String.valueOf(FreePorts.next());
-    Files.writeString(pom, Files.readString(pom).replace("BOOT_VERSION", version).replace("PEER_PORT", port));
+    Files.writeString(
+        pom, Files.readString(pom).replace("BOOT_VERSION", version).replace("PEER_PORT", port));
     pasteAndTest();
   }
 
