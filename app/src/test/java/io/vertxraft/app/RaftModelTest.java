@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertxraft.Codec;
-import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -39,7 +39,7 @@ class RaftModelTest {
 
   record Price() implements Query<Map<String, Money>> {}
 
-  record Flags(BitSet bits) {}
+  record Dice(Random random) {}
 
   record Grid(Map<Money, String> cells) {}
 
@@ -90,8 +90,9 @@ class RaftModelTest {
   void aStateThatCannotBeReadBackIsNamedWithItsProperty() {
     assertThatThrownBy(() -> RaftModel.json(Grid.class, () -> new Grid(Map.of())))
         .hasMessageContainingAll("Grid.cells", "cannot be written as text");
-    assertThatThrownBy(() -> RaftModel.json(Untyped.class, () -> new Untyped(Map.of())))
-        .hasMessageContainingAll("Untyped.values[*]", "declare the exact type");
+    assertThatThrownBy(
+            () -> RaftModel.json(Untyped.class, () -> new Untyped(Map.of("a", new Add(1)))))
+        .hasMessageContainingAll("Untyped.values[*]", "declare its exact type");
     assertThatThrownBy(() -> RaftModel.json(Maybe.class, () -> new Maybe(Optional.empty())))
         .hasMessageContainingAll("Maybe.name", "use null");
     assertThatThrownBy(() -> RaftModel.json(Plan.class, () -> new Plan(null)))
@@ -102,8 +103,8 @@ class RaftModelTest {
                     Ranked.class,
                     () -> new Ranked(new TreeSet<>(Comparator.comparing(String::length)))))
         .hasMessageContainingAll("Ranked.names has a comparator", "static final");
-    assertThatThrownBy(() -> RaftModel.json(Flags.class, () -> new Flags(null)))
-        .hasMessageContainingAll("Flags.bits", "use a long[]");
+    assertThatThrownBy(() -> RaftModel.json(Dice.class, () -> new Dice(null)))
+        .hasMessageContainingAll("Dice.random", "use WriteContext.random()");
   }
 
   @Test

@@ -18,13 +18,17 @@ import io.vertxraft.app.impl.model.Worker;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Runs a model's handlers on the calling thread, with virtual time and without Vert.x. Values pass
  * through their codecs, as they do in a group. After a write, it checks that a snapshot would load
- * as the same state; the larger the state, the more writes pass between these checks. Not
- * thread-safe.
+ * as the same state. If a JSON state has a hash table of several entries, or a view such as {@code
+ * keySet()}, each write also runs on a loaded copy whose hash tables iterate in reverse, and must
+ * have the same results there. The larger the state, the more writes of one kind pass between these
+ * checks. Not thread-safe.
  *
  * <pre>{@code
  * var seats = TestModel.of(SEATS);
@@ -46,7 +50,9 @@ public final class TestModel<S> {
   private long timeMs;
   private long sessionId = 1;
   private int version;
-  private long bytesUntilCheck;
+
+  /** By the kind of call, so that a rare one is checked in a large state too. */
+  private final Map<String, Long> bytesUntilCheck = new HashMap<>();
 
   /** Everything that was applied; null if the model has begun with another one's snapshot. */
   private List<RecordedCall> log = new ArrayList<>();
@@ -67,7 +73,8 @@ public final class TestModel<S> {
    *
    * @throws CommandRefusedException if the handler refuses it
    * @throws AssertionError if the handler throws anything else, which would stop a member, if the
-   *     write needs a higher version, or if the state can no longer be saved
+   *     write needs a higher version, if the state can no longer be saved, or if the results depend
+   *     on the order of a hash table or on a restart
    */
   public <R> R apply(Write<R> write) {
     Registered<S> registered = model.registered(Kind.WRITE, write);
@@ -192,32 +199,41 @@ public final class TestModel<S> {
 
   /** Applies a write; without one, the end of a session, or a wake-up for session 0. */
   private Buffer execute(Frame write, long session) {
-    RecordedCall call =
+    RecordedCall next =
         new RecordedCall(
-                ++index,
-                timeMs,
-                session,
-                version,
-                stateMachine.formatVersion(),
-                write,
-                null,
-                List.of())
-            .applyTo(model, stateMachine);
+            ++index,
+            timeMs,
+            session,
+            version,
+            stateMachine.formatVersion(),
+            write,
+            null,
+            List.of());
+    if (bytesUntilCheck.merge(next.subject(), -CHECKED_BYTES_PER_WRITE, Long::sum) > 0) {
+      return record(next).reply();
+    }
+    try {
+      ModelStateMachine.Copies<S> before = stateMachine.copies();
+      RecordedCall call = record(next);
+      bytesUntilCheck.put(call.subject(), stateMachine.verifyState());
+      if (before != null) {
+        new RestartCheck<>(model, before, call).requireSame(stateMachine);
+      }
+      return call.reply();
+    } catch (IOException e) {
+      throw new AssertionError("the state cannot be saved: " + e.getMessage(), e);
+    }
+  }
+
+  private RecordedCall record(RecordedCall next) {
+    RecordedCall call = next.applyTo(model, stateMachine);
     call.events()
         .forEach(
             event -> events.add(model.tagged(Kind.EVENT, event.tag()).decode(event.payload())));
     if (log != null) {
       log.add(call);
     }
-    bytesUntilCheck -= CHECKED_BYTES_PER_WRITE;
-    if (bytesUntilCheck <= 0) {
-      try {
-        bytesUntilCheck = stateMachine.verifyState();
-      } catch (IOException e) {
-        throw new AssertionError("the state cannot be saved: " + e.getMessage(), e);
-      }
-    }
-    return call.reply();
+    return call;
   }
 
   static <T> T require(Future<T> future, String what) {

@@ -65,7 +65,6 @@ class ObjectGraphTest {
 
   static class Account {
     long balance;
-    Account partner;
   }
 
   /** Jackson buffers the properties that precede the type's name. */
@@ -195,14 +194,6 @@ class ObjectGraphTest {
                       saved.lists.add(saved.copying.items());
                     }))
         .hasMessageContainingAll("State.copying.items", "lists", "copy it");
-    assertThatThrownBy(
-            () ->
-                loaded(
-                    saved -> {
-                      share(saved);
-                      saved.watched.get(0).partner = saved.watched.get(0);
-                    }))
-        .hasMessageContainingAll("State.accounts[*].partner", "cycle");
   }
 
   @Test

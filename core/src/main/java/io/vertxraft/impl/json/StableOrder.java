@@ -59,7 +59,7 @@ final class StableOrder extends BeanSerializerModifier {
   @Override
   public JsonSerializer<?> modifyMapSerializer(
       SerializationConfig config, MapType type, BeanDescription bean, JsonSerializer<?> standard) {
-    return standard instanceof MapSerializer && !type.isTypeOrSubTypeOf(LinkedHashMap.class)
+    return standard instanceof MapSerializer && !type.hasRawClass(LinkedHashMap.class)
         ? sorting(type, standard)
         : standard;
   }

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -35,12 +34,14 @@ class CorpusTest {
               "DoorLocks",
               "Inventory",
               "JobQueue",
+              "MeetingRooms",
               "OrderBook",
               "Playlists",
+              "Sensors",
               "ShoppingCarts",
               "TaskBoard"),
           COMMIT_4886CF37,
-          Set.of("AccessControl", "Payments", "Polls"));
+          Set.of("AccessControl", "MeetingRooms", "Payments", "Polls", "Sensors"));
 
   /**
    * The models of which a release has saved a snapshot that lacks something. No upgrade can restore
@@ -52,6 +53,9 @@ class CorpusTest {
           Set.of("ChatRooms", "FeatureFlags", "Helpdesk", "Payments", "Workflow"),
           COMMIT_4886CF37,
           Set.of("Inventory"));
+
+  /** The models with cycles, which are saved only in the newest format. */
+  private static final Set<String> CYCLIC = Set.of("OrgChart", "SocialGraph");
 
   private static Vertx vertx;
 
@@ -88,24 +92,6 @@ class CorpusTest {
     }
   }
 
-  /** A state that no snapshot can hold is refused with its path, and never saved with a loss. */
-  @ParameterizedTest(name = "{0}")
-  @CsvSource({
-    "Leaderboard, State.podium[*]",
-    "MeetingRooms, State.busyHours",
-    "OrgChart, State.staff[*].manager",
-    "Sensors, State.series[*].allowed",
-    "SocialGraph, State.users[*].friends"
-  })
-  void anUnsupportedStateIsRefused(String name, String path) {
-    assertThatThrownBy(
-            () -> {
-              Corpus corpus = new Corpus(name);
-              corpus.run(target(TestModel.of(corpus.sample.model())), 0, corpus.steps());
-            })
-        .hasStackTraceContaining(path);
-  }
-
   static Stream<Arguments> recordings() {
     return EarlierRelease.sinceHosts().stream()
         .flatMap(release -> Corpus.NAMES.stream().map(name -> Arguments.of(name, release)));
@@ -132,6 +118,11 @@ class CorpusTest {
     }
 
     try (CorpusMember member = new CorpusMember(vertx, corpus, root.resolve("n1"))) {
+      if (CYCLIC.contains(name)) {
+        corpus.queries(member.target(), STEPS_RECORDED);
+        assertThatThrownBy(member::snapshot).hasMessageContaining("finalize-upgrade");
+        Calls.retried(() -> result(member.node().finalizeUpgrade()));
+      }
       assertThat(corpus.resume(member.target())).containsExactlyElementsOf(expected);
       member.snapshot();
     }

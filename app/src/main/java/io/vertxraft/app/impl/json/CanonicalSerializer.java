@@ -14,7 +14,9 @@ import io.vertxraft.app.impl.json.Containers.Use;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,6 +45,7 @@ final class CanonicalSerializer extends JsonSerializer<Object> {
 
   private final Use use;
   private final JavaType type;
+  private final JavaType content;
 
   /** The kind of container that a load creates without a mark. */
   private final ContainerKind loaded;
@@ -59,17 +62,28 @@ final class CanonicalSerializer extends JsonSerializer<Object> {
     this.type = type;
     this.loaded = loaded;
     this.property = property;
-    JavaType content = type.getContentType();
+    this.content = type.isContainerType() ? type.getContentType() : type.containedTypeOrUnknown(1);
     this.nested =
-        Containers.isContainer(content)
+        writes(use, content, property)
             ? new CanonicalSerializer(
                 use, content, ContainerKind.ofClass(content.getRawClass()), property)
             : null;
   }
 
+  /** In a state, arrays and entries hold values that need marks too. */
+  static boolean writes(Use use, JavaType type, BeanProperty property) {
+    return Containers.isContainer(type)
+        || (use == Use.STATE
+            && property.getAnnotation(com.fasterxml.jackson.annotation.JsonFormat.class) == null
+            && (type.hasRawClass(Map.Entry.class)
+                || (type.isArrayType() && !Shapes.isScalar(type.getContentType()))));
+  }
+
   @Override
   public boolean isEmpty(SerializerProvider provider, Object value) {
-    return value instanceof Map<?, ?> map ? map.isEmpty() : ((Collection<?>) value).isEmpty();
+    return value instanceof Map<?, ?> map
+        ? map.isEmpty()
+        : value instanceof Collection<?> all && all.isEmpty();
   }
 
   @Override
@@ -79,7 +93,12 @@ final class CanonicalSerializer extends JsonSerializer<Object> {
       writeMap(map, out, provider);
       return;
     }
-    Collection<?> elements = (Collection<?>) value;
+    if (value instanceof Map.Entry<?, ?> entry) {
+      writeMap(Collections.singletonMap(entry.getKey(), entry.getValue()), out, provider);
+      return;
+    }
+    Collection<?> elements =
+        value instanceof Object[] array ? Arrays.asList(array) : (Collection<?>) value;
     if (mustSort(elements, elements.size(), provider)) {
       List<Object> sorted = new ArrayList<>(elements);
       if (Containers.hasSimpleKeys(type)) {
@@ -99,7 +118,8 @@ final class CanonicalSerializer extends JsonSerializer<Object> {
 
   private void writeMap(Map<?, ?> map, JsonGenerator out, SerializerProvider provider)
       throws IOException {
-    JsonSerializer<Object> keys = provider.findKeySerializer(type.getKeyType(), property);
+    JavaType key = type.isMapLikeType() ? type.getKeyType() : type.containedTypeOrUnknown(0);
+    JsonSerializer<Object> keys = provider.findKeySerializer(key, property);
     Collection<? extends Map.Entry<?, ?>> entries = map.entrySet();
     if (mustSort(map, map.size(), provider)) {
       List<Map.Entry<?, ?>> sorted = new ArrayList<>(entries);
@@ -138,7 +158,9 @@ final class CanonicalSerializer extends JsonSerializer<Object> {
     Comparator<?> comparator = ContainerKind.comparatorOf(container);
     if (use == Use.STATE) {
       requirePlainPolicy(container, provider);
-    } else if (comparator != null && comparator != Containers.KEY_ORDER) {
+      return false;
+    }
+    if (comparator != null && comparator != Containers.KEY_ORDER) {
       throw problem(
           provider, "has a comparator, which JSON cannot hold: make the keys Comparable instead");
     }
@@ -150,23 +172,24 @@ final class CanonicalSerializer extends JsonSerializer<Object> {
     }
     if (use == Use.LEGACY_INPUT) {
       boolean isSorted = container instanceof SortedMap || container instanceof SortedSet;
-      return !(type.getRawClass().isInstance(container) && loaded.isOrdered())
+      return !(type.getRawClass().isInstance(container)
+              && loaded.isOrdered()
+              && container.getClass().getEnclosingClass() != Unordered.class)
           && !(isSorted && Containers.loadsSorted(type));
     }
     ContainerKind kind = ContainerKind.of(container);
-    if (use == Use.INPUT
-        && kind == ContainerKind.LINKED
-        && loaded != ContainerKind.PLAIN
-        && loaded != kind) {
+    if (kind == ContainerKind.LINKED && loaded != ContainerKind.PLAIN && loaded != kind) {
       throw problem(
           provider,
           "would arrive in another order: give the field no initializer, or a linked one");
     }
-    return use == Use.INPUT && comparator == null && !kind.isOrdered();
+    return comparator == null && !kind.isOrdered();
   }
 
-  private void mark(Object container, JsonGenerator out) {
-    if (out instanceof Marks.Output marks && ContainerKind.of(container) != loaded) {
+  private void mark(Object container, JsonGenerator out) throws IOException {
+    if (use == Use.INPUT) {
+      SortedInputs.mark(container, type, out);
+    } else if (out instanceof Marks.Output marks && ContainerKind.of(container) != loaded) {
       marks.mark(ContainerKind.of(container));
     }
   }
@@ -174,7 +197,7 @@ final class CanonicalSerializer extends JsonSerializer<Object> {
   /** Rejects a map of a state that would return or evict other entries after a load. */
   private void requirePlainPolicy(Object container, SerializerProvider provider)
       throws IOException {
-    if (!(container instanceof LinkedHashMap<?, ?> map)) {
+    if (!(container instanceof LinkedHashMap<?, ?> map) || map instanceof Unordered.Entries) {
       return;
     }
     if (map.getClass() != LinkedHashMap.class) {
@@ -220,12 +243,14 @@ final class CanonicalSerializer extends JsonSerializer<Object> {
 
   private void writeValue(Object value, JsonGenerator out, SerializerProvider provider)
       throws IOException {
-    GraphWriter.announce(value, type.getContentType(), property, null, out);
+    if (!GraphWriter.announce(value, content, property, out)) {
+      return;
+    }
     if (value == null) {
       out.writeNull();
     } else if (use == Use.STATE
-        && type.getContentType().isJavaLangObject()
-        && provider.findTypeSerializer(type.getContentType()) == null) {
+        && content.isJavaLangObject()
+        && provider.findTypeSerializer(content) == null) {
       GraphWriter.writeTree(value, out, provider);
     } else if (nested != null) {
       nested.serialize(value, out, provider);
@@ -242,13 +267,12 @@ final class CanonicalSerializer extends JsonSerializer<Object> {
   private Resolved resolve(Class<?> actual, SerializerProvider provider) throws IOException {
     Resolved known = last;
     if (known == null || known.type() != actual) {
-      JavaType declared = type.getContentType();
       known =
           new Resolved(
               actual,
               provider.findContentValueSerializer(
-                  provider.constructSpecializedType(declared, actual), property),
-              known == null ? provider.findTypeSerializer(declared) : known.tags());
+                  provider.constructSpecializedType(content, actual), property),
+              known == null ? provider.findTypeSerializer(content) : known.tags());
       last = known;
     }
     return known;

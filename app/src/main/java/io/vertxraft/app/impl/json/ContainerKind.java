@@ -67,7 +67,11 @@ enum ContainerKind {
 
   /** Returns the kind that all instances of a type have, or {@link #PLAIN}. */
   static ContainerKind ofClass(Class<?> type) {
-    if (type == ArrayList.class || type == HashMap.class || type == HashSet.class) {
+    if (type == ArrayList.class
+        || type == HashMap.class
+        || type == HashSet.class
+        || type == Unordered.Entries.class
+        || type == Unordered.Elements.class) {
       return PLAIN;
     }
     if (LinkedHashMap.class.isAssignableFrom(type)

@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Hashtable;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.LinkedList;
@@ -61,12 +62,18 @@ final class ContainerTypes {
   static final UnaryOperator<Object> AS_IS = container -> container;
 
   private static final int DEFAULT_TABLE_BITS = 4;
+  private static final Set<String> HASHED =
+      Set.of(
+          "HashMap", "HashSet", "Hashtable", "ConcurrentHashMap", "KeySetView", "Set.of", "Map.of");
+  private static final List<String> VIEWS =
+      List.of("KeySet", "Values", "ValuesView", "SubMap", "SubList");
   private static final Map<Class<?>, String> NAMES = new HashMap<>();
   private static final Map<String, Supplier<Plan>> PLAIN = new HashMap<>();
   private static final Map<String, Function<Comparator<Object>, Object>> SORTED = new HashMap<>();
   private static final Map<String, IntFunction<Object>> BOUNDED = new HashMap<>();
   private static final Map<String, UnaryOperator<Object>> WRAPPERS = new HashMap<>();
 
+  private static final Set<Object> WRAPPER_CLASSES = Cycles.identitySet();
   private static final Map<String, Comparator<?>> COMPARATORS =
       Map.of(
           "natural", Comparator.<String>naturalOrder(),
@@ -97,7 +104,10 @@ final class ContainerTypes {
             ConcurrentLinkedQueue::new,
             ConcurrentLinkedDeque::new,
             CopyOnWriteArrayList::new,
-            CopyOnWriteArraySet::new)
+            CopyOnWriteArraySet::new,
+            Hashtable::new,
+            Containers.SortedKeys::new,
+            Containers.SortedElements::new)
         .forEach(empty -> PLAIN.put(named(empty.get()), () -> new Plan(empty.get(), AS_IS)));
     List.<Function<Comparator<Object>, Object>>of(
             TreeMap::new,
@@ -122,7 +132,12 @@ final class ContainerTypes {
     copied(
         "emptyList",
         ArrayList::new,
-        list -> list.isEmpty() ? Collections.emptyList() : Collections.unmodifiableList(list),
+        list ->
+            list.isEmpty()
+                ? Collections.emptyList()
+                : list.size() == 1
+                    ? Collections.singletonList(list.get(0))
+                    : Collections.unmodifiableList(list),
         Collections.emptyList(),
         Collections.singletonList(1));
     copied(
@@ -145,6 +160,8 @@ final class ContainerTypes {
     NavigableMap<Object, Object> map = new TreeMap<>();
     wrapper("unmodifiableList", list, Collections::unmodifiableList);
     wrapper("unmodifiableList", (List<Object>) new LinkedList<>(), Collections::unmodifiableList);
+    wrapper(
+        "unmodifiableCollection", (Collection<Object>) list, Collections::unmodifiableCollection);
     wrapper("unmodifiableSet", (Set<Object>) set, Collections::unmodifiableSet);
     wrapper("unmodifiableSortedSet", (SortedSet<Object>) set, Collections::unmodifiableSortedSet);
     wrapper("unmodifiableNavigableSet", set, Collections::unmodifiableNavigableSet);
@@ -173,6 +190,7 @@ final class ContainerTypes {
 
   private static <C> void wrapper(String name, C sample, Function<C, Object> wrap) {
     NAMES.put(wrap.apply(sample).getClass(), name);
+    WRAPPER_CLASSES.add(wrap.apply(sample).getClass());
     WRAPPERS.put(name, inner -> wrap.apply((C) inner));
   }
 
@@ -185,14 +203,14 @@ final class ContainerTypes {
     if (WRAPPERS.containsKey(name)) {
       Object wrapped = wrappedBy(container);
       String inner = wrapped == null ? null : nameOf(wrapped, declared, property);
-      return inner == null ? null : name + "/" + inner;
+      return name + "/" + (inner == null ? "" : inner);
     }
     if (BOUNDED.containsKey(name)) {
       BlockingQueue<?> queue = (BlockingQueue<?>) container;
       return name + ":" + (queue.size() + queue.remainingCapacity());
     }
     Comparator<?> comparator = ContainerKind.comparatorOf(container);
-    if (comparator != null) {
+    if (comparator != null && !Containers.isDefault(container.getClass())) {
       return comparators(declared, property).entrySet().stream()
           .filter(each -> each.getValue() == comparator)
           .map(each -> name + ":" + each.getKey())
@@ -240,6 +258,42 @@ final class ContainerTypes {
     }
   }
 
+  /** Returns the mutable container behind a wrapper, and any other value itself. */
+  static Object unwrapped(Object value) {
+    Object inner =
+        value != null && WRAPPER_CLASSES.contains(value.getClass()) ? wrappedBy(value) : null;
+    return inner == null || isImmutable(inner) ? value : unwrapped(inner);
+  }
+
+  private static boolean isImmutable(Object container) {
+    return NAMES.getOrDefault(container.getClass(), "").endsWith(".of");
+  }
+
+  /** Returns whether the order of a container depends on hash codes. */
+  static boolean isHashed(Object container) {
+    return HASHED.contains(NAMES.getOrDefault(unwrapped(container).getClass(), ""));
+  }
+
+  /** Returns whether a container shows a part of another, to which it gives no access. */
+  static boolean isView(Object container) {
+    String name = container.getClass().getName();
+    return name.startsWith("java.util.") && VIEWS.stream().anyMatch(name::endsWith);
+  }
+
+  /** Puts a container into the wrappers of a name, as far as a later release's class fits them. */
+  static Object wrap(String name, Object content) {
+    int slash = name == null ? -1 : name.indexOf('/');
+    if (slash < 0) {
+      return content;
+    }
+    Object inner = wrap(name.substring(slash + 1), content);
+    try {
+      return WRAPPERS.getOrDefault(name.substring(0, slash), AS_IS).apply(inner);
+    } catch (ClassCastException otherKind) {
+      return inner;
+    }
+  }
+
   /** Serialization visits the closed field of a wrapper. Nothing is written. */
   private static Object wrappedBy(Object wrapper) {
     List<Object> parts = new ArrayList<>();
@@ -274,18 +328,18 @@ final class ContainerTypes {
   }
 
   /**
-   * Returns how to create the container of a name; null if the name is none of a container.
+   * Returns how to create the innermost container of a name; null if the name is none of a
+   * container.
    *
    * @throws IOException if its comparator no longer exists
    */
   static Plan plan(String name, JavaType declared, BeanProperty property) throws IOException {
     int slash = name.indexOf('/');
     if (slash >= 0) {
-      Plan inner = plan(name.substring(slash + 1), declared, property);
-      UnaryOperator<Object> wrap = WRAPPERS.get(name.substring(0, slash));
-      return inner == null || wrap == null
-          ? null
-          : new Plan(inner.container(), filled -> wrap.apply(inner.finish().apply(filled)));
+      return plan(name.substring(slash + 1), declared, property);
+    }
+    if (name.startsWith("Sorted") && !Containers.hasSimpleKeys(declared)) {
+      return null;
     }
     int colon = name.indexOf(':');
     String type = colon < 0 ? name : name.substring(0, colon);

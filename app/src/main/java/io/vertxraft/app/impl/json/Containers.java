@@ -1,5 +1,6 @@
 package io.vertxraft.app.impl.json;
 
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.AbstractTypeResolver;
 import com.fasterxml.jackson.databind.BeanDescription;
@@ -174,9 +175,16 @@ final class Containers extends SimpleModule {
     public List<BeanPropertyWriter> changeProperties(
         SerializationConfig config, BeanDescription bean, List<BeanPropertyWriter> properties) {
       for (BeanPropertyWriter property : properties) {
-        if (isContainer(property.getType())
-            && !property.hasSerializer()
-            && property.getAnnotation(JsonSerialize.class) == null) {
+        if (property.hasSerializer() || property.getAnnotation(JsonSerialize.class) != null) {
+          continue;
+        }
+        if (use == Use.STATE
+            && property.getType().isJavaLangObject()
+            && property.getTypeSerializer() == null) {
+          property.assignSerializer(new Trees());
+        } else if (CanonicalSerializer.writes(use, property.getType(), property)
+            && (isContainer(property.getType())
+                || property.getAnnotation(JsonTypeInfo.class) == null)) {
           JavaType type =
               use == Use.STATE
                   ? property.getType()
@@ -220,13 +228,7 @@ final class Containers extends SimpleModule {
       if (use != Use.STATE || !isTree || !standard.getClass().getName().startsWith("io.vertx.")) {
         return standard;
       }
-      return new JsonSerializer<Object>() {
-        @Override
-        public void serialize(Object tree, JsonGenerator out, SerializerProvider provider)
-            throws IOException {
-          GraphWriter.writeTree(tree, out, provider);
-        }
-      };
+      return new Trees();
     }
 
     private ContainerKind loadedKind(
@@ -236,6 +238,14 @@ final class Containers extends SimpleModule {
           .map(each -> Initializers.kindOf(each, Initializers.instanceOf(bean.getBeanClass())))
           .findFirst()
           .orElse(ContainerKind.ofClass(type.getRawClass()));
+    }
+  }
+
+  private static final class Trees extends JsonSerializer<Object> {
+    @Override
+    public void serialize(Object tree, JsonGenerator out, SerializerProvider provider)
+        throws IOException {
+      GraphWriter.writeTree(tree, out, provider);
     }
   }
 }

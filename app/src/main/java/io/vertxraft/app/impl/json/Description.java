@@ -19,7 +19,6 @@ import java.io.IOException;
 import java.io.Reader;
 import java.io.StringWriter;
 import java.lang.reflect.RecordComponent;
-import java.math.BigDecimal;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -29,7 +28,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
@@ -216,7 +214,7 @@ public record Description(
         return type.isTypeOrSubTypeOf(Set.class) ? "set" : "list";
       }
       if (!TypeCheck.isApplicationClass(type)) {
-        return scalar(ClassUtil.primitiveType(type.getRawClass()), type.getRawClass());
+        return scalar(type.getRawClass());
       }
       TypeCheck.subtypesOf(mapper.getDeserializationConfig(), type)
           .forEach((name, subtype) -> add(subtype, path + "(" + name + ")"));
@@ -235,17 +233,9 @@ public record Description(
       }
     }
 
-    private static String scalar(Class<?> primitive, Class<?> type) {
-      if (type == BigDecimal.class) {
-        return "decimal";
-      }
-      if (type == String.class || type == UUID.class || primitive == char.class) {
-        return "text";
-      }
-      if (primitive != null && primitive != void.class) {
-        return primitive.getName();
-      }
-      return Number.class.isAssignableFrom(type) ? "integer" : "custom";
+    private static String scalar(Class<?> type) {
+      ValueTypes.Row row = ValueTypes.of(type.isPrimitive() ? ClassUtil.wrapperType(type) : type);
+      return row != null ? row.kind() : Number.class.isAssignableFrom(type) ? "integer" : "custom";
     }
 
     private boolean properties(JavaType type, String path) {

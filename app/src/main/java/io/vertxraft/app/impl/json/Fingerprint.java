@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.io.NumberOutput;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.app.impl.json.Marks.Role;
 import io.vertxraft.app.impl.json.Shapes.Form;
 import io.vertxraft.app.impl.json.Shapes.Property;
 import io.vertxraft.app.impl.json.Shapes.Shape;
@@ -13,11 +14,13 @@ import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Calendar;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,15 +30,17 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.regex.Pattern;
 
 /**
- * Hashes a tree of objects. An instance is used for one tree, on one thread.
+ * Hashes a graph of objects. An instance is used for one graph, on one thread.
  *
  * <p>{@link Mode#VALUES} gives the checksum that members compare. It depends on the names and
  * values of properties, but not on their order, the names of classes or the JDK. Changing it needs
  * a new format version. The other modes compare a state with its loaded snapshot in one process,
  * without holding both.
+ *
+ * <p>A shared object counts as a copy at each place, so sharing does not change a hash. An object
+ * of a {@linkplain Cycles cycle} is added once, and a reference to it counts as its own values.
  */
 final class Fingerprint {
   /** The deepest nesting of objects and containers in a state. */
@@ -44,6 +49,10 @@ final class Fingerprint {
   /** What is hashed. */
   enum Mode {
     VALUES,
+    /** The checksum of format version 1, which takes an entry by its text and omits details. */
+    VALUES_OF_FORMAT_1,
+    /** As {@link #VALUES}, without following references to the objects of cycles. */
+    OWN_VALUES,
     /** Also classes, orders and comparators. Finds the objects that are reached twice. */
     ORIGINAL,
     /** As {@link #ORIGINAL}, for a tree of which a load has dropped parts. */
@@ -76,20 +85,12 @@ final class Fingerprint {
     }
   }
 
-  /** An object that is reached more than once. */
-  private static final class Shared {
-    final int id;
-    long reaches;
-    boolean isOpen;
+  /** The result for a large object, which is walked only once. */
+  private record Memo(
+      Class<?> type, long hash, long size, int height, boolean isMutable, int home) {}
 
-    /** Null unless the object is mutable or holds one that is, so that a copy would differ. */
-    String loss;
-
-    Shared(int id, long reaches) {
-      this.id = id;
-      this.reaches = reaches;
-    }
-  }
+  /** An object of a cycle whose fields are yet to be hashed, and where it was first reached. */
+  private record Node(Object object, int id, List<Field> path, int depth) {}
 
   /** The elements that a load has not kept in a container. */
   private static final class Dropped {
@@ -105,6 +106,12 @@ final class Fingerprint {
   private static final int SMALL_DEPTH_MAX = 100;
   private static final int PATH_STEPS_MAX = 16;
 
+  /** Looking for cycles takes time, which a shallower state is spared. */
+  private static final int CYCLE_SEARCH_DEPTH = 16;
+
+  private static final int LARGE_OBJECTS_MIN = 64;
+  private static final long SIZE_MAX = 1L << 40;
+
   private final Shapes shapes;
   private final Mode mode;
   private final boolean isExact;
@@ -114,7 +121,27 @@ final class Fingerprint {
   private final Map<Class<?>, String> classes = new LinkedHashMap<>();
 
   private final IdentityHashMap<Object, Dropped> dropped = new IdentityHashMap<>(2);
-  private final Set<Object> identified = Collections.newSetFromMap(new IdentityHashMap<>(2));
+  private final Set<Object> identified = Cycles.identitySet();
+  private final Set<Object> open = Cycles.identitySet();
+  private final Set<Object> largeClasses = Cycles.identitySet();
+  private final IdentityHashMap<Object, Memo> memos = new IdentityHashMap<>(2);
+  private final Set<Object> repeatedLarge = Cycles.identitySet();
+  private final IdentityHashMap<Object, Long> references = new IdentityHashMap<>(2);
+  private final Deque<Node> nodes = new ArrayDeque<>();
+
+  /** Null until a cycle is suspected. */
+  private Set<Object> cyclic;
+
+  private Fingerprint ownValues;
+  private int home;
+
+  /** The levels above the current object that {@link #path} omits. */
+  private int baseDepth;
+
+  private int deepest;
+
+  /** The objects within the current one so far, including repetitions. */
+  private long size;
 
   /** The fields from the root to the current object; null stands for an element. */
   private final List<Field> path = new ArrayList<>();
@@ -122,15 +149,12 @@ final class Fingerprint {
   /** The objects so far, with the last field on their path. */
   private Reached<Slot> reached;
 
-  private IdentityHashMap<Object, Shared> shared = new IdentityHashMap<>(2);
-
-  /** The same without their objects, by their ids. */
-  private final Map<Integer, Shared> byId = new HashMap<>();
-
+  private Sharing sharing = new Sharing();
   private final IdentityHashMap<Slot, String> losses = new IdentityHashMap<>(2);
   private int openShared;
   private long mutables;
   private Object key;
+  private boolean isDropping;
 
   private Slot slot = new Slot("");
   private ComparatorHash comparators;
@@ -151,7 +175,7 @@ final class Fingerprint {
     Fingerprint count = new Fingerprint(shapes, Mode.SIZE);
     count.budget = objects;
     try {
-      count.of(root);
+      count.visit(root);
       return false;
     } catch (Rejection tooLarge) {
       return true;
@@ -159,32 +183,84 @@ final class Fingerprint {
   }
 
   /**
-   * Hashes the tree.
+   * Hashes the graph.
    *
-   * @throws Rejection if it is none, or too deep
+   * @throws Rejection if no snapshot can hold it
    */
   long of(Object root) {
+    try {
+      return walk(root);
+    } catch (Rejection mayBeCycle) {
+      cyclic = Cycles.of(root, shapes);
+      if (cyclic.isEmpty()) {
+        throw mayBeCycle;
+      }
+    }
+    ownValues = new Fingerprint(shapes, Mode.OWN_VALUES);
+    ownValues.cyclic = cyclic;
+    sharing = mode == Mode.ORIGINAL ? new Sharing() : sharing;
+    sharing.resetCounts();
+    List.of(slots, classes, memos).forEach(Map::clear);
+    List.of(path, open, identified, repeatedLarge).forEach(Collection::clear);
+    key = null;
+    openShared = 0;
+    ofIdentified = 0;
+    size = 0;
+    budget = Long.MAX_VALUE;
+    return walk(root);
+  }
+
+  /** Takes the objects of cycles breadth first, which keeps their definitions near the root. */
+  private long walk(Object root) {
     reached = mode == Mode.ORIGINAL ? new Reached<>() : null;
-    value = mix(visit(root), ofIdentified);
+    long ofRoot = visit(root);
+    for (Node node; (node = nodes.poll()) != null; path.clear()) {
+      path.addAll(node.path());
+      baseDepth = mode == Mode.ORIGINAL ? node.depth() - path.size() : 0;
+      home = node.id();
+      long content = composite(node.object());
+      ofIdentified += content;
+    }
+    value = mix(ofRoot, ofIdentified);
     reached = null;
     return value;
   }
 
-  /** Returns the id of an object that was reached more than once; 0 for any other. */
-  int idOf(Object object) {
-    Shared found = shared.isEmpty() ? null : shared.get(object);
-    return found == null ? 0 : found.id;
+  Sharing sharing() {
+    return sharing;
+  }
+
+  /** Returns whether repeating the large shared objects would multiply the size, and exceed one. */
+  boolean repeatsMoreThan(long objects) {
+    return size > objects && size > 4 * (Long.MAX_VALUE - budget);
+  }
+
+  /** Links the large shared objects that JSON writes as objects or arrays. */
+  void linkRepeated() {
+    for (Object object : repeatedLarge) {
+      Shape shape = object instanceof Buffer ? null : shapes.of(object.getClass());
+      if (object instanceof Object[]
+          || (shape != null
+              && !shape.hasIdentity()
+              && (shape.form() == Form.FIELDS || shape.form() == Form.CONTAINER))) {
+        Role role = cyclic != null && cyclic.contains(object) ? Role.CYCLIC : Role.DEFINITION;
+        sharing.link(object, shape, role, memos.get(object).home());
+      }
+    }
   }
 
   /** Drops the references to the live state. */
   void release() {
-    shared = null;
-    key = null;
+    sharing.release();
+    List.of(memos, references).forEach(Map::clear);
+    List.of(identified, repeatedLarge).forEach(Set::clear);
+    cyclic = null;
+    ownValues = null;
   }
 
-  /** Registers the object that a load has created for an id. */
-  void addShared(Object object, int id) {
-    byId.put(id, shared.computeIfAbsent(object, first -> new Shared(id, 0)));
+  /** Notes that a load has kept a view, which lacks the elements that its map drops. */
+  void addView() {
+    hasShortenedArgument = true;
   }
 
   /** Adds an element that a load does not keep; its container is hashed later. */
@@ -192,7 +268,9 @@ final class Fingerprint {
     Dropped rest = dropped.computeIfAbsent(container, first -> new Dropped());
     long kept =
         container instanceof Map<?, ?> map ? map.size() : ((Collection<?>) container).size();
+    isDropping = true;
     long hash = container instanceof Map ? mix(visitKey(key), visit(element)) : visit(element);
+    isDropping = false;
     rest.sum += mix(hash, isOrdered(container) ? kept + rest.count : 0);
     rest.count++;
     hasDropped = true;
@@ -207,13 +285,7 @@ final class Fingerprint {
   /** Returns the path and the description of a difference from a loaded tree, or null. */
   String differenceFrom(Fingerprint loaded) {
     if (value == loaded.value) {
-      for (Shared each : byId.values()) {
-        Shared other = loaded.byId.get(each.id);
-        if (each.loss != null && (other == null || other.reaches != each.reaches)) {
-          return each.loss;
-        }
-      }
-      return null;
+      return sharing.lostIn(loaded.sharing);
     }
     for (Map.Entry<Class<?>, String> each : classes.entrySet()) {
       if (!loaded.classes.containsKey(each.getKey())) {
@@ -240,14 +312,14 @@ final class Fingerprint {
     if (Comparator.class.isAssignableFrom(type)) {
       return LOST_COMPARATOR;
     }
-    boolean isContainer =
-        Map.class.isAssignableFrom(type) || Collection.class.isAssignableFrom(type);
+    String remedy = "declare its exact type, or a sealed interface";
+    if (Map.Entry.class.isAssignableFrom(type)) {
+      remedy = "copy it with Map.entry(key, value)";
+    } else if (Map.class.isAssignableFrom(type) || Collection.class.isAssignableFrom(type)) {
+      remedy = "create it in the initializer of a field, or use a plain container";
+    }
     return format(
-        " holds a %s, which would be loaded as another class: %s",
-        type.getName(),
-        isContainer && Containers.isOfJdk(type)
-            ? "create it in the initializer of a field, or use a plain container, because handlers run one at a time"
-            : "declare its exact type, or a sealed interface");
+        " holds a %s, which would be loaded as another class: %s", type.getName(), remedy);
   }
 
   /** Returns the path and the description of the first comparator, or null if there is none. */
@@ -260,6 +332,7 @@ final class Fingerprint {
   }
 
   private long visit(Object object) {
+    size++;
     if (--budget < 0) {
       throw new Rejection("");
     }
@@ -283,20 +356,99 @@ final class Fingerprint {
       return flag ? 4 : 5;
     }
     if (object instanceof Enum<?> constant) {
-      return hash(constant.name());
+      // In an untyped place, a load would give the name.
+      return hash(constant.name()) + (isExact ? note(constant.getDeclaringClass()) : 0);
     }
-    if (path.size() >= (mode == Mode.SIZE ? SMALL_DEPTH_MAX : DEPTH_MAX)) {
+    descend(0);
+    if (cyclic != null && cyclic.contains(object) && shapes.isObject(object)) {
+      return reference(object);
+    }
+    return isExact ? reach(object) : mode == Mode.SIZE ? composite(object) : once(object);
+  }
+
+  private void descend(int levels) {
+    deepest = Math.max(deepest, path.size() + levels);
+    if (baseDepth + path.size() + levels >= (mode == Mode.SIZE ? SMALL_DEPTH_MAX : DEPTH_MAX)) {
       throw new Rejection(
           format(
               "%s is nested more than %d levels deep: keep the elements in a list or map, and link them by ids",
               path(), DEPTH_MAX));
     }
-    return isExact ? reach(object) : composite(object);
   }
 
   private long visitKey(Object object) {
+    Object outer = key;
     key = object;
-    return visit(object);
+    long hash = visit(object);
+    key = outer;
+    return hash;
+  }
+
+  /** Hashes a reference to an object of a cycle, and queues that object at the first one. */
+  private long reference(Object object) {
+    if (mode == Mode.OWN_VALUES) {
+      return 0;
+    }
+    if (key != null && mode == Mode.ORIGINAL) {
+      throw new Rejection(path() + " has a key that is part of a cycle: use its id as the key");
+    }
+    Long hash = references.get(object);
+    if (hash == null) {
+      ownValues.path.clear();
+      ownValues.path.addAll(path.subList(0, Math.min(path.size(), PATH_STEPS_MAX)));
+      hash = ownValues.composite(object);
+      references.put(object, hash);
+      int id =
+          mode == Mode.ORIGINAL
+              ? sharing.link(object, shapes.of(object.getClass()), Role.CYCLIC, home)
+              : 0;
+      nodes.add(new Node(object, id, new ArrayList<>(ownValues.path), baseDepth + path.size()));
+    }
+    return hash;
+  }
+
+  /** Walks a large object only once, so that sharing cannot make the time exponential. */
+  private long once(Object object) {
+    boolean mayBeKnown = key == null && largeClasses.contains(object.getClass());
+    Memo memo = mayBeKnown ? memos.get(GraphWriter.contentOf(object)) : null;
+    if (memo != null && memo.type() == object.getClass()) {
+      descend(memo.height());
+      repeatedLarge.add(GraphWriter.contentOf(object));
+      size = Math.min(size + memo.size(), SIZE_MAX);
+      mutables += memo.isMutable() ? 1 : 0;
+      return memo.hash();
+    }
+    boolean isTracked = path.size() > CYCLE_SEARCH_DEPTH && !identified.contains(object);
+    if (isTracked && !open.add(object)) {
+      throw new Rejection(path() + " contains itself: store a copy, or refer to it by an id");
+    }
+    long outerSize = size;
+    long outerMutables = mutables;
+    int outerDeepest = deepest;
+    size = 0;
+    deepest = path.size();
+    long hash = composite(object);
+    if (size >= LARGE_OBJECTS_MIN && key == null) {
+      Object identity = GraphWriter.contentOf(object);
+      if (!isDropping || sharing.of(identity) != null) {
+        largeClasses.add(object.getClass());
+        memos.put(
+            identity,
+            new Memo(
+                object.getClass(),
+                hash,
+                size,
+                deepest - path.size(),
+                mutables != outerMutables,
+                memo == null ? home : memo.home()));
+      }
+    }
+    size = Math.min(size + outerSize, SIZE_MAX);
+    deepest = Math.max(deepest, outerDeepest);
+    if (isTracked) {
+      open.remove(object);
+    }
+    return hash;
   }
 
   /** Counts how often an object is reached, except within the repetition of another. */
@@ -306,38 +458,27 @@ final class Fingerprint {
     boolean isMutable =
         shape == null
             ? ((Buffer) object).length() > 0
-            : (shape.isMutable() || object instanceof AtomicReference)
-                && !(shape.form() == Form.ARRAY && Array.getLength(object) == 0);
-    long before = mutables;
-    if (shape != null && shape.hasIdentity()) {
+            : shape.isMutable() && !(shape.form() == Form.ARRAY && Array.getLength(object) == 0);
+    boolean isLeaf = shape == null || shape.value() != null;
+    // A key is written as text, and a value that changed within one would corrupt its map.
+    boolean isValue = isLeaf ? (!isMutable || key != null) : (!isMutable && object == key);
+    if (isValue || (shape != null && shape.hasIdentity())) {
       return composite(object);
     }
+    long before = mutables;
     mutables += isMutable ? 1 : 0;
-    // A key is written as text, and other values of the JDK are equal to their copies.
-    boolean isValue = !isMutable && (object == key || shape == null || shape.form() == Form.TEXT);
-    Shared found = isValue || shared.isEmpty() ? null : shared.get(identity);
+    Sharing.Shared found = sharing.of(identity);
     Slot first =
-        mode == Mode.ORIGINAL && !isValue && openShared == 0
-            ? reached.putIfAbsent(identity, slot)
-            : null;
+        mode == Mode.ORIGINAL && openShared == 0 ? reached.putIfAbsent(identity, slot) : null;
     if (found == null && first != null) {
-      found = new Shared(byId.size() + 1, 1);
-      shared.put(identity, found);
-      byId.put(found.id, found);
-    }
-    if (found != null && found.isOpen) {
-      throw new Rejection(
-          path()
-              + " is part of a cycle, which a snapshot cannot hold: refer to one of its objects by an id");
+      found = sharing.add(identity);
     }
     if (found == null || openShared > 0 || found.reaches++ == 0) {
-      return composite(object);
+      return once(object);
     }
-    found.isOpen = true;
     openShared++;
-    long hash = composite(object);
+    long hash = once(object);
     openShared--;
-    found.isOpen = false;
     if (first != null && found.loss == null && mutables != before) {
       found.loss = lossOf(object, first);
     }
@@ -384,23 +525,33 @@ final class Fingerprint {
           case CONTAINER -> container(object) + fields(object, shape);
           case ARRAY -> array(object);
           case FIELDS -> fields(object, shape);
-          case TEXT -> mode == Mode.SIZE ? 0 : text(object);
-          case JSON ->
-              mode == Mode.SIZE
-                  ? 0
-                  : mix(
-                      hash(shapes.json(object)),
-                      isExact && shape.comparesByValue() ? object.hashCode() : 0);
+          case ENTRY ->
+              mode == Mode.VALUES_OF_FORMAT_1
+                  ? leaf(object, shape)
+                  : entry((Map.Entry<?, ?>) object);
+          case TEXT, JSON -> mode == Mode.SIZE ? 0 : leaf(object, shape);
         });
   }
 
-  private long text(Object object) {
+  private long entry(Map.Entry<?, ?> entry) {
+    return mix(visitKey(entry.getKey()), element(entry.getValue()));
+  }
+
+  private long leaf(Object object, Shape shape) {
     if (object instanceof UUID id) {
       return mix(id.getMostSignificantBits(), id.getLeastSignificantBits());
     }
-    return mix(
-        hash(object.toString()),
-        isExact && object instanceof Pattern pattern ? pattern.flags() : 0);
+    // The JSON of a relative path depends on the working directory.
+    boolean isJson =
+        shape.form() == Form.JSON && (mode == Mode.VALUES_OF_FORMAT_1 || !(object instanceof Path));
+    long hash = hash(isJson ? shapes.json(object) : object.toString());
+    if (shape.value() == null) {
+      return mix(hash, isExact && shape.comparesByValue() ? object.hashCode() : 0);
+    }
+    // The details of a calendar come from the locale of its process.
+    boolean hasDetail = isExact || (mode == Mode.VALUES && !(object instanceof Calendar));
+    String detail = hasDetail ? shape.value().detail().apply(object) : null;
+    return mix(hash, detail == null ? 0 : hash(detail));
   }
 
   private long note(Class<?> type) {
@@ -421,21 +572,13 @@ final class Fingerprint {
         slots.put(property.field(), own);
       }
       slot = own;
-      long hash = mix(property.name(), visit(read(property.field(), object)));
+      long hash = mix(property.name(), visit(property.read(object)));
       own.sum += hash;
       sum += hash;
       path.remove(path.size() - 1);
     }
     slot = outer;
     return sum;
-  }
-
-  private static Object read(Field field, Object owner) {
-    try {
-      return field.get(owner);
-    } catch (IllegalAccessException e) {
-      throw new LinkageError(field + " was made accessible", e);
-    }
   }
 
   /**
@@ -475,12 +618,23 @@ final class Fingerprint {
       }
     } else {
       for (Object element : (Collection<?>) container) {
-        sum += mix(visit(element), position);
+        // A load may have added an element before the fields that its hash code uses.
+        boolean isMisplaced =
+            isExact
+                && cyclic != null
+                && container instanceof Set<?> set
+                && cyclic.contains(element)
+                && !set.contains(element);
+        sum += mix(visit(element), isMisplaced ? -1 : position);
         position += step;
       }
     }
     path.remove(path.size() - 1);
-    Dropped rest = dropped.isEmpty() ? null : dropped.remove(container);
+    Dropped rest =
+        dropped.isEmpty()
+            ? null
+            : dropped.remove(
+                dropped.containsKey(container) ? container : GraphWriter.contentOf(container));
     return mix(behaviour, sum + (rest == null ? 0 : rest.sum));
   }
 
@@ -547,6 +701,7 @@ final class Fingerprint {
   /** Counts the bytes or characters of a value against the budget. */
   private void spend(int length) {
     budget -= length / CHARS_PER_OBJECT;
+    size += length / CHARS_PER_OBJECT;
     if (budget < 0) {
       throw new Rejection("");
     }

@@ -1,7 +1,6 @@
 package io.vertxraft.app.impl.json;
 
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.BeanProperty;
 import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
@@ -13,15 +12,20 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.cfg.CacheProvider;
 import com.fasterxml.jackson.databind.deser.DefaultDeserializationContext;
 import com.fasterxml.jackson.databind.deser.DeserializerFactory;
+import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
 import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
 import com.fasterxml.jackson.databind.jsontype.TypeDeserializer;
 import com.fasterxml.jackson.databind.type.TypeFactory;
+import com.fasterxml.jackson.databind.util.ClassUtil;
 import com.fasterxml.jackson.databind.util.NameTransformer;
 import com.fasterxml.jackson.databind.util.TokenBuffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.app.impl.json.Marks.Mark;
+import io.vertxraft.app.impl.json.Marks.Role;
 import java.io.IOException;
+import java.util.BitSet;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,11 +36,11 @@ final class GraphReader {
   private static final JavaType OBJECT =
       TypeFactory.defaultInstance().constructMapType(Map.class, String.class, Object.class);
   private static final JavaType ARRAY =
-      TypeFactory.defaultInstance().constructCollectionType(List.class, Object.class);
+      TypeFactory.defaultInstance().constructCollectionType(Collection.class, Object.class);
 
   /** Reads the value at the current token. */
   interface Step {
-    Object read() throws IOException;
+    Object read(JsonParser parser) throws IOException;
   }
 
   private final Map<Integer, Object> shared = new HashMap<>();
@@ -44,10 +48,17 @@ final class GraphReader {
   /** Null unless the load is a verification. */
   private final Fingerprint fingerprint;
 
+  /** Null unless the state has links. */
+  Links links;
+
+  /** Null unless the load changes the order of hash tables. */
+  final HashOrder order;
+
   private int openShared;
 
-  GraphReader(Fingerprint fingerprint) {
+  GraphReader(Fingerprint fingerprint, HashOrder order) {
     this.fingerprint = fingerprint;
+    this.order = order;
   }
 
   /** Returns a copy of a mapper whose deserializers follow the marks. */
@@ -69,25 +80,59 @@ final class GraphReader {
     return openShared > 0;
   }
 
+  /** Reads a value; one that is a whole property of an object of a cycle may be assigned later. */
+  static Object inPlace(
+      JavaType type,
+      BeanProperty property,
+      JsonParser parser,
+      DeserializationContext context,
+      Step step)
+      throws IOException {
+    // The objects of cycles are read from buffers.
+    GraphReader graph = parser instanceof Marks.Input ? null : of(context);
+    return graph != null
+            && graph.links != null
+            && property instanceof SettableBeanProperty settable
+            && type.equals(property.getType())
+        ? graph.links.readProperty(settable, parser, step)
+        : step.read(parser);
+  }
+
   /** Reads a value, unless an earlier occurrence has been read that fits the type. */
   static Object once(
-      Mark mark, JavaType type, JsonParser parser, DeserializationContext context, Step step)
+      JavaType type, boolean isTagged, JsonParser parser, DeserializationContext context, Step step)
       throws IOException {
+    Mark mark = markAt(parser);
     GraphReader graph = mark.id() == 0 ? null : of(context);
     if (graph == null) {
-      return step.read();
+      return step.read(parser);
     }
     Object known = graph.shared.get(mark.id());
     if (known != null && fits(known, type)) {
       parser.skipChildren();
       return known;
     }
-    graph.openShared++;
-    Object value = step.read();
-    graph.openShared--;
-    graph.shared.put(mark.id(), value);
-    if (graph.fingerprint != null) {
-      graph.fingerprint.addShared(value, mark.id());
+    if (mark.role() == Role.COPY) {
+      return graph.readShared(mark.id(), type, parser, step);
+    }
+    parser.skipChildren();
+    return graph.links.resolve(
+        mark.id(),
+        isTagged,
+        parser,
+        definition -> graph.readShared(mark.id(), type, definition, step));
+  }
+
+  private Object readShared(int id, JavaType type, JsonParser parser, Step step)
+      throws IOException {
+    openShared++;
+    Object read = step.read(parser);
+    openShared--;
+    // An element of a container may have led to another occurrence of it.
+    Object value = shared.get(id) != null && fits(shared.get(id), type) ? shared.get(id) : read;
+    shared.put(id, value);
+    if (fingerprint != null) {
+      fingerprint.sharing().add(GraphWriter.contentOf(value), id, 0);
     }
     return value;
   }
@@ -152,17 +197,19 @@ final class GraphReader {
     public JsonDeserializer<?> handlePrimaryContextualization(
         JsonDeserializer<?> standard, BeanProperty property, JavaType type)
         throws JsonMappingException {
-      return marked(super.handlePrimaryContextualization(standard, property, type), type);
+      return marked(super.handlePrimaryContextualization(standard, property, type), type, property);
     }
 
     @Override
     public JsonDeserializer<?> handleSecondaryContextualization(
         JsonDeserializer<?> standard, BeanProperty property, JavaType type)
         throws JsonMappingException {
-      return marked(super.handleSecondaryContextualization(standard, property, type), type);
+      return marked(
+          super.handleSecondaryContextualization(standard, property, type), type, property);
     }
 
-    private static JsonDeserializer<?> marked(JsonDeserializer<?> standard, JavaType type) {
+    private static JsonDeserializer<?> marked(
+        JsonDeserializer<?> standard, JavaType type, BeanProperty property) {
       return standard == null
               || type == null
               || Shapes.isScalar(type)
@@ -171,48 +218,33 @@ final class GraphReader {
               || standard instanceof Marked
               || StateContainers.fills(standard)
           ? StateContainers.declaredAs(type, standard)
-          : new Marked(standard, type);
+          : new Marked(standard, type, property);
     }
 
-    /** Stores each token's mark as its native id, which Jackson otherwise leaves alone. */
     @Override
     public TokenBuffer bufferForInputBuffering(JsonParser source) {
-      return new TokenBuffer(source, this) {
-        @Override
-        public void copyCurrentEvent(JsonParser parser) throws IOException {
-          _objectId = parser.getObjectId();
-          _hasNativeId = _objectId != null;
-          super.copyCurrentEvent(parser);
-          _hasNativeId = false;
-        }
-
-        @Override
-        public void copyCurrentStructure(JsonParser parser) throws IOException {
-          int open = 0;
-          for (JsonToken token = parser.currentToken(); ; token = parser.nextToken()) {
-            copyCurrentEvent(parser);
-            open += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
-            if (open <= 0 && token != JsonToken.FIELD_NAME) {
-              return;
-            }
-          }
-        }
-      };
+      return new Marks.Tokens(source, this);
     }
   }
 
   /** Reads a value that is no map or collection. */
   private static final class Marked extends DelegatingDeserializer {
     private final JavaType type;
+    private final transient BeanProperty property;
 
-    Marked(JsonDeserializer<?> standard, JavaType type) {
+    /** Whether Jackson itself reads the type, and so has written any subclass in its own way. */
+    private final boolean isStandard;
+
+    Marked(JsonDeserializer<?> standard, JavaType type, BeanProperty property) {
       super(standard);
+      this.property = property;
+      this.isStandard = ClassUtil.isJacksonStdImpl(standard);
       this.type = type;
     }
 
     @Override
     protected JsonDeserializer<?> newDelegatingInstance(JsonDeserializer<?> other) {
-      return other instanceof Marked ? other : new Marked(other, type);
+      return other instanceof Marked ? other : new Marked(other, type, property);
     }
 
     @Override
@@ -224,44 +256,51 @@ final class GraphReader {
     @Override
     public Object deserialize(JsonParser parser, DeserializationContext context)
         throws IOException {
-      Mark mark = markAt(parser);
-      if (type.isJavaLangObject() && _delegatee.getClass().getName().contains("Untyped")) {
-        return untyped(ValueTypes.classOf(mark.type()), parser, context);
+      if (type.isJavaLangObject() && isStandard && parser.currentToken().isStructStart()) {
+        return untyped(parser, context);
       }
-      if (mark == Mark.NONE) {
+      if (parser instanceof Marks.Input && parser.getObjectId() == null) {
         return _delegatee.deserialize(parser, context);
       }
-      Object value =
-          once(mark, type, parser, context, () -> _delegatee.deserialize(parser, context));
-      return mark.type() == null ? value : ValueTypes.complete(value, mark.type());
-    }
-
-    @SuppressWarnings("unchecked") // read with that type
-    private Object untyped(Class<?> saved, JsonParser parser, DeserializationContext context)
-        throws IOException {
-      if (parser.isExpectedStartObjectToken()) {
-        Map<String, Object> map = (Map<String, Object>) context.readValue(parser, OBJECT);
-        return saved == JsonObject.class ? new JsonObject(map) : map;
-      }
-      if (parser.isExpectedStartArrayToken()) {
-        List<Object> list = (List<Object>) context.readValue(parser, ARRAY);
-        return saved == JsonArray.class ? new JsonArray(list) : list;
-      }
-      return saved == null
-          ? _delegatee.deserialize(parser, context)
-          : context.readValue(parser, saved);
+      return read(parser, context, null);
     }
 
     @Override
     public Object deserializeWithType(
         JsonParser parser, DeserializationContext context, TypeDeserializer tags)
         throws IOException {
-      return once(
-          markAt(parser),
-          type,
-          parser,
-          context,
-          () -> _delegatee.deserializeWithType(parser, context, tags));
+      return read(parser, context, tags);
+    }
+
+    private Object read(JsonParser parser, DeserializationContext context, TypeDeserializer tags)
+        throws IOException {
+      Step step =
+          at ->
+              tags == null ? exact(at, context) : _delegatee.deserializeWithType(at, context, tags);
+      return inPlace(
+          type, property, parser, context, at -> once(type, tags != null, at, context, step));
+    }
+
+    private Object exact(JsonParser parser, DeserializationContext context) throws IOException {
+      String name = markAt(parser).type();
+      Class<?> saved = isStandard ? ValueTypes.classOf(name, type) : null;
+      return saved == null
+          ? ValueTypes.complete(_delegatee.deserialize(parser, context), name)
+          : context.readValue(parser, saved);
+    }
+
+    @SuppressWarnings("unchecked") // read with that type
+    private Object untyped(JsonParser parser, DeserializationContext context) throws IOException {
+      Class<?> saved = ValueTypes.classOf(markAt(parser).type(), type);
+      if (parser.isExpectedStartObjectToken()) {
+        Map<String, Object> map = (Map<String, Object>) context.readValue(parser, OBJECT);
+        return saved == JsonObject.class ? new JsonObject(map) : map;
+      }
+      if (saved == BitSet.class) {
+        return context.readValue(parser, saved);
+      }
+      Object list = context.readValue(parser, ARRAY);
+      return saved == JsonArray.class ? new JsonArray((List<Object>) list) : list;
     }
   }
 }

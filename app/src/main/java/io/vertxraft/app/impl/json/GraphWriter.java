@@ -8,47 +8,123 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.app.impl.json.Marks.Mark;
+import io.vertxraft.app.impl.json.Marks.Role;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 
 /** Marks the values of a state with what their JSON does not say: identity and class. */
 final class GraphWriter {
-  private GraphWriter() {}
+  /** An object of a cycle that is being written, at a depth of the JSON. */
+  private record Open(int id, int depth) {}
+
+  private final Sharing sharing;
+  private final Deque<Open> open = new ArrayDeque<>(List.of(new Open(0, -1)));
+
+  /** Whether the state has a view, or a hash table with an order. */
+  boolean mayBehaveOtherwise;
+
+  GraphWriter(Sharing sharing) {
+    this.sharing = sharing;
+  }
 
   /**
-   * Marks the value that is written next.
+   * Marks the element that is written next. Returns false if it has written a reference instead.
+   */
+  static boolean announce(Object value, JavaType declared, BeanProperty property, JsonGenerator out)
+      throws IOException {
+    Mark mark = markOf(value, declared, property, null, out);
+    if (mark != null && mark.role() == Role.REFERENCE) {
+      refer(mark, value, out);
+      return false;
+    }
+    if (out instanceof Marks.Output marks) {
+      marks.markNext(mark);
+    }
+    return true;
+  }
+
+  private static void refer(Mark mark, Object value, JsonGenerator out) throws IOException {
+    ((Marks.Output) out)
+        .writeReference(
+            mark,
+            value instanceof Collection || value instanceof JsonArray || value instanceof Object[]);
+  }
+
+  /**
+   * Returns the mark of the value that is written next, or null.
    *
    * @param initial the name of the container that a load finds in the field, or null
    */
-  static void announce(
+  private static Mark markOf(
       Object value, JavaType declared, BeanProperty property, String initial, JsonGenerator out) {
     if (value == null || value instanceof String || !(out instanceof Marks.Output marks)) {
-      return;
+      return null;
     }
+    marks.writer.leave(out.getOutputContext().getNestingDepth());
+    Object content = contentOf(value);
+    Sharing.Shared shared = marks.writer.sharing.of(content);
+    Role role = shared == null ? Role.COPY : marks.writer.roleOf(shared, out);
     String type;
     int tableBits = 0;
     if (value instanceof Map || value instanceof Collection) {
       type = ContainerTypes.nameOf(value, declared, property);
-      tableBits = ContainerTypes.tableBits(value);
+      tableBits = ContainerTypes.tableBits(content);
+      marks.writer.mayBehaveOtherwise =
+          marks.writer.mayBehaveOtherwise
+              || ((type == null || type.endsWith("/")) && ContainerTypes.isView(content))
+              || (ContainerTypes.isHashed(content)
+                  && (value instanceof Map<?, ?> map ? map.size() : ((Collection<?>) value).size())
+                      > 1);
       boolean isDefault =
           initial == null
               ? "ArrayList".equals(type) && declared.hasRawClass(List.class)
               : initial.equals(type);
-      type = isDefault ? null : type;
+      type = isDefault && role == Role.COPY ? null : type;
     } else {
-      type = ValueTypes.nameOf(value, declared);
+      type =
+          shared != null && shared.type != null ? shared.type : ValueTypes.nameOf(value, declared);
     }
-    marks.markNext(type, tableBits, contentOf(value));
+    return type == null && tableBits == 0 && shared == null
+        ? null
+        : new Mark(type, tableBits, shared == null ? 0 : shared.id, role, null);
   }
 
-  /** A {@code JsonObject} is a view of its map, and several may show the same one. */
+  /** A linked object is defined at its first occurrence within its home. */
+  private Role roleOf(Sharing.Shared shared, JsonGenerator out) {
+    Role role = shared.role;
+    if (role == Role.COPY || role == Role.REFERENCE) {
+      return role;
+    }
+    if (open.element().id() != shared.home) {
+      return Role.REFERENCE;
+    }
+    if (role == Role.CYCLIC && shared.type != null) {
+      open.push(new Open(shared.id, out.getOutputContext().getNestingDepth()));
+    }
+    shared.role = Role.REFERENCE;
+    return role;
+  }
+
+  /** Notes that the next value starts at a depth, which ends the definitions at or below it. */
+  private void leave(int depth) {
+    while (open.element().depth() >= depth) {
+      open.pop();
+    }
+  }
+
+  /**
+   * A {@code JsonObject} or a wrapper is a view of a container, and several may show the same one.
+   */
   static Object contentOf(Object value) {
     if (value instanceof JsonObject object) {
-      return object.getMap();
+      return ContainerTypes.unwrapped(object.getMap());
     }
-    return value instanceof JsonArray array ? array.getList() : value;
+    return ContainerTypes.unwrapped(value instanceof JsonArray array ? array.getList() : value);
   }
 
   /** Writes a {@code JsonObject}, a {@code JsonArray} or one of their values, once announced. */
@@ -63,15 +139,17 @@ final class GraphWriter {
           provider.reportMappingProblem("a JsonObject has a null key: refuse such writes");
         }
         out.writeFieldName(entry.getKey().toString());
-        announce(entry.getValue(), untyped, null, null, out);
-        writeTree(entry.getValue(), out, provider);
+        if (announce(entry.getValue(), untyped, null, out)) {
+          writeTree(entry.getValue(), out, provider);
+        }
       }
       out.writeEndObject();
-    } else if (content instanceof List<?> list) {
+    } else if (content instanceof Collection<?> list) {
       out.writeStartArray();
       for (Object element : list) {
-        announce(element, untyped, null, null, out);
-        writeTree(element, out, provider);
+        if (announce(element, untyped, null, out)) {
+          writeTree(element, out, provider);
+        }
       }
       out.writeEndArray();
     } else {
@@ -97,11 +175,18 @@ final class GraphWriter {
     @Override
     public void serializeAsField(Object bean, JsonGenerator out, SerializerProvider provider)
         throws Exception {
-      announce(get(bean), getType(), this, initial, out);
-      super.serializeAsField(bean, out, provider);
-      if (out instanceof Marks.Output marks) {
+      Object value = get(bean);
+      Mark mark = markOf(value, getType(), this, initial, out);
+      if (mark == null) {
+        super.serializeAsField(bean, out, provider);
+      } else if (mark.role() == Role.REFERENCE) {
+        out.writeFieldName(_name);
+        refer(mark, value, out);
+      } else {
+        ((Marks.Output) out).markNext(mark);
+        super.serializeAsField(bean, out, provider);
         // The property may have been omitted.
-        marks.markNext(null, 0, null);
+        ((Marks.Output) out).markNext(null);
       }
     }
   }

@@ -65,6 +65,14 @@ final class Initializers {
     return isFillable(first) && first != valueOf(field, instanceOf(owner));
   }
 
+  /** Returns whether a final field is initialized with a view of a map, which a load must keep. */
+  static boolean hasView(Field field, Class<?> owner) {
+    Object initial = ContainerTypes.unwrapped(valueOf(field, instanceOf(owner)));
+    return Modifier.isFinal(field.getModifiers())
+        && initial != null
+        && ContainerTypes.isView(initial);
+  }
+
   /** A view is not, because clearing it would clear another field. */
   static boolean isFillable(Object container) {
     return container != null

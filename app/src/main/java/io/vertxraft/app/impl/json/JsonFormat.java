@@ -3,9 +3,12 @@ package io.vertxraft.app.impl.json;
 import static io.vertxraft.impl.text.Text.format;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -39,6 +42,7 @@ import io.vertxraft.impl.json.JsonMapping;
 import io.vertxraft.impl.json.SurrogateReader;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -82,6 +86,8 @@ public final class JsonFormat {
 
   /** The mappings that few models need, or that need not delay the first one. */
   private final Map<String, JsonMapping<Object>> others = new ConcurrentHashMap<>();
+
+  private ObjectReader sortingReader;
 
   /** Derives the mappers from one that is not modified. */
   public JsonFormat(ObjectMapper mapper) {
@@ -136,7 +142,22 @@ public final class JsonFormat {
             mapper.getSerializationConfig().getAnnotationIntrospector(), new KotlinData()),
         AnnotationIntrospector.pair(
             mapper.getDeserializationConfig().getAnnotationIntrospector(), new KotlinData()));
+    if (mapper.findMixInClassFor(BitSet.class) == null) {
+      mapper.addMixIn(BitSet.class, Bits.class);
+    }
     return mapper.registerModule(new ValueKeys(mapper.copy()));
+  }
+
+  /** Maps a {@code BitSet} to its words, unless the application has a serializer for it. */
+  @JsonAutoDetect(fieldVisibility = Visibility.NONE, creatorVisibility = Visibility.NONE)
+  abstract static class Bits {
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    static BitSet valueOf(long[] words) {
+      return BitSet.valueOf(words);
+    }
+
+    @JsonValue
+    abstract long[] toLongArray();
   }
 
   /**
@@ -214,7 +235,24 @@ public final class JsonFormat {
    * @throws IllegalArgumentException if the type cannot be read back
    */
   public Codec<Object> inputCodec(JavaType type, String what) {
-    return codec(inputs, type, what, UnaryOperator.identity());
+    Codec<Object> plain = codec(inputs, type, what, UnaryOperator.identity());
+    return Codec.of(
+        plain::encode,
+        bytes ->
+            SortedInputs.hasMarks(bytes.getBytes())
+                ? SortedInputs.read(sortingReader().forType(type), bytes.getBytes())
+                : plain.decode(bytes));
+  }
+
+  private synchronized ObjectReader sortingReader() {
+    if (sortingReader == null) {
+      SimpleModule module =
+          new SimpleModule("vertx-raft-sorted").setDeserializerModifier(new SortedInputs());
+      sortingReader =
+          GraphReader.extend(inputs.extendedMapper().copy().registerModule(module))
+              .reader(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    }
+    return sortingReader;
   }
 
   /**

@@ -49,6 +49,10 @@ final class KotlinData extends NopAnnotationIntrospector {
 
   /** Returns the names of a primary constructor's parameters; null for anything else. */
   private static List<String> namesOf(Annotated member) {
+    if (member instanceof AnnotatedConstructor range
+        && range.getName().matches("kotlin\\.ranges\\.(Int|Long|Char)Range")) {
+      return List.of("first", "last");
+    }
     if (!(member instanceof AnnotatedConstructor annotated)
         || !isDataClass(annotated.getDeclaringClass())) {
       return null;

@@ -1,10 +1,14 @@
 package io.vertxraft.app.impl.json;
 
+import static io.vertxraft.impl.text.Text.format;
+
 import com.fasterxml.jackson.core.JsonToken;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.app.impl.json.Marks.Mark;
+import io.vertxraft.app.impl.json.Marks.Role;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -12,16 +16,25 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A state as a tree for a migration. A map or list keeps its mark if the migration moves it, or
  * replaces it by a copy.
  */
 final class MarkedTree {
-  private final IdentityHashMap<Object, ContainerKind> kinds = new IdentityHashMap<>();
+  /** The number in an {@code "@id"} or {@code "@ref"}. A copy of the tree keeps its class. */
+  @SuppressWarnings("serial")
+  private static final class Link extends BigInteger {
+    private final transient Mark mark;
 
-  /** The same marks by a hash of their path. */
-  private final Map<Long, ContainerKind> kindsAt = new HashMap<>();
+    Link(Mark mark) {
+      super(Integer.toString(mark.id()));
+      this.mark = mark;
+    }
+  }
 
   /** The mark of a value, which for a scalar applies only while that is unchanged. */
   private record Marked(Mark mark, Object value) {}
@@ -35,23 +48,23 @@ final class MarkedTree {
   /** The first value that was written with each id. */
   private final Map<Integer, Object> shared = new HashMap<>();
 
-  /** Reads the object at the current token; the path of the root is 0. */
-  Map<String, Object> readObject(Marks.Input in, long path) throws IOException {
-    Map<String, Object> object = marked(new LinkedHashMap<>(), in, path);
-    for (String name; (name = in.nextFieldName()) != null; ) {
-      in.nextToken();
-      object.put(name, read(object, name, in, Fingerprint.mix(path, Fingerprint.hash(name))));
-    }
-    return object;
+  /** Reads the state at the current token. */
+  @SuppressWarnings("unchecked") // as it was read
+  JsonObject read(Marks.Input in) throws IOException {
+    return new JsonObject((Map<String, Object>) read(this, "", in, 0));
   }
 
+  /** Reads the value at the current token; {@code path} is a hash. */
   private Object read(Object owner, Object key, Marks.Input in, long path) throws IOException {
     Mark mark = GraphReader.markAt(in);
     boolean isScalar = in.currentToken().isScalarValue();
-    Object value = read(in, path);
+    Object value = readContent(in, mark, path);
     if (mark != Mark.NONE) {
       Marked marked = new Marked(mark, isScalar ? value : null);
-      marksAt.put(path, marked);
+      // Another object may take the place of a linked one.
+      if (mark.role() == Role.COPY) {
+        marksAt.put(path, marked);
+      }
       if (isScalar) {
         ofScalars.computeIfAbsent(owner, first -> new HashMap<>()).put(key, marked);
       } else {
@@ -61,30 +74,26 @@ final class MarkedTree {
     return value;
   }
 
-  /** Copies of a shared value stay shared if the migration has left them equal. */
-  private void write(Object owner, Object key, Object value, Marks.Output out, long path)
-      throws IOException {
-    Object content = GraphWriter.contentOf(value);
-    boolean isScalar = !(content instanceof Map || content instanceof List);
-    Marked found = ofScalars.getOrDefault(owner, Map.of()).getOrDefault(key, marksAt.get(path));
-    boolean applies = found != null && Objects.equals(found.value(), isScalar ? value : null);
-    Mark mark = ofContainers.getOrDefault(content, applies ? found.mark() : null);
-    if (mark != null && mark.id() != 0) {
-      Object first = shared.computeIfAbsent(mark.id(), id -> content);
-      boolean isEqual = first == content || JsonArray.of(first).equals(JsonArray.of(content));
-      mark = isEqual ? mark : new Mark(mark.type(), mark.tableBits(), 0);
-    }
-    out.markNext(mark);
-    write(value, out, path);
-  }
-
-  private Object read(Marks.Input in, long path) throws IOException {
+  private Object readContent(Marks.Input in, Mark mark, long path) throws IOException {
     return switch (in.currentToken()) {
-      case START_OBJECT -> readObject(in, path);
+      case START_OBJECT -> {
+        Map<String, Object> object = new LinkedHashMap<>();
+        for (String name; (name = in.nextFieldName()) != null; ) {
+          in.nextToken();
+          object.put(name, read(object, name, in, Fingerprint.mix(path, Fingerprint.hash(name))));
+        }
+        if (mark.definesObject() || mark.role() == Role.REFERENCE) {
+          object.put(mark.definesObject() ? Mark.ID : Mark.REF, new Link(mark));
+        }
+        yield object;
+      }
       case START_ARRAY -> {
-        List<Object> array = marked(new ArrayList<>(), in, path);
+        List<Object> array = new ArrayList<>();
         while (in.nextToken() != JsonToken.END_ARRAY) {
           array.add(read(array, array.size(), in, Fingerprint.mix(path, array.size())));
+        }
+        if (mark.role() == Role.REFERENCE) {
+          array.set(1, new Link(mark));
         }
         yield array;
       }
@@ -98,32 +107,107 @@ final class MarkedTree {
     };
   }
 
-  private <T> T marked(T container, Marks.Input in, long path) {
-    if (in.kind() != null) {
-      kinds.put(container, in.kind());
-      kindsAt.put(path, in.kind());
-    }
-    return container;
+  /** Writes the converted state. */
+  void write(JsonObject state, Marks.Output out) throws IOException {
+    write(this, "", state, out, 0);
   }
 
-  void write(Object value, Marks.Output out, long path) throws IOException {
-    if (value instanceof JsonObject object) {
-      write(object.getMap(), out, path);
-    } else if (value instanceof JsonArray array) {
-      write(array.getList(), out, path);
-    } else if (value instanceof Map<?, ?> map
+  /** Copies of a shared value stay shared if the migration has left them equal. */
+  private void write(Object owner, Object key, Object value, Marks.Output out, long path)
+      throws IOException {
+    Object content = GraphWriter.contentOf(value);
+    boolean isScalar = !(content instanceof Map || content instanceof List);
+    Marked found = ofScalars.getOrDefault(owner, Map.of()).getOrDefault(key, marksAt.get(path));
+    boolean applies = found != null && Objects.equals(found.value(), isScalar ? value : null);
+    Mark link = linkOf(content);
+    Mark mark =
+        link != null
+            ? link
+            : ofContainers.getOrDefault(content, applies ? found.mark() : Mark.NONE);
+    Object first =
+        mark.id() == 0 || mark.role() == Role.REFERENCE
+            ? null
+            : shared.putIfAbsent(mark.id(), content);
+    if (mark.role() == Role.REFERENCE || (link != null && first != null)) {
+      boolean isIntact =
+          first != null
+              ? haveSameContent(first, content)
+              : content instanceof Map<?, ?> map
+                  ? map.size() == 1
+                  : ((List<?>) content).size() == 2;
+      if (!isIntact) {
+        throw new IOException(
+            format(
+                "the migration has changed a \"@ref\" or a copy of the object %d: change the object only where it is defined",
+                mark.id()));
+      }
+      out.writeReference(mark, content instanceof List);
+      return;
+    }
+    out.markNext(
+        mark == Mark.NONE
+            ? null
+            : first == null || areSame(first, content) ? mark : mark.as(Role.COPY, 0));
+    writeContent(content, mark, out, path);
+  }
+
+  /** Returns the mark of a definition or a reference; null for any other value. */
+  private Mark linkOf(Object content) {
+    Object number =
+        content instanceof Map<?, ?> map && !(map instanceof SortedMap)
+            ? map.get(map.containsKey(Mark.REF) ? Mark.REF : Mark.ID)
+            : content instanceof List<?> list && list.size() > 1 ? list.get(1) : null;
+    Mark mark =
+        number instanceof Link link ? link.mark : ofContainers.getOrDefault(content, Mark.NONE);
+    return mark.role() == Role.COPY ? null : mark;
+  }
+
+  /** Compares two values, of which one may define an object to which the other refers. */
+  private boolean areSame(Object one, Object other) {
+    Object first = GraphWriter.contentOf(one);
+    Object second = GraphWriter.contentOf(other);
+    return (linkOf(first) == null || linkOf(second) == null)
+        ? haveSameContent(first, second)
+        : linkOf(first).id() == linkOf(second).id();
+  }
+
+  private boolean haveSameContent(Object one, Object other) {
+    if (one instanceof Map<?, ?> first && other instanceof Map<?, ?> second) {
+      // A copy has the name of its class only where a sealed supertype is declared.
+      return Stream.concat(first.keySet().stream(), second.keySet().stream())
+          .distinct()
+          .allMatch(
+              key ->
+                  (first.containsKey(key) && second.containsKey(key))
+                      ? areSame(first.get(key), second.get(key))
+                      : Mark.TYPE.equals(key));
+    }
+    if (one instanceof List<?> first && other instanceof List<?> second) {
+      return first.size() == second.size()
+          && IntStream.range(0, first.size())
+              .allMatch(at -> areSame(first.get(at), second.get(at)));
+    }
+    return new JsonArray().add(one).equals(new JsonArray().add(other));
+  }
+
+  private void writeContent(Object value, Mark mark, Marks.Output out, long path)
+      throws IOException {
+    if (value instanceof Map<?, ?> map
         && map.keySet().stream().allMatch(String.class::isInstance)) {
       out.writeStartObject();
-      mark(map, out, path);
+      out.mark(mark.kind());
       for (Map.Entry<?, ?> entry : map.entrySet()) {
         String name = (String) entry.getKey();
-        out.writeFieldName(name);
-        write(map, name, entry.getValue(), out, Fingerprint.mix(path, Fingerprint.hash(name)));
+        // The generator has written the id.
+        if (!mark.definesObject() || !name.equals(Mark.ID)) {
+          out.writeFieldName(name);
+          write(map, name, entry.getValue(), out, Fingerprint.mix(path, Fingerprint.hash(name)));
+        }
       }
       out.writeEndObject();
     } else if (value instanceof List<?> list) {
       out.writeStartArray();
-      mark(list, out, path);
+      out.mark(mark.kind());
       int position = 0;
       for (Object element : list) {
         write(list, position, element, out, Fingerprint.mix(path, position));
@@ -134,13 +218,6 @@ final class MarkedTree {
       out.writeString(text);
     } else {
       out.writeObject(value);
-    }
-  }
-
-  private void mark(Object container, Marks.Output out, long path) {
-    ContainerKind kind = kinds.getOrDefault(container, kindsAt.get(path));
-    if (kind != null) {
-      out.mark(kind);
     }
   }
 }

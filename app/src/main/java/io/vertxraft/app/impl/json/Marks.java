@@ -8,6 +8,9 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.util.JsonGeneratorDelegate;
 import com.fasterxml.jackson.core.util.JsonParserDelegate;
 import com.fasterxml.jackson.core.util.MinimalPrettyPrinter;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.util.TokenBuffer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -15,21 +18,21 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.ToIntFunction;
 
 /**
  * Records what the JSON of a state does not say. The marks are kept beside the JSON, in which a
  * shared object appears in full at each place, so that earlier releases and migrations read plain
- * data.
+ * data. Only {@linkplain Sharing linked} objects do not.
  *
  * @param kinds the objects and arrays that stand for another {@link ContainerKind} than a load
  *     would choose by itself; null if the release has written none. A varint per mark, with the
  *     kind in its lowest three bits. The bits above count the objects and arrays that start after
  *     the previous mark, including the marked one
  * @param graph the {@link Mark}s of values; null if the release has written none. Four varints per
- *     mark: the number of values since the previous one, the type, the table's bits and the id. The
- *     type is 0 for none, 1 if a varint length and a name in UTF-8 follow, and otherwise 2 plus the
- *     position among the first 1,024 such names
+ *     mark: the number of values since the previous one, the type, the table's bits plus 32 times
+ *     the role, and the id. The type is 0 for none, 1 if a varint length and a name in UTF-8
+ *     follow, and otherwise 2 plus the position among the first 1,024 such names. If there are
+ *     links, a zero comes first, and the root counts as a value
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record Marks(byte[] kinds, byte[] graph) {
@@ -37,15 +40,54 @@ public record Marks(byte[] kinds, byte[] graph) {
   private static final int NAMES_MAX = 1_024;
   private static final ContainerKind[] KINDS = ContainerKind.values();
 
+  private static final int TABLE_BITS = 5;
+  private static final Role[] ROLES = Role.values();
+
+  /** What an occurrence of an object is. The ordinals are part of snapshots. */
+  enum Role {
+    COPY,
+    /** {@code {"@ref":7}}, or {@code ["@ref",7]} in place of an array. */
+    REFERENCE,
+    /** The only full occurrence. An object with properties begins with {@code "@id":7}. */
+    DEFINITION,
+    /** The definition of an object that belongs to {@link Cycles}. */
+    CYCLIC
+  }
+
   /**
    * The mark of a value.
    *
    * @param type a name of {@link ContainerTypes} or {@link ValueTypes}, or null
    * @param tableBits the logarithm of the length of a hash table, or 0
    * @param id the same for all occurrences of a shared object, or 0
+   * @param kind the kind of a container that is read, or null
    */
-  record Mark(String type, int tableBits, int id) {
-    static final Mark NONE = new Mark(null, 0, 0);
+  record Mark(String type, int tableBits, int id, Role role, ContainerKind kind) {
+    static final Mark NONE = new Mark(null, 0, 0, Role.COPY, null);
+
+    /** Begins the type of a linked object with properties; its name in a sealed type follows. */
+    static final String OBJECT = "@";
+
+    static final String TYPE = "@type";
+    static final String ID = "@id";
+    static final String REF = "@ref";
+
+    Mark as(Role newRole, int newId) {
+      return new Mark(type, tableBits, newId, newRole, kind);
+    }
+
+    boolean definesObject() {
+      return role != Role.REFERENCE && type != null && type.startsWith(OBJECT);
+    }
+  }
+
+  /** Returns whether the JSON has references, which need format version 2. */
+  boolean hasLinks() {
+    return graph != null && graph.length > 0 && graph[0] == 0;
+  }
+
+  static void writeKind(ByteArrayOutputStream kinds, long starts, ContainerKind kind) {
+    writeVarint(kinds, (starts << KIND_BITS) | kind.ordinal());
   }
 
   private static void writeVarint(ByteArrayOutputStream out, long value) {
@@ -74,36 +116,59 @@ public record Marks(byte[] kinds, byte[] graph) {
     private final ByteArrayOutputStream kinds = new ByteArrayOutputStream();
     private final ByteArrayOutputStream graph = new ByteArrayOutputStream();
     private final Map<String, Integer> names = new HashMap<>();
-    private final ToIntFunction<Object> ids;
+
+    final GraphWriter writer;
+
+    private Mark current;
     private long sinceKind;
     private long sinceMark;
     private Mark next;
 
-    /** Creates a generator; {@code ids} gives the id of a shared object, and 0 for any other. */
-    Output(JsonGenerator target, ToIntFunction<Object> ids) {
+    Output(JsonGenerator target, GraphWriter writer, boolean hasLinks) {
       super(target, false);
-      this.ids = ids;
+      this.writer = writer;
+      if (hasLinks) {
+        graph.write(0);
+      }
+
       target.setPrettyPrinter(new Counter());
     }
 
-    /** Marks the object or array that has just started. */
+    /** Marks the object or array that has just started, unless the kind is null. */
     void mark(ContainerKind kind) {
-      writeVarint(kinds, (sinceKind << KIND_BITS) | kind.ordinal());
-      sinceKind = 0;
+      if (kind != null) {
+        writeKind(kinds, sinceKind, kind);
+        sinceKind = 0;
+      }
     }
 
     /** Marks the value that is written next. */
-    void markNext(String type, int tableBits, Object identity) {
-      int id = identity == null ? 0 : ids.applyAsInt(identity);
-      markNext(type == null && tableBits == 0 && id == 0 ? null : new Mark(type, tableBits, id));
-    }
-
     void markNext(Mark mark) {
       next = mark;
+      if (getOutputContext().inRoot() && graph.size() == 1) {
+        valueStarts();
+      } else if (getOutputContext().inRoot()) {
+        next = null;
+      }
+    }
+
+    void writeReference(Mark mark, boolean isArray) throws IOException {
+      markNext(mark.as(Role.REFERENCE, mark.id()));
+      if (isArray) {
+        writeStartArray();
+        writeString(Mark.REF);
+        writeNumber(mark.id());
+        writeEndArray();
+      } else {
+        writeStartObject();
+        writeNumberField(Mark.REF, mark.id());
+        writeEndObject();
+      }
     }
 
     private void valueStarts() {
       sinceMark++;
+      current = next;
       if (next == null) {
         return;
       }
@@ -118,7 +183,7 @@ public record Marks(byte[] kinds, byte[] graph) {
           names.put(next.type(), names.size() + 2);
         }
       }
-      writeVarint(graph, next.tableBits());
+      writeVarint(graph, next.tableBits() | (next.role().ordinal() << TABLE_BITS));
       writeVarint(graph, next.id());
       sinceMark = 0;
       next = null;
@@ -135,6 +200,14 @@ public record Marks(byte[] kinds, byte[] graph) {
       public void writeStartObject(JsonGenerator out) throws IOException {
         sinceKind++;
         super.writeStartObject(out);
+        if (out.getOutputContext().getNestingDepth() > 3 * Fingerprint.DEPTH_MAX) {
+          throw JsonMappingException.from(
+              out,
+              "a cycle passes through a serializer of the application: refer to one of its objects by an id");
+        }
+        if (current != null && current.definesObject()) {
+          out.writeNumberField(Mark.ID, current.id());
+        }
       }
 
       @Override
@@ -171,7 +244,6 @@ public record Marks(byte[] kinds, byte[] graph) {
     private long untilKind;
     private long untilMark;
     private ContainerKind next;
-    private ContainerKind current;
     private Mark mark;
     private long tokens;
 
@@ -181,6 +253,7 @@ public record Marks(byte[] kinds, byte[] graph) {
       this.kinds = ByteBuffer.wrap(marks.kinds == null ? new byte[0] : marks.kinds);
       this.graph = ByteBuffer.wrap(marks.graph == null ? new byte[0] : marks.graph);
       readKind();
+      graph.position(marks.hasLinks() ? 1 : 0);
       untilMark = readVarint(graph);
     }
 
@@ -201,7 +274,14 @@ public record Marks(byte[] kinds, byte[] graph) {
           names.add(type);
         }
       }
-      Mark read = new Mark(type, (int) readVarint(graph), (int) readVarint(graph));
+      int bits = (int) readVarint(graph);
+      Mark read =
+          new Mark(
+              type,
+              bits % (1 << TABLE_BITS),
+              (int) readVarint(graph),
+              ROLES[bits >> TABLE_BITS],
+              null);
       untilMark = readVarint(graph);
       return read;
     }
@@ -216,11 +296,6 @@ public record Marks(byte[] kinds, byte[] graph) {
       return mark;
     }
 
-    /** Returns the kind of the object or array that has started last; null if it has no mark. */
-    ContainerKind kind() {
-      return current;
-    }
-
     /** Returns the number of tokens read so far. */
     long tokens() {
       return tokens;
@@ -231,12 +306,11 @@ public record Marks(byte[] kinds, byte[] graph) {
       JsonToken token = delegate.nextToken();
       tokens++;
       boolean isValue = token != null && (token.isStructStart() || token.isScalarValue());
-      mark = isValue && tokens > 1 && --untilMark == 0 ? readMark() : null;
-      if (isValue && token.isStructStart()) {
-        current = --untilKind == 0 ? next : null;
-        if (current != null) {
-          readKind();
-        }
+      mark = isValue && (tokens > 1 || marks.hasLinks()) && --untilMark == 0 ? readMark() : null;
+      if (isValue && token.isStructStart() && --untilKind == 0) {
+        Mark base = mark == null ? Mark.NONE : mark;
+        mark = new Mark(base.type(), base.tableBits(), base.id(), base.role(), next);
+        readKind();
       }
       return token;
     }
@@ -264,6 +338,44 @@ public record Marks(byte[] kinds, byte[] graph) {
         open += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
       }
       return this;
+    }
+  }
+
+  /** Stores each token's mark as its native id, which Jackson otherwise leaves alone. */
+  static final class Tokens extends TokenBuffer {
+    Tokens(JsonParser source, DeserializationContext context) {
+      super(source, context);
+    }
+
+    void copy(JsonParser parser, Object mark) throws IOException {
+      _objectId = mark;
+      _hasNativeId = mark != null;
+      super.copyCurrentEvent(parser);
+      _hasNativeId = false;
+    }
+
+    /** Returns a parser at the first token. */
+    JsonParser open() throws IOException {
+      JsonParser parser = asParser(_streamReadConstraints);
+      parser.nextToken();
+      return parser;
+    }
+
+    @Override
+    public void copyCurrentEvent(JsonParser parser) throws IOException {
+      copy(parser, parser.getObjectId());
+    }
+
+    @Override
+    public void copyCurrentStructure(JsonParser parser) throws IOException {
+      int open = 0;
+      for (JsonToken token = parser.currentToken(); ; token = parser.nextToken()) {
+        copyCurrentEvent(parser);
+        open += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
+        if (open <= 0 && token != JsonToken.FIELD_NAME) {
+          return;
+        }
+      }
     }
   }
 }

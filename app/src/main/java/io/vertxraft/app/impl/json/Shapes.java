@@ -12,25 +12,21 @@ import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.node.ContainerNode;
 import com.fasterxml.jackson.databind.ser.std.BeanSerializerBase;
 import com.fasterxml.jackson.databind.util.ClassUtil;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import io.vertxraft.impl.json.JsonMapping;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
-import java.net.URL;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Calendar;
 import java.util.Collection;
-import java.util.Date;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TimeZone;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** What a {@link Fingerprint} needs to know about each class. Thread-safe. */
 final class Shapes {
@@ -39,6 +35,8 @@ final class Shapes {
     /** A map or collection. */
     CONTAINER,
     ARRAY,
+    /** A key with its value. */
+    ENTRY,
     /** An object that consists of its fields. */
     FIELDS,
     /** A value of the JDK that its text describes. */
@@ -52,7 +50,15 @@ final class Shapes {
    *
    * @param name the hash of its property's name
    */
-  record Property(Field field, long name) {}
+  record Property(Field field, long name) {
+    Object read(Object owner) {
+      try {
+        return field.get(owner);
+      } catch (IllegalAccessException e) {
+        throw new LinkageError(field + " was made accessible", e);
+      }
+    }
+  }
 
   /**
    * A class.
@@ -61,6 +67,8 @@ final class Shapes {
    * @param isPlain whether it is a container that behaves like any other of its kind
    * @param hasIdentity whether Jackson restores the references to its instances
    * @param comparesByValue whether its {@code hashCode} can be used
+   * @param sealedName its name where a sealed supertype is declared; otherwise empty
+   * @param value its row of {@link ValueTypes}, or null
    */
   record Shape(
       Form form,
@@ -69,7 +77,13 @@ final class Shapes {
       boolean isMutable,
       boolean isPlain,
       boolean hasIdentity,
-      boolean comparesByValue) {}
+      boolean comparesByValue,
+      String sealedName,
+      ValueTypes.Row value) {
+    Shape(Form form, boolean isMutable, boolean comparesByValue, ValueTypes.Row value) {
+      this(form, List.of(), 0, isMutable, false, false, comparesByValue, "", value);
+    }
+  }
 
   private static final List<String> IMMUTABLE_CONTAINERS =
       List.of(
@@ -79,16 +93,6 @@ final class Shapes {
           "java.util.Collections$Unmodifiable",
           "kotlin.collections.Empty",
           "com.google.common.collect.");
-
-  private static final List<Class<?>> MUTABLE_VALUES =
-      List.of(
-          Date.class,
-          Calendar.class,
-          Appendable.class,
-          AtomicLong.class,
-          AtomicInteger.class,
-          AtomicBoolean.class,
-          ByteBuffer.class);
 
   private final JsonMapping<Object> mapping;
   private final Map<Class<?>, Shape> shapes = new ConcurrentHashMap<>();
@@ -107,6 +111,34 @@ final class Shapes {
     return known;
   }
 
+  /** Returns whether a value is an object of the application that consists of its fields. */
+  boolean isObject(Object value) {
+    return !(value instanceof JsonObject
+            || value instanceof JsonArray
+            || value instanceof Buffer
+            || value instanceof Enum)
+        && of(value.getClass()).form() == Form.FIELDS
+        && !of(value.getClass()).hasIdentity();
+  }
+
+  /** Returns the values that a value refers to, unless Jackson restores the references to it. */
+  Collection<?> partsOf(Object value) {
+    List<Object> parts = new ArrayList<>();
+    if (value instanceof Collection<?> elements) {
+      return elements;
+    } else if (value instanceof Object[] elements) {
+      return Arrays.asList(elements);
+    } else if (value instanceof Map<?, ?> map) {
+      parts.addAll(map.keySet());
+      parts.addAll(map.values());
+    } else if (value != null && isObject(value)) {
+      of(value.getClass()).properties().forEach(each -> parts.add(each.read(value)));
+    } else if (value instanceof Map.Entry<?, ?> entry) {
+      return Arrays.asList(entry.getKey(), entry.getValue());
+    }
+    return parts;
+  }
+
   String json(Object value) {
     try {
       return mapping.extendedMapper().writeValueAsString(value);
@@ -117,43 +149,45 @@ final class Shapes {
 
   private Shape inspect(Class<?> type) {
     if (type.isArray()) {
-      return new Shape(Form.ARRAY, List.of(), 0, true, false, false, false);
+      return new Shape(Form.ARRAY, true, false, null);
     }
     if (Map.class.isAssignableFrom(type) || Collection.class.isAssignableFrom(type)) {
       return container(type);
     }
-    boolean hasEquals =
-        overrides(type, "hashCode") && type != URL.class && !JsonNode.class.isAssignableFrom(type);
-    if (Containers.isOfJdk(type)) {
-      boolean isMutable = MUTABLE_VALUES.stream().anyMatch(each -> each.isAssignableFrom(type));
-      // The text of these depends on the default time zone, or omits the content.
-      boolean hasText =
-          overrides(type, "toString")
-              && !Date.class.isAssignableFrom(type)
-              && !Calendar.class.isAssignableFrom(type)
-              && !ByteBuffer.class.isAssignableFrom(type)
-              && !TimeZone.class.isAssignableFrom(type);
-      return new Shape(
-          hasText ? Form.TEXT : Form.JSON, List.of(), 0, isMutable, false, false, false);
+    boolean hasEquals = overrides(type, "hashCode") && !JsonNode.class.isAssignableFrom(type);
+    ValueTypes.Row row = ValueTypes.of(type);
+    if (row != null) {
+      return new Shape(row.form(), row.isMutable(), false, row.form() == Form.ENTRY ? null : row);
     }
+    if (Containers.isOfJdk(type)) {
+      // The application has a serializer for it, or its class will be reported as lost.
+      Form form = overrides(type, "toString") ? Form.TEXT : Form.JSON;
+      return Map.Entry.class.isAssignableFrom(type)
+          ? new Shape(Form.ENTRY, false, false, null)
+          : new Shape(form, type == AtomicReference.class, hasEquals, null);
+    }
+
     SerializationConfig config = mapping.extendedMapper().getSerializationConfig();
     BeanDescription bean = config.introspect(config.constructType(type));
+    String name = subtypeName(config, bean);
+    long tag = name.isEmpty() ? 0 : Fingerprint.hash(name);
     List<Field> fields = mapping.fieldsOf(type);
     boolean isOpen = fields.stream().allMatch(Field::trySetAccessible);
     // A class with a serializer of its own may have caches in its fields.
     if (!isOpen || (overrides(type, "hashCode") && !type.isRecord() && !isWrittenByFields(type))) {
       boolean isMutable = ContainerNode.class.isAssignableFrom(type);
-      return new Shape(
-          Form.JSON, List.of(), tagOf(config, bean), isMutable, false, false, hasEquals);
+      return new Shape(Form.JSON, List.of(), tag, isMutable, false, false, hasEquals, "", null);
     }
     return new Shape(
         Form.FIELDS,
         properties(bean, fields),
-        tagOf(config, bean),
+        tag,
         fields.stream().anyMatch(field -> !Modifier.isFinal(field.getModifiers())),
         false,
         bean.getObjectIdInfo() != null,
-        false);
+        false,
+        bean.getClassAnnotations().has(JsonTypeInfo.class) ? "" : name,
+        null);
   }
 
   private Shape container(Class<?> type) {
@@ -173,7 +207,7 @@ final class Shapes {
         own.add(new Property(field, Fingerprint.hash(field.getName())));
       }
     }
-    return new Shape(Form.CONTAINER, own, 0, !isImmutable, isPlain, false, false);
+    return new Shape(Form.CONTAINER, own, 0, !isImmutable, isPlain, false, false, "", null);
   }
 
   /** Returns whether a container of the JDK has a behaviour that its kind does not describe. */
@@ -212,16 +246,14 @@ final class Shapes {
     return List.copyOf(properties);
   }
 
-  private static long tagOf(SerializationConfig config, BeanDescription bean) {
+  private static String subtypeName(SerializationConfig config, BeanDescription bean) {
     Class<?> type = bean.getBeanClass();
     boolean isSubtype =
         bean.getClassAnnotations().has(JsonTypeInfo.class)
             || type.getSuperclass().isSealed()
             || Arrays.stream(type.getInterfaces()).anyMatch(Class::isSealed);
     String name = config.getAnnotationIntrospector().findTypeName(bean.getClassInfo());
-    return isSubtype
-        ? Fingerprint.hash(name == null || name.isEmpty() ? type.getSimpleName() : name)
-        : 0;
+    return !isSubtype ? "" : name == null || name.isEmpty() ? type.getSimpleName() : name;
   }
 
   private boolean isWrittenByFields(Class<?> type) {

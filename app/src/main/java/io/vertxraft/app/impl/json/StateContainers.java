@@ -88,7 +88,8 @@ final class StateContainers extends BeanDeserializerModifier {
       SettableBeanProperty property = builder.findProperty(definition.getFullName());
       if (field != null && property instanceof FieldProperty) {
         boolean isOwn = Initializers.hasOwn(field, bean.getBeanClass());
-        builder.addOrReplaceProperty(new Initialized(property, field, isOwn), true);
+        boolean isView = Initializers.hasView(field, bean.getBeanClass());
+        builder.addOrReplaceProperty(new Initialized(property, field, isOwn, isView), true);
       } else if (property instanceof FieldProperty
           && property.getType().isTypeOrSubTypeOf(JsonNode.class)) {
         // Jackson would replace null by an object that stands for it.
@@ -106,22 +107,30 @@ final class StateContainers extends BeanDeserializerModifier {
   private static final class Initialized extends SettableBeanProperty.Delegating {
     private final transient Field field;
     private final boolean isOwn;
+    private final boolean isView;
 
-    Initialized(SettableBeanProperty standard, Field field, boolean isOwn) {
+    Initialized(SettableBeanProperty standard, Field field, boolean isOwn, boolean isView) {
       super(standard);
+      this.isView = isView;
       this.field = field;
       this.isOwn = isOwn;
     }
 
     @Override
     protected SettableBeanProperty withDelegate(SettableBeanProperty other) {
-      return new Initialized(other, field, isOwn);
+      return new Initialized(other, field, isOwn, isView);
     }
 
     @Override
     public void deserializeAndSet(
         JsonParser parser, DeserializationContext context, Object instance) throws IOException {
-      if (delegate.getValueDeserializer() instanceof Filling filling
+      if (isView) {
+        // It shows the map of another field.
+        parser.skipChildren();
+        if (context.getAttribute(Fingerprint.class) instanceof Fingerprint pieces) {
+          pieces.addView();
+        }
+      } else if (delegate.getValueDeserializer() instanceof Filling filling
           && !delegate.hasValueTypeDeserializer()
           && filling.starts(parser)) {
         delegate.set(instance, filling.read(parser, context, empty(instance)));
@@ -190,26 +199,37 @@ final class StateContainers extends BeanDeserializerModifier {
     /** Reads the container; {@code initial} is the initializer's, emptied, or null. */
     Object read(JsonParser parser, DeserializationContext context, Object initial)
         throws IOException {
-      Mark mark = GraphReader.markAt(parser);
-      return GraphReader.once(
-          mark, declared, parser, context, () -> create(mark, parser, context, initial));
+      String name = GraphReader.markAt(parser).type();
+      return GraphReader.inPlace(
+          declared,
+          property,
+          parser,
+          context,
+          at -> {
+            Object content =
+                GraphReader.once(
+                    declared,
+                    false,
+                    at,
+                    context,
+                    definition -> create(definition, context, initial));
+            Object wrapped = ContainerTypes.wrap(name, content);
+            return declared.getRawClass().isInstance(wrapped) ? wrapped : content;
+          });
     }
 
-    private Object create(
-        Mark mark, JsonParser parser, DeserializationContext context, Object initial)
+    /** Reads the container without its wrappers. */
+    private Object create(JsonParser parser, DeserializationContext context, Object initial)
         throws IOException {
-      Marks.Input in = parser instanceof Marks.Input marked ? marked : null;
+      Mark mark = GraphReader.markAt(parser);
+      GraphReader graph = GraphReader.of(context);
       Plan plan = mark.type() == null ? null : ContainerTypes.plan(mark.type(), type, property);
-      if (plan != null
-          && !declared.getRawClass().isInstance(plan.finish().apply(plan.container()))) {
-        // A later release has declared another class.
+      Object container = plan == null ? null : plan.finish().apply(plan.container());
+      if (!declared.getRawClass().isInstance(container)) {
+        // There is no name, or a later release has declared another class.
         plan = null;
+        container = choose(mark.kind(), initial);
       }
-      if (plan != null && plan.finish() != ContainerTypes.AS_IS) {
-        return plan.finish().apply(super.deserialize(parser, context, plan.container()));
-      }
-      Object container =
-          plan != null ? plan.container() : in == null ? initial : choose(in.kind(), initial);
       if (container == null) {
         ValueInstantiator creators =
             ((ValueInstantiator.Gettable) _delegatee).getValueInstantiator();
@@ -219,22 +239,25 @@ final class StateContainers extends BeanDeserializerModifier {
         }
         container = creators.createUsingDefault(context);
       }
-      boolean verifies = context.getAttribute(Fingerprint.class) != null;
-      if (!verifies) {
+      Fingerprint pieces = (Fingerprint) context.getAttribute(Fingerprint.class);
+      Object reordered =
+          graph == null || graph.order == null
+              ? null
+              : graph.order.replace(container, declared, property);
+      if (reordered != null) {
+        container = reordered;
+      } else if (plan != null && plan.finish() != ContainerTypes.AS_IS) {
+        return plan.finish().apply(super.deserialize(parser, context, plan.container()));
+      } else if (pieces == null) {
         container = ContainerTypes.withTable(container, mark.tableBits(), container != initial);
       }
-      boolean drops = in != null && verifies && !GraphReader.of(context).isWithinShared();
-      super.deserialize(
-          parser,
-          context,
-          drops
-              ? new Sink(
-                      container,
-                      in,
-                      (Fingerprint) context.getAttribute(Fingerprint.class),
-                      isArgument)
-                  .view()
-              : container);
+      if (graph != null && graph.links != null) {
+        graph.links.fill(container, parser, into -> at -> super.deserialize(at, context, into));
+      } else if (pieces != null && parser instanceof Marks.Input in && !graph.isWithinShared()) {
+        super.deserialize(parser, context, new Sink(container, in, pieces, isArgument).view());
+      } else {
+        super.deserialize(parser, context, container);
+      }
       return container;
     }
 

@@ -21,7 +21,6 @@ import java.io.IOException;
 import java.io.Reader;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 
 /**
@@ -33,6 +32,12 @@ import java.util.function.UnaryOperator;
 public final class StateJson<S> {
   private static final Description UNKNOWN = new Description(new TreeMap<>(), new TreeMap<>());
   private static final int PATH_CHARS_MAX = 200;
+
+  /** Shared objects are linked if their repetition would give the JSON more values. */
+  private static final long REPEATED_VALUES_MAX = 2_000_000;
+
+  /** The limit before format version 2, which has no links. */
+  private static final long UNLINKED_VALUES_MAX = 100_000_000;
 
   /** The keys of a large map would flood Jackson's table of property names. */
   private static final JsonFactory PARSERS =
@@ -46,9 +51,17 @@ public final class StateJson<S> {
     private final Chunks json = new Chunks();
     private final Fingerprint original;
     private Marks marks;
+    private boolean mayBehaveOtherwise;
 
     private Saved(Fingerprint original) {
       this.original = original;
+    }
+
+    /**
+     * Returns whether a handler could tell the state from a loaded one by a hash table or a view.
+     */
+    public boolean mayBehaveOtherwise() {
+      return mayBehaveOtherwise;
     }
 
     /** Returns the JSON. */
@@ -76,7 +89,7 @@ public final class StateJson<S> {
     Description.Builder builder = new Description.Builder(mapper, type);
     try {
       // On this thread, which may be initializing the classes that another would wait for.
-      builder.addInitial(text(verify(save(initial, type, ""), type, "").json));
+      builder.addInitial(text(verify(save(initial, type, "", true), type, "").json));
       for (Map.Entry<JavaType, String> bean : builder.beans().entrySet()) {
         if (!bean.getKey().equals(type)) {
           addNewInstance(builder, bean.getKey(), bean.getValue());
@@ -110,7 +123,7 @@ public final class StateJson<S> {
         shapes.of(instance.getClass()).properties().stream()
             .allMatch(each -> Initializers.valueOf(each.field(), instance) != null);
     try {
-      Saved saved = save(instance, bean, path);
+      Saved saved = save(instance, bean, path, true);
       builder.addInitial(text((isComplete ? verify(saved, bean, path) : saved).json));
     } catch (IOException e) {
       // The application's code may fail on nulls that no real instance has.
@@ -137,8 +150,9 @@ public final class StateJson<S> {
   /**
    * Returns a checksum of the values, which is the same in every JVM and for any order of fields.
    */
-  public long checksum(S state) throws IOException {
-    return DeepStack.call(() -> fingerprint(Mode.VALUES).of(state));
+  public long checksum(S state, int formatVersion) throws IOException {
+    return DeepStack.call(
+        () -> fingerprint(formatVersion == 1 ? Mode.VALUES_OF_FORMAT_1 : Mode.VALUES).of(state));
   }
 
   /** Returns the path at which two states differ in anything that a snapshot keeps, or null. */
@@ -155,18 +169,34 @@ public final class StateJson<S> {
     return new Fingerprint(shapes, mode);
   }
 
-  /** Writes a state, which must not change meanwhile. */
-  public Saved save(S state) throws IOException {
-    return DeepStack.call(() -> save(state, type, ""));
+  /**
+   * Writes a state, which must not change meanwhile.
+   *
+   * @param mayLink whether the JSON may have references, which earlier releases cannot read
+   */
+  public Saved save(S state, boolean mayLink) throws IOException {
+    return DeepStack.call(() -> save(state, type, "", mayLink));
   }
 
-  private Saved save(Object value, JavaType declared, String path) throws IOException {
+  private Saved save(Object value, JavaType declared, String path, boolean mayLink)
+      throws IOException {
     Saved saved = new Saved(fingerprint(Mode.ORIGINAL));
     try {
       saved.original.of(value);
-      try (Marks.Output out = output(saved.json, saved.original::idOf)) {
+      if (saved.original.repeatsMoreThan(mayLink ? REPEATED_VALUES_MAX : UNLINKED_VALUES_MAX)) {
+        saved.original.linkRepeated();
+      }
+      Sharing sharing = saved.original.sharing();
+      if (sharing.hasLinks() && !mayLink) {
+        throw new IOException(
+            name(path)
+                + " has cycles or heavily shared objects, which need format version 2: upgrade all members, and run raftctl finalize-upgrade");
+      }
+      try (Marks.Output out = output(saved.json, sharing, sharing.hasLinks())) {
+        GraphWriter.announce(value, declared, null, out);
         mapper.writerFor(declared).writeValue(out, value);
         saved.marks = out.marks();
+        saved.mayBehaveOtherwise = out.writer.mayBehaveOtherwise;
       }
       saved.original.release();
       return saved;
@@ -177,8 +207,8 @@ public final class StateJson<S> {
     }
   }
 
-  private Marks.Output output(Chunks file, ToIntFunction<Object> ids) throws IOException {
-    return new Marks.Output(mapper.createGenerator(file), ids);
+  private Marks.Output output(Chunks file, Sharing sharing, boolean hasLinks) throws IOException {
+    return new Marks.Output(mapper.createGenerator(file), new GraphWriter(sharing), hasLinks);
   }
 
   /**
@@ -210,7 +240,7 @@ public final class StateJson<S> {
   private String compare(Saved saved, ObjectReader reader, Fingerprint loaded, String path)
       throws IOException {
     try {
-      loaded.of(parse(reader, saved.json.copy(), saved.marks, loaded));
+      loaded.of(parse(reader, saved.json.copy(), saved.marks, new GraphReader(loaded, null)));
     } catch (UnrecognizedPropertyException e) {
       return describe(e, path)
           + "; if it holds a subclass of the declared class, declare a sealed interface instead";
@@ -263,13 +293,13 @@ public final class StateJson<S> {
               JsonObject result;
               try (Marks.Input in = input(json, marks)) {
                 in.nextToken();
-                result = conversion.apply(new JsonObject(tree.readObject(in, 0)));
+                result = conversion.apply(tree.read(in));
               }
               if (result == null) {
                 throw new IOException("the migration returned null instead of the state");
               }
-              try (Marks.Output out = output(converted, object -> 0)) {
-                tree.write(result, out, 0);
+              try (Marks.Output out = output(converted, new Sharing(), marks.hasLinks())) {
+                tree.write(result, out);
                 return out.marks();
               }
             });
@@ -277,13 +307,35 @@ public final class StateJson<S> {
   }
 
   private S read(ObjectReader reader, Chunks json, Marks marks) throws IOException {
-    return DeepStack.call(() -> this.<S>parse(reader, json, marks, null));
+    return DeepStack.call(() -> this.<S>parse(reader, json, marks, new GraphReader(null, null)));
+  }
+
+  /** Loads a copy of a saved state; {@code order} is null to keep its hash tables as they are. */
+  public S copy(Saved saved, HashOrder order) throws IOException {
+    S copy =
+        DeepStack.call(
+            () ->
+                this.<S>parse(
+                    mapper.readerFor(type),
+                    saved.json.copy(),
+                    saved.marks,
+                    new GraphReader(null, order)));
+    if (order != null) {
+      order.apply();
+    }
+    return copy;
   }
 
   @SuppressWarnings("TypeParameterUnusedInFormals") // the reader has the type
-  private <T> T parse(ObjectReader base, Chunks json, Marks marks, Fingerprint loaded)
+  private <T> T parse(ObjectReader base, Chunks json, Marks marks, GraphReader graph)
       throws IOException {
-    ObjectReader reader = base.withAttribute(GraphReader.class, new GraphReader(loaded));
+    ObjectReader reader = base.withAttribute(GraphReader.class, graph);
+    if (marks.hasLinks()) {
+      try (Marks.Input in = input(json.copy(), marks)) {
+        in.setCodec(reader);
+        graph.links = new Links(in);
+      }
+    }
     try (Marks.Input in = input(json, marks)) {
       in.setCodec(reader);
       return reader.readValue(in);

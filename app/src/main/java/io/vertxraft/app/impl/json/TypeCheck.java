@@ -25,7 +25,6 @@ import com.fasterxml.jackson.databind.ser.std.BeanSerializerBase;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -46,11 +45,14 @@ final class TypeCheck {
   /** Classes of the JDK whose fields are closed, with what to use instead. */
   private static final Map<Class<?>, String> SUBSTITUTES =
       Map.of(
-          BitSet.class, "a long[] or a Set<Integer>",
-          Random.class, "WriteContext.random()",
-          SplittableRandom.class, "WriteContext.random()",
-          LongAdder.class, "a long, because handlers run one at a time",
-          DoubleAdder.class, "a double, because handlers run one at a time");
+          Random.class,
+          "WriteContext.random()",
+          SplittableRandom.class,
+          "WriteContext.random()",
+          LongAdder.class,
+          "a long, because handlers run one at a time",
+          DoubleAdder.class,
+          "a double, because handlers run one at a time");
 
   private final DeserializationConfig config;
   private final DeserializationContext context;
@@ -58,14 +60,10 @@ final class TypeCheck {
   private final boolean isState;
   private final Set<JavaType> seen = new HashSet<>();
 
-  /** Earlier releases have accepted untyped values in subtypes; each snapshot verifies them. */
-  private int subtypeDepth;
-
   /**
    * Creates a check.
    *
-   * @param isState whether to reject untyped values too. Other values are compared with their
-   *     decoded form when they are sent, but a state only when it is saved
+   * @param isState whether to reject untyped keys, which are loaded as strings
    */
   TypeCheck(ObjectMapper mapper, boolean isState) {
     this.config = mapper.getDeserializationConfig();
@@ -82,19 +80,12 @@ final class TypeCheck {
       return null;
     }
     if (type.isJavaLangObject() || type.hasRawClass(Number.class)) {
-      return isState && subtypeDepth == 0
-          ? describe(path, type, "so its class is lost in JSON: declare the exact type")
-          : null;
+      // Each value is compared with its decoded form when it is sent or saved.
+      return null;
     }
     String ofKey = type.isMapLikeType() ? ofKey(type, path) : null;
     if (ofKey != null) {
       return ofKey;
-    }
-    if (SUBSTITUTES.containsKey(type.getRawClass()) && isWrittenAsObject(type)) {
-      return describe(
-          path,
-          type,
-          "whose content Jackson cannot read: use " + SUBSTITUTES.get(type.getRawClass()));
     }
     if (type.getContentType() != null) {
       return problem(type.getContentType(), path + "[*]");
@@ -105,6 +96,22 @@ final class TypeCheck {
     }
     if (type.hasRawClass(Optional.class)) {
       return describe(path, type, "which is supported only as a whole reply: use null instead");
+    }
+    if (Containers.isOfJdk(type.getRawClass())
+        && ValueTypes.of(type.getRawClass()) == null
+        && type.isConcrete()
+        && isWrittenAsObject(type)) {
+      return describe(
+          path,
+          type,
+          "whose content Jackson cannot read: use "
+              + SUBSTITUTES.getOrDefault(
+                  type.getRawClass(), "a record, or register a Jackson module for it"));
+    }
+    if (Containers.isOfJdk(type.getRawClass()) && type.isTypeOrSubTypeOf(Map.Entry.class)) {
+      return type.isAbstract()
+          ? problem(type.containedTypeOrUnknown(1), path + "[*]")
+          : describe(path, type, "which Jackson cannot create: declare it as Map.Entry");
     }
     // Properties come first, because Jackson reports their problems as those of the owner.
     String ofProperty = isApplicationClass(type) ? properties(type, path) : null;
@@ -213,9 +220,7 @@ final class TypeCheck {
 
   private String ofSubtypes(JavaType type, String path) {
     for (Map.Entry<String, JavaType> subtype : subtypesOf(config, type).entrySet()) {
-      subtypeDepth++;
       String problem = problem(subtype.getValue(), path + "(" + subtype.getKey() + ")");
-      subtypeDepth--;
       if (problem != null) {
         return problem;
       }

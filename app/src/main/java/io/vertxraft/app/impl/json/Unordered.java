@@ -1,35 +1,48 @@
 package io.vertxraft.app.impl.json;
 
-import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.Spliterator;
+import java.util.Spliterators;
 
 /**
  * Decoded containers that promise no order, like the hash tables that they stand for. They still
  * iterate alike on every member, which a hash table of enums does not.
  */
+@SuppressWarnings("serial")
 final class Unordered {
   private Unordered() {}
 
-  /** A set; also the view of a map's entries. */
-  static final class Elements<E> extends AbstractSet<E> {
-    private final Set<E> elements;
-
-    Elements() {
-      this(new LinkedHashSet<>());
+  /** A set. */
+  static final class Elements<E> extends LinkedHashSet<E> {
+    @Override
+    public Spliterator<E> spliterator() {
+      return Spliterators.spliterator(this, Spliterator.DISTINCT);
     }
+  }
 
-    private Elements(Set<E> elements) {
-      this.elements = elements;
+  /** A map. */
+  static final class Entries<K, V> extends LinkedHashMap<K, V> {
+    @Override
+    public Set<K> keySet() {
+      return new View<>(super.keySet());
     }
 
     @Override
-    public boolean add(E element) {
-      return elements.add(element);
+    public Set<Map.Entry<K, V>> entrySet() {
+      return new View<>(super.entrySet());
+    }
+  }
+
+  private static final class View<E> extends AbstractSet<E> {
+    private final Set<E> elements;
+
+    View(Set<E> elements) {
+      this.elements = elements;
     }
 
     @Override
@@ -50,41 +63,6 @@ final class Unordered {
     @Override
     public int size() {
       return elements.size();
-    }
-  }
-
-  /** A map. */
-  static final class Entries<K, V> extends AbstractMap<K, V> {
-    private final Map<K, V> entries = new LinkedHashMap<>();
-
-    @Override
-    public V put(K key, V value) {
-      return entries.put(key, value);
-    }
-
-    @Override
-    public V get(Object key) {
-      return entries.get(key);
-    }
-
-    @Override
-    public boolean containsKey(Object key) {
-      return entries.containsKey(key);
-    }
-
-    @Override
-    public V remove(Object key) {
-      return entries.remove(key);
-    }
-
-    @Override
-    public Set<K> keySet() {
-      return new Elements<>(entries.keySet());
-    }
-
-    @Override
-    public Set<Map.Entry<K, V>> entrySet() {
-      return new Elements<>(entries.entrySet());
     }
   }
 }

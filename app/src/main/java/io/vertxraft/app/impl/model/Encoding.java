@@ -5,6 +5,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Codec;
 import io.vertxraft.app.impl.json.Description;
 import io.vertxraft.app.impl.json.JsonFormat;
+import io.vertxraft.app.impl.json.SortedInputs;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -12,30 +13,43 @@ import java.util.function.Predicate;
  * How the values of one type are encoded.
  *
  * @param codec for the current {@linkplain Replica#FORMAT_VERSION format version}
+ * @param ofFormat1 for format version 1
  * @param legacy for format version 0
  * @param isLarge whether encoding a value takes too long for an event loop
  */
 public record Encoding(
-    Codec<Object> codec, Codec<Object> legacy, Description description, Predicate<Object> isLarge) {
+    Codec<Object> codec,
+    Codec<Object> ofFormat1,
+    Codec<Object> legacy,
+    Description description,
+    Predicate<Object> isLarge) {
   static Encoding of(Codec<Object> own) {
-    return new Encoding(own, own, Description.OPAQUE, value -> false);
+    return new Encoding(own, own, own, Description.OPAQUE, value -> false);
   }
 
   static Encoding json(JsonFormat json, JavaType type, boolean isInput, String what) {
+    Codec<Object> codec = isInput ? json.inputCodec(type, what) : json.outputCodec(type, what);
+    // A timer must hold the same bytes as on a member of an earlier release.
+    Codec<Object> unmarked =
+        Codec.of(
+            value -> SortedInputs.withoutMarks(codec.encode(value)),
+            bytes -> codec.decode(SortedInputs.withoutMarks(bytes)));
     return new Encoding(
-        isInput ? json.inputCodec(type, what) : json.outputCodec(type, what),
+        codec,
+        isInput ? unmarked : codec,
         json.legacyCodec(type, isInput, what),
         json.describe(type),
         json::isLarge);
   }
 
   Codec<Object> at(int formatVersion) {
-    return formatVersion == 0 ? legacy : codec;
+    return formatVersion == 0 ? legacy : formatVersion == 1 ? ofFormat1 : codec;
   }
 
   /** Returns the encoding of an {@code Optional} of this type. */
   Encoding optional() {
-    return new Encoding(optional(codec), optional(legacy), description, isLarge);
+    return new Encoding(
+        optional(codec), optional(ofFormat1), optional(legacy), description, isLarge);
   }
 
   /** Encodes an empty value as no bytes, and marks a present one, whose bytes may be empty too. */

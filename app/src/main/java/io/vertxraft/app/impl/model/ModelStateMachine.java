@@ -17,6 +17,7 @@ import io.vertxraft.SnapshotWriter;
 import io.vertxraft.StateMachine;
 import io.vertxraft.app.impl.json.Checksum;
 import io.vertxraft.app.impl.json.Chunks;
+import io.vertxraft.app.impl.json.HashOrder;
 import io.vertxraft.app.impl.json.Marks;
 import io.vertxraft.app.impl.json.StateJson;
 import io.vertxraft.app.impl.model.Registered.Kind;
@@ -40,6 +41,8 @@ import java.util.concurrent.Callable;
 public final class ModelStateMachine<S> implements StateMachine {
   private static final Reply NO_REPLY = Reply.encoded(Buffer.buffer(0));
 
+  private static final long TIMER_BYTES = 256;
+
   private final Model<S> model;
   private final Worker worker;
   private Replica<S> replica;
@@ -49,10 +52,15 @@ public final class ModelStateMachine<S> implements StateMachine {
 
   /** Creates a state machine in the model's initial state. */
   public ModelStateMachine(Model<S> model, Worker worker) {
-    this.model = model;
+    this(
+        new Replica<>(model, model.newState(), new Revisions(0, 0, 0, 0), new EventLog.Lost(0, 0)),
+        worker);
+  }
+
+  private ModelStateMachine(Replica<S> replica, Worker worker) {
+    this.model = replica.model();
     this.worker = worker;
-    this.replica =
-        new Replica<>(model, model.newState(), new Revisions(0, 0, 0, 0), new EventLog.Lost(0, 0));
+    this.replica = replica;
   }
 
   /** Returns the live state; only for use on the state machine's context. */
@@ -196,7 +204,7 @@ public final class ModelStateMachine<S> implements StateMachine {
             checksum.add(timer.id());
             checksum.add(timer.dueMs());
           }
-          addState(state, checksum);
+          addState(state, current.revisions().formatVersion(), checksum);
           return checksum.value();
         });
   }
@@ -208,7 +216,7 @@ public final class ModelStateMachine<S> implements StateMachine {
       SnapshotFiles.writeHead(replica, checksum);
       checksum.add(replica.revisions().lastCall());
       checksum.add(replica.revisions().lastTimer());
-      addState(replica.state(), checksum);
+      addState(replica.state(), Replica.FORMAT_VERSION, checksum);
       return checksum.value();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -240,11 +248,11 @@ public final class ModelStateMachine<S> implements StateMachine {
     return writes;
   }
 
-  private void addState(S state, Checksum checksum) throws IOException {
+  private void addState(S state, int formatVersion, Checksum checksum) throws IOException {
     if (model.checksum() != null) {
       checksum.add(model.checksum().applyAsLong(state));
     } else if (model.stateJson() != null) {
-      checksum.add(model.stateJson().checksum(state));
+      checksum.add(model.stateJson().checksum(state, formatVersion));
     }
   }
 
@@ -253,16 +261,39 @@ public final class ModelStateMachine<S> implements StateMachine {
   /**
    * Checks on the calling thread that a JSON state would load as it is.
    *
-   * @return the size of its JSON; 0 if the model has its own snapshots
+   * @return the approximate size of its JSON and its timers; 0 if the model has its own snapshots
    * @throws IOException if it would not
    */
   public long verifyState() throws IOException {
     if (model.save() != null) {
       return 0;
     }
-    StateJson.Saved saved = model.stateJson().save(replica.state());
+    StateJson.Saved saved = model.stateJson().save(replica.state(), replica.mayLink());
     model.stateJson().verify(saved);
-    return saved.json().bytes();
+    return saved.json().bytes() + replica.timers().all().size() * TIMER_BYTES;
+  }
+
+  /** Loads copies of a state machine as it was at one time. */
+  public interface Copies<S> {
+    /** Returns a copy; {@code order} is null to keep its hash tables as they are. */
+    ModelStateMachine<S> load(HashOrder order) throws IOException;
+  }
+
+  /**
+   * Saves the state on the calling thread; returns null if the model has its own snapshots, or the
+   * state has neither hash tables nor views.
+   */
+  public Copies<S> copies() throws IOException {
+    if (model.save() != null) {
+      return null;
+    }
+    StateJson.Saved saved = model.stateJson().save(replica.state(), true);
+    if (!saved.mayBehaveOtherwise()) {
+      return null;
+    }
+    Replica<S> rest = replica.withState(null);
+    return order ->
+        new ModelStateMachine<>(rest.withState(model.stateJson().copy(saved, order)), worker);
   }
 
   @Override
@@ -307,7 +338,8 @@ public final class ModelStateMachine<S> implements StateMachine {
 
   /** Returns the marks. Writes wait only until the state is captured. */
   private Future<Marks> saveJson(S state, SnapshotWriter writer) {
-    return read(() -> model.stateJson().save(state))
+    boolean mayLink = replica.mayLink();
+    return read(() -> model.stateJson().save(state, mayLink))
         .compose(
             saved ->
                 worker.runAside(

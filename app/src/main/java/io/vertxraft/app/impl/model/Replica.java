@@ -19,9 +19,10 @@ import java.lang.System.Logger;
 final class Replica<S> {
   /**
    * The newest format version. Version 1 has changed the {@link Revisions}, the order of maps and
-   * sets in writes, the bytes of replies, and the state checksum.
+   * sets in writes, the bytes of replies, and the state checksum. Version 2 has added references in
+   * snapshots, sorted containers in writes, and entries and details of values in the checksum.
    */
-  static final int FORMAT_VERSION = 1;
+  static final int FORMAT_VERSION = 2;
 
   private static final Logger LOG = Logs.of(Replica.class);
 
@@ -152,6 +153,27 @@ final class Replica<S> {
     if (revisions.raiseTo(term)) {
       events.dropAll(new EventLog.Lost(revisions.revision(), events.lastIndex()));
     }
+  }
+
+  /** Returns a replica with the same numbers and timers, another state and no events. */
+  Replica<S> withState(S other) {
+    Revisions same =
+        new Revisions(
+            revisions.formatVersion(),
+            revisions.revision(),
+            revisions.lastCall(),
+            revisions.lastTimer());
+    Replica<S> copy = new Replica<>(model, other, same, new EventLog.Lost(0, 0));
+    timers.all().forEach(copy.timers::add);
+    return copy;
+  }
+
+  /**
+   * Returns whether snapshots may have references. No earlier release accepts an initial state that
+   * needs them.
+   */
+  boolean mayLink() {
+    return revisions.formatVersion() >= 2 || revisions.revision() == 0;
   }
 
   Revisions revisions() {

@@ -1,0 +1,93 @@
+package io.vertxraft.app.impl.json;
+
+import io.vertxraft.app.impl.json.Marks.Mark;
+import io.vertxraft.app.impl.json.Marks.Role;
+import io.vertxraft.app.impl.json.Shapes.Form;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.Map;
+
+/**
+ * The objects that a {@link Fingerprint} has reached more than once. The JSON repeats them, except
+ * for <em>linked</em> objects, which it defines once and refers to elsewhere: those of cycles, and
+ * large ones whose repetition would dwarf the state.
+ */
+final class Sharing {
+  /** An object with an id. */
+  static final class Shared {
+    final int id;
+    long reaches;
+
+    /** Null unless the object is mutable or holds one that is, so that a copy would differ. */
+    String loss;
+
+    /** The role of its next occurrence within {@link #home}. */
+    Role role = Role.COPY;
+
+    /** The id of the cyclic object that holds its definition; 0 for none. */
+    int home;
+
+    /** For a linked object with properties, the type of its {@link Mark}. */
+    String type;
+
+    private Shared(int id, long reaches) {
+      this.id = id;
+      this.reaches = reaches;
+    }
+  }
+
+  private IdentityHashMap<Object, Shared> byObject = new IdentityHashMap<>(2);
+  private final Map<Integer, Shared> byId = new HashMap<>();
+  private boolean hasLinks;
+
+  /** Returns null for an object without an id. */
+  Shared of(Object object) {
+    return byObject.isEmpty() ? null : byObject.get(object);
+  }
+
+  /** Gives an id to an object that has been reached once. */
+  Shared add(Object object) {
+    return add(object, byId.size() + 1, 1);
+  }
+
+  Shared add(Object object, int id, long reaches) {
+    Shared shared = byObject.computeIfAbsent(object, first -> new Shared(id, reaches));
+    byId.put(id, shared);
+    return shared;
+  }
+
+  /** Links an object, and returns its id. */
+  int link(Object object, Shapes.Shape shape, Role role, int home) {
+    Shared shared = of(object) == null ? add(object) : of(object);
+    shared.role = role;
+    shared.home = home;
+    shared.type = shape.form() == Form.FIELDS ? Mark.OBJECT + shape.sealedName() : null;
+    hasLinks = true;
+    return shared.id;
+  }
+
+  boolean hasLinks() {
+    return hasLinks;
+  }
+
+  /** Prepares another walk of a loaded state. */
+  void resetCounts() {
+    byId.values().forEach(each -> each.reaches = 0);
+  }
+
+  /** Drops the references to the live state. */
+  void release() {
+    byObject = null;
+  }
+
+  /** Describes a mutable object of which a load has made two; null if there is none. */
+  String lostIn(Sharing loaded) {
+    for (Shared each : byId.values()) {
+      Shared other = loaded.byId.get(each.id);
+      if (each.loss != null && (other == null || other.reaches != each.reaches)) {
+        return each.loss;
+      }
+    }
+    return null;
+  }
+}
