@@ -10,7 +10,7 @@ import io.vertxraft.runtime.apply.StuckEntry;
 import io.vertxraft.runtime.command.PendingProposals;
 import io.vertxraft.runtime.context.ConsensusHost;
 import io.vertxraft.runtime.context.MemberContext;
-import io.vertxraft.runtime.replica.ReplicaChecks;
+import io.vertxraft.runtime.divergence.ReplicaChecks;
 import io.vertxraft.runtime.snapshot.SnapshotExecutor;
 import java.util.function.BiConsumer;
 

@@ -10,9 +10,9 @@ import io.vertxraft.protocol.ReadIndexRequest;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.PauseMeter;
 import io.vertxraft.runtime.context.Supervision;
+import io.vertxraft.runtime.divergence.ReplicaChecks;
 import io.vertxraft.runtime.health.MemberHealth;
 import io.vertxraft.runtime.membership.RemovalWatch;
-import io.vertxraft.runtime.replica.ReplicaChecks;
 import java.util.function.BooleanSupplier;
 
 /**

@@ -7,6 +7,7 @@ import io.vertxraft.RaftHostOptions;
 import io.vertxraft.StateMachine;
 import io.vertxraft.impl.context.CloseHook;
 import io.vertxraft.runtime.RaftNodes;
+import io.vertxraft.runtime.host.link.VertxHostContexts;
 import io.vertxraft.spi.RaftStorage;
 import io.vertxraft.spi.Transport;
 import java.util.function.Function;

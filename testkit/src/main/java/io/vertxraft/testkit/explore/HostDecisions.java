@@ -36,7 +36,7 @@ final class HostDecisions {
   static boolean provesRemoval(HostCall.Proof proof, RaftCore core, Tenancy tenancy) {
     Object held =
         create(
-            "Holding$Held",
+            "replica.Holding$Held",
             IDENTITY,
             null,
             false,
@@ -47,7 +47,7 @@ final class HostDecisions {
             List.of(),
             false);
     return ask(
-        "ReplicaAudit",
+        "lifecycle.ReplicaAudit",
         "provesRemoval",
         null,
         held,
@@ -59,13 +59,14 @@ final class HostDecisions {
   /** Returns whether a member would request a replica for a node that has none. */
   static boolean requests(RaftCore core, String nodeId) {
     Standing own = standing(core);
-    return own.leaderTerm() != 0 && ask("ReplicaJoins", "stays", null, own.committed(), nodeId);
+    return own.leaderTerm() != 0
+        && ask("lifecycle.ReplicaJoins", "stays", null, own.committed(), nodeId);
   }
 
   /** Returns whether a node without a replica obeys a request for one. */
   static boolean admits(HostCall.Join join, Tenancy tenancy) {
-    Object tombstone = create("Tombstone", IDENTITY, tenancy.removal(), null);
-    return !ask("Tombstone", "outdates", tombstone, IDENTITY, join.admission());
+    Object tombstone = create("replica.Tombstone", IDENTITY, tenancy.removal(), null);
+    return !ask("replica.Tombstone", "outdates", tombstone, IDENTITY, join.admission());
   }
 
   private static Standing standing(RaftCore core) {

@@ -57,13 +57,13 @@ final class HostBugs {
             "leader-hash-ignored",
             "cockroach 315",
             "L4",
-            runtime("host.LeaderDigests", "ledHash ^ shared.followed.hash", "0")),
+            runtime("host.liveness.LeaderDigests", "ledHash ^ shared.followed.hash", "0")),
         bug(
             "Q5",
             "stalled-host-answers-pings",
             "tikv 18916",
             "L4",
-            runtime("host.HostLiveness", "stalls.check(now)", "null")),
+            runtime("host.liveness.HostLiveness", "stalls.check(now)", "null")),
         bug(
             "Q6",
             "returning-follower-never-repaired",
@@ -147,15 +147,15 @@ final class HostBugs {
             "braft 203",
             "I21",
             runtime(
-                "host.ReplicaStorage",
+                "host.replica.ReplicaStorage",
                 "private final ReplicaRecord record;",
                 "private final ReplicaRecord record; private String nodeId;"),
             runtime(
-                "host.ReplicaStorage",
+                "host.replica.ReplicaStorage",
                 "RecoveredLog log = opened.recovered();",
                 "RecoveredLog log = opened.recovered(); nodeId = identity.nodeId();"),
             runtime(
-                "host.ReplicaStorage",
+                "host.replica.ReplicaStorage",
                 "public RecoveredLog recovered() {",
                 """
                 public long incarnation() {
@@ -170,7 +170,7 @@ final class HostBugs {
             "ratis 148",
             "I20",
             runtime(
-                "host.LocalReplicas",
+                "host.replica.LocalReplicas",
                 "run.node().control().markDestroyed();",
                 "run.node().control().markDestroyed(); run.stateMachine().destroy();")),
         bug(
@@ -178,9 +178,9 @@ final class HostBugs {
             "deletion-on-append",
             "yugabyte-db 82",
             "I20",
-            runtime("host.Inventory", "view.committed();", "view.configuration();"),
+            runtime("host.replica.Inventory", "view.committed();", "view.configuration();"),
             runtime(
-                "host.Inventory",
+                "host.replica.Inventory",
                 "view.committedIndex(),",
                 "view.committedIndex() + (proof == view.committed() ? 0 : 1),")),
         bug(
@@ -189,7 +189,7 @@ final class HostBugs {
             "ratis 1564",
             "L4",
             runtime(
-                "host.LocalReplicas",
+                "host.replica.LocalReplicas",
                 ".create(groupId, record.encode())",
                 """
                 .create(groupId, record.stage() == ReplicaRecord.Stage.FOUNDER ? new byte[0] : record.encode())
@@ -205,7 +205,7 @@ final class HostBugs {
             "redpanda 2092",
             "R-37",
             runtime(
-                "host.LeaderBalancer",
+                "host.balancing.LeaderBalancer",
                 "now - peer.since() >= STABLE_TIMEOUTS",
                 "now - peer.since() >= 0")),
         bug(

@@ -46,7 +46,7 @@ class BrokenHostTest {
     MutantCore mutant =
         MutantCore.of(
             directory,
-            HOST.resolve("ReplicaAudit.java"),
+            HOST.resolve("lifecycle/ReplicaAudit.java"),
             "return !proof.members().isEmpty()",
             "var self = own.newest().member(nodeId);"
                 + " return (self != null && own.newest().hasLeft(self))"
@@ -59,7 +59,10 @@ class BrokenHostTest {
   void a_proof_from_before_the_admission_deletes_the_new_replica() {
     MutantCore mutant =
         MutantCore.of(
-            directory, HOST.resolve("ReplicaAudit.java"), "&& proof.index() > admission", "");
+            directory,
+            HOST.resolve("lifecycle/ReplicaAudit.java"),
+            "&& proof.index() > admission",
+            "");
 
     assertThat(explore(mutant, "readmission")).contains("wrong deletion: b", "Join[");
   }
@@ -68,7 +71,10 @@ class BrokenHostTest {
   void a_late_request_that_passes_the_tombstone_revives_a_destroyed_group() {
     MutantCore mutant =
         MutantCore.of(
-            directory, HOST.resolve("Tombstone.java"), "admission <= removalIndex", "false");
+            directory,
+            HOST.resolve("replica/Tombstone.java"),
+            "admission <= removalIndex",
+            "false");
 
     assertThat(explore(mutant, "destruction timeouts=0")).contains("resurrection", "Join[");
   }

@@ -20,7 +20,7 @@ import io.vertxraft.RaftException;
 import io.vertxraft.RaftException.Rejected.Reason;
 import io.vertxraft.RaftHost;
 import io.vertxraft.RaftHostOptions;
-import io.vertxraft.runtime.host.HostParts;
+import io.vertxraft.runtime.host.replica.HostParts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -17,7 +17,7 @@ import io.vertxraft.RaftStatus;
 import io.vertxraft.StateMachine;
 import io.vertxraft.consensus.RoleKind;
 import io.vertxraft.protocol.PreVoteRequest;
-import io.vertxraft.runtime.host.HostParts;
+import io.vertxraft.runtime.host.replica.HostParts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

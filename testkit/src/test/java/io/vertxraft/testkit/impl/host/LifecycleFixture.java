@@ -8,7 +8,7 @@ import io.vertxraft.Member;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.protocol.MembershipEntry;
-import io.vertxraft.runtime.host.HostParts;
+import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.spi.GroupCatalog;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.GroupStorage;

@@ -1,0 +1,181 @@
+package io.vertxraft.runtime.host.balancing;
+
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.DrainOptions;
+import io.vertxraft.DrainReport;
+import io.vertxraft.DrainReport.Kind;
+import io.vertxraft.GroupFilter;
+import io.vertxraft.GroupPage;
+import io.vertxraft.GroupState;
+import io.vertxraft.HostStatus;
+import io.vertxraft.Member;
+import io.vertxraft.NodeInfo;
+import io.vertxraft.NodeState;
+import io.vertxraft.consensus.NodeLiveness;
+import io.vertxraft.protocol.MembershipEntry;
+import io.vertxraft.runtime.Attributes;
+import io.vertxraft.runtime.host.lifecycle.GroupLifecycle;
+import io.vertxraft.runtime.host.listing.GroupCensus;
+import io.vertxraft.runtime.host.listing.NodeAlarms;
+import io.vertxraft.runtime.host.listing.ReplicaFeed;
+import io.vertxraft.runtime.host.liveness.HostLiveness;
+import io.vertxraft.runtime.host.liveness.PeerHost;
+import io.vertxraft.runtime.host.replica.HostParts;
+import io.vertxraft.runtime.host.routing.GroupRouter;
+import io.vertxraft.spi.RaftScheduler;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** Lists groups, balances leaders and drains nodes. Confined to the host's context. */
+public final class HostOperations {
+  private static final String STATUS = "status";
+
+  private final HostParts parts;
+  private final Attributes attributes;
+  private final ReplicaFeed feed;
+  private final GroupCensus census;
+  private final NodeAlarms alarms;
+  private final LeaderOffers offers;
+  private final LeaderBalancer balancer;
+  private final NodeDuties duties;
+  private final OperationCalls operations;
+  private final HostUpgrade upgrade;
+  private RaftScheduler.Timer timer;
+
+  public HostOperations(
+      HostParts parts, GroupLifecycle lifecycle, GroupRouter router, Attributes attributes) {
+    this.parts = parts;
+    this.attributes = attributes;
+    this.feed = new ReplicaFeed(parts, attributes::isStopping);
+    this.census = new GroupCensus(parts, feed);
+    this.alarms = new NodeAlarms(parts);
+    this.offers = new LeaderOffers(parts);
+    this.balancer = new LeaderBalancer(parts, offers);
+    this.duties =
+        new NodeDuties(
+            parts,
+            census,
+            new LeaderDrain(parts, offers),
+            step -> lifecycle.moveReplica(step.groupId(), step.from(), step.to()));
+    this.operations = new OperationCalls(parts);
+    this.upgrade = new HostUpgrade(parts);
+    parts
+        .calls()
+        .handle(ReplicaFeed.KIND, (from, request) -> Future.succeededFuture(feed.page(request)));
+    parts.calls().handle(STATUS, (from, request) -> Future.succeededFuture(status().toJson()));
+  }
+
+  public Future<Void> start() {
+    balancer.start();
+    duties.start();
+    tick();
+    return Future.succeededFuture();
+  }
+
+  public Future<Void> close() {
+    if (timer != null) {
+      timer.cancel();
+    }
+    balancer.stop();
+    duties.close();
+    operations.close();
+    return Future.succeededFuture();
+  }
+
+  private void tick() {
+    timer = parts.scheduler().schedule(parts.electionTimeoutNanos(), this::tick);
+    long now = parts.scheduler().nanoTime();
+    census.tick(now);
+    offers.tick(now);
+    duties.tick();
+    alarms.tick(now);
+  }
+
+  public Future<GroupPage> listGroups(GroupFilter filter) {
+    return census.list(filter);
+  }
+
+  public Future<HostStatus> nodeStatus(String nodeId) {
+    if (parts.nodeId().equals(nodeId)) {
+      return Future.succeededFuture(status());
+    }
+    operations.requireKnown(nodeId);
+    operations.requireUp(nodeId);
+    return parts.calls().call(nodeId, STATUS, new JsonObject()).map(HostStatus::fromJson);
+  }
+
+  private HostStatus status() {
+    long now = parts.scheduler().nanoTime();
+    Map<GroupState, Integer> counts = new EnumMap<>(GroupState.class);
+    feed.groups().forEach(group -> counts.merge(group.state(), 1, Integer::sum));
+    boolean hasFailed = parts.catalog().stalledNanos() == Long.MAX_VALUE;
+    return new HostStatus(
+        parts.nodeId(),
+        hasFailed ? NodeState.FAILED : NodeState.RUNNING,
+        hasFailed
+            ? "the storage has failed: see the log, repair the disk and restart the node"
+            : null,
+        counts,
+        parts.liveness().leaders(),
+        parts.liveness().wakeUps(),
+        parts.nodeFactory().budgets().describe(parts.options().getGroupsMax()),
+        alarms.current(now),
+        duties.reports(),
+        parts.nodes().all().stream().map(node -> describe(node, now)).toList(),
+        attributes.all(),
+        upgrade.pending());
+  }
+
+  private NodeInfo describe(Member node, long now) {
+    String id = node.getNodeId();
+    String address = MembershipEntry.Member.address(node.getHost(), node.getPort());
+    HostLiveness liveness = parts.liveness();
+    PeerHost peer = liveness.peer(id);
+    if (peer == null) {
+      return new NodeInfo(
+          id,
+          address,
+          true,
+          0,
+          parts.replicas().size(),
+          liveness.leaders(),
+          liveness.isDraining(id),
+          duties.decommissions(id));
+    }
+    return new NodeInfo(
+        id,
+        address,
+        peer.isUp() || peer.state() == NodeLiveness.State.NO_HOST,
+        peer.wasHeard() ? TimeUnit.NANOSECONDS.toMillis(now - peer.lastContact()) : -1,
+        peer.replicas(),
+        peer.leaders(),
+        peer.isDraining(),
+        peer.isDecommissioning() || duties.decommissions(id));
+  }
+
+  public Future<DrainReport> drain(DrainOptions options) {
+    return operations.begin(Kind.DRAIN, options);
+  }
+
+  public Future<Void> undrain(String nodeId) {
+    return operations.undrain(nodeId);
+  }
+
+  public Future<DrainReport> decommission(DrainOptions options) {
+    return operations.begin(Kind.DECOMMISSION, options);
+  }
+
+  public Future<DrainReport> rebalance(DrainOptions options) {
+    return operations.begin(Kind.REBALANCE, options);
+  }
+
+  public Future<Void> finalizeUpgrade() {
+    return upgrade.run();
+  }
+
+  public Future<Void> cancelRebalance() {
+    return operations.cancel(Kind.REBALANCE, parts.nodeId());
+  }
+}

@@ -1,0 +1,327 @@
+package io.vertxraft.runtime.host.balancing;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.DrainReport;
+import io.vertxraft.DrainReport.Kind;
+import io.vertxraft.DrainReport.Step;
+import io.vertxraft.Member;
+import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.impl.json.JsonLists;
+import io.vertxraft.logging.Logs;
+import io.vertxraft.runtime.host.listing.GroupCensus;
+import io.vertxraft.runtime.host.liveness.PeerHost;
+import io.vertxraft.runtime.host.replica.HostParts;
+import java.lang.System.Logger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/**
+ * Stores and runs the operations of this node: its drain, its rebalance, and the decommission of
+ * itself or of nodes that are down. {@link OperationCalls} sends the requests. Confined to the
+ * host's context.
+ */
+final class NodeDuties {
+  static final String BEGIN = "operation.begin";
+  static final String REPORT = "operation.report";
+  static final String CANCEL = "operation.cancel";
+  private static final String RETIRE = "operation.retire";
+  private static final String SECTION = "operations";
+  private static final Logger LOG = Logs.of(NodeDuties.class);
+
+  private final HostParts parts;
+  private final GroupCensus census;
+  private final LeaderDrain drain;
+  private final Function<Step, Future<Void>> move;
+  private final Map<String, Relocation> decommissions = new TreeMap<>();
+
+  /** The nodes that are empty, and leave the node list when they go down. */
+  private final Set<String> retired = new TreeSet<>();
+
+  private Relocation rebalance;
+  private boolean wasStored;
+  private boolean isClosed;
+
+  NodeDuties(
+      HostParts parts, GroupCensus census, LeaderDrain drain, Function<Step, Future<Void>> move) {
+    this.parts = parts;
+    this.census = census;
+    this.drain = drain;
+    this.move = move;
+    JsonObject stored = parts.stored().get(SECTION);
+    wasStored = !stored.isEmpty();
+    drain.set(stored.getBoolean("drain", false));
+    JsonLists.strings(stored.getJsonArray("decommission"))
+        .forEach(id -> decommissions.put(id, mover(Kind.DECOMMISSION, id)));
+    rebalance =
+        stored.getBoolean("rebalance", false) ? mover(Kind.REBALANCE, parts.nodeId()) : null;
+    announce();
+    parts
+        .calls()
+        .handle(
+            BEGIN,
+            (from, request) ->
+                begin(kind(request), request.getString("node"), request.getBoolean("dryRun"))
+                    .map(DrainReport::toJson));
+    parts
+        .calls()
+        .handle(
+            REPORT,
+            (from, request) ->
+                Future.succeededFuture(report(kind(request), request.getString("node"))));
+    parts
+        .calls()
+        .handle(
+            CANCEL, (from, request) -> cancel(kind(request), request.getString("node")).mapEmpty());
+    parts.calls().handle(RETIRE, (from, request) -> retire(request.getString("node")).mapEmpty());
+  }
+
+  static JsonObject request(Kind kind, String nodeId) {
+    return new JsonObject().put("kind", kind.name()).put("node", nodeId).put("dryRun", false);
+  }
+
+  private static Kind kind(JsonObject request) {
+    return Kind.valueOf(request.getString("kind"));
+  }
+
+  private Relocation mover(Kind kind, String nodeId) {
+    return new Relocation(parts, census, move, kind, nodeId);
+  }
+
+  /** Resumes the stored operations. */
+  void start() {
+    decommissions.forEach((id, mover) -> run(mover, Kind.DECOMMISSION, id));
+    if (rebalance != null) {
+      run(rebalance, Kind.REBALANCE, parts.nodeId());
+    }
+  }
+
+  void close() {
+    isClosed = true;
+    drain.set(false);
+    decommissions.values().forEach(Relocation::stop);
+    if (rebalance != null) {
+      rebalance.stop();
+    }
+  }
+
+  /** Returns whether this node is decommissioning a node, or has done so. */
+  boolean decommissions(String nodeId) {
+    return decommissions.containsKey(nodeId);
+  }
+
+  List<DrainReport> reports() {
+    List<DrainReport> reports = new ArrayList<>();
+    if (drain.isOn()) {
+      reports.add(drain.report(false));
+    }
+    decommissions.values().forEach(mover -> reports.add(mover.report(false)));
+    if (rebalance != null) {
+      reports.add(rebalance.report(false));
+    }
+    return reports;
+  }
+
+  private Relocation current(Kind kind, String nodeId) {
+    return kind == Kind.REBALANCE ? rebalance : decommissions.get(nodeId);
+  }
+
+  /** Returns an operation's report, or an empty object if this node does not have it. */
+  private JsonObject report(Kind kind, String nodeId) {
+    requireOpen();
+    if (kind == Kind.DRAIN) {
+      return drain.isOn() ? drain.report(false).toJson() : new JsonObject();
+    }
+    return current(kind, nodeId) == null
+        ? new JsonObject()
+        : current(kind, nodeId).report(false).toJson();
+  }
+
+  private void requireOpen() {
+    if (isClosed) {
+      throw new Rejected(
+          Rejected.Reason.SHUTTING_DOWN,
+          parts.nodeId() + " is closing: retry when it has restarted",
+          null);
+    }
+  }
+
+  private Future<DrainReport> begin(Kind kind, String nodeId, boolean dryRun) {
+    requireOpen();
+    if (kind == Kind.DRAIN) {
+      if (dryRun) {
+        return Future.succeededFuture(drain.report(true));
+      }
+      drain.set(true);
+      return store()
+          .map(
+              stored -> {
+                drain.tick();
+                return drain.report(false);
+              });
+    }
+    Relocation mover = mover(kind, nodeId);
+    return mover
+        .survey()
+        .compose(
+            planned ->
+                dryRun ? Future.succeededFuture(mover.report(true)) : adopt(mover, kind, nodeId));
+  }
+
+  private Future<DrainReport> adopt(Relocation mover, Kind kind, String nodeId) {
+    requireOpen();
+    Relocation running = current(kind, nodeId);
+    if (running != null && !running.isFinished()) {
+      return store().map(stored -> running.report(false));
+    }
+    List<String> homeless = mover.homeless();
+    if (!homeless.isEmpty()) {
+      throw new Rejected(
+          Rejected.Reason.MEMBERSHIP_REFUSED,
+          format(
+              "%s cannot be decommissioned, because no node can take %d of its replicas, such as that of '%s': %s. Add a node first",
+              nodeId, homeless.size(), homeless.get(0), MovePlan.NO_TARGET),
+          null);
+    }
+    if (kind == Kind.REBALANCE) {
+      rebalance = mover;
+    } else {
+      decommissions.put(nodeId, mover);
+      drain.set(drain.isOn() || nodeId.equals(parts.nodeId()));
+    }
+    return store()
+        .map(
+            stored -> {
+              drain.tick();
+              run(mover, kind, nodeId);
+              return mover.report(false);
+            });
+  }
+
+  private void run(Relocation mover, Kind kind, String nodeId) {
+    mover
+        .start()
+        .compose(
+            emptied ->
+                kind == Kind.REBALANCE ? Future.succeededFuture() : announceRetirement(nodeId))
+        .onComplete(
+            announced -> {
+              mover.finish();
+              String what =
+                  kind == Kind.REBALANCE ? "the rebalance" : "the decommission of " + nodeId;
+              LOG.log(
+                  Logger.Level.INFO,
+                  () -> format("host '%s': %s has finished", parts.nodeId(), what));
+              store();
+            });
+  }
+
+  private Future<Void> announceRetirement(String nodeId) {
+    List<Future<JsonObject>> calls = new ArrayList<>();
+    for (Member node : parts.nodes().all()) {
+      if (parts.liveness().isUp(node.getNodeId())) {
+        calls.add(
+            parts.calls().call(node.getNodeId(), RETIRE, new JsonObject().put("node", nodeId)));
+      }
+    }
+    return Future.join(calls).mapEmpty();
+  }
+
+  private Future<Void> retire(String nodeId) {
+    if (parts.liveness().peer(nodeId) == null) {
+      return Future.succeededFuture();
+    }
+    if (parts.liveness().isUp(nodeId)) {
+      retired.add(nodeId);
+      return Future.succeededFuture();
+    }
+    retired.remove(nodeId);
+    return parts.nodes().forget(nodeId);
+  }
+
+  /** Cancels a rebalance, or undrains a node. */
+  private Future<Void> cancel(Kind kind, String nodeId) {
+    requireOpen();
+    Relocation mover = kind == Kind.REBALANCE ? rebalance : decommissions.remove(nodeId);
+    if (mover != null) {
+      mover.stop();
+    }
+    if (kind == Kind.REBALANCE) {
+      rebalance = null;
+    } else {
+      retired.remove(nodeId);
+      drain.set(drain.isOn() && !nodeId.equals(parts.nodeId()));
+    }
+    return store();
+  }
+
+  void tick() {
+    drain.tick();
+    for (PeerHost peer : parts.liveness().peers()) {
+      String id = peer.nodeId();
+      Relocation mover = decommissions.get(id);
+      if (!peer.isUp()) {
+        if (retired.contains(id) || (peer.isDecommissioning() && peer.replicas() == 0)) {
+          retire(id);
+        }
+      } else if (mover != null && (mover.isFinished() || peer.isDecommissioning())) {
+        decommissions.remove(id).stop();
+        store();
+      } else if (mover != null) {
+        // The node has returned, and takes over its own decommission.
+        parts.calls().tell(id, BEGIN, request(Kind.DECOMMISSION, id));
+      }
+    }
+  }
+
+  private void announce() {
+    parts.liveness().announce(drain.isOn(), decommissions.containsKey(parts.nodeId()));
+  }
+
+  /**
+   * Announces and stores the operations. This node's own decommission lasts until it is undrained.
+   */
+  private Future<Void> store() {
+    if (isClosed) {
+      return Future.succeededFuture();
+    }
+    announce();
+    JsonArray nodes = new JsonArray();
+    decommissions.forEach(
+        (id, mover) -> {
+          if (!mover.isFinished() || id.equals(parts.nodeId())) {
+            nodes.add(id);
+          }
+        });
+    JsonObject section = new JsonObject();
+    if (drain.isOn() || !nodes.isEmpty() || (rebalance != null && !rebalance.isFinished())) {
+      section
+          .put("drain", drain.isOn())
+          .put("decommission", nodes)
+          .put("rebalance", rebalance != null && !rebalance.isFinished());
+    }
+    // A node that never had an operation writes nothing.
+    return section.isEmpty() && !wasStored ? Future.succeededFuture() : put(section);
+  }
+
+  private Future<Void> put(JsonObject section) {
+    wasStored = true;
+    return parts
+        .stored()
+        .put(SECTION, section)
+        .onFailure(
+            cause ->
+                LOG.log(
+                    Logger.Level.WARNING,
+                    () -> parts.nodeId() + " cannot store its operations",
+                    cause));
+  }
+}

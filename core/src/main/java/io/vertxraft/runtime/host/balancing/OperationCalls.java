@@ -1,0 +1,253 @@
+package io.vertxraft.runtime.host.balancing;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.DrainOptions;
+import io.vertxraft.DrainReport;
+import io.vertxraft.DrainReport.Kind;
+import io.vertxraft.Member;
+import io.vertxraft.RaftException;
+import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.RaftException.Unknown;
+import io.vertxraft.runtime.host.replica.HostParts;
+import io.vertxraft.spi.GroupIdentity;
+import io.vertxraft.spi.RaftScheduler;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Starts, awaits and cancels operations on whichever node runs them; see {@link NodeDuties}. A node
+ * runs its own drain and decommission. The called node runs a rebalance, and the decommission of a
+ * node that is down, unless another node already does. Confined to the host's context.
+ */
+final class OperationCalls {
+  private static final int BEGIN_TIMEOUTS = 10;
+
+  private final HostParts parts;
+  private final Set<Wait> waits = new LinkedHashSet<>();
+
+  OperationCalls(HostParts parts) {
+    this.parts = parts;
+  }
+
+  Future<DrainReport> begin(Kind kind, DrainOptions options) {
+    options.validate();
+    if (kind == Kind.REBALANCE && options.getNodeId() != null) {
+      throw new IllegalArgumentException(
+          format(
+              "nodeId is '%s', but a rebalance concerns all nodes: remove it",
+              options.getNodeId()));
+    }
+    String nodeId = options.getNodeId() == null ? parts.nodeId() : options.getNodeId();
+    requireKnown(nodeId);
+    if (kind == Kind.DRAIN || parts.endpoint().isOlder(nodeId)) {
+      requireUp(nodeId);
+    }
+    Future<String> runner =
+        kind != Kind.REBALANCE && parts.liveness().isUp(nodeId)
+            ? Future.succeededFuture(nodeId)
+            : findRunner(kind, nodeId).map(found -> found == null ? parts.nodeId() : found);
+    JsonObject request = NodeDuties.request(kind, nodeId).put("dryRun", options.isDryRun());
+    long timeoutMs = BEGIN_TIMEOUTS * TimeUnit.NANOSECONDS.toMillis(parts.electionTimeoutNanos());
+    return runner.compose(
+        node ->
+            parts
+                .calls()
+                .call(
+                    node,
+                    NodeDuties.BEGIN,
+                    kind == Kind.REBALANCE ? request.put("node", node) : request,
+                    timeoutMs)
+                .map(DrainReport::fromJson)
+                .compose(
+                    report ->
+                        options.isDryRun() || options.getWaitMs() == 0
+                            ? Future.succeededFuture(report)
+                            : new Wait(node, report, options.getWaitMs()).start()));
+  }
+
+  /** Returns the node on which an operation is in progress, or null. */
+  private Future<String> findRunner(Kind kind, String nodeId) {
+    Set<String> found = new TreeSet<>();
+    List<Future<JsonObject>> calls = new ArrayList<>();
+    for (String node : nodesUp()) {
+      calls.add(
+          parts
+              .calls()
+              .call(node, NodeDuties.REPORT, NodeDuties.request(kind, nodeId))
+              .andThen(
+                  reply -> {
+                    if (reply.succeeded() && !reply.result().getBoolean("finished", true)) {
+                      found.add(node);
+                    }
+                  }));
+    }
+    return Future.join(calls)
+        .transform(done -> Future.succeededFuture(found.stream().findFirst().orElse(null)));
+  }
+
+  private List<String> nodesUp() {
+    return parts.nodes().all().stream()
+        .map(Member::getNodeId)
+        .filter(parts.liveness()::isUp)
+        .toList();
+  }
+
+  Future<Void> undrain(String nodeId) {
+    requireKnown(nodeId);
+    if (parts.liveness().isUp(nodeId)) {
+      return cancel(Kind.DRAIN, nodeId);
+    }
+    return findRunner(Kind.DECOMMISSION, nodeId)
+        .compose(
+            runner -> {
+              if (runner == null) {
+                requireUp(nodeId);
+              }
+              return cancel(Kind.DRAIN, nodeId);
+            });
+  }
+
+  /** Cancels an operation on every node that is up. */
+  Future<Void> cancel(Kind kind, String nodeId) {
+    return Future.join(
+            nodesUp().stream()
+                .map(
+                    node ->
+                        parts
+                            .calls()
+                            .call(node, NodeDuties.CANCEL, NodeDuties.request(kind, nodeId)))
+                .toList())
+        .mapEmpty();
+  }
+
+  void requireKnown(String nodeId) {
+    if (parts.nodes().get(GroupIdentity.requireId("nodeId", nodeId)) == null) {
+      throw new IllegalArgumentException(
+          format(
+              "node '%s' is not known to %s; expected one of %s",
+              nodeId,
+              parts.nodeId(),
+              parts.nodes().all().stream().map(Member::getNodeId).toList()));
+    }
+  }
+
+  void requireUp(String nodeId) {
+    if (parts.endpoint().isOlder(nodeId)) {
+      throw new Rejected(
+          Rejected.Reason.VERSION_UNSUPPORTED,
+          nodeId + " does not run a RaftHost: upgrade it first",
+          null);
+    }
+    if (!parts.liveness().isUp(nodeId)) {
+      throw new Rejected(
+          Rejected.Reason.NODE_UNAVAILABLE,
+          nodeId + " is down: start it, or decommission it if it is lost",
+          null);
+    }
+  }
+
+  /** Fails the calls that wait; their operations continue. */
+  void close() {
+    for (Wait wait : List.copyOf(waits)) {
+      wait.end(
+          new Unknown(
+              Unknown.Reason.NODE_STOPPED,
+              format(
+                  "%s was closed before the %s had finished; it continues",
+                  parts.nodeId(), wait.name()),
+              null));
+    }
+  }
+
+  /** Polls an operation until it has finished, also across a restart of its node. */
+  private final class Wait {
+    private final Promise<DrainReport> result = Promise.promise();
+    private final long waitMs;
+    private String runner;
+    private DrainReport last;
+    private RaftScheduler.Timer deadline;
+
+    Wait(String runner, DrainReport first, long waitMs) {
+      this.runner = runner;
+      this.last = first;
+      this.waitMs = waitMs;
+    }
+
+    Future<DrainReport> start() {
+      waits.add(this);
+      deadline = parts.scheduler().schedule(TimeUnit.MILLISECONDS.toNanos(waitMs), this::expire);
+      next();
+      return result.future();
+    }
+
+    String name() {
+      return last.kind() == Kind.REBALANCE
+          ? "rebalance"
+          : last.kind().name().toLowerCase(Locale.ROOT) + " of " + last.nodeId();
+    }
+
+    private void next() {
+      if (last.finished()) {
+        end(null);
+      } else if (waits.contains(this)) {
+        parts.scheduler().schedule(parts.electionTimeoutNanos() / 4, this::poll);
+      }
+    }
+
+    private void poll() {
+      parts
+          .calls()
+          .call(runner, NodeDuties.REPORT, NodeDuties.request(last.kind(), last.nodeId()))
+          .onComplete(
+              (reply, cause) -> {
+                if (cause == null && !reply.isEmpty()) {
+                  last = DrainReport.fromJson(reply);
+                } else if (cause == null
+                    && !runner.equals(last.nodeId())
+                    && parts.liveness().isUp(last.nodeId())) {
+                  // A node that returns takes over its own decommission.
+                  runner = last.nodeId();
+                } else if (cause == null) {
+                  end(
+                      new Rejected(
+                          Rejected.Reason.MEMBERSHIP_ENDED,
+                          format("the %s was cancelled", name()),
+                          null));
+                }
+                next();
+              });
+    }
+
+    private void expire() {
+      String problem =
+          last.steps().stream()
+              .filter(step -> step.problem() != null)
+              .findFirst()
+              .map(step -> format(" (group '%s': %s)", step.groupId(), step.problem()))
+              .orElse("");
+      end(
+          new Unknown(
+              Unknown.Reason.DEADLINE,
+              format(
+                  "the %s has not finished within waitMs = %d, and continues with %d steps left%s: follow it in the status of %s",
+                  name(), waitMs, last.remaining(), problem, runner),
+              null));
+    }
+
+    void end(RaftException failure) {
+      if (waits.remove(this)) {
+        deadline.cancel();
+        result.complete(failure == null ? last : null, failure);
+      }
+    }
+  }
+}

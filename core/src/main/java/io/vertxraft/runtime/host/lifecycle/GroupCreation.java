@@ -1,0 +1,233 @@
+package io.vertxraft.runtime.host.lifecycle;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.GroupOptions;
+import io.vertxraft.Member;
+import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.RaftException.Unknown;
+import io.vertxraft.runtime.context.GuardedCalls;
+import io.vertxraft.runtime.host.link.Throttle;
+import io.vertxraft.runtime.host.liveness.PeerHost;
+import io.vertxraft.runtime.host.replica.GroupCharter;
+import io.vertxraft.runtime.host.replica.Holdings;
+import io.vertxraft.runtime.host.replica.HostParts;
+import io.vertxraft.runtime.host.replica.Inventory;
+import io.vertxraft.runtime.host.replica.LifecycleCalls;
+import io.vertxraft.runtime.host.replica.LifecycleErrors;
+import io.vertxraft.spi.RaftScheduler;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Serves {@code createGroup}: chooses the founders, and asks the first of them to {@linkplain
+ * CreationCoordinator coordinate} until the outcome is final. Confined to the host's context.
+ *
+ * <p>A host runs up to 64 creations at a time, fewer while they are slow, and queues the others.
+ */
+final class GroupCreation {
+  /** Asks the caller whether it still waits for a creation. */
+  static final String CONFIRM = "group.create.confirm";
+
+  /** A call that has left the queue. */
+  private static final class Request {
+    private final String groupId;
+    private final GroupOptions options;
+    private final long token;
+    private final long since;
+    private List<Member> founders = List.of();
+
+    /** Whether a coordinator was allowed to create the group, and its outcome is not known. */
+    private boolean isConfirmed;
+
+    Request(String groupId, GroupOptions options, long token, long since) {
+      this.groupId = groupId;
+      this.options = options;
+      this.token = token;
+      this.since = since;
+    }
+  }
+
+  private static final int IN_FLIGHT_MAX = 64;
+  private static final int WAITING_MAX = 100_000;
+  private static final int REPLICAS_BY_DEFAULT = 3;
+
+  /** The limit of a group's configuration. */
+  private static final int VOTERS_MAX = 9;
+
+  private final HostParts parts;
+  private final LifecycleCalls calls;
+  private final Inventory inventory;
+  private final ReplicaPlacement placement;
+  private final Throttle throttle;
+  private final Map<Long, Request> requests = new HashMap<>();
+
+  GroupCreation(HostParts parts, LifecycleCalls calls, Inventory inventory) {
+    this.parts = parts;
+    this.calls = calls;
+    this.inventory = inventory;
+    this.placement = new ReplicaPlacement(parts);
+    this.throttle = new Throttle(parts.scheduler(), IN_FLIGHT_MAX, parts.electionTimeoutNanos());
+    parts.calls().handle(CONFIRM, (from, request) -> confirm(request.getLong("token")));
+  }
+
+  Future<Void> create(String groupId, GroupOptions given) {
+    // The overrides are compared with stored ones, so they must have the form that JSON gives them.
+    GroupOptions options =
+        given.validate().getOverrides().isEmpty()
+            ? given
+            : new GroupOptions(new JsonObject(given.toJson().encode()));
+    int count = Math.max(options.getReplicaCount(), options.getReplicas().size());
+    if (count > VOTERS_MAX) {
+      throw new IllegalArgumentException(
+          format("%d replicas exceed the maximum of %d voters: choose fewer", count, VOTERS_MAX));
+    }
+    parts.options().forGroup(groupId, parts.options().getNodes(), options);
+    if (throttle.waiting() >= WAITING_MAX) {
+      throw LifecycleErrors.rejected(
+          Rejected.Reason.OVERLOADED,
+          format("%d groups wait to be created: retry with backoff", WAITING_MAX));
+    }
+    return throttle.run(() -> run(groupId, options));
+  }
+
+  private Future<Void> run(String groupId, GroupOptions options) {
+    RaftScheduler scheduler = parts.scheduler();
+    Request request =
+        new Request(groupId, options, scheduler.random(Long.MAX_VALUE), scheduler.nanoTime());
+    requests.put(request.token, request);
+    return calls
+        .repeat(
+            () ->
+                GuardedCalls.guarded(() -> attempt(request))
+                    .map(true)
+                    .recover(cause -> retryOrFail(request, cause)))
+        .<Void>mapEmpty()
+        .recover(cause -> Future.failedFuture(outcome(request, cause)))
+        .andThen(done -> requests.remove(request.token));
+  }
+
+  /** A delayed request creates no group after its call has ended. */
+  private Future<JsonObject> confirm(long token) {
+    Request request = requests.get(token);
+    if (request == null) {
+      return Future.failedFuture(LifecycleErrors.busy("the caller no longer waits for the group"));
+    }
+    request.isConfirmed = true;
+    return Future.succeededFuture();
+  }
+
+  private Future<Void> attempt(Request request) {
+    if (calls.isClosed()) {
+      throw LifecycleErrors.closed(parts.nodeId());
+    }
+    List<String> named = request.options.getReplicas();
+    if (request.founders.isEmpty()
+        && !named.isEmpty()
+        && named.stream().allMatch(id -> parts.nodes().get(id) != null)) {
+      place(request, named);
+    }
+    if (!request.founders.isEmpty() && parts.liveness().isUp(request.founders.get(0).getNodeId())) {
+      return coordinate(request);
+    }
+    // The group may exist although its founders are down or have left the cluster.
+    return inventory
+        .take(request.groupId, 0, named::contains)
+        .compose(
+            found ->
+                CreationCoordinator.exists(
+                        request.groupId, request.options, found, isEarly(request))
+                    ? Future.succeededFuture()
+                    : placeAndCoordinate(request, found));
+  }
+
+  private Future<Void> placeAndCoordinate(Request request, Holdings found) {
+    if (request.founders.isEmpty()) {
+      List<String> named = request.options.getReplicas();
+      place(request, named.isEmpty() ? emptiest(request.options.getReplicaCount(), found) : named);
+    }
+    String coordinator = request.founders.get(0).getNodeId();
+    return found.byNode().containsKey(coordinator)
+        ? coordinate(request)
+        : Future.failedFuture(calls.missing(List.of(coordinator)));
+  }
+
+  private void place(Request request, List<String> nodeIds) {
+    List<Member> founders = nodeIds.stream().sorted().map(calls::node).toList();
+    parts.options().forGroup(request.groupId, founders, request.options);
+    request.founders = founders;
+  }
+
+  private List<String> emptiest(int wanted, Holdings found) {
+    int known = parts.nodes().all().size();
+    int count = wanted == 0 ? Math.min(REPLICAS_BY_DEFAULT, known) : wanted;
+    if (count > known) {
+      throw new IllegalArgumentException(
+          format(
+              "replicaCount is %d, but there are %d nodes: lower it, or add nodes", count, known));
+    }
+    // That many silent nodes could hold the whole group of an earlier call.
+    if (found.unreachable().size() >= count) {
+      throw calls.missing(found.unreachable());
+    }
+    return placement.choose(count);
+  }
+
+  private Future<Void> coordinate(Request request) {
+    GroupCharter charter = GroupCharter.of(0, request.founders, request.options.getOverrides());
+    JsonObject message =
+        new JsonObject()
+            .put(LifecycleCalls.GROUP, request.groupId)
+            .put("token", request.token)
+            .put("early", isEarly(request))
+            .put("options", request.options.toJson())
+            .put("charter", charter.toJson());
+    return calls.whileUp(charter.coordinator(), CreationCoordinator.CREATE, message).mapEmpty();
+  }
+
+  private boolean isEarly(Request request) {
+    return !calls.hasWaitedForNode(request.since);
+  }
+
+  /** Returns whether founders have only missed pings lately, as overloaded nodes do. */
+  private boolean areFoundersSlow(Request request) {
+    List<PeerHost> peers =
+        request.founders.stream()
+            .map(founder -> parts.liveness().peer(founder.getNodeId()))
+            .filter(Objects::nonNull)
+            .toList();
+    return peers.stream().anyMatch(peer -> !calls.hasWaitedForNode(peer.since()))
+        && peers.stream().noneMatch(peer -> calls.hasWaitedForNode(peer.lastContact()));
+  }
+
+  /** Yields null if the attempt is to be repeated. */
+  private Future<Boolean> retryOrFail(Request request, Throwable cause) {
+    long elapsed = parts.scheduler().nanoTime() - request.since;
+    boolean retries =
+        LifecycleErrors.is(cause, Rejected.Reason.NODE_UNAVAILABLE)
+            ? isEarly(request) || (elapsed < 3 * calls.patienceNanos() && areFoundersSlow(request))
+            : LifecycleErrors.is(cause, Rejected.Reason.MEMBERSHIP_BUSY)
+                && elapsed < calls.patienceNanos();
+    return retries ? Future.succeededFuture() : Future.failedFuture(cause);
+  }
+
+  /** A rejection promises that nothing was created, which is not known after a confirmation. */
+  private static Throwable outcome(Request request, Throwable cause) {
+    if (!request.isConfirmed
+        || !(cause instanceof Rejected)
+        || LifecycleErrors.is(cause, Rejected.Reason.GROUP_EXISTS)
+        || LifecycleErrors.is(cause, Rejected.Reason.HOST_FULL)) {
+      return cause;
+    }
+    return new Unknown(
+        Unknown.Reason.FORWARD_LOST,
+        format(
+            "group '%s' may have been created; repeat the call to find out (%s)",
+            request.groupId, cause.getMessage()),
+        null);
+  }
+}

@@ -1,0 +1,190 @@
+package io.vertxraft.runtime.host.lifecycle;
+
+import io.vertx.core.Future;
+import io.vertxraft.runtime.ReplicaControl;
+import io.vertxraft.runtime.host.replica.GroupCharter;
+import io.vertxraft.runtime.host.replica.Holding;
+import io.vertxraft.runtime.host.replica.Holdings;
+import io.vertxraft.runtime.host.replica.HostParts;
+import io.vertxraft.runtime.host.replica.Inventory;
+import io.vertxraft.runtime.host.replica.LifecycleCalls;
+import io.vertxraft.runtime.host.replica.LocalReplicas;
+import io.vertxraft.runtime.host.replica.Replica;
+import io.vertxraft.runtime.host.replica.ReplicaRecord;
+import io.vertxraft.runtime.host.replica.Tombstone;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.NavigableMap;
+
+/**
+ * Finds out what has become of the groups of replicas that have no leader: whether their creation
+ * was committed or aborted, the group was destroyed, or the replica was removed or superseded.
+ * Timers decide only when to ask. Confined to the host's context.
+ */
+public final class ReplicaAudit {
+  /** Asks a node to audit its replica now. */
+  static final String AUDIT = "replica.audit";
+
+  /** The longest pause between two audits of a replica, in sweeps. */
+  private static final int PAUSE_SWEEPS_MAX = 8;
+
+  /** The limit of the audits that sweeps keep in flight. */
+  private static final int IN_FLIGHT_MAX = 64;
+
+  private final HostParts parts;
+  private final LifecycleCalls calls;
+  private final Inventory inventory;
+  private final LocalReplicas replicas;
+  private int inFlight;
+
+  /** The group id after which the next sweep begins, so that all replicas get their turn. */
+  private String resumeAfter = "";
+
+  ReplicaAudit(HostParts parts, LifecycleCalls calls, Inventory inventory, LocalReplicas replicas) {
+    this.parts = parts;
+    this.calls = calls;
+    this.inventory = inventory;
+    this.replicas = replicas;
+    parts
+        .calls()
+        .handle(
+            AUDIT,
+            (from, request) -> {
+              Replica replica = parts.replicas().get(request.getString(LifecycleCalls.GROUP));
+              return replica == null ? Future.succeededFuture() : audit(replica).mapEmpty();
+            });
+  }
+
+  /** Sweeps once per election timeout, until the host closes. */
+  void start() {
+    calls
+        .pause(parts.electionTimeoutNanos())
+        .onSuccess(
+            due -> {
+              NavigableMap<String, Replica> all = parts.replicas().all();
+              String after = resumeAfter;
+              all.tailMap(after, false).values().forEach(this::sweep);
+              all.headMap(after, true).values().forEach(this::sweep);
+              start();
+            });
+  }
+
+  private void sweep(Replica replica) {
+    if (replica.view().leaderId() != null) {
+      replica.doubts(0);
+      return;
+    }
+    int doubts = replica.doubts() + 1;
+    boolean isDue = doubts == 2 || doubts == 4 || doubts % PAUSE_SWEEPS_MAX == 0;
+    if (isDue && inFlight >= parts.liveness().congestion().limit(IN_FLIGHT_MAX)) {
+      return;
+    }
+    replica.doubts(doubts);
+    if (isDue) {
+      inFlight++;
+      resumeAfter = replica.groupId();
+      audit(replica).onComplete(done -> inFlight--);
+    }
+  }
+
+  /** Asks all hosts about a replica's group, and starts or deletes the replica if that follows. */
+  Future<Void> audit(Replica replica) {
+    String groupId = replica.groupId();
+    long identity = replica.identity();
+    if (identity == 0) {
+      return Future.succeededFuture();
+    }
+    return inventory
+        .take(groupId, identity, node -> false)
+        .compose(
+            found ->
+                replicas.inTurn(
+                    groupId,
+                    () ->
+                        parts.replicas().get(groupId) == replica && replica.identity() == identity
+                            ? conclude(replica, found)
+                            : Future.succeededFuture()));
+  }
+
+  private Future<Void> conclude(Replica replica, Holdings found) {
+    if (found.isDestroyed(replica.identity())) {
+      return replicas.remove(replica, Tombstone.DESTROYED);
+    }
+    Map<String, Holding.Held> started = found.started(replica.identity());
+    if (replica.isPrepared()) {
+      return resolve(replica, found, started.values());
+    }
+    // The former group may hold writes that the recovered one lacks, so the operator must consent.
+    if (replica.isStopped()
+        && found.hasSuccessorOn(replica.identity(), parts.nodeId())
+        && !found.isLed(replica.identity())) {
+      return replicas.remove(replica, Tombstone.SUPERSEDED);
+    }
+    boolean isAdopted = replica.record().stage() == ReplicaRecord.Stage.ADOPTED;
+    if (isAdopted) {
+      // Its admission is unknown, so the old configurations in its own log prove nothing.
+      started.remove(parts.nodeId());
+    }
+    if (started.isEmpty()) {
+      return Future.succeededFuture();
+    }
+    Holding.Held proof =
+        Collections.max(
+            started.values(),
+            Comparator.comparingLong(Holding.Held::index)
+                .thenComparingLong(Holding.Held::leaderTerm));
+    // With neither an admission nor a log, a deposed leader's proof could precede the replica.
+    return replicas
+        .standing(replica)
+        .compose(
+            own ->
+                (!isAdopted || own.identity() != 0)
+                        && provesRemoval(proof, parts.nodeId(), replica.record().admission(), own)
+                    ? replicas.remove(replica, proof.index())
+                    : Future.succeededFuture());
+  }
+
+  /**
+   * Returns whether a committed configuration omits a replica, and is newer than both its admission
+   * and the configurations in its log, one of which could have added it again.
+   */
+  public static boolean provesRemoval(
+      Holding.Held proof, String nodeId, long admission, ReplicaControl.Standing own) {
+    // A log that has not been opened may hold any configuration, so only a leader's proof counts.
+    boolean isLogKnown = own.identity() != 0;
+    return !proof.members().isEmpty()
+        && !proof.members().contains(nodeId)
+        && proof.index() > admission
+        && ((isLogKnown && proof.index() >= own.newestIndex())
+            || proof.leaderTerm() > own.lastTerm());
+  }
+
+  /** Starts a prepared replica if its creation was committed, and discards it if it was aborted. */
+  private Future<Void> resolve(Replica replica, Holdings found, Collection<Holding.Held> started) {
+    if (started.isEmpty()) {
+      return isAborted(replica.record(), found)
+          ? replicas.discard(replica)
+          : Future.succeededFuture();
+    }
+    GroupCharter charter = started.iterator().next().charter();
+    // A duplicate request can prepare a replica on a founder that has lost its disk since.
+    return charter.binds(parts.nodeId(), replica.incarnation())
+        ? replicas.found(replica, charter, false)
+        : replicas.discard(replica);
+  }
+
+  /**
+   * A coordinator that neither decides on a creation nor has its record has aborted it. After a
+   * restart it may also have lost its disk, so then no other founder may know more.
+   */
+  private static boolean isAborted(ReplicaRecord record, Holdings found) {
+    Holding coordinator = found.byNode().get(record.charter().coordinator());
+    return coordinator != null
+        && coordinator.deciding() != record.identity()
+        && !found.hasMoved(identity -> identity == record.identity())
+        && (coordinator.epoch() == record.coordinatorEpoch()
+            || found.byNode().keySet().containsAll(record.charter().founderIds()));
+  }
+}

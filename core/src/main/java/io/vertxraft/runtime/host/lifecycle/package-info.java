@@ -1,0 +1,2 @@
+/** Creates and destroys groups, and moves their replicas. */
+package io.vertxraft.runtime.host.lifecycle;

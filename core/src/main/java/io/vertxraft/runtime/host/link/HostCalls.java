@@ -1,0 +1,248 @@
+package io.vertxraft.runtime.host.link;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.RaftException.Unknown;
+import io.vertxraft.RaftHostOptions;
+import io.vertxraft.logging.Logs;
+import io.vertxraft.runtime.context.GuardedCalls;
+import io.vertxraft.spi.HostEndpoint;
+import io.vertxraft.spi.RaftScheduler;
+import java.lang.System.Logger;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Requests and replies between hosts, as JSON. Confined to the host's context.
+ *
+ * <p>An unanswered request is repeated, and the network may duplicate or delay it, so handlers must
+ * be idempotent. Repetitions are ignored while a handler is still running.
+ *
+ * <p>Hosts of different releases exchange these messages. A receiver ignores unknown fields and
+ * refuses unknown kinds. A release may therefore add fields that are safe to ignore, and must read
+ * them as optional; any other change needs a new kind. {@code HostCallsGoldenTest} records the
+ * format.
+ */
+public final class HostCalls {
+  /** Answers the requests of one kind. */
+  @FunctionalInterface
+  public interface Handler {
+    /** Returns the reply, which may complete on any thread. A null result is sent as empty. */
+    Future<JsonObject> handle(String from, JsonObject request);
+  }
+
+  private record Call(String node, Promise<JsonObject> reply, BooleanSupplier isUp) {}
+
+  private record Running(String from, long id) {}
+
+  private static final Logger LOG = Logs.of(HostCalls.class);
+
+  /** Larger messages take the bulk stream, so that they delay no votes. */
+  private static final int CONTROL_BYTES_MAX = 16 * 1024;
+
+  private static final int DEFAULT_TIMEOUTS = 3;
+
+  private final String self;
+  private final RaftScheduler scheduler;
+  private final HostEndpoint endpoint;
+  private final long electionTimeoutMs;
+  private final Map<String, Handler> handlers = new TreeMap<>();
+  private final Map<Long, Call> calls = new LinkedHashMap<>();
+  private final Set<Running> running = new LinkedHashSet<>();
+  private BiConsumer<String, byte[]> bytesHandler = (from, bytes) -> {};
+  private long lastId;
+  private boolean isClosed;
+
+  public HostCalls(RaftHostOptions options, RaftScheduler scheduler, HostEndpoint endpoint) {
+    this.self = options.getNodeId();
+    this.scheduler = scheduler;
+    this.endpoint = endpoint;
+    this.electionTimeoutMs = options.getGroupDefaults().getElectionTimeoutMs();
+    // A restarted host must not mistake a reply to its predecessor for its own.
+    this.lastId = scheduler.random(1L << 62);
+  }
+
+  /** Sets the handler of a kind of request. */
+  public void handle(String kind, Handler handler) {
+    handlers.put(kind, handler);
+  }
+
+  /** Returns the kinds of requests that this host answers, in alphabetical order. */
+  public List<String> kinds() {
+    return List.copyOf(handlers.keySet());
+  }
+
+  /** Sends a request with a timeout of three election timeouts. */
+  public Future<JsonObject> call(String node, String kind, JsonObject request) {
+    return call(node, kind, request, DEFAULT_TIMEOUTS * electionTimeoutMs);
+  }
+
+  /**
+   * Sends a request to any node, including this one.
+   *
+   * @return fails as the handler did, or with {@link Unknown} if there was no reply in time
+   */
+  public Future<JsonObject> call(String node, String kind, JsonObject request, long timeoutMs) {
+    return call(node, kind, request, timeoutMs, () -> true);
+  }
+
+  /** Sends a request that times out early, after an election timeout, once the node is not up. */
+  public Future<JsonObject> call(
+      String node, String kind, JsonObject request, long timeoutMs, BooleanSupplier isUp) {
+    if (isClosed) {
+      return Future.failedFuture(
+          new Rejected(Rejected.Reason.SHUTTING_DOWN, self + " is closed", null));
+    }
+    long id = ++lastId;
+    Call call = new Call(node, Promise.promise(), isUp);
+    calls.put(id, call);
+    byte[] frame = encode(new JsonObject().put("kind", kind).put("id", id).put("body", request));
+    attempt(id, call, frame, timeoutMs, timeoutMs);
+    return call.reply().future();
+  }
+
+  private void attempt(long id, Call call, byte[] frame, long leftMs, long timeoutMs) {
+    long waitedMs = timeoutMs - leftMs;
+    if (leftMs <= 0 || (waitedMs >= electionTimeoutMs && !call.isUp().getAsBoolean())) {
+      calls.remove(id);
+      String trouble = endpoint.trouble(call.node());
+      String message =
+          format(
+              "%s did not answer within %d ms: %s",
+              call.node(), waitedMs, trouble == null ? "check that it is running" : trouble);
+      call.reply().fail(new Unknown(Unknown.Reason.FORWARD_LOST, message, null));
+      return;
+    }
+    long pauseMs = Math.min(leftMs, Math.max(1, electionTimeoutMs / 2));
+    RaftScheduler.Timer timer =
+        scheduler.schedule(
+            TimeUnit.MILLISECONDS.toNanos(pauseMs),
+            () -> attempt(id, call, frame, leftMs - pauseMs, timeoutMs));
+    call.reply().future().onComplete(done -> timer.cancel());
+    send(call.node(), frame);
+  }
+
+  /** Sends a request once, without a reply. */
+  public void tell(String node, String kind, JsonObject request) {
+    send(node, encode(new JsonObject().put("kind", kind).put("body", request)));
+  }
+
+  /** Sets the receiver of {@link #sendBytes}. */
+  public void handleBytes(BiConsumer<String, byte[]> handler) {
+    bytesHandler = handler;
+  }
+
+  /** Sends bytes to another node once, on the bulk stream. */
+  public void sendBytes(String node, byte[] payload) {
+    endpoint.sendBulk(node, HostFrame.of(HostFrame.BYTES, payload));
+  }
+
+  /** Returns the size limit of {@link #sendBytes}. */
+  public int bytesMax(String node) {
+    return endpoint.bulkBytesMax(node) - 1;
+  }
+
+  private static byte[] encode(JsonObject message) {
+    return HostFrame.of(HostFrame.CALL, message.toBuffer().getBytes());
+  }
+
+  private void send(String node, byte[] frame) {
+    if (isClosed) {
+      return;
+    }
+    if (node.equals(self)) {
+      scheduler.execute(() -> receive(self, frame));
+    } else if (frame.length > CONTROL_BYTES_MAX) {
+      endpoint.sendBulk(node, frame);
+    } else {
+      endpoint.send(node, frame);
+    }
+  }
+
+  public void receive(String from, byte[] frame) {
+    if (isClosed) {
+      return;
+    }
+    try {
+      if (frame[0] == HostFrame.BYTES) {
+        bytesHandler.accept(from, HostFrame.body(frame));
+      } else if (frame[0] == HostFrame.CALL) {
+        JsonObject message = new JsonObject(Buffer.buffer(HostFrame.body(frame)));
+        if (message.containsKey("kind")) {
+          requested(from, message);
+        } else {
+          answered(from, message);
+        }
+      }
+    } catch (RuntimeException e) {
+      LOG.log(Logger.Level.WARNING, () -> self + " has dropped a message from " + from, e);
+    }
+  }
+
+  private void requested(String from, JsonObject message) {
+    Long id = message.getLong("id");
+    if (id != null && !running.add(new Running(from, id))) {
+      return;
+    }
+    Future<JsonObject> result =
+        GuardedCalls.guarded(
+            () -> handler(message.getString("kind")).handle(from, message.getJsonObject("body")));
+    if (id != null) {
+      result.onComplete(done -> scheduler.execute(() -> reply(from, id, done)));
+    }
+  }
+
+  private Handler handler(String kind) {
+    Handler handler = handlers.get(kind);
+    if (handler == null) {
+      throw new IllegalStateException(
+          format("%s does not support the request '%s': upgrade it", self, kind));
+    }
+    return handler;
+  }
+
+  private void reply(String to, long id, AsyncResult<JsonObject> result) {
+    running.remove(new Running(to, id));
+    JsonObject reply = new JsonObject().put("id", id);
+    if (result.succeeded()) {
+      reply.put("body", result.result());
+    } else {
+      reply.put("error", HostErrors.toJson(result.cause()));
+    }
+    send(to, encode(reply));
+  }
+
+  private void answered(String from, JsonObject message) {
+    Long id = message.getLong("id");
+    JsonObject error = message.getJsonObject("error");
+    Throwable failure = error == null ? null : HostErrors.fromJson(error);
+    JsonObject body = message.getJsonObject("body");
+    Call call = calls.get(id);
+    if (call != null && call.node().equals(from)) {
+      calls.remove(id);
+      call.reply().complete(body == null && failure == null ? new JsonObject() : body, failure);
+    }
+  }
+
+  /** Fails the pending calls, and ignores all further messages. */
+  public void close() {
+    isClosed = true;
+    List<Call> pending = List.copyOf(calls.values());
+    calls.clear();
+    Unknown closed = new Unknown(Unknown.Reason.NODE_STOPPED, self + " was closed", null);
+    pending.forEach(call -> call.reply().fail(closed));
+  }
+}

@@ -1,0 +1,41 @@
+package io.vertxraft.runtime.host.link;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.spi.GroupCatalog;
+
+/** A host's persistent settings, as named JSON sections. Confined to the host's context. */
+public final class HostRecord {
+  private static final int VERSION = 1;
+
+  private final GroupCatalog catalog;
+  private final JsonObject json;
+
+  public HostRecord(GroupCatalog catalog) {
+    byte[] stored = catalog.hostRecord();
+    this.catalog = catalog;
+    this.json =
+        stored.length == 0
+            ? new JsonObject().put("version", VERSION)
+            : new JsonObject(Buffer.buffer(stored));
+    if (json.getInteger("version", 0) != VERSION) {
+      throw new IllegalStateException(
+          format(
+              "the stored host record has version %s, but this release reads version %d: use the release that wrote it",
+              json.getValue("version"), VERSION));
+    }
+  }
+
+  /** Returns a copy of a section, which is empty if it was never stored. */
+  public JsonObject get(String section) {
+    return json.getJsonObject(section, new JsonObject()).copy();
+  }
+
+  /** Replaces a section; the future completes when it is durable. */
+  public Future<Void> put(String section, JsonObject content) {
+    return catalog.putHostRecord(json.put(section, content.copy()).toBuffer().getBytes());
+  }
+}

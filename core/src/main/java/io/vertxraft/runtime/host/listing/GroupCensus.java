@@ -1,0 +1,119 @@
+package io.vertxraft.runtime.host.listing;
+
+import io.vertx.core.Future;
+import io.vertxraft.GroupFilter;
+import io.vertxraft.GroupInfo;
+import io.vertxraft.GroupPage;
+import io.vertxraft.Member;
+import io.vertxraft.runtime.host.replica.HostParts;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Collects the groups of all nodes. It keeps the result while it is polled, and then fetches and
+ * merges only what has changed. Confined to the host's context.
+ */
+public final class GroupCensus {
+  private static final long KEPT_NANOS = TimeUnit.MINUTES.toNanos(5);
+
+  /**
+   * The groups of the cluster. Valid only within the task that delivers it.
+   *
+   * @param groups ordered by id
+   * @param answered the replicas of the nodes that have answered
+   * @param unreachable the other nodes
+   */
+  public record Result(
+      Collection<GroupInfo> groups,
+      Map<String, ReplicaMirror> answered,
+      List<String> unreachable) {}
+
+  private final HostParts parts;
+  private final ReplicaFeed feed;
+  private final Map<String, ReplicaMirror> mirrors = new TreeMap<>();
+  private final Map<String, GroupInfo> merged = new TreeMap<>();
+  private final Set<String> changed = new TreeSet<>();
+  private Set<String> mergedFrom = Set.of();
+  private long usedAt;
+  private int inFlight;
+
+  public GroupCensus(HostParts parts, ReplicaFeed feed) {
+    this.feed = feed;
+    this.parts = parts;
+  }
+
+  /** Lists a page; see {@link RaftHost#listGroups}. */
+  public Future<GroupPage> list(GroupFilter filter) {
+    GroupPager pager = new GroupPager(filter.validate());
+    if (!filter.isLocal()) {
+      return take().map(result -> pager.page(result.groups(), result.unreachable()));
+    }
+    return Future.succeededFuture(pager.page(feed.groups(), List.of()));
+  }
+
+  /** Asks every node that is up, and does not wait for the others. */
+  public Future<Result> take() {
+    usedAt = parts.scheduler().nanoTime();
+    inFlight++;
+    mirrors.keySet().removeIf(id -> parts.nodes().get(id) == null);
+    Map<String, ReplicaMirror> answered = new TreeMap<>();
+    List<Future<Void>> syncs = new ArrayList<>();
+    for (Member node : parts.nodes().all()) {
+      String id = node.getNodeId();
+      if (parts.liveness().isUp(id)) {
+        ReplicaMirror mirror =
+            mirrors.computeIfAbsent(id, key -> new ReplicaMirror(parts.calls(), id, changed::add));
+        syncs.add(
+            mirror
+                .sync()
+                .andThen(
+                    done -> {
+                      if (done.succeeded()) {
+                        answered.put(id, mirror);
+                      }
+                    }));
+      }
+    }
+    return Future.join(syncs).transform(done -> Future.succeededFuture(merge(answered)));
+  }
+
+  private Result merge(Map<String, ReplicaMirror> answered) {
+    inFlight--;
+    if (!answered.keySet().equals(mergedFrom)) {
+      mergedFrom = answered.keySet();
+      merged.clear();
+      answered.values().forEach(mirror -> changed.addAll(mirror.rows().keySet()));
+    }
+    for (String groupId : changed) {
+      Map<String, ReplicaRow> rows = new LinkedHashMap<>();
+      answered.forEach(
+          (node, mirror) -> rows.compute(node, (key, none) -> mirror.rows().get(groupId)));
+      merged.compute(
+          groupId, (key, old) -> rows.isEmpty() ? null : GroupMerge.of(rows, mergedFrom));
+    }
+    changed.clear();
+    List<String> unreachable =
+        parts.nodes().all().stream()
+            .map(Member::getNodeId)
+            .filter(id -> !answered.containsKey(id))
+            .toList();
+    return new Result(merged.values(), answered, unreachable);
+  }
+
+  /** Frees the copies if they are no longer polled. */
+  public void tick(long now) {
+    if (inFlight == 0 && now - usedAt > KEPT_NANOS) {
+      mirrors.clear();
+      merged.clear();
+      changed.clear();
+      mergedFrom = Set.of();
+    }
+  }
+}

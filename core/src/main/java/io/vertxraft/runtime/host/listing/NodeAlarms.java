@@ -1,0 +1,164 @@
+package io.vertxraft.runtime.host.listing;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertxraft.NodeState;
+import io.vertxraft.RaftAlarm;
+import io.vertxraft.RaftOptions;
+import io.vertxraft.consensus.NodeLiveness;
+import io.vertxraft.logging.Logs;
+import io.vertxraft.runtime.context.ReplicaView;
+import io.vertxraft.runtime.host.liveness.PeerHost;
+import io.vertxraft.runtime.host.replica.HostParts;
+import io.vertxraft.runtime.host.replica.Replica;
+import java.lang.System.Logger;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Raises the alarms that concern all groups of a host: one for each node that is down or has other
+ * timing, one for all leaderless replicas, and those about TLS and disk space. Confined to the
+ * host's context.
+ */
+public final class NodeAlarms {
+  private static final Logger LOG = Logs.of(NodeAlarms.class);
+
+  /** A shorter outage, such as a restart, raises no alarm. */
+  private static final int DOWN_TIMEOUTS = 20;
+
+  /** An election that takes longer raises an alarm. */
+  private static final int LEADERLESS_TIMEOUTS = 10;
+
+  private final HostParts parts;
+
+  /** Since when each running replica has been seen without a leader, by group id. */
+  private Map<String, Long> leaderlessSince = Map.of();
+
+  /** When each raised alarm was logged, by its code and node. */
+  private Map<String, Long> logged = Map.of();
+
+  public NodeAlarms(HostParts parts) {
+    this.parts = parts;
+  }
+
+  public List<RaftAlarm> current(long now) {
+    List<RaftAlarm> alarms = new ArrayList<>();
+    for (PeerHost peer : parts.liveness().peers()) {
+      long ageNanos = now - peer.since();
+      if (peer.state() == NodeLiveness.State.OTHER_TIMING) {
+        alarms.add(alarm(RaftAlarm.TIMING_DIFFERS, peer, ageNanos, otherTiming(peer)));
+      } else if (peer.state() == NodeLiveness.State.DOWN
+          && ageNanos >= DOWN_TIMEOUTS * parts.electionTimeoutNanos()) {
+        alarms.add(alarm(RaftAlarm.PEER_UNREACHABLE, peer, ageNanos, down(peer)));
+      }
+    }
+    addLocal(alarms, RaftAlarm.NO_LEADER, leaderless(now), now);
+    addLocal(alarms, RaftAlarm.CERTIFICATE_EXPIRES, parts.endpoint().certificateTrouble(), now);
+    addLocal(alarms, RaftAlarm.CERTIFICATE_TRUST, parts.endpoint().trustTrouble(), now);
+    addLocal(alarms, RaftAlarm.TLS_OPTIONAL, parts.endpoint().plainTextWarning(), now);
+    addLocal(alarms, RaftAlarm.DISK_FULL, shortage(), now);
+    return alarms;
+  }
+
+  private String leaderless(long now) {
+    List<String> groups =
+        leaderlessSince.entrySet().stream()
+            .filter(
+                each -> now - each.getValue() >= LEADERLESS_TIMEOUTS * parts.electionTimeoutNanos())
+            .map(Map.Entry::getKey)
+            .toList();
+    return groups.isEmpty()
+        ? null
+        : format(
+            "no leader is known for %s, so writes are unavailable there: start the nodes that are"
+                + " down, or see the status of the replica for the cause",
+            groups.size() == 1
+                ? format("group '%s'", groups.get(0))
+                : format("%d groups, such as '%s'", groups.size(), groups.get(0)));
+  }
+
+  private void findLeaderless(long now) {
+    Map<String, Long> found = new LinkedHashMap<>();
+    for (Replica replica : parts.replicas().all().values()) {
+      ReplicaView view = replica.view();
+      if (view.leaderId() == null && view.state() == NodeState.RUNNING) {
+        found.put(replica.groupId(), leaderlessSince.getOrDefault(replica.groupId(), now));
+      }
+    }
+    leaderlessSince = found;
+  }
+
+  /** The replicas share one storage, so any running one knows. */
+  private String shortage() {
+    for (Replica replica : parts.replicas().all().values()) {
+      ReplicaView view = replica.view();
+      if (view.state() == NodeState.RUNNING) {
+        return view.shortage();
+      }
+    }
+    return null;
+  }
+
+  private void addLocal(List<RaftAlarm> alarms, String code, String trouble, long now) {
+    if (trouble != null) {
+      long ageMs = TimeUnit.NANOSECONDS.toMillis(now - logged.getOrDefault(code, now));
+      alarms.add(new RaftAlarm().setCode(code).setText(trouble).setAgeMs(ageMs));
+    }
+  }
+
+  private static RaftAlarm alarm(String code, PeerHost peer, long ageNanos, String text) {
+    return new RaftAlarm()
+        .setCode(code)
+        .setPeerId(peer.nodeId())
+        .setAgeMs(TimeUnit.NANOSECONDS.toMillis(ageNanos))
+        .setText(text);
+  }
+
+  private String down(PeerHost peer) {
+    String trouble = parts.endpoint().trouble(peer.nodeId());
+    return format(
+        "node %s does not answer%s: start it, or decommission it if it is lost",
+        peer.nodeId(), trouble == null ? "" : " (" + trouble + ")");
+  }
+
+  private String otherTiming(PeerHost peer) {
+    RaftOptions own = parts.options().getGroupDefaults();
+    return format(
+        "node %s has electionTimeoutMs = %d and clockDriftMaxPercent = %d, but %s has %d and %d, so"
+            + " their groups do not quiesce and it does not count for leases: use the same values on all nodes",
+        peer.nodeId(),
+        peer.electionTimeoutMs(),
+        peer.clockDriftMaxPercent(),
+        parts.nodeId(),
+        own.getElectionTimeoutMs(),
+        own.getClockDriftMaxPercent());
+  }
+
+  /** Logs each alarm when it is raised and when it is cleared. */
+  public void tick(long now) {
+    findLeaderless(now);
+    Map<String, Long> raised = new TreeMap<>();
+    for (RaftAlarm alarm : current(now)) {
+      String name =
+          alarm.getCode() + (alarm.getPeerId() == null ? "" : " for " + alarm.getPeerId());
+      raised.put(name, logged.getOrDefault(name, now));
+      if (!logged.containsKey(name)) {
+        log(Logger.Level.WARNING, alarm.getText());
+      }
+    }
+    for (String name : logged.keySet()) {
+      if (!raised.containsKey(name)) {
+        log(Logger.Level.INFO, "the alarm " + name + " is cleared");
+      }
+    }
+    logged = raised;
+  }
+
+  private void log(Logger.Level level, String text) {
+    LOG.log(level, () -> format("host '%s': %s", parts.nodeId(), text));
+  }
+}

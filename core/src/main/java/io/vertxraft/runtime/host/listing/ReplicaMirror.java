@@ -1,0 +1,117 @@
+package io.vertxraft.runtime.host.listing;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.impl.json.JsonLists;
+import io.vertxraft.runtime.context.GuardedCalls;
+import io.vertxraft.runtime.host.link.HostCalls;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** A copy of one node's {@link ReplicaFeed}. Confined to the host's context. */
+public final class ReplicaMirror {
+  private final HostCalls calls;
+  private final String nodeId;
+  private final Consumer<String> changed;
+  private final Map<String, ReplicaRow> rows = new TreeMap<>();
+  private long epoch;
+  private long since;
+  private int groupsMax;
+
+  /** The fetch in flight, and the one that its later callers wait for; each may be null. */
+  private Promise<Void> current;
+
+  private Promise<Void> next;
+
+  /** Creates an empty copy; {@code changed} receives the id of each group whose row changes. */
+  ReplicaMirror(HostCalls calls, String nodeId, Consumer<String> changed) {
+    this.calls = calls;
+    this.nodeId = nodeId;
+    this.changed = changed;
+  }
+
+  public Map<String, ReplicaRow> rows() {
+    return rows;
+  }
+
+  public int groupsMax() {
+    return groupsMax;
+  }
+
+  /** Completes when the copy includes everything that happened before this call. */
+  Future<Void> sync() {
+    if (next == null) {
+      next = Promise.promise();
+    }
+    Future<Void> synced = next.future();
+    begin();
+    return synced;
+  }
+
+  private void begin() {
+    if (current == null && next != null) {
+      current = next;
+      next = null;
+      fetch(new ArrayList<>(), epoch, since);
+    }
+  }
+
+  /** Collects all pages before it applies any, so that the copy is never incomplete. */
+  private void fetch(List<JsonObject> pages, long pageEpoch, long upTo) {
+    JsonObject request =
+        new JsonObject().put("epoch", pageEpoch).put("since", upTo).put("first", pages.isEmpty());
+    calls
+        .call(nodeId, ReplicaFeed.KIND, request)
+        .onComplete(
+            (page, cause) -> {
+              if (cause != null) {
+                end(Future.failedFuture(cause));
+                return;
+              }
+              pages.add(page);
+              if (page.getBoolean("more", false)) {
+                fetch(pages, page.getLong("epoch"), page.getLong("upTo"));
+              } else {
+                end(
+                    GuardedCalls.guarded(
+                        () -> {
+                          pages.forEach(this::apply);
+                          return Future.succeededFuture();
+                        }));
+              }
+            });
+  }
+
+  private void end(Future<Void> outcome) {
+    Promise<Void> ended = current;
+    current = null;
+    ended.handle(outcome);
+    begin();
+  }
+
+  private void apply(JsonObject page) {
+    if (page.getLong("epoch") != epoch) {
+      epoch = page.getLong("epoch");
+      since = 0;
+      rows.keySet().forEach(changed);
+      rows.clear();
+    }
+    Map<String, List<String>> lists = new TreeMap<>();
+    for (Object json : page.getJsonArray("rows")) {
+      ReplicaRow row = ReplicaRow.fromJson((JsonArray) json, lists);
+      rows.put(row.info().groupId(), row);
+      changed.accept(row.info().groupId());
+    }
+    for (String id : JsonLists.strings(page.getJsonArray("removed"))) {
+      rows.remove(id);
+      changed.accept(id);
+    }
+    since = page.getLong("upTo");
+    groupsMax = page.getInteger("groupsMax");
+  }
+}

@@ -1,0 +1,101 @@
+package io.vertxraft.runtime.host.liveness;
+
+import io.vertxraft.Member;
+import io.vertxraft.runtime.host.link.HostFrame;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * The periodic message between two hosts. It is also the reply to the last ping of its receiver.
+ * Later versions may append fields.
+ *
+ * @param epoch the random number of the sender's process; never 0
+ * @param sentAt the send time on the sender's clock
+ * @param echoEpoch the epoch of the last ping that the sender has received, or 0
+ * @param echoSentAt the send time of that ping
+ * @param ledHash the hash of the groups that the sender leads and the receiver replicates
+ * @param flags {@link #DRAINING}, {@link #DECOMMISSIONING} and {@link #RESTARTING}
+ * @param sender the sender's address and priority
+ */
+record Ping(
+    long epoch,
+    long sentAt,
+    long echoEpoch,
+    long echoSentAt,
+    long ledHash,
+    int leaders,
+    int replicas,
+    int flags,
+    int electionTimeoutMs,
+    int clockDriftMaxPercent,
+    Member sender) {
+  static final int DRAINING = 1;
+  static final int DECOMMISSIONING = 1 << 1;
+  static final int RESTARTING = 1 << 2;
+
+  private static final int FIXED_BYTES = 63;
+
+  byte[] encode() {
+    byte[] host = sender.getHost().getBytes(StandardCharsets.UTF_8);
+    return ByteBuffer.allocate(FIXED_BYTES + host.length)
+        .put(HostFrame.PING)
+        .putLong(epoch)
+        .putLong(sentAt)
+        .putLong(echoEpoch)
+        .putLong(echoSentAt)
+        .putLong(ledHash)
+        .putInt(leaders)
+        .putInt(replicas)
+        .put((byte) flags)
+        .putInt(electionTimeoutMs)
+        .putInt(clockDriftMaxPercent)
+        .put((byte) sender.getPriority())
+        .putShort((short) sender.getPort())
+        .putShort((short) host.length)
+        .put(host)
+        .array();
+  }
+
+  /**
+   * Decodes a frame.
+   *
+   * @param before the sender's previous ping, whose address is reused if unchanged; or null
+   * @return null if the frame is malformed
+   */
+  static Ping decode(String from, byte[] frame, Ping before) {
+    ByteBuffer in = ByteBuffer.wrap(frame, 1, frame.length - 1);
+    try {
+      return new Ping(
+          in.getLong(),
+          in.getLong(),
+          in.getLong(),
+          in.getLong(),
+          in.getLong(),
+          in.getInt(),
+          in.getInt(),
+          in.get(),
+          in.getInt(),
+          in.getInt(),
+          sender(from, in, before == null ? null : before.sender()));
+    } catch (BufferUnderflowException | IllegalArgumentException malformed) {
+      return null;
+    }
+  }
+
+  private static Member sender(String from, ByteBuffer in, Member before) {
+    int priority = in.get();
+    int port = Short.toUnsignedInt(in.getShort());
+    int length = Short.toUnsignedInt(in.getShort());
+    if (length > in.remaining()) {
+      throw new BufferUnderflowException();
+    }
+    String host = new String(in.array(), in.position(), length, StandardCharsets.UTF_8);
+    boolean isSame =
+        before != null
+            && before.getHost().equals(host)
+            && before.getPort() == port
+            && before.getPriority() == priority;
+    return isSame ? before : new Member(from, host, port, priority);
+  }
+}

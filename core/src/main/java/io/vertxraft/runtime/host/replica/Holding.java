@@ -1,0 +1,141 @@
+package io.vertxraft.runtime.host.replica;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.RaftException.Rejected;
+import java.util.List;
+
+/**
+ * What one node holds under a group id, as it answers an {@link Inventory}.
+ *
+ * @param epoch identifies the answering process
+ * @param replicas the number of the node's replicas, of all groups
+ * @param groupsMax the node's limit
+ * @param isDraining whether the node is drained, and so takes no new replicas
+ * @param deciding the creation id on which the node is deciding as coordinator, or 0
+ * @param replica the node's replica, or null
+ * @param isDeleting whether the data of a former replica is still being deleted
+ * @param tombstones the number of the id's tombstones
+ * @param destroyed the identities of the newest tombstones of destroyed groups
+ * @param moved the identities of the newest tombstones of removed replicas
+ */
+public record Holding(
+    long epoch,
+    int replicas,
+    int groupsMax,
+    boolean isDraining,
+    long deciding,
+    Held replica,
+    boolean isDeleting,
+    int tombstones,
+    List<Long> destroyed,
+    List<Long> moved) {
+
+  /**
+   * A replica.
+   *
+   * @param isPrepared whether its creation is undecided, as far as its node knows
+   * @param leaderTerm the term that it leads with a committed entry of its own, or 0
+   * @param leaderId the leader that it knows, or null
+   * @param index the index of its newest committed configuration, or 0
+   * @param members the members of that configuration, without those that have left
+   * @param formerIdentities the identities that forced recoveries have replaced, as of that
+   *     configuration
+   * @param isStopped whether {@code stopReplica} has stopped it
+   */
+  public record Held(
+      long identity,
+      GroupCharter charter,
+      boolean isPrepared,
+      long leaderTerm,
+      String leaderId,
+      long index,
+      List<String> members,
+      List<Long> formerIdentities,
+      boolean isStopped) {
+
+    private static Held fromJson(JsonObject json) {
+      return new Held(
+          json.getLong("identity"),
+          GroupCharter.fromJson(json.getJsonObject("charter")),
+          json.getBoolean("prepared"),
+          json.getLong("leaderTerm"),
+          json.getString("leaderId"),
+          json.getLong("index"),
+          json.getJsonArray("members").stream().map(String.class::cast).toList(),
+          identities(json.getJsonArray("former")),
+          json.getBoolean("stopped", false));
+    }
+
+    private JsonObject toJson() {
+      return new JsonObject()
+          .put("identity", identity)
+          .put("charter", charter.toJson())
+          .put("prepared", isPrepared)
+          .put("leaderTerm", leaderTerm)
+          .put("leaderId", leaderId)
+          .put("index", index)
+          .put("members", new JsonArray(members))
+          .put("former", new JsonArray(formerIdentities))
+          .put("stopped", isStopped);
+    }
+  }
+
+  /** Returns why the node takes no new replica, or null. */
+  public Rejected refusal(String nodeId) {
+    if (isDraining) {
+      return LifecycleErrors.rejected(
+          Rejected.Reason.MEMBERSHIP_REFUSED,
+          format(
+              "%s is drained, and takes no new replicas: undrain it or choose another node",
+              nodeId));
+    }
+    return replicas >= groupsMax ? LifecycleErrors.full(nodeId, groupsMax) : null;
+  }
+
+  /**
+   * Decodes one holding of an answer.
+   *
+   * @param node the facts that all holdings of the answer share
+   */
+  static Holding fromJson(JsonObject node, JsonObject json) {
+    JsonObject replica = json.getJsonObject("replica");
+    return new Holding(
+        node.getLong("epoch"),
+        node.getInteger("replicas"),
+        node.getInteger("groupsMax"),
+        node.getBoolean("draining"),
+        json.getLong("deciding", 0L),
+        replica == null ? null : Held.fromJson(replica),
+        json.getBoolean("deleting", false),
+        json.getInteger("tombstones", 0),
+        identities(json.getJsonArray("destroyed")),
+        identities(json.getJsonArray("moved")));
+  }
+
+  private static List<Long> identities(JsonArray array) {
+    return array == null
+        ? List.of()
+        : array.stream().map(each -> ((Number) each).longValue()).toList();
+  }
+
+  /** Returns the facts about the group id; they are empty if the node has never seen it. */
+  JsonObject toJson() {
+    JsonObject json = new JsonObject();
+    if (deciding != 0) {
+      json.put("deciding", deciding);
+    }
+    if (replica != null) {
+      json.put("replica", replica.toJson());
+    }
+    if (tombstones > 0) {
+      json.put("deleting", isDeleting)
+          .put("tombstones", tombstones)
+          .put("destroyed", new JsonArray(destroyed))
+          .put("moved", new JsonArray(moved));
+    }
+    return json;
+  }
+}

@@ -1,0 +1,156 @@
+package io.vertxraft.runtime.host.replica;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertxraft.NodeState;
+import io.vertxraft.RaftCommands;
+import io.vertxraft.RaftHostClient;
+import io.vertxraft.RaftHostOptions;
+import io.vertxraft.SessionOptions;
+import io.vertxraft.client.HostClient;
+import io.vertxraft.impl.context.CloseHook;
+import io.vertxraft.protocol.MembershipEntry;
+import io.vertxraft.runtime.NodeRuntime;
+import io.vertxraft.runtime.context.ReplicaView;
+import io.vertxraft.runtime.context.VertxScheduler;
+import io.vertxraft.spi.ClientReply;
+import io.vertxraft.spi.ClientRequest;
+import io.vertxraft.spi.HostChannel;
+import io.vertxraft.spi.RaftScheduler;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+
+/** Gives the application on a host access to all groups, even before the start. Thread-safe. */
+public final class HostAccess {
+  /** Retries cost no connection, so they can follow an election closely. */
+  private static final long RETRY_DELAY_MAX_MS = 250;
+
+  /** The most that a session allows. */
+  private static final int IN_FLIGHT_MAX = 1_000;
+
+  private final String nodeId;
+  private final RaftScheduler scheduler;
+  private final ReplicaTable replicas;
+  private final BiFunction<String, ClientRequest, Future<ClientReply>> router;
+
+  /** The open clients. Confined to the host's context. */
+  private final Set<HostClient> clients = new LinkedHashSet<>();
+
+  /** Carries the calls that no local replica serves. */
+  private final HostClient detour;
+
+  private boolean isClosed;
+
+  /**
+   * Creates the access.
+   *
+   * @param router implements {@link io.vertxraft.RaftHost#serve}
+   */
+  public HostAccess(
+      RaftHostOptions options,
+      RaftScheduler scheduler,
+      ReplicaTable replicas,
+      BiFunction<String, ClientRequest, Future<ClientReply>> router) {
+    this.nodeId = options.getNodeId();
+    this.scheduler = scheduler;
+    this.replicas = replicas;
+    this.router = router;
+    long timeoutMs = options.getGroupDefaults().getApplyTimeoutMs();
+    this.detour =
+        open(
+            new SessionOptions()
+                .setApplyTimeoutMs(Math.min(timeoutMs, TimeUnit.DAYS.toMillis(1)))
+                .setRetryDelayMaxMs(RETRY_DELAY_MAX_MS)
+                .setInFlightMax(IN_FLIGHT_MAX));
+  }
+
+  /** Returns a replica's node if it runs and is a member, and otherwise null. */
+  public static NodeRuntime servingNode(Replica replica, String nodeId) {
+    if (replica == null) {
+      return null;
+    }
+    ReplicaView view = replica.view();
+    MembershipEntry configuration = view.configuration();
+    // The log of an adopted group may not record its members.
+    boolean isMember =
+        configuration.isKnown() ? configuration.member(nodeId) != null : view.leaderId() != null;
+    return view.state() == NodeState.RUNNING && isMember ? replica.node() : null;
+  }
+
+  /**
+   * Like {@link #servingNode}, for a read that waits for recent entries. A follower with a full
+   * disk accepts none, so the read would time out there.
+   */
+  public static NodeRuntime currentNode(Replica replica, String nodeId) {
+    NodeRuntime node = servingNode(replica, nodeId);
+    if (node == null) {
+      return null;
+    }
+    ReplicaView view = replica.view();
+    return view.shortage() != null && view.leaderId() != null && !view.leads() ? null : node;
+  }
+
+  /** See {@link io.vertxraft.RaftHost#group}. */
+  public RaftCommands group(String groupId) {
+    return new RoutedCommands(
+        () -> servingNode(replicas.get(groupId), nodeId),
+        () -> currentNode(replicas.get(groupId), nodeId),
+        detour.group(groupId));
+  }
+
+  /** See {@link io.vertxraft.RaftHost#client}. */
+  public RaftHostClient client(SessionOptions options) {
+    HostClient client = open(options);
+    if (scheduler instanceof VertxScheduler) {
+      CloseHook.addToCallingVerticle(client::abandon, client.ended());
+    }
+    return client;
+  }
+
+  private HostClient open(SessionOptions options) {
+    HostClient client = new HostClient(scheduler, options, new Channel());
+    scheduler.execute(
+        () -> {
+          clients.add(client);
+          client.ended().onComplete(done -> clients.remove(client));
+          if (isClosed) {
+            client.abandon();
+          }
+        });
+    return client;
+  }
+
+  /** Aborts the calls of all clients. Called on the host's context. */
+  public Future<?> close() {
+    isClosed = true;
+    return Future.join(List.copyOf(clients).stream().map(HostClient::abandon).toList());
+  }
+
+  /** Leads to the local router, which chooses the node. */
+  private final class Channel implements HostChannel {
+    @Override
+    public Future<ClientReply> send(
+        String preferredId, String groupId, ClientRequest request, long timeoutMs) {
+      Promise<ClientReply> reply = Promise.promise();
+      router
+          .apply(groupId, request)
+          .onComplete(
+              done -> {
+                if (scheduler.inContext()) {
+                  reply.handle(done);
+                } else {
+                  scheduler.execute(() -> reply.handle(done));
+                }
+              });
+      return reply.future();
+    }
+
+    @Override
+    public Future<Void> close() {
+      return Future.succeededFuture();
+    }
+  }
+}

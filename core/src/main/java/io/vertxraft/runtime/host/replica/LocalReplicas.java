@@ -1,0 +1,391 @@
+package io.vertxraft.runtime.host.replica;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.ThreadingModel;
+import io.vertxraft.Bootstrap;
+import io.vertxraft.GroupOptions;
+import io.vertxraft.Member;
+import io.vertxraft.NodeState;
+import io.vertxraft.RaftOptions;
+import io.vertxraft.StateMachine;
+import io.vertxraft.logging.Logs;
+import io.vertxraft.runtime.NodeRuntime;
+import io.vertxraft.runtime.ReplicaControl;
+import io.vertxraft.runtime.context.GuardedCalls;
+import io.vertxraft.runtime.context.ReplicaFate;
+import io.vertxraft.runtime.context.StateMachineContext;
+import io.vertxraft.runtime.host.link.Throttle;
+import io.vertxraft.spi.GroupCatalog;
+import io.vertxraft.spi.RaftStorage;
+import java.lang.System.Logger;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/**
+ * Stores, runs and deletes this host's replicas. Confined to the host's context. The methods that
+ * change a replica must be called in its {@linkplain #inTurn turn}.
+ */
+public final class LocalReplicas {
+  /** The node of a replica, with what the replica's deletion needs. */
+  private record Run(NodeRuntime node, StateMachine stateMachine, RaftOptions options) {}
+
+  private static final Logger LOG = Logs.of(LocalReplicas.class);
+
+  /** The pause before a failed deletion is repeated, in election timeouts. */
+  private static final int DELETION_PAUSE_TIMEOUTS = 10;
+
+  private final HostParts parts;
+  private final LifecycleCalls calls;
+  private final ReplicaTable table;
+  private final GroupTurns turns;
+
+  /** The nodes that are not closed yet, including those of buried replicas. */
+  private final Map<String, Run> runs = new TreeMap<>();
+
+  /** The ids whose former replica still has data. */
+  private final Set<String> deleting = new HashSet<>();
+
+  /** The replicas that are being stored, and are not in the table yet. */
+  private int storing;
+
+  public LocalReplicas(HostParts parts, LifecycleCalls calls) {
+    this.parts = parts;
+    this.calls = calls;
+    this.table = parts.replicas();
+    this.turns = new GroupTurns(parts.scheduler());
+  }
+
+  /** Runs a change of a group's replica after the earlier ones, unless the host has closed. */
+  public <T> Future<T> inTurn(String groupId, Supplier<Future<T>> change) {
+    return turns.run(
+        groupId,
+        () ->
+            calls.isClosed()
+                ? Future.failedFuture(LifecycleErrors.closed(parts.nodeId()))
+                : change.get());
+  }
+
+  boolean isDeleting(String groupId) {
+    return deleting.contains(groupId);
+  }
+
+  /** Returns the number of replicas that count towards {@code groupsMax}. */
+  int count() {
+    return table.size() + storing;
+  }
+
+  // --- storing and running ----------------------------------------------------------------------
+
+  /** Stores a new replica under a new incarnation, without starting it. */
+  public Future<Replica> store(String groupId, ReplicaRecord record) {
+    if (table.get(groupId) != null || isDeleting(groupId)) {
+      return Future.failedFuture(LifecycleErrors.occupied(parts.nodeId(), groupId));
+    }
+    if (count() >= parts.options().getGroupsMax()) {
+      return Future.failedFuture(
+          LifecycleErrors.full(parts.nodeId(), parts.options().getGroupsMax()));
+    }
+    // Refuses overrides that do not fit this node's defaults.
+    options(groupId, record);
+    storing++;
+    return parts
+        .catalog()
+        .create(groupId, record.encode())
+        .andThen(done -> storing--)
+        .map(this::list);
+  }
+
+  /** Adds a stored replica to the table. */
+  public Replica list(GroupCatalog.Replica stored) {
+    Replica replica =
+        new Replica(
+            stored.groupId(),
+            stored.incarnation(),
+            stored.groupIdentity(),
+            ReplicaRecord.of(stored, parts.nodeId()));
+    table.add(replica);
+    return replica;
+  }
+
+  /**
+   * Starts a prepared replica as a founder.
+   *
+   * @param isNew see {@link ReplicaControl#open}
+   */
+  public Future<Void> found(Replica replica, GroupCharter charter, boolean isNew) {
+    ReplicaRecord record = ReplicaRecord.founder(charter);
+    return parts
+        .catalog()
+        .update(replica.groupId(), record.encode())
+        .compose(
+            stored -> {
+              replica.record(record);
+              return run(replica, isNew);
+            });
+  }
+
+  /** Removes a prepared replica. It has never voted, so it needs no tombstone. */
+  public Future<Void> discard(Replica replica) {
+    return parts.catalog().discard(replica.groupId()).onSuccess(done -> table.remove(replica));
+  }
+
+  /**
+   * Starts a replica that has no node, with a new state machine. A failure is also recorded in the
+   * replica's view.
+   *
+   * @param isNew see {@link ReplicaControl#open}
+   */
+  public Future<Void> run(Replica replica, boolean isNew) {
+    if (calls.isClosed()) {
+      return Future.failedFuture(LifecycleErrors.closed(parts.nodeId()));
+    }
+    replica.stopped(false);
+    return GuardedCalls.guarded(() -> calls.here(newNode(replica).control().open(isNew)))
+        .recover(
+            cause ->
+                close(replica).transform(closed -> Future.failedFuture(failed(replica, cause))));
+  }
+
+  private Throwable failed(Replica replica, Throwable cause) {
+    String why = cause.getMessage() == null ? cause.toString() : cause.getMessage();
+    replica.view(replica.view().ended(NodeState.FAILED, why));
+    String message =
+        format(
+            "the replica of group '%s' on %s cannot start: %s; remove the cause, and start the"
+                + " replica",
+            replica.groupId(), parts.nodeId(), why);
+    LOG.log(calls.isClosed() ? Logger.Level.DEBUG : Logger.Level.ERROR, () -> message, cause);
+    return new IllegalStateException(message, cause);
+  }
+
+  private NodeRuntime newNode(Replica replica) {
+    String groupId = replica.groupId();
+    ReplicaRecord record = replica.record();
+    RaftOptions options = options(groupId, record);
+    StateMachine stateMachine = newStateMachine(groupId);
+    RaftStorage shared = parts.nodeFactory().storage();
+    NodeRuntime node =
+        parts
+            .nodeFactory()
+            .create(
+                options,
+                stateMachine,
+                record.stage() == ReplicaRecord.Stage.ADOPTED
+                    ? shared
+                    : new ReplicaStorage(shared, record),
+                fate(groupId, record),
+                replica::view);
+    runs.put(groupId, new Run(node, stateMachine, options));
+    replica.view(replica.view().ended(NodeState.STARTING, null));
+    replica.node(node);
+    return node;
+  }
+
+  private ReplicaFate fate(String groupId, ReplicaRecord record) {
+    return new ReplicaFate() {
+      @Override
+      public void destroyed(long identity) {
+        parts.scheduler().execute(() -> LocalReplicas.this.destroyed(groupId, identity));
+      }
+
+      /** Hosts bootstrap nothing, and the claimant may be the old leader of a destroyed group. */
+      @Override
+      public boolean canBeClaimed() {
+        return record.stage() == ReplicaRecord.Stage.ADOPTED;
+      }
+    };
+  }
+
+  private StateMachine newStateMachine(String groupId) {
+    return Objects.requireNonNull(
+        parts.stateMachines().apply(groupId), "the state machine factory returned null");
+  }
+
+  /** No hosted replica bootstraps its group: a founder's log already names the voters. */
+  private RaftOptions options(String groupId, ReplicaRecord record) {
+    return parts
+        .options()
+        .forGroup(
+            groupId, members(record), new GroupOptions().setOverrides(record.charter().overrides()))
+        .setBootstrap(Bootstrap.NEVER);
+  }
+
+  /** Returns a replica's first contacts, with the addresses and priorities that they have now. */
+  private List<Member> members(ReplicaRecord record) {
+    if (record.stage() == ReplicaRecord.Stage.ADOPTED) {
+      return parts.options().getNodes();
+    }
+    Map<String, Member> byAddress = new LinkedHashMap<>();
+    for (Member stored : record.members()) {
+      Member known = parts.nodes().get(stored.getNodeId());
+      // A node that has left the cluster must not claim an address that another has taken over.
+      if (known == null) {
+        byAddress.putIfAbsent(stored.getHost() + ":" + stored.getPort(), stored);
+      } else {
+        byAddress.put(known.getHost() + ":" + known.getPort(), known);
+      }
+    }
+    return List.copyOf(byAddress.values());
+  }
+
+  /** Closes a replica's node, which first transfers its leadership. */
+  public Future<Void> close(Replica replica) {
+    Run run = runs.get(replica.groupId());
+    if (run == null) {
+      return Future.succeededFuture();
+    }
+    return calls
+        .here(run.node().close().transform(closed -> run.node().control().standing()))
+        .map(
+            standing -> {
+              runs.remove(replica.groupId(), run);
+              if (standing.identity() != 0) {
+                replica.lastStanding(standing);
+              }
+              replica.node(null);
+              replica.view(replica.view().ended(NodeState.STOPPED, null));
+              return null;
+            });
+  }
+
+  /** Returns a replica's standing, whether or not it runs. */
+  public Future<ReplicaControl.Standing> standing(Replica replica) {
+    NodeRuntime node = replica.node();
+    return node == null
+        ? Future.succeededFuture(replica.lastStanding())
+        : calls.here(node.control().standing());
+  }
+
+  /**
+   * Closes all nodes without waiting for turns, leaders first. Their transfers are paced, but a
+   * slow one delays the next by at most a heartbeat interval, so that timeouts overlap.
+   */
+  public Future<Void> closeAll() {
+    Throttle pace = new Throttle(parts.scheduler(), parts.options().getCampaignsMax());
+    List<String> groupIds = new ArrayList<>(runs.keySet());
+    groupIds.sort(
+        Comparator.comparing(id -> table.get(id) == null || !table.get(id).view().leads()));
+    List<Future<Void>> closing = new ArrayList<>();
+    for (String groupId : groupIds) {
+      NodeRuntime node = runs.get(groupId).node();
+      Replica replica = table.get(groupId);
+      closing.add(
+          pace.run(() -> calls.atMost(calls.heartbeatNanos(), node.close()))
+              .compose(begun -> replica == null ? calls.here(node.close()) : close(replica)));
+    }
+    return LifecycleCalls.settled(closing);
+  }
+
+  // --- deletion ---------------------------------------------------------------------------------
+
+  /** Deletes the replica of a group whose terminal entry is committed, in a turn of its own. */
+  public Future<Void> destroyed(String groupId, long identity) {
+    return inTurn(
+        groupId,
+        () -> {
+          Replica replica = table.get(groupId);
+          return replica == null || identity == 0 || replica.identity() != identity
+              ? Future.succeededFuture()
+              : remove(replica, Tombstone.DESTROYED);
+        });
+  }
+
+  /**
+   * Replaces a replica by a tombstone, and only then deletes its data. Without the tombstone, a
+   * delayed request could recreate the replica, and a crash could leave half of it running.
+   *
+   * @param removalIndex see {@link Tombstone#removalIndex}
+   */
+  public Future<Void> remove(Replica replica, long removalIndex) {
+    String groupId = replica.groupId();
+    Run run = runs.get(groupId);
+    Tombstone tombstone = new Tombstone(replica.identity(), removalIndex, threading(replica));
+    if (run != null && tombstone.isDestroyed()) {
+      run.node().control().markDestroyed();
+    }
+    return parts
+        .catalog()
+        .bury(groupId, tombstone.encode())
+        .compose(
+            buried -> {
+              table.add(groupId, tombstone);
+              table.remove(replica);
+              deleting.add(groupId);
+              return close(replica);
+            })
+        .compose(closed -> delete(groupId, tombstone, run));
+  }
+
+  private ThreadingModel threading(Replica replica) {
+    String override = replica.record().charter().overrides().getString("stateMachineThreading");
+    return override == null
+        ? parts.options().getGroupDefaults().getStateMachineThreading()
+        : ThreadingModel.valueOf(override);
+  }
+
+  /** Resumes a deletion that a crash has interrupted. */
+  public void resumeDeletion(String groupId, Tombstone tombstone, Throttle throttle) {
+    deleting.add(groupId);
+    Future<Void> unused =
+        throttle.run(() -> inTurn(groupId, () -> delete(groupId, tombstone, null)));
+  }
+
+  /**
+   * Deletes a buried replica's data. A failure is logged and retried, and keeps the id occupied.
+   *
+   * @param run the replica's last run, or null if it had none
+   */
+  private Future<Void> delete(String groupId, Tombstone tombstone, Run run) {
+    return GuardedCalls.guarded(() -> destroyState(groupId, tombstone, run))
+        .compose(destroyed -> parts.catalog().delete(groupId))
+        .onSuccess(deleted -> deleting.remove(groupId))
+        .otherwise(
+            cause -> {
+              LOG.log(
+                  calls.isClosed() ? Logger.Level.DEBUG : Logger.Level.ERROR,
+                  () ->
+                      format(
+                          "%s cannot delete the data of group '%s', and will retry",
+                          parts.nodeId(), groupId),
+                  cause);
+              calls
+                  .pause(DELETION_PAUSE_TIMEOUTS * parts.electionTimeoutNanos())
+                  .onSuccess(over -> inTurn(groupId, () -> delete(groupId, tombstone, run)));
+              return null;
+            });
+  }
+
+  private Future<Void> destroyState(String groupId, Tombstone tombstone, Run run) {
+    if (calls.isClosed()) {
+      return Future.failedFuture(LifecycleErrors.closed(parts.nodeId()));
+    }
+    StateMachine stateMachine = run == null ? newStateMachine(groupId) : run.stateMachine();
+    RaftOptions options =
+        run == null
+            ? options(groupId, ReplicaRecord.ADOPTED)
+                .setStateMachineThreading(tombstone.threading())
+            : run.options();
+    StateMachineContext context =
+        parts.nodeFactory().stateMachineContext(run == null ? null : run.node(), options);
+    Promise<Void> destroyed = Promise.promise();
+    context
+        .open()
+        .onComplete(
+            executor ->
+                executor.execute(
+                    () -> GuardedCalls.guarded(stateMachine::destroy).onComplete(destroyed)),
+            destroyed::fail);
+    return calls.here(destroyed.future()).eventually(() -> calls.here(context.close()));
+  }
+}

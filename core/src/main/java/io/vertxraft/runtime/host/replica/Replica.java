@@ -1,0 +1,105 @@
+package io.vertxraft.runtime.host.replica;
+
+import io.vertxraft.runtime.NodeRuntime;
+import io.vertxraft.runtime.ReplicaControl;
+import io.vertxraft.runtime.context.ReplicaView;
+
+/** A replica on this host. Written on the host's context; readable from any thread. */
+public final class Replica {
+  private final String groupId;
+  private final long incarnation;
+
+  /** The identity that the storage held at the start, or 0. A forced recovery changes only this. */
+  private final long storedIdentity;
+
+  private volatile ReplicaRecord record;
+  private volatile NodeRuntime node;
+  private volatile ReplicaView view = ReplicaView.STARTING;
+
+  /** The replica's standing when its last node was closed. */
+  private ReplicaControl.Standing lastStanding = ReplicaControl.Standing.NONE;
+
+  /** Whether {@code stopReplica} has stopped it, as opposed to a failure or a restart. */
+  private boolean isStopped;
+
+  /** The consecutive sweeps of {@code ReplicaAudit} in which the replica had no leader. */
+  private int doubts;
+
+  Replica(String groupId, long incarnation, long storedIdentity, ReplicaRecord record) {
+    this.storedIdentity = storedIdentity;
+    this.groupId = groupId;
+    this.incarnation = incarnation;
+    this.record = record;
+  }
+
+  public String groupId() {
+    return groupId;
+  }
+
+  /** Returns the random number that distinguishes this replica from all others of its node. */
+  public long incarnation() {
+    return incarnation;
+  }
+
+  /** Returns the group's identity, also while the replica is not running; 0 if it is unknown. */
+  public long identity() {
+    long running = view.identity();
+    long known = running == 0 ? storedIdentity : running;
+    return known == 0 ? record.identity() : known;
+  }
+
+  /** Returns whether the replica is only reserved for a creation that may still be aborted. */
+  public boolean isPrepared() {
+    return record.stage() == ReplicaRecord.Stage.PREPARED;
+  }
+
+  /** Returns the replica's node, or null if it is prepared, stopped or could not start. */
+  public NodeRuntime node() {
+    return node;
+  }
+
+  /** Returns the replica's latest view. */
+  public ReplicaView view() {
+    return view;
+  }
+
+  public ReplicaRecord record() {
+    return record;
+  }
+
+  public void record(ReplicaRecord newRecord) {
+    record = newRecord;
+  }
+
+  public void node(NodeRuntime newNode) {
+    node = newNode;
+  }
+
+  public void view(ReplicaView newView) {
+    view = newView;
+  }
+
+  ReplicaControl.Standing lastStanding() {
+    return lastStanding;
+  }
+
+  void lastStanding(ReplicaControl.Standing standing) {
+    lastStanding = standing;
+  }
+
+  public boolean isStopped() {
+    return isStopped;
+  }
+
+  public void stopped(boolean stopped) {
+    isStopped = stopped;
+  }
+
+  public int doubts() {
+    return doubts;
+  }
+
+  public void doubts(int count) {
+    doubts = count;
+  }
+}

@@ -1,0 +1,126 @@
+package io.vertxraft.runtime.host.replica;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.Member;
+import io.vertxraft.spi.GroupCatalog;
+import java.util.List;
+
+/**
+ * What the catalogue stores about a replica. The format is JSON with a version.
+ *
+ * @param stage how the replica came to this node
+ * @param charter the group's charter; its incarnations are unknown while the stage is {@code
+ *     PREPARED}
+ * @param identity the group's identity when the replica was created; 0 if it is adopted
+ * @param admission the index of a committed configuration that lists this replica
+ * @param members the nodes that the replica contacts until its log names the members
+ * @param coordinatorEpoch identifies the process that coordinates a prepared replica's creation
+ */
+public record ReplicaRecord(
+    Stage stage,
+    GroupCharter charter,
+    long identity,
+    long admission,
+    List<Member> members,
+    long coordinatorEpoch) {
+  /** The record of a replica that a plain node has written, which the catalogue holds as empty. */
+  static final ReplicaRecord ADOPTED =
+      new ReplicaRecord(Stage.ADOPTED, GroupCharter.ADOPTED, 0, 0, List.of(), 0);
+
+  private static final int VERSION = 1;
+
+  /** The origin of a replica. The names are part of the format. */
+  public enum Stage {
+    /** Reserved for a creation whose outcome is not known here. It has never run. */
+    PREPARED,
+    /** Bound by the charter, so its log begins with the charter's entry. */
+    FOUNDER,
+    /** Requested by a leader. It starts empty, and never bootstraps a group. */
+    JOINER,
+    /** Written by a plain node. */
+    ADOPTED
+  }
+
+  public static ReplicaRecord prepared(GroupCharter charter, long coordinatorEpoch) {
+    return ofFounder(Stage.PREPARED, charter, coordinatorEpoch);
+  }
+
+  public static ReplicaRecord founder(GroupCharter charter) {
+    return ofFounder(Stage.FOUNDER, charter, 0);
+  }
+
+  private static ReplicaRecord ofFounder(Stage stage, GroupCharter charter, long epoch) {
+    List<Member> members = charter.founders().stream().map(GroupCharter::node).toList();
+    return new ReplicaRecord(stage, charter, charter.identity(), 1, members, epoch);
+  }
+
+  public static ReplicaRecord joiner(
+      GroupCharter charter, long identity, long admission, List<Member> members) {
+    return new ReplicaRecord(Stage.JOINER, charter, identity, admission, members, 0);
+  }
+
+  /**
+   * Decodes the record of a stored replica.
+   *
+   * @throws IllegalStateException if a newer release has written it
+   */
+  static ReplicaRecord of(GroupCatalog.Replica stored, String nodeId) {
+    if (stored.record().length == 0) {
+      return ADOPTED;
+    }
+    ReplicaRecord record = fromJson(new JsonObject(Buffer.buffer(stored.record())));
+    // The coordinator writes its record before it knows the incarnation that the write draws.
+    return record.stage == Stage.FOUNDER && record.charter.coordinator().equals(nodeId)
+        ? founder(record.charter.with(nodeId, stored.incarnation()))
+        : record;
+  }
+
+  public static ReplicaRecord fromJson(JsonObject json) {
+    requireVersion("replica", json, VERSION);
+    Stage stage = Stage.valueOf(json.getString("stage"));
+    GroupCharter charter = GroupCharter.fromJson(json.getJsonObject("charter"));
+    if (stage != Stage.JOINER) {
+      return ofFounder(stage, charter, json.getLong("coordinatorEpoch", 0L));
+    }
+    return joiner(
+        charter,
+        json.getLong("identity"),
+        json.getLong("admission"),
+        json.getJsonArray("members").stream().map(each -> new Member((JsonObject) each)).toList());
+  }
+
+  /** Fails if a stored record has another format than the given one. */
+  static void requireVersion(String what, JsonObject json, int supported) {
+    if (json.getInteger("version", 0) != supported) {
+      throw new IllegalStateException(
+          format(
+              "a %s record has format version %s, but this release reads only version %d: run the"
+                  + " release that wrote it",
+              what, json.getValue("version"), supported));
+    }
+  }
+
+  public JsonObject toJson() {
+    JsonObject json =
+        new JsonObject()
+            .put("version", VERSION)
+            .put("stage", stage.name())
+            .put("charter", charter.toJson());
+    if (stage == Stage.PREPARED) {
+      json.put("coordinatorEpoch", coordinatorEpoch);
+    } else if (stage == Stage.JOINER) {
+      json.put("identity", identity)
+          .put("admission", admission)
+          .put("members", new JsonArray(members.stream().map(Member::toJson).toList()));
+    }
+    return json;
+  }
+
+  byte[] encode() {
+    return toJson().toBuffer().getBytes();
+  }
+}

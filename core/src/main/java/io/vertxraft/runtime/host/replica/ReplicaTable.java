@@ -1,0 +1,65 @@
+package io.vertxraft.runtime.host.replica;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * The replicas and tombstones on this host. Written on the host's context; readable from any
+ * thread.
+ */
+public final class ReplicaTable {
+  private final NavigableMap<String, Replica> replicas = new ConcurrentSkipListMap<>();
+
+  /** The tombstones of each group id, oldest first. */
+  private final Map<String, List<Tombstone>> tombstones = new ConcurrentHashMap<>();
+
+  private volatile int size;
+
+  /** Returns the replica of a group, or null. */
+  public Replica get(String groupId) {
+    return replicas.get(groupId);
+  }
+
+  /** Returns all replicas by group id. */
+  public NavigableMap<String, Replica> all() {
+    return Collections.unmodifiableNavigableMap(replicas);
+  }
+
+  public int size() {
+    return size;
+  }
+
+  /** Returns whether a group was destroyed; identity 0 matches any. */
+  public boolean isDestroyed(String groupId, long identity) {
+    return tombstones(groupId).stream()
+        .anyMatch(stone -> stone.isDestroyed() && (identity == 0 || stone.identity() == identity));
+  }
+
+  /** Returns whether a tombstone is newer than the admission of a replica to its group. */
+  public boolean outdates(String groupId, long identity, long admission) {
+    return tombstones(groupId).stream().anyMatch(stone -> stone.outdates(identity, admission));
+  }
+
+  List<Tombstone> tombstones(String groupId) {
+    return tombstones.getOrDefault(groupId, List.of());
+  }
+
+  public void add(String groupId, Tombstone tombstone) {
+    tombstones.computeIfAbsent(groupId, id -> new CopyOnWriteArrayList<>()).add(tombstone);
+  }
+
+  public void add(Replica replica) {
+    replicas.put(replica.groupId(), replica);
+    size = replicas.size();
+  }
+
+  void remove(Replica replica) {
+    replicas.remove(replica.groupId(), replica);
+    size = replicas.size();
+  }
+}

@@ -1,0 +1,2 @@
+/** Finds the nodes of a group, and relays requests to them. */
+package io.vertxraft.runtime.host.routing;

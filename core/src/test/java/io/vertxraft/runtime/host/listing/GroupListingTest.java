@@ -1,0 +1,124 @@
+package io.vertxraft.runtime.host.listing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.json.JsonArray;
+import io.vertxraft.DrainReport.Step;
+import io.vertxraft.GroupInfo;
+import io.vertxraft.GroupState;
+import io.vertxraft.runtime.host.balancing.MovePlan;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/** The rows of listings, their merging, and the moves that are planned from them. */
+class GroupListingTest {
+  private static final List<String> THREE = List.of("n1", "n2", "n3");
+  private static final Set<String> ALL = new TreeSet<>(THREE);
+
+  private static ReplicaRow row(
+      GroupState state, String leaderId, long term, long identity, boolean leads) {
+    return new ReplicaRow(
+        new GroupInfo("g", state, leaderId, term, THREE, List.of(), 9, "why"), identity, leads);
+  }
+
+  @Test
+  void theFormOfARowIsFixedAndMayGrow() {
+    String sent = "[\"g\",\"DEGRADED\",\"n1\",4,\"n1,n2,n3\",\"\",9,\"why\",-7,true";
+    ReplicaRow row = row(GroupState.DEGRADED, "n1", 4, -7, true);
+
+    assertThat(row.toJson().encode()).isEqualTo(sent + ",\"\"]");
+    assertThat(ReplicaRow.fromJson(new JsonArray(sent + "]"), new TreeMap<>())).isEqualTo(row);
+    JsonArray grown = new JsonArray(sent + ",\"n1,n3\",\"later\"]");
+    assertThat(ReplicaRow.fromJson(grown, new TreeMap<>()).info().inSync())
+        .containsExactly("n1", "n3");
+    JsonArray newer = new JsonArray(sent.replace("DEGRADED", "SPLITTING") + "]");
+    assertThat(ReplicaRow.fromJson(newer, new TreeMap<>())).isEqualTo(row);
+  }
+
+  private static ReplicaRow ledByN1(boolean leads, long term, String... inSync) {
+    GroupInfo info =
+        new GroupInfo(
+            "g", GroupState.ACTIVE, "n1", term, THREE, List.of(), 9, null, List.of(inSync));
+    return new ReplicaRow(info, 1, leads);
+  }
+
+  private static List<String> inSync(Map<String, ReplicaRow> rows) {
+    return GroupMerge.of(rows, rows.keySet()).inSync();
+  }
+
+  @Test
+  void aVoterIsInSyncOnlyIfTheLeaderAndTheVoterItselfReportIt() {
+    ReplicaRow leader = ledByN1(true, 4, "n1", "n2", "n3");
+    ReplicaRow n2 = ledByN1(false, 4, "n2");
+    ReplicaRow n3 = ledByN1(false, 4, "n3");
+
+    assertThat(inSync(Map.of("n1", leader, "n2", n2, "n3", n3))).isEqualTo(THREE);
+    assertThat(inSync(Map.of("n1", leader, "n3", n3))).containsExactly("n1", "n3");
+    assertThat(inSync(Map.of("n1", leader, "n2", ledByN1(false, 4), "n3", ledByN1(false, 3, "n3"))))
+        .containsExactly("n1");
+    assertThat(inSync(Map.of("n1", ledByN1(true, 4, "n1", "n2"), "n2", n2, "n3", n3)))
+        .containsExactly("n1", "n2");
+    assertThat(inSync(Map.of("n2", n2, "n3", n3))).isEmpty();
+  }
+
+  @Test
+  void theLeaderOfTheNewestTermIsBelieved() {
+    Map<String, ReplicaRow> rows =
+        Map.of(
+            "n1",
+            row(GroupState.ACTIVE, "n1", 4, 1, true),
+            "n2",
+            row(GroupState.QUIESCENT, "n2", 5, 1, true),
+            "n3",
+            row(GroupState.NO_LEADER, null, 5, 1, false));
+
+    assertThat(GroupMerge.of(rows, ALL)).isEqualTo(rows.get("n2").info());
+  }
+
+  @Test
+  void aFollowerIsBelievedOnlyIfItsLeaderHasNotAnswered() {
+    Map<String, ReplicaRow> rows = Map.of("n2", row(GroupState.ACTIVE, "n1", 4, 1, false));
+
+    assertThat(GroupMerge.of(rows, Set.of("n2")).leaderId()).isEqualTo("n1");
+    assertThat(GroupMerge.of(rows, ALL).state()).isEqualTo(GroupState.NO_LEADER);
+  }
+
+  @Test
+  void aFailedReplicaShowsAndAFormerGroupOfTheSameIdDoesNot() {
+    ReplicaRow leader = row(GroupState.ACTIVE, "n1", 1, 2, true);
+    ReplicaRow former = row(GroupState.NO_LEADER, null, 8, 1, false);
+
+    GroupInfo merged =
+        GroupMerge.of(
+            Map.of("n1", leader, "n2", row(GroupState.FAILED, null, 1, 2, false), "n4", former),
+            ALL);
+
+    assertThat(merged)
+        .isEqualTo(new GroupInfo("g", GroupState.FAILED, "n1", 1, THREE, List.of(), 9, "n2: why"));
+  }
+
+  @Test
+  void aPlanEvensOutTenThousandGroupsWithinTheCapacities() {
+    List<GroupInfo> groups = new ArrayList<>();
+    for (int i = 0; i < 10_000; i++) {
+      groups.add(new GroupInfo("g" + i, GroupState.QUIESCENT, "n1", 1, THREE, List.of(), 1, null));
+    }
+    Map<String, Integer> capacities =
+        Map.of("n1", 10_000, "n2", 10_000, "n3", 10_000, "n4", 10_000, "n5", 2_000);
+
+    List<Step> steps = new MovePlan(groups, capacities, Map.of()).even();
+
+    Map<String, Integer> gains = new TreeMap<>();
+    for (Step step : steps) {
+      gains.merge(step.from(), -1, Integer::sum);
+      gains.merge(step.to(), 1, Integer::sum);
+    }
+    assertThat(gains.values()).containsExactly(-3_000, -3_000, -3_000, 7_000, 2_000);
+    assertThat(steps).hasSize(9_000);
+  }
+}

@@ -1,0 +1,71 @@
+package io.vertxraft.runtime.host.liveness;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertxraft.Member;
+import io.vertxraft.NodeState;
+import io.vertxraft.protocol.MembershipEntry;
+import io.vertxraft.runtime.context.ReplicaView;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class PingTest {
+  private static final Ping PING =
+      new Ping(1, 2, 3, 4, 5, 6, 7, Ping.DRAINING, 1_000, 10, new Member("n2", "h", 40_000, 3));
+  private static final String GOLDEN =
+      "01"
+          + "0000000000000001"
+          + "0000000000000002"
+          + "0000000000000003"
+          + "0000000000000004"
+          + "0000000000000005"
+          + "00000006"
+          + "00000007"
+          + "01"
+          + "000003e8"
+          + "0000000a"
+          + "03"
+          + "9c40"
+          + "0001"
+          + "68";
+
+  @Test
+  void theFormatIsStableAndMayBeExtended() {
+    assertThat(HexFormat.of().formatHex(PING.encode())).isEqualTo(GOLDEN);
+    assertThat(Ping.decode("n2", HexFormat.of().parseHex(GOLDEN + "ffff"), null)).isEqualTo(PING);
+  }
+
+  @Test
+  void aTruncatedPingIsDropped() {
+    byte[] frame = PING.encode();
+    for (int length = 1; length < frame.length; length++) {
+      assertThat(Ping.decode("n2", Arrays.copyOf(frame, length), PING)).isNull();
+    }
+  }
+
+  @Test
+  void theKeyOfALeadershipIsStable() {
+    ReplicaView view =
+        new ReplicaView(
+            NodeState.RUNNING,
+            77,
+            1,
+            3,
+            "n1",
+            true,
+            true,
+            false,
+            MembershipEntry.UNKNOWN,
+            MembershipEntry.UNKNOWN,
+            0,
+            0,
+            List.of(),
+            null,
+            null,
+            false);
+
+    assertThat(LeaderDigests.key("t42", view)).isEqualTo(4756673254522552307L);
+  }
+}
