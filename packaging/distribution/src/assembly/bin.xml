@@ -86,6 +86,7 @@
         <include>LICENSE</include>
         <include>CHANGELOG.md</include>
         <include>SECURITY.md</include>
+        <include>UPGRADING.md</include>
         <include>docs/**</include>
       </includes>
       <fileMode>0644</fileMode>

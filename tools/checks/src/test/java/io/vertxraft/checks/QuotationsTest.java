@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 class QuotationsTest {
   /** The design quotes concepts, and the migration guide quotes other libraries. */
   private static final String PAGES =
-      "README\\.md|docs/(?!design\\.md|guide/migration\\.md).*\\.md";
+      "(README|UPGRADING)\\.md|docs/(?!design\\.md|guide/migration\\.md).*\\.md";
 
   private static final String SOURCES = ".*/src/main/.*\\.(java|js|html)";
   private static final Pattern QUOTATION = Pattern.compile("`([^`]*)`|\"([^\"`]*)\"");
