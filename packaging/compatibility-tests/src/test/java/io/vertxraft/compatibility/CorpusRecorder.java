@@ -20,6 +20,12 @@ public final class CorpusRecorder {
   /** In an archive: the replies that the release gives when it resumes the script on that data. */
   static final String REPLIES = "replies.txt";
 
+  /**
+   * A handler of this model needs an {@code EnumSet}, whose class 9bddcff8 does not save. No
+   * release can resume such a snapshot.
+   */
+  private static final String WITHOUT_SNAPSHOT = "AccessControl";
+
   private CorpusRecorder() {}
 
   /** Adds an archive for each model that the directory lacks, unless the release cannot run it. */
@@ -28,7 +34,8 @@ public final class CorpusRecorder {
     Vertx vertx = Vertx.vertx();
     for (String name : Corpus.NAMES) {
       Path archive = directory.resolve(name + ".zip");
-      for (String content : List.of("snapshot", "log")) {
+      for (String content :
+          name.equals(WITHOUT_SNAPSHOT) ? List.of("log") : List.of("snapshot", "log")) {
         try {
           if (!Files.exists(archive)) {
             Path root = Path.of(name, content);

@@ -30,7 +30,6 @@ class CorpusTest {
       Map.of(
           COMMIT_9BDDCFF8,
           Set.of(
-              "AccessControl",
               "DoorLocks",
               "Inventory",
               "JobQueue",
