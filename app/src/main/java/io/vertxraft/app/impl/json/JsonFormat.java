@@ -239,7 +239,7 @@ public final class JsonFormat {
     return Codec.of(
         plain::encode,
         bytes ->
-            SortedInputs.hasMarks(bytes.getBytes())
+            SortedInputs.hasMarks(bytes)
                 ? SortedInputs.read(sortingReader().forType(type), bytes.getBytes())
                 : plain.decode(bytes));
   }
@@ -247,7 +247,8 @@ public final class JsonFormat {
   private synchronized ObjectReader sortingReader() {
     if (sortingReader == null) {
       SimpleModule module =
-          new SimpleModule("vertx-raft-sorted").setDeserializerModifier(new SortedInputs());
+          new SimpleModule("vertx-raft-sorted")
+              .setDeserializerModifier(new OrderedContainers(true));
       sortingReader =
           GraphReader.extend(inputs.extendedMapper().copy().registerModule(module))
               .reader(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
@@ -274,7 +275,7 @@ public final class JsonFormat {
                 name ->
                     mapping(
                         current(base.copy()),
-                        orderedSets().setDeserializerModifier(new SortedOutputs())))
+                        orderedSets().setDeserializerModifier(new OrderedContainers(false))))
             .extendedMapper();
     return codec(
         outputs,
