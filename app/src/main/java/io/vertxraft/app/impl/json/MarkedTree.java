@@ -5,9 +5,11 @@ import static io.vertxraft.impl.text.Text.format;
 import com.fasterxml.jackson.core.JsonToken;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.shareddata.Shareable;
 import io.vertxraft.app.impl.json.Marks.Mark;
 import io.vertxraft.app.impl.json.Marks.Role;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,8 +23,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A state as a tree for a migration. A map or list keeps its mark if the migration moves it, or
- * replaces it by a copy.
+ * A state as a tree for a migration. A value keeps its mark if the migration moves or copies it. A
+ * new one gets the mark of the value that it has replaced.
  */
 final class MarkedTree {
   /** The number in an {@code "@id"} or {@code "@ref"}. A copy of the tree keeps its class. */
@@ -36,14 +38,31 @@ final class MarkedTree {
     }
   }
 
-  /** The mark of a value, which for a scalar applies only while that is unchanged. */
-  private record Marked(Mark mark, Object value) {}
+  /** A map, a list or a marked scalar as it was read. Its path is a hash. */
+  private record Origin(Mark mark, long path, Object scalar, int size) {}
 
-  /** The marks of maps and lists, and those of scalars by their container and their key. */
-  private final IdentityHashMap<Object, Mark> ofContainers = new IdentityHashMap<>();
+  /** A map whose deep copy has the same origin. */
+  @SuppressWarnings("serial")
+  private final class Entries extends LinkedHashMap<String, Object> implements Shareable {
+    @Override
+    public Shareable copy() {
+      return copied(this, new JsonObject(this).copy());
+    }
+  }
 
-  private final IdentityHashMap<Object, Map<Object, Marked>> ofScalars = new IdentityHashMap<>();
-  private final Map<Long, Marked> marksAt = new HashMap<>();
+  /** A list whose deep copy has the same origin. */
+  @SuppressWarnings("serial")
+  private final class Elements extends ArrayList<Object> implements Shareable {
+    @Override
+    public Shareable copy() {
+      return copied(this, new JsonArray(this).copy());
+    }
+  }
+
+  private final IdentityHashMap<Object, Origin> origins = new IdentityHashMap<>();
+
+  /** By their paths; after the migration, only those that it has removed. */
+  private final Map<Long, Origin> replaceable = new HashMap<>();
 
   /** The first value that was written with each id. */
   private final Map<Integer, Object> shared = new HashMap<>();
@@ -51,36 +70,55 @@ final class MarkedTree {
   /** Reads the state at the current token. */
   @SuppressWarnings("unchecked") // as it was read
   JsonObject read(Marks.Input in) throws IOException {
-    return new JsonObject((Map<String, Object>) read(this, "", in, 0));
+    return new JsonObject((Map<String, Object>) read(in, 0));
   }
 
-  /** Reads the value at the current token; {@code path} is a hash. */
-  private Object read(Object owner, Object key, Marks.Input in, long path) throws IOException {
+  private Object read(Marks.Input in, long path) throws IOException {
     Mark mark = GraphReader.markAt(in);
     boolean isScalar = in.currentToken().isScalarValue();
     Object value = readContent(in, mark, path);
-    if (mark != Mark.NONE) {
-      Marked marked = new Marked(mark, isScalar ? value : null);
-      // Another object may take the place of a linked one.
-      if (mark.role() == Role.COPY) {
-        marksAt.put(path, marked);
-      }
-      if (isScalar) {
-        ofScalars.computeIfAbsent(owner, first -> new HashMap<>()).put(key, marked);
-      } else {
-        ofContainers.put(value, mark);
-      }
+    if (value == null || (isScalar && mark == Mark.NONE)) {
+      return value;
+    }
+    value = distinct(value);
+    Origin origin =
+        new Origin(
+            mark, path, isScalar ? value : null, value instanceof List<?> list ? list.size() : 0);
+    origins.put(value, origin);
+    // Another object may take the place of a linked one.
+    if (mark.role() == Role.COPY && (mark != Mark.NONE || value instanceof List)) {
+      replaceable.put(path, origin);
     }
     return value;
+  }
+
+  /** Returns an instance that no other place has. */
+  @SuppressWarnings({"removal", "deprecation", "BoxedPrimitiveConstructor"}) // valueOf has a cache
+  private static Object distinct(Object value) {
+    if (value instanceof Integer number) {
+      return new Integer(number);
+    }
+    if (value instanceof Boolean flag) {
+      return new Boolean(flag);
+    }
+    if (value instanceof BigDecimal number) {
+      return new BigDecimal(number.unscaledValue(), number.scale());
+    }
+    return value instanceof String text ? new String(text) : value;
+  }
+
+  private Shareable copied(Object original, Shareable copy) {
+    origins.put(GraphWriter.contentOf(copy), origins.get(original));
+    return copy;
   }
 
   private Object readContent(Marks.Input in, Mark mark, long path) throws IOException {
     return switch (in.currentToken()) {
       case START_OBJECT -> {
-        Map<String, Object> object = new LinkedHashMap<>();
+        Map<String, Object> object = new Entries();
         for (String name; (name = in.nextFieldName()) != null; ) {
           in.nextToken();
-          object.put(name, read(object, name, in, Fingerprint.mix(path, Fingerprint.hash(name))));
+          object.put(name, read(in, Fingerprint.mix(path, Fingerprint.hash(name))));
         }
         if (mark.definesObject() || mark.role() == Role.REFERENCE) {
           object.put(mark.definesObject() ? Mark.ID : Mark.REF, new Link(mark));
@@ -88,9 +126,9 @@ final class MarkedTree {
         yield object;
       }
       case START_ARRAY -> {
-        List<Object> array = new ArrayList<>();
+        List<Object> array = new Elements();
         while (in.nextToken() != JsonToken.END_ARRAY) {
-          array.add(read(array, array.size(), in, Fingerprint.mix(path, array.size())));
+          array.add(read(in, Fingerprint.mix(path, array.size())));
         }
         if (mark.role() == Role.REFERENCE) {
           array.set(1, new Link(mark));
@@ -109,21 +147,46 @@ final class MarkedTree {
 
   /** Writes the converted state. */
   void write(JsonObject state, Marks.Output out) throws IOException {
-    write(this, "", state, out, 0);
+    findKept(state);
+    write(state, out, 0, false);
   }
 
-  /** Copies of a shared value stay shared if the migration has left them equal. */
-  private void write(Object owner, Object key, Object value, Marks.Output out, long path)
+  private void findKept(Object value) {
+    Object content = GraphWriter.contentOf(value);
+    if (origins.get(content) != null) {
+      replaceable.remove(origins.get(content).path());
+    }
+    if (content instanceof Map<?, ?> map) {
+      map.values().forEach(this::findKept);
+    } else if (content instanceof List<?> list) {
+      list.forEach(this::findKept);
+    }
+  }
+
+  /** Returns the mark of a value that the migration has created. */
+  private Mark inherited(Object content, Origin replaced, boolean isShifted) {
+    boolean isScalar = !(content instanceof Map || content instanceof List);
+    if (replaced == null
+        || !Objects.equals(replaced.scalar(), isScalar ? content : null)
+        || content == null) {
+      return content instanceof Long ? new Mark("Long", 0, 0, Role.COPY, null) : Mark.NONE;
+    }
+    return isShifted ? new Mark(null, 0, 0, Role.COPY, replaced.mark().kind()) : replaced.mark();
+  }
+
+  /**
+   * Copies of a shared value stay shared if the migration has left them equal.
+   *
+   * @param isShifted whether the path leads through a list whose length has changed
+   */
+  private void write(Object value, Marks.Output out, long path, boolean isShifted)
       throws IOException {
     Object content = GraphWriter.contentOf(value);
-    boolean isScalar = !(content instanceof Map || content instanceof List);
-    Marked found = ofScalars.getOrDefault(owner, Map.of()).getOrDefault(key, marksAt.get(path));
-    boolean applies = found != null && Objects.equals(found.value(), isScalar ? value : null);
+    Origin own = origins.get(content);
+    Origin origin = own == null ? replaceable.get(path) : own;
     Mark link = linkOf(content);
     Mark mark =
-        link != null
-            ? link
-            : ofContainers.getOrDefault(content, applies ? found.mark() : Mark.NONE);
+        link != null ? link : own != null ? own.mark() : inherited(content, origin, isShifted);
     Object first =
         mark.id() == 0 || mark.role() == Role.REFERENCE
             ? null
@@ -148,7 +211,14 @@ final class MarkedTree {
         mark == Mark.NONE
             ? null
             : first == null || areSame(first, content) ? mark : mark.as(Role.COPY, 0));
-    writeContent(content, mark, out, path);
+    boolean isResized =
+        content instanceof List<?> list && (origin == null || origin.size() != list.size());
+    writeContent(
+        content,
+        mark,
+        out,
+        own == null ? path : own.path(),
+        isResized || (isShifted && own == null));
   }
 
   /** Returns the mark of a definition or a reference; null for any other value. */
@@ -157,8 +227,9 @@ final class MarkedTree {
         content instanceof Map<?, ?> map && !(map instanceof SortedMap)
             ? map.get(map.containsKey(Mark.REF) ? Mark.REF : Mark.ID)
             : content instanceof List<?> list && list.size() > 1 ? list.get(1) : null;
+    Origin origin = origins.get(content);
     Mark mark =
-        number instanceof Link link ? link.mark : ofContainers.getOrDefault(content, Mark.NONE);
+        number instanceof Link link ? link.mark : origin == null ? Mark.NONE : origin.mark();
     return mark.role() == Role.COPY ? null : mark;
   }
 
@@ -190,7 +261,7 @@ final class MarkedTree {
     return new JsonArray().add(one).equals(new JsonArray().add(other));
   }
 
-  private void writeContent(Object value, Mark mark, Marks.Output out, long path)
+  private void writeContent(Object value, Mark mark, Marks.Output out, long path, boolean isShifted)
       throws IOException {
     if (value instanceof Map<?, ?> map
         && map.keySet().stream().allMatch(String.class::isInstance)) {
@@ -201,7 +272,7 @@ final class MarkedTree {
         // The generator has written the id.
         if (!mark.definesObject() || !name.equals(Mark.ID)) {
           out.writeFieldName(name);
-          write(map, name, entry.getValue(), out, Fingerprint.mix(path, Fingerprint.hash(name)));
+          write(entry.getValue(), out, Fingerprint.mix(path, Fingerprint.hash(name)), isShifted);
         }
       }
       out.writeEndObject();
@@ -210,8 +281,7 @@ final class MarkedTree {
       out.mark(mark.kind());
       int position = 0;
       for (Object element : list) {
-        write(list, position, element, out, Fingerprint.mix(path, position));
-        position++;
+        write(element, out, Fingerprint.mix(path, position++), isShifted);
       }
       out.writeEndArray();
     } else if (value instanceof String text) {
