@@ -25,10 +25,9 @@ import java.util.Map;
 /**
  * Runs a model's handlers on the calling thread, with virtual time and without Vert.x. Values pass
  * through their codecs, as they do in a group. After a write, it checks that a snapshot would load
- * as the same state. If a JSON state has a hash table of several entries, or a view such as {@code
- * keySet()}, each write also runs on a loaded copy whose hash tables iterate in reverse, and must
- * have the same results there. The larger the state, the more writes of one kind pass between these
- * checks. Not thread-safe.
+ * as the same state. With a JSON state, each write also runs on a loaded copy whose hash tables
+ * iterate in reverse, and must have the same results there. The larger the state, the more writes
+ * of one kind pass between these checks. Not thread-safe.
  *
  * <pre>{@code
  * var seats = TestModel.of(SEATS);

@@ -105,6 +105,9 @@ final class UpgradeCheck {
     String difference;
     try {
       difference = loaded.differenceFrom(replayed);
+      if (difference == null && loaded.repeats() != replayed.repeats()) {
+        difference = "the shared objects";
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSetter;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.Command;
 import io.vertxraft.app.RaftModel;
@@ -29,6 +30,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -289,5 +291,30 @@ class CyclesTest {
 
     assertThat(JSON.save(model.state(), true).json().bytes()).isLessThan(400_000);
     assertThat(structure(model.restart().state())).isEqualTo(expected);
+  }
+
+  /** Reports how many items each load has kept. */
+  static class Probed extends State {
+    static final List<Integer> KEPT = new CopyOnWriteArrayList<>();
+    int last;
+
+    @JsonSetter
+    void setLast(int value) {
+      last = value;
+      KEPT.add(items.size());
+    }
+  }
+
+  @Test
+  void aVerificationDropsElementsDespiteCycles() throws IOException {
+    StateJson<Probed> json = JsonFormat.standard().state(Probed.class, new Probed());
+    Probed state = new Probed();
+    IntStream.range(0, 5_000)
+        .mapToObj(state::add)
+        .filter(user -> user.id % 10 == 0)
+        .forEach(user -> user.slots[0] = user);
+    json.verify(json.save(state, true));
+
+    assertThat(Collections.max(Probed.KEPT)).isBetween(1, 2_500);
   }
 }

@@ -122,7 +122,8 @@ class HandlerContextTest {
     model.apply(new Plan());
     model.apply(new Plan());
     model.advance(Duration.ofSeconds(11));
-    return ids;
+    // Each handler has also run on a loaded copy.
+    return ids.stream().distinct().toList();
   }
 
   @Test

@@ -10,8 +10,13 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.Command;
 import io.vertxraft.app.Query;
 import io.vertxraft.app.RaftModel;
+import io.vertxraft.app.Write;
+import io.vertxraft.app.impl.model.Model;
+import io.vertxraft.app.impl.model.ModelStateMachine;
+import io.vertxraft.app.impl.model.Worker;
 import java.math.BigDecimal;
 import java.sql.Timestamp;
 import java.time.Duration;
@@ -29,6 +34,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.PriorityQueue;
 import java.util.Queue;
@@ -40,13 +46,17 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A snapshot keeps the identities and classes that JSON alone would lose. */
 @SuppressWarnings({"ArrayRecordComponent", "JavaUtilDate"}) // as applications write them
@@ -108,6 +118,7 @@ class ObjectGraphTest {
     Timestamp at;
     Calendar opens;
     Pattern filter;
+    Pattern renamed;
     Note note;
   }
 
@@ -223,6 +234,39 @@ class ObjectGraphTest {
     assertThat(moved.accounts.get("z")).isSameAs(moved.watched.get(0));
     assertThat(changed.watched.get(0).balance).isEqualTo(7);
     assertThat(changed.accounts.get("a").balance).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void marksFollowTheValuesThatAMigrationShiftsOrRenames(boolean copies) {
+    TestModel<State> model =
+        with(
+            saved -> {
+              share(saved);
+              saved.watched.add(new Account());
+              saved.lists.addAll(List.of(List.of(), new ArrayList<>()));
+              saved.settings.put("ids", JsonArray.of(1L, 1, 42L));
+              saved.filter = Pattern.compile("a", Pattern.CASE_INSENSITIVE);
+            });
+    RaftModel<State> next =
+        MODEL
+            .version(1)
+            .migrate(
+                (from, saved) -> {
+                  JsonObject json = copies ? saved.copy() : saved;
+                  json.getJsonArray("watched").add(0, new JsonObject().put("balance", 0));
+                  json.getJsonArray("lists").remove(0);
+                  json.getJsonObject("settings").getJsonArray("ids").remove(0);
+                  return json.put("renamed", json.remove("filter"));
+                });
+
+    State state = model.upgradeTo(next).state();
+
+    assertThat(state.watched.stream().map(state.accounts.get("a")::equals))
+        .containsExactly(false, true, false);
+    assertThat(state.lists.get(0)).isInstanceOf(ArrayList.class);
+    assertThat(state.settings.getJsonArray("ids").stream()).containsExactly(1, 42L);
+    assertThat("A").matches(state.renamed);
   }
 
   private static void assertSameClasses(List<?> loaded, List<?> saved) {
@@ -403,5 +447,82 @@ class ObjectGraphTest {
     assertThat(model.read(new Sorted(false)).names()).containsExactly("aa", "b", "ccc");
     assertThat(model.read(new Sorted(false)).bids().keySet()).containsExactly(101L, 99L);
     assertThatThrownBy(() -> model.read(new Sorted(true))).hasMessageContaining("'names'");
+  }
+
+  @SuppressWarnings("NonApiType") // as applications write it
+  record Bids(
+      ConcurrentNavigableMap<Long, Long> sorted,
+      ConcurrentSkipListSet<Long> prices,
+      HashMap<Long, Long> linked) {}
+
+  record Book() implements Query<Bids> {}
+
+  @Test
+  void aReplyOfAnotherDeclaredClassKeepsItsOrder() {
+    NavigableMap<Long, Long> bids = new TreeMap<>(Map.of(1L, 1L, 2L, 1L)).descendingMap();
+    Bids sent =
+        new Bids(
+            new ConcurrentSkipListMap<>(bids),
+            new ConcurrentSkipListSet<>(bids.navigableKeySet()),
+            new LinkedHashMap<>(bids));
+
+    assertThat(
+            TestModel.of(MODEL.query("book", Book.class, (state, query) -> sent)).read(new Book()))
+        .hasToString(sent.toString());
+  }
+
+  private static int formatOfHead(int formatVersion, Consumer<State> change) {
+    ModelStateMachine<State> machine = new ModelStateMachine<>(Model.of(MODEL), Worker.INLINE);
+    machine.apply(List.of(Command.wakeUp(1, 0).withFormatVersion(formatVersion)));
+    change.accept(machine.state());
+    MemorySnapshot snapshot = new MemorySnapshot(1, 0);
+    machine.saveSnapshot(snapshot.writer()).await();
+    machine.loadSnapshot(snapshot.reader()).await();
+    return snapshot.reader().read("raft-app.json").await().toJsonObject().getInteger("format");
+  }
+
+  @Test
+  void thePreviousReleaseLoadsOnlyWhatItWouldSave() {
+    List<String> readOnly = Collections.unmodifiableList(new ArrayList<>());
+
+    assertThat(formatOfHead(1, ObjectGraphTest::share)).isEqualTo(2);
+    assertThat(formatOfHead(1, state -> state.settings.put("id", new UUID(1, 2)))).isEqualTo(2);
+    assertThat(formatOfHead(1, state -> state.waiting.add(new LinkedBlockingQueue<>(1))))
+        .isEqualTo(2);
+    assertThat(formatOfHead(1, state -> state.settings.put("id", 1L).put("flag", Flag.GIFT)))
+        .isOne();
+    assertThat(formatOfHead(1, state -> state.lists.addAll(List.of(readOnly, readOnly)))).isOne();
+    assertThat(formatOfHead(0, ObjectGraphTest::share)).isOne();
+  }
+
+  record Open() implements Write<Void> {}
+
+  @Test
+  void theReleaseCheckFindsAnObjectThatIsNoLongerShared() {
+    RaftModel<State> sharing =
+        MODEL.writeVoid("open", Open.class, (state, open, ctx) -> share(state));
+    RaftModel<State> copying =
+        MODEL.writeVoid(
+            "open",
+            Open.class,
+            (state, open, ctx) -> {
+              share(state);
+              state.watched.set(0, new Account());
+            });
+    TestModel<State> model = TestModel.of(sharing);
+    model.apply(new Open());
+
+    model.release().check(sharing).assertSafe();
+    assertThatThrownBy(model.release().check(copying)::assertSafe)
+        .hasMessageContaining("the shared objects");
+  }
+
+  @Test
+  void aRecordInATreeIsRefusedWithItsRemedy() {
+    assertThatThrownBy(() -> loaded(state -> state.settings.put("note", new Note("a"))))
+        .hasMessageContaining("JsonObject.mapFrom");
+    assertThat(
+            loaded(state -> state.settings.put("note", JsonObject.mapFrom(new Note("a")))).settings)
+        .hasSize(1);
   }
 }

@@ -192,7 +192,7 @@ class ValuesTest {
             .write("raw", Raw.class, (s, raw, ctx) -> Buffer.buffer(raw.text() + "!"));
 
     assertThat(TestModel.of(custom).apply(new Raw("not json"))).hasToString("not json!");
-    assertThat(decoded).containsExactly("not json");
+    assertThat(decoded).containsOnly("not json");
   }
 
   @Test

@@ -93,4 +93,22 @@ class KotlinTest {
 
     assertThat(TestModel.of(model).read(Note(1, null))).isEqualTo(Note(1, null))
   }
+
+  class Built {
+    var map = mapOf<Int, Int>()
+    var set = setOf<Int>()
+    val counts = mutableMapOf<String, Int>().withDefault { 7 }
+  }
+
+  @Test
+  fun builtContainersKeepTheirOrderAndAMapItsDefault() {
+    val built = TestModel.of(model(false) { Built() })
+    built.state().map = buildMap { putAll(listOf(2 to 0, 1 to 0)) }
+    built.state().set = buildSet { addAll(listOf(2, 1)) }
+    val state = built.restart().restart().state()
+
+    assertThat(state.map.keys).containsExactly(2, 1)
+    assertThat(state.set).containsExactly(2, 1)
+    assertThat(state.counts.getValue("absent")).isEqualTo(7)
+  }
 }

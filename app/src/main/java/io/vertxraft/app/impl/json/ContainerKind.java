@@ -45,7 +45,8 @@ enum ContainerKind {
   /** Returns whether a class forwards to a mutable container that cannot be inspected. */
   static boolean isWrapper(Class<?> type) {
     return Stream.of("Synchronized", "Checked", "SetFromMap", "AsLIFOQueue")
-        .anyMatch(name -> type.getName().startsWith("java.util.Collections$" + name));
+            .anyMatch(name -> type.getName().startsWith("java.util.Collections$" + name))
+        || type.getName().equals("kotlin.collections.MutableMapWithDefaultImpl");
   }
 
   static ContainerKind of(Object container) {
@@ -70,7 +71,7 @@ enum ContainerKind {
     if (type == ArrayList.class
         || type == HashMap.class
         || type == HashSet.class
-        || type == Unordered.Entries.class
+        || Unordered.Entries.class.isAssignableFrom(type)
         || type == Unordered.Elements.class) {
       return PLAIN;
     }

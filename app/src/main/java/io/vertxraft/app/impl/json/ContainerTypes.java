@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.ObjectOutputStream;
 import java.io.OutputStream;
 import java.lang.reflect.Field;
+import java.lang.reflect.Member;
 import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -61,7 +62,6 @@ final class ContainerTypes {
 
   static final UnaryOperator<Object> AS_IS = container -> container;
 
-  private static final int DEFAULT_TABLE_BITS = 4;
   private static final Set<String> HASHED =
       Set.of(
           "HashMap", "HashSet", "Hashtable", "ConcurrentHashMap", "KeySetView", "Set.of", "Map.of");
@@ -106,6 +106,8 @@ final class ContainerTypes {
             CopyOnWriteArrayList::new,
             CopyOnWriteArraySet::new,
             Hashtable::new,
+            Unordered.Entries::new,
+            Unordered.Elements::new,
             Containers.SortedKeys::new,
             Containers.SortedElements::new)
         .forEach(empty -> PLAIN.put(named(empty.get()), () -> new Plan(empty.get(), AS_IS)));
@@ -198,7 +200,11 @@ final class ContainerTypes {
   static String nameOf(Object container, JavaType declared, BeanProperty property) {
     String name = NAMES.get(container.getClass());
     if (name == null) {
-      return null;
+      // Kotlin's buildMap and buildSet keep the order of insertion, but do not declare it.
+      boolean isBuilt = container.getClass().getName().startsWith("kotlin.collections.builders.");
+      return isBuilt && container instanceof Map
+          ? "unmodifiableMap/Entries"
+          : isBuilt && container instanceof Set ? "unmodifiableSet/Elements" : null;
     }
     if (WRAPPERS.containsKey(name)) {
       Object wrapped = wrappedBy(container);
@@ -218,6 +224,11 @@ final class ContainerTypes {
           .orElse(null);
     }
     return name.equals("List.of") && allowsNull((List<?>) container) ? "Stream.toList" : name;
+  }
+
+  /** Returns whether a name has a comparator or a bound, which no wrapper hides. */
+  static boolean hasSetting(String name) {
+    return name.contains(":") && !name.contains("/") && !name.endsWith(":" + Integer.MAX_VALUE);
   }
 
   /** The results of {@code List.of} and {@code Stream.toList} have the same class. */
@@ -380,21 +391,27 @@ final class ContainerTypes {
   }
 
   /**
-   * Gives an empty hash table its saved length.
+   * Gives an empty hash table its saved length. Tables never shrink, so an initializer's that is
+   * longer had been replaced by a handler, unless its field is final.
    *
-   * @param isReplaceable whether nothing else refers to the container
+   * @param field the field whose initializer has created the table, or null
    */
-  static Object withTable(Object empty, int bits, boolean isReplaceable) {
+  static Object withTable(Object empty, int bits, Member field) {
     boolean isMap = empty.getClass() == HashMap.class;
     boolean isPlain = isMap || empty.getClass() == HashSet.class;
     if (bits == 0 || !(isPlain || ContainerKind.of(empty) == ContainerKind.CONCURRENT)) {
       return empty;
     }
-    Object table = empty;
-    if (isPlain && (isReplaceable || bits < DEFAULT_TABLE_BITS)) {
-      table = isMap ? new HashMap<>(1 << bits) : new HashSet<>(1 << bits);
-    }
-    // A table grows with its entries, and keeps its length when they are removed.
+    boolean isReplaced =
+        isPlain
+            && (field == null
+                || (!Modifier.isFinal(field.getModifiers()) && tableBits(grown(empty, 1)) > bits));
+    return grown(
+        !isReplaced ? empty : isMap ? new HashMap<>(1 << bits) : new HashSet<>(1 << bits), bits);
+  }
+
+  /** A table grows with its entries, and keeps its length when they are removed. */
+  private static Object grown(Object table, int bits) {
     for (int key = 0; (key & (key - 1)) != 0 || tableBits(table) < bits; key++) {
       if (table instanceof Map) {
         ((Map<Object, Object>) table).put(key, true);

@@ -1,11 +1,13 @@
 package io.vertxraft.app.impl.json;
 
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.AbstractTypeResolver;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.SerializerProvider;
@@ -13,13 +15,21 @@ import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.AnnotatedField;
+import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
+import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
 import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
+import com.fasterxml.jackson.databind.ser.std.SerializableSerializer;
+import com.fasterxml.jackson.databind.type.CollectionType;
+import com.fasterxml.jackson.databind.type.MapType;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -93,6 +103,7 @@ final class Containers extends SimpleModule {
   public void setupModule(SetupContext context) {
     if (use == Use.STATE) {
       context.addBeanDeserializerModifier(new StateContainers());
+      context.appendAnnotationIntrospector(new OtherContainers());
     } else {
       context.appendAnnotationIntrospector(new InitialClasses());
     }
@@ -147,6 +158,26 @@ final class Containers extends SimpleModule {
     }
   }
 
+  /** Marks the values of a container that Jackson's own serializer writes. */
+  private static final class OtherContainers extends NopAnnotationIntrospector {
+    @Override
+    public Object findContentSerializer(Annotated member) {
+      JavaType type = member.getType();
+      if (type == null || !(type instanceof MapType || type instanceof CollectionType)) {
+        return null;
+      }
+      // Any other annotation may configure the serializer of the values.
+      boolean isPlain =
+          member instanceof AnnotatedMember own
+              && (own.getAllAnnotations() == null || own.getAllAnnotations().size() == 0);
+      return (isPlain && !isContainer(type) && !Shapes.isScalar(type.getContentType()))
+              || (member.hasAnnotation(JsonAnyGetter.class)
+                  && type.getContentType().isJavaLangObject())
+          ? new Elements(type.getContentType())
+          : null;
+    }
+  }
+
   private final class Defaults extends AbstractTypeResolver {
     @Override
     public JavaType findTypeMapping(DeserializationConfig config, JavaType type) {
@@ -194,50 +225,62 @@ final class Containers extends SimpleModule {
         }
       }
       if (use == Use.STATE) {
-        properties.replaceAll(property -> announcing(bean, property));
+        List<GraphWriter.Property> containers = new ArrayList<>();
+        properties.replaceAll(property -> announcing(bean, property, containers));
       }
       return properties;
     }
 
-    private BeanPropertyWriter announcing(BeanDescription bean, BeanPropertyWriter property) {
+    private Field containerField(BeanDescription bean, BeanPropertyWriter property) {
+      return bean.findProperties().stream()
+          .filter(each -> use == Use.STATE && each.getName().equals(property.getName()))
+          .findFirst()
+          .map(Initializers::containerField)
+          .orElse(null);
+    }
+
+    private BeanPropertyWriter announcing(
+        BeanDescription bean, BeanPropertyWriter property, List<GraphWriter.Property> containers) {
       if (property.getClass() != BeanPropertyWriter.class || Shapes.isScalar(property.getType())) {
         return property;
       }
-      Object initial =
-          bean.findProperties().stream()
-              .filter(each -> each.getName().equals(property.getName()))
-              .findFirst()
-              .map(Initializers::containerField)
-              .map(
-                  field ->
-                      Initializers.valueOf(field, Initializers.instanceOf(bean.getBeanClass())))
-              .filter(Initializers::isFillable)
-              .orElse(null);
+      Field field = containerField(bean, property);
+      Object initial = Initializers.filledFor(field, bean.getBeanClass());
       String name =
           initial == null ? null : ContainerTypes.nameOf(initial, property.getType(), property);
-      return new GraphWriter.Property(
-          property, property.getFullName(), initial != null && name == null ? "" : name);
+      GraphWriter.Property announcing =
+          new GraphWriter.Property(
+              property, property.getFullName(), initial != null && name == null ? "" : name);
+      if (field != null) {
+        announcing.join(
+            containers,
+            !Initializers.hasOwn(field, bean.getBeanClass())
+                ? 0
+                : Modifier.isFinal(field.getModifiers()) ? 2 : 1);
+      }
+      return announcing;
     }
 
-    /** Announces the values in a {@code JsonObject} or {@code JsonArray}. */
+    /** Announces the values in a {@code JsonObject}, {@code JsonArray} or {@code JsonNode}. */
     @Override
     public JsonSerializer<?> modifySerializer(
         SerializationConfig config, BeanDescription bean, JsonSerializer<?> standard) {
       boolean isTree =
           bean.getBeanClass() == JsonObject.class || bean.getBeanClass() == JsonArray.class;
-      if (use != Use.STATE || !isTree || !standard.getClass().getName().startsWith("io.vertx.")) {
-        return standard;
-      }
-      return new Trees();
+      boolean isStandard =
+          isTree
+              ? standard.getClass().getName().startsWith("io.vertx.")
+              : bean.getType().isTypeOrSubTypeOf(JsonNode.class)
+                  && standard instanceof SerializableSerializer;
+      return use == Use.STATE && isStandard ? new Trees() : standard;
     }
 
     private ContainerKind loadedKind(
         BeanDescription bean, BeanPropertyWriter property, JavaType type) {
-      return bean.findProperties().stream()
-          .filter(each -> use == Use.STATE && each.getName().equals(property.getName()))
-          .map(each -> Initializers.kindOf(each, Initializers.instanceOf(bean.getBeanClass())))
-          .findFirst()
-          .orElse(ContainerKind.ofClass(type.getRawClass()));
+      Object initial = Initializers.filledFor(containerField(bean, property), bean.getBeanClass());
+      return initial == null
+          ? ContainerKind.ofClass(type.getRawClass())
+          : ContainerKind.of(initial);
     }
   }
 
@@ -246,6 +289,48 @@ final class Containers extends SimpleModule {
     public void serialize(Object tree, JsonGenerator out, SerializerProvider provider)
         throws IOException {
       GraphWriter.writeTree(tree, out, provider);
+    }
+
+    @Override
+    public void serializeWithType(
+        Object tree, JsonGenerator out, SerializerProvider provider, TypeSerializer tags)
+        throws IOException {
+      if (tree instanceof JsonNode node) {
+        node.serializeWithType(out, provider, tags);
+      } else {
+        super.serializeWithType(tree, out, provider, tags);
+      }
+    }
+  }
+
+  private static final class Elements extends JsonSerializer<Object> {
+    private final JavaType type;
+
+    Elements(JavaType type) {
+      this.type = type;
+    }
+
+    @Override
+    public void serialize(Object value, JsonGenerator out, SerializerProvider provider)
+        throws IOException {
+      serializeWithType(value, out, provider, null);
+    }
+
+    @Override
+    public void serializeWithType(
+        Object value, JsonGenerator out, SerializerProvider provider, TypeSerializer tags)
+        throws IOException {
+      if (!GraphWriter.announce(value, type, null, out)) {
+        return;
+      }
+      JavaType actual = provider.constructSpecializedType(type, value.getClass());
+      if (tags != null) {
+        provider.findValueSerializer(actual, null).serializeWithType(value, out, provider, tags);
+      } else if (type.isJavaLangObject() && out instanceof Marks.Output) {
+        GraphWriter.writeTree(value, out, provider);
+      } else {
+        provider.findValueSerializer(actual, null).serialize(value, out, provider);
+      }
     }
   }
 }

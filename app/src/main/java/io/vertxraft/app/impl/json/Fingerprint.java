@@ -2,7 +2,8 @@ package io.vertxraft.app.impl.json;
 
 import static io.vertxraft.impl.text.Text.format;
 
-import com.fasterxml.jackson.core.io.NumberOutput;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ValueNode;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -12,8 +13,6 @@ import io.vertxraft.app.impl.json.Shapes.Property;
 import io.vertxraft.app.impl.json.Shapes.Shape;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
-import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -21,6 +20,7 @@ import java.util.Calendar;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
@@ -86,8 +87,7 @@ final class Fingerprint {
   }
 
   /** The result for a large object, which is walked only once. */
-  private record Memo(
-      Class<?> type, long hash, long size, int height, boolean isMutable, int home) {}
+  private record Memo(Class<?> type, long hash, long size, int height, int mutability, int home) {}
 
   /** An object of a cycle whose fields are yet to be hashed, and where it was first reached. */
   private record Node(Object object, int id, List<Field> path, int depth) {}
@@ -99,7 +99,7 @@ final class Fingerprint {
   }
 
   private static final String LOST_COMPARATOR =
-      " has a comparator that a load would lose: make it a static final field of the elements' class, or create the container in the initializer of a field";
+      " has a comparator that a load would lose: make it a static final field of the elements' class, or create the container in the initializer of a field; replace a descending view by Comparator.reverseOrder()";
 
   private static final long MULTIPLIER = 0x9e37_79b9_7f4a_7c15L;
   private static final int CHARS_PER_OBJECT = 64;
@@ -126,7 +126,7 @@ final class Fingerprint {
   private final Set<Object> largeClasses = Cycles.identitySet();
   private final IdentityHashMap<Object, Memo> memos = new IdentityHashMap<>(2);
   private final Set<Object> repeatedLarge = Cycles.identitySet();
-  private final IdentityHashMap<Object, Long> references = new IdentityHashMap<>(2);
+  private IdentityHashMap<Object, Long> references = new IdentityHashMap<>(2);
   private final Deque<Node> nodes = new ArrayDeque<>();
 
   /** Null until a cycle is suspected. */
@@ -152,8 +152,15 @@ final class Fingerprint {
   private Sharing sharing = new Sharing();
   private final IdentityHashMap<Slot, String> losses = new IdentityHashMap<>(2);
   private int openShared;
-  private long mutables;
+
+  /** The highest {@link Shapes#mutability} within the current object so far. */
+  private int mutability;
+
   private Object key;
+
+  /** Whether the hash code of {@link #key} covers the current object. */
+  private boolean isHashed;
+
   private boolean isDropping;
 
   private Slot slot = new Slot("");
@@ -188,20 +195,22 @@ final class Fingerprint {
    * @throws Rejection if no snapshot can hold it
    */
   long of(Object root) {
+    // A search also finds the objects that a serializer has written without marks.
+    cyclic = hasDropped ? cyclic : null;
     try {
       return walk(root);
     } catch (Rejection mayBeCycle) {
+      reached = null;
       cyclic = Cycles.of(root, shapes);
       if (cyclic.isEmpty()) {
         throw mayBeCycle;
       }
     }
-    ownValues = new Fingerprint(shapes, Mode.OWN_VALUES);
-    ownValues.cyclic = cyclic;
+    ownValues = null;
     sharing = mode == Mode.ORIGINAL ? new Sharing() : sharing;
     sharing.resetCounts();
-    List.of(slots, classes, memos).forEach(Map::clear);
-    List.of(path, open, identified, repeatedLarge).forEach(Collection::clear);
+    List.of(slots, classes, memos, references).forEach(Map::clear);
+    List.of(nodes, path, open, identified, repeatedLarge).forEach(Collection::clear);
     key = null;
     openShared = 0;
     ofIdentified = 0;
@@ -210,10 +219,17 @@ final class Fingerprint {
     return walk(root);
   }
 
-  /** Takes the objects of cycles breadth first, which keeps their definitions near the root. */
   private long walk(Object root) {
     reached = mode == Mode.ORIGINAL ? new Reached<>() : null;
     long ofRoot = visit(root);
+    visitNodes();
+    value = mix(ofRoot, ofIdentified);
+    reached = null;
+    return value;
+  }
+
+  /** Takes the objects of cycles breadth first, which keeps their definitions near the root. */
+  private void visitNodes() {
     for (Node node; (node = nodes.poll()) != null; path.clear()) {
       path.addAll(node.path());
       baseDepth = mode == Mode.ORIGINAL ? node.depth() - path.size() : 0;
@@ -221,9 +237,6 @@ final class Fingerprint {
       long content = composite(node.object());
       ofIdentified += content;
     }
-    value = mix(ofRoot, ofIdentified);
-    reached = null;
-    return value;
   }
 
   Sharing sharing() {
@@ -252,7 +265,8 @@ final class Fingerprint {
   /** Drops the references to the live state. */
   void release() {
     sharing.release();
-    List.of(memos, references).forEach(Map::clear);
+    memos.clear();
+    references = null;
     List.of(identified, repeatedLarge).forEach(Set::clear);
     cyclic = null;
     ownValues = null;
@@ -263,13 +277,21 @@ final class Fingerprint {
     hasShortenedArgument = true;
   }
 
+  /** Notes an object of a cycle, which no search would find once a load has dropped it. */
+  void addCyclic(Object object) {
+    cyclic = cyclic == null ? Cycles.identitySet() : cyclic;
+    cyclic.add(object);
+  }
+
   /** Adds an element that a load does not keep; its container is hashed later. */
   void addDropped(Object container, Object key, Object element, boolean isArgument) {
     Dropped rest = dropped.computeIfAbsent(container, first -> new Dropped());
     long kept =
         container instanceof Map<?, ?> map ? map.size() : ((Collection<?>) container).size();
     isDropping = true;
-    long hash = container instanceof Map ? mix(visitKey(key), visit(element)) : visit(element);
+    long hash =
+        container instanceof Map ? mix(visitKey(key, container), visit(element)) : visit(element);
+    visitNodes();
     isDropping = false;
     rest.sum += mix(hash, isOrdered(container) ? kept + rest.count : 0);
     rest.count++;
@@ -279,7 +301,7 @@ final class Fingerprint {
 
   /** Returns whether a constructor or a comparator may have missed the dropped elements. */
   boolean mayNeedDropped(Fingerprint original) {
-    return hasShortenedArgument || (hasDropped && original.comparators != null);
+    return hasShortenedArgument || (hasDropped && (original.comparators != null || cyclic != null));
   }
 
   /** Returns the path and the description of a difference from a loaded tree, or null. */
@@ -293,7 +315,7 @@ final class Fingerprint {
       }
     }
     return pathOfDifference(loaded)
-        + " would be loaded with another value, order or capacity: check its type, its keys, its comparator, its constructor and its serializer, or exclude it with transient";
+        + " would be loaded with another value, order or capacity: declare the exact types of its numbers, check its keys, its comparator, its constructor and its serializer, or exclude it with transient";
   }
 
   /** Returns the path of the innermost field that differs. */
@@ -312,7 +334,8 @@ final class Fingerprint {
     if (Comparator.class.isAssignableFrom(type)) {
       return LOST_COMPARATOR;
     }
-    String remedy = "declare its exact type, or a sealed interface";
+    String remedy =
+        "declare its exact type, or a sealed interface; in a JSON tree, store its JSON, as from JsonObject.mapFrom";
     if (Map.Entry.class.isAssignableFrom(type)) {
       remedy = "copy it with Map.entry(key, value)";
     } else if (Map.class.isAssignableFrom(type) || Collection.class.isAssignableFrom(type)) {
@@ -347,23 +370,34 @@ final class Fingerprint {
         || object instanceof Integer
         || object instanceof Short
         || object instanceof Byte) {
-      return mix(2, ((Number) object).longValue());
+      return mix(isExact ? classOfNumber(object) : 2, ((Number) object).longValue());
     }
     if (object instanceof Double || object instanceof Float) {
-      return mix(3, Double.doubleToLongBits(((Number) object).doubleValue()));
+      return mix(
+          isExact ? classOfNumber(object) : 3,
+          Double.doubleToLongBits(((Number) object).doubleValue()));
     }
     if (object instanceof Boolean flag) {
       return flag ? 4 : 5;
     }
     if (object instanceof Enum<?> constant) {
-      // In an untyped place, a load would give the name.
+
       return hash(constant.name()) + (isExact ? note(constant.getDeclaringClass()) : 0);
+    }
+    if (isExact && object instanceof ValueNode node) {
+      sharing.needsMarks |= !ValueTypes.isPlainJson(node.numberValue());
+      return mix(note(node.getClass()), hash(node.asText()));
     }
     descend(0);
     if (cyclic != null && cyclic.contains(object) && shapes.isObject(object)) {
       return reference(object);
     }
-    return isExact ? reach(object) : mode == Mode.SIZE ? composite(object) : once(object);
+    return isExact ? reach(object) : mode == Mode.SIZE ? composite(object) : once(object, null);
+  }
+
+  /** A key has no marks, so that a load may lose the class of a number in it. */
+  private long classOfNumber(Object number) {
+    return key == null ? System.identityHashCode(number.getClass()) : note(number.getClass());
   }
 
   private void descend(int levels) {
@@ -376,11 +410,14 @@ final class Fingerprint {
     }
   }
 
-  private long visitKey(Object object) {
+  private long visitKey(Object object, Object map) {
     Object outer = key;
+    boolean wasHashed = isHashed;
     key = object;
+    isHashed = map instanceof HashMap || map instanceof ConcurrentHashMap;
     long hash = visit(object);
     key = outer;
+    isHashed = wasHashed;
     return hash;
   }
 
@@ -394,6 +431,8 @@ final class Fingerprint {
     }
     Long hash = references.get(object);
     if (hash == null) {
+      ownValues = ownValues == null ? new Fingerprint(shapes, Mode.OWN_VALUES) : ownValues;
+      ownValues.cyclic = cyclic;
       ownValues.path.clear();
       ownValues.path.addAll(path.subList(0, Math.min(path.size(), PATH_STEPS_MAX)));
       hash = ownValues.composite(object);
@@ -402,20 +441,27 @@ final class Fingerprint {
           mode == Mode.ORIGINAL
               ? sharing.link(object, shapes.of(object.getClass()), Role.CYCLIC, home)
               : 0;
-      nodes.add(new Node(object, id, new ArrayList<>(ownValues.path), baseDepth + path.size()));
+      boolean isSibling = !nodes.isEmpty() && nodes.getLast().path().equals(ownValues.path);
+      List<Field> at = isSibling ? nodes.getLast().path() : new ArrayList<>(ownValues.path);
+      nodes.add(new Node(object, id, at, baseDepth + path.size()));
     }
     return hash;
   }
 
-  /** Walks a large object only once, so that sharing cannot make the time exponential. */
-  private long once(Object object) {
+  /**
+   * Walks a large object only once, so that sharing cannot make the time exponential.
+   *
+   * @param content the object without its wrappers, which takes time to find; null if not yet known
+   */
+  private long once(Object object, Object content) {
     boolean mayBeKnown = key == null && largeClasses.contains(object.getClass());
-    Memo memo = mayBeKnown ? memos.get(GraphWriter.contentOf(object)) : null;
+    Object identity = mayBeKnown && content == null ? GraphWriter.contentOf(object) : content;
+    Memo memo = mayBeKnown ? memos.get(identity) : null;
     if (memo != null && memo.type() == object.getClass()) {
       descend(memo.height());
-      repeatedLarge.add(GraphWriter.contentOf(object));
+      repeatedLarge.add(identity);
       size = Math.min(size + memo.size(), SIZE_MAX);
-      mutables += memo.isMutable() ? 1 : 0;
+      mutability = Math.max(mutability, memo.mutability());
       return memo.hash();
     }
     boolean isTracked = path.size() > CYCLE_SEARCH_DEPTH && !identified.contains(object);
@@ -423,13 +469,13 @@ final class Fingerprint {
       throw new Rejection(path() + " contains itself: store a copy, or refer to it by an id");
     }
     long outerSize = size;
-    long outerMutables = mutables;
+
     int outerDeepest = deepest;
     size = 0;
     deepest = path.size();
     long hash = composite(object);
     if (size >= LARGE_OBJECTS_MIN && key == null) {
-      Object identity = GraphWriter.contentOf(object);
+      identity = identity == null ? GraphWriter.contentOf(object) : identity;
       if (!isDropping || sharing.of(identity) != null) {
         largeClasses.add(object.getClass());
         memos.put(
@@ -439,7 +485,7 @@ final class Fingerprint {
                 hash,
                 size,
                 deepest - path.size(),
-                mutables != outerMutables,
+                mutability,
                 memo == null ? home : memo.home()));
       }
     }
@@ -455,33 +501,32 @@ final class Fingerprint {
   private long reach(Object object) {
     Object identity = GraphWriter.contentOf(object);
     Shape shape = object instanceof Buffer ? null : shapes.of(identity.getClass());
-    boolean isMutable =
-        shape == null
-            ? ((Buffer) object).length() > 0
-            : shape.isMutable() && !(shape.form() == Form.ARRAY && Array.getLength(object) == 0);
+    int own = shapes.mutability(object, identity, shape);
+    boolean isMutable = own > 0;
     boolean isLeaf = shape == null || shape.value() != null;
     // A key is written as text, and a value that changed within one would corrupt its map.
     boolean isValue = isLeaf ? (!isMutable || key != null) : (!isMutable && object == key);
+    isValue |= key != null && isHashed && (object instanceof List || object instanceof Set);
     if (isValue || (shape != null && shape.hasIdentity())) {
       return composite(object);
     }
-    long before = mutables;
-    mutables += isMutable ? 1 : 0;
+    int outer = mutability;
+    mutability = own;
     Sharing.Shared found = sharing.of(identity);
     Slot first =
         mode == Mode.ORIGINAL && openShared == 0 ? reached.putIfAbsent(identity, slot) : null;
     if (found == null && first != null) {
       found = sharing.add(identity);
     }
-    if (found == null || openShared > 0 || found.reaches++ == 0) {
-      return once(object);
+    int repeats = found == null || openShared > 0 || found.reaches++ == 0 ? 0 : 1;
+    openShared += repeats;
+    long hash = once(object, identity);
+    openShared -= repeats;
+    if (first != null && mutability > 0) {
+      found.loss = found.loss == null ? lossOf(object, first) : found.loss;
+      sharing.writableRepeats += mutability == Shapes.WRITABLE ? 1 : 0;
     }
-    openShared++;
-    long hash = once(object);
-    openShared--;
-    if (first != null && found.loss == null && mutables != before) {
-      found.loss = lossOf(object, first);
-    }
+    mutability = Math.max(mutability, outer);
     return hash;
   }
 
@@ -499,6 +544,9 @@ final class Fingerprint {
   private long composite(Object object) {
     if (object instanceof JsonObject || object instanceof JsonArray) {
       return tree(object);
+    }
+    if (isExact && object instanceof JsonNode node) {
+      return container(JsonNodes.contentOf(node));
     }
     if (object instanceof Buffer buffer) {
       spend(buffer.length());
@@ -534,7 +582,7 @@ final class Fingerprint {
   }
 
   private long entry(Map.Entry<?, ?> entry) {
-    return mix(visitKey(entry.getKey()), element(entry.getValue()));
+    return mix(visitKey(entry.getKey(), null), element(entry.getValue()));
   }
 
   private long leaf(Object object, Shape shape) {
@@ -564,6 +612,8 @@ final class Fingerprint {
   private long fields(Object object, Shape shape) {
     long sum = 0;
     Slot outer = slot;
+    boolean wasHashed = isHashed;
+    isHashed &= shape.comparesByValue();
     for (Property property : shape.properties()) {
       path.add(property.field());
       Slot own = isExact ? slots.get(property.field()) : outer;
@@ -578,6 +628,7 @@ final class Fingerprint {
       path.remove(path.size() - 1);
     }
     slot = outer;
+    isHashed = wasHashed;
     return sum;
   }
 
@@ -613,7 +664,7 @@ final class Fingerprint {
     path.add(null);
     if (container instanceof Map<?, ?> map) {
       for (Map.Entry<?, ?> entry : map.entrySet()) {
-        sum += mix(mix(visitKey(entry.getKey()), visit(entry.getValue())), position);
+        sum += mix(mix(visitKey(entry.getKey(), map), visit(entry.getValue())), position);
         position += step;
       }
     } else {
@@ -656,39 +707,26 @@ final class Fingerprint {
     return hash;
   }
 
-  /** The getters of a {@code JsonObject} convert its values, so only their JSON content counts. */
   private long tree(Object tree) {
     long hash = 0;
     if (tree instanceof JsonObject object) {
       for (String name : object.fieldNames()) {
-        hash += mix(hash(name), element(normalized(object.getValue(name))));
+        hash += mix(hash(name), inTree(object.getMap().get(name), object.getValue(name)));
       }
       return mix(6, hash);
     }
     JsonArray array = (JsonArray) tree;
     for (int i = 0; i < array.size(); i++) {
-      hash = mix(hash, element(normalized(array.getValue(i))));
+      hash = mix(hash, inTree(array.getList().get(i), array.getValue(i)));
     }
     return mix(7, hash);
   }
 
-  /** Returns the number that a load gives for a number in a tree, if it is the same. */
-  private static Object normalized(Object value) {
-    if (value instanceof Float number) {
-      return Double.valueOf(NumberOutput.toString(number.floatValue(), true));
-    }
-    if (value instanceof BigInteger number && number.bitLength() < Long.SIZE) {
-      return number.longValue();
-    }
-    if (value instanceof BigDecimal number) {
-      double near = number.doubleValue();
-      if (number.scale() == 0) {
-        return normalized(number.toBigInteger());
-      }
-      String text = Double.isFinite(near) ? NumberOutput.toString(near, true) : "0";
-      return new BigDecimal(text).toString().equals(number.toString()) ? (Object) near : number;
-    }
-    return value;
+  /** A checksum takes a value as the getters convert it, since earlier releases load no more. */
+  private long inTree(Object stored, Object converted) {
+    boolean isNested = stored instanceof Map || stored instanceof List;
+    sharing.needsMarks |= isExact && !ValueTypes.isPlainJson(converted);
+    return element(isExact && !isNested ? stored : ValueTypes.normalized(converted));
   }
 
   private long bytes(byte[] bytes) {

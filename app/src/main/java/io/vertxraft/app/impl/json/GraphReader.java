@@ -14,6 +14,7 @@ import com.fasterxml.jackson.databind.deser.DefaultDeserializationContext;
 import com.fasterxml.jackson.databind.deser.DeserializerFactory;
 import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
 import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
+import com.fasterxml.jackson.databind.deser.std.JsonNodeDeserializer;
 import com.fasterxml.jackson.databind.jsontype.TypeDeserializer;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import com.fasterxml.jackson.databind.util.ClassUtil;
@@ -29,6 +30,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Restores the identities and classes that a {@link GraphWriter} has marked, in one load. */
 @SuppressWarnings("serial")
@@ -54,6 +56,9 @@ final class GraphReader {
   /** Null unless the load changes the order of hash tables. */
   final HashOrder order;
 
+  /** The loader of the state's class. */
+  ClassLoader loader;
+
   private int openShared;
 
   GraphReader(Fingerprint fingerprint, HashOrder order) {
@@ -73,6 +78,10 @@ final class GraphReader {
   /** Returns the mark of the current token, also if Jackson has buffered it. */
   static Mark markAt(JsonParser parser) throws IOException {
     return parser.getObjectId() instanceof Mark mark ? mark : Mark.NONE;
+  }
+
+  boolean isVerification() {
+    return fingerprint != null;
   }
 
   /** Returns whether the current value is shared, or part of one that is. */
@@ -120,18 +129,26 @@ final class GraphReader {
         mark.id(),
         isTagged,
         parser,
+        step,
         definition -> graph.readShared(mark.id(), type, definition, step));
   }
 
   private Object readShared(int id, JavaType type, JsonParser parser, Step step)
       throws IOException {
+    boolean isCyclic = links != null && links.isBeingCreated(id);
+    Object read;
     openShared++;
-    Object read = step.read(parser);
-    openShared--;
+    try {
+      read = step.read(parser);
+    } finally {
+      openShared--;
+    }
     // An element of a container may have led to another occurrence of it.
     Object value = shared.get(id) != null && fits(shared.get(id), type) ? shared.get(id) : read;
     shared.put(id, value);
-    if (fingerprint != null) {
+    if (fingerprint != null && isCyclic) {
+      fingerprint.addCyclic(value);
+    } else if (fingerprint != null) {
       fingerprint.sharing().add(GraphWriter.contentOf(value), id, 0);
     }
     return value;
@@ -235,10 +252,13 @@ final class GraphReader {
     /** Whether Jackson itself reads the type, and so has written any subclass in its own way. */
     private final boolean isStandard;
 
+    private final boolean isNode;
+
     Marked(JsonDeserializer<?> standard, JavaType type, BeanProperty property) {
       super(standard);
       this.property = property;
       this.isStandard = ClassUtil.isJacksonStdImpl(standard);
+      this.isNode = standard == JsonNodeDeserializer.getDeserializer(type.getRawClass());
       this.type = type;
     }
 
@@ -259,7 +279,7 @@ final class GraphReader {
       if (type.isJavaLangObject() && isStandard && parser.currentToken().isStructStart()) {
         return untyped(parser, context);
       }
-      if (parser instanceof Marks.Input && parser.getObjectId() == null) {
+      if (parser instanceof Marks.Input && parser.getObjectId() == null && !isNode) {
         return _delegatee.deserialize(parser, context);
       }
       return read(parser, context, null);
@@ -277,20 +297,45 @@ final class GraphReader {
       Step step =
           at ->
               tags == null ? exact(at, context) : _delegatee.deserializeWithType(at, context, tags);
+      boolean marksContent =
+          type.hasRawClass(AtomicReference.class) && !Mark.HOLDER.equals(markAt(parser).type());
       return inPlace(
-          type, property, parser, context, at -> once(type, tags != null, at, context, step));
+          type,
+          property,
+          parser,
+          context,
+          marksContent ? step : at -> once(type, tags != null, at, context, step));
     }
 
     private Object exact(JsonParser parser, DeserializationContext context) throws IOException {
       String name = markAt(parser).type();
+      Object node = isNode ? JsonNodes.read(parser, context) : null;
+      if (node != null) {
+        return node;
+      }
       Class<?> saved = isStandard ? ValueTypes.classOf(name, type) : null;
-      return saved == null
-          ? ValueTypes.complete(_delegatee.deserialize(parser, context), name)
-          : context.readValue(parser, saved);
+      if (saved != null) {
+        return context.readValue(parser, saved);
+      }
+      Object read = ValueTypes.complete(_delegatee.deserialize(parser, context), name);
+      return name != null && type.isJavaLangObject()
+          ? ValueTypes.constantOf(name, of(context).loader, read)
+          : read;
     }
 
     @SuppressWarnings("unchecked") // read with that type
     private Object untyped(JsonParser parser, DeserializationContext context) throws IOException {
+      if (ValueTypes.LOCK.equals(markAt(parser).type())) {
+        return once(
+            type,
+            false,
+            parser,
+            context,
+            at -> {
+              at.skipChildren();
+              return new Object();
+            });
+      }
       Class<?> saved = ValueTypes.classOf(markAt(parser).type(), type);
       if (parser.isExpectedStartObjectToken()) {
         Map<String, Object> map = (Map<String, Object>) context.readValue(parser, OBJECT);

@@ -3,6 +3,7 @@ package io.vertxraft.app.impl.json;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.BeanProperty;
 import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.PropertyName;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
@@ -12,10 +13,14 @@ import io.vertxraft.app.impl.json.Marks.Mark;
 import io.vertxraft.app.impl.json.Marks.Role;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Marks the values of a state with what their JSON does not say: identity and class. */
 final class GraphWriter {
@@ -24,9 +29,6 @@ final class GraphWriter {
 
   private final Sharing sharing;
   private final Deque<Open> open = new ArrayDeque<>(List.of(new Open(0, -1)));
-
-  /** Whether the state has a view, or a hash table with an order. */
-  boolean mayBehaveOtherwise;
 
   GraphWriter(Sharing sharing) {
     this.sharing = sharing;
@@ -48,7 +50,8 @@ final class GraphWriter {
     return true;
   }
 
-  private static void refer(Mark mark, Object value, JsonGenerator out) throws IOException {
+  private static void refer(Mark mark, Object held, JsonGenerator out) throws IOException {
+    Object value = held instanceof AtomicReference<?> reference ? reference.get() : held;
     ((Marks.Output) out)
         .writeReference(
             mark,
@@ -68,22 +71,27 @@ final class GraphWriter {
     marks.writer.leave(out.getOutputContext().getNestingDepth());
     Object content = contentOf(value);
     Sharing.Shared shared = marks.writer.sharing.of(content);
+    if (value instanceof AtomicReference<?> reference && declared.isReferenceType()) {
+      // It is one JSON value with its content, so only one of them can have a mark.
+      return shared == null
+          ? markOf(reference.get(), declared.getContentType(), property, null, out)
+          : new Mark(Mark.HOLDER, 0, shared.id, Role.COPY, null);
+    }
     Role role = shared == null ? Role.COPY : marks.writer.roleOf(shared, out);
     String type;
     int tableBits = 0;
     if (value instanceof Map || value instanceof Collection) {
       type = ContainerTypes.nameOf(value, declared, property);
       tableBits = ContainerTypes.tableBits(content);
-      marks.writer.mayBehaveOtherwise =
-          marks.writer.mayBehaveOtherwise
-              || ((type == null || type.endsWith("/")) && ContainerTypes.isView(content))
-              || (ContainerTypes.isHashed(content)
-                  && (value instanceof Map<?, ?> map ? map.size() : ((Collection<?>) value).size())
-                      > 1);
       boolean isDefault =
           initial == null
               ? "ArrayList".equals(type) && declared.hasRawClass(List.class)
               : initial.equals(type);
+      marks.writer.sharing.needsMarks |=
+          type != null
+              && !isDefault
+              && (ContainerTypes.hasSetting(type)
+                  || (value instanceof Set && !declared.isTypeOrSubTypeOf(Set.class)));
       type = isDefault && role == Role.COPY ? null : type;
     } else {
       type =
@@ -130,7 +138,10 @@ final class GraphWriter {
   /** Writes a {@code JsonObject}, a {@code JsonArray} or one of their values, once announced. */
   static void writeTree(Object value, JsonGenerator out, SerializerProvider provider)
       throws IOException {
-    Object content = contentOf(value);
+    Object content =
+        value instanceof JsonNode node && out instanceof Marks.Output
+            ? JsonNodes.contentOf(node)
+            : contentOf(value);
     JavaType untyped = ValueTypes.UNTYPED;
     if (content instanceof Map<?, ?> map) {
       out.writeStartObject();
@@ -152,6 +163,8 @@ final class GraphWriter {
         }
       }
       out.writeEndArray();
+    } else if (value instanceof JsonNode node) {
+      node.serialize(out, provider);
     } else {
       provider.defaultSerializeValue(value, out);
     }
@@ -161,10 +174,24 @@ final class GraphWriter {
   @SuppressWarnings("serial")
   static final class Property extends BeanPropertyWriter {
     private final String initial;
+    private transient List<Property> siblings = List.of();
+    private int rank;
 
     Property(BeanPropertyWriter standard, PropertyName name, String initial) {
       super(standard, name);
       this.initial = initial;
+    }
+
+    /**
+     * Adds this to the container fields of its class. A shared container is loaded at its first
+     * place, so of those that share one, the field whose initializer creates it is written first.
+     *
+     * @param newRank highest for that field
+     */
+    void join(List<Property> containers, int newRank) {
+      containers.add(this);
+      siblings = containers;
+      rank = newRank;
     }
 
     @Override
@@ -174,6 +201,27 @@ final class GraphWriter {
 
     @Override
     public void serializeAsField(Object bean, JsonGenerator out, SerializerProvider provider)
+        throws Exception {
+      Object content = siblings.size() > 1 ? contentOf(get(bean)) : null;
+      if (content == null
+          || !(out instanceof Marks.Output marks)
+          || marks.writer.sharing.of(content) == null) {
+        write(bean, out, provider);
+        return;
+      }
+      List<Property> aliases = new ArrayList<>();
+      for (Property each : siblings) {
+        if (contentOf(each.get(bean)) == content) {
+          aliases.add(each);
+        }
+      }
+      aliases.sort(Comparator.comparingInt(each -> -each.rank));
+      for (Property each : aliases.get(0) == this ? aliases : List.<Property>of()) {
+        each.write(bean, out, provider);
+      }
+    }
+
+    private void write(Object bean, JsonGenerator out, SerializerProvider provider)
         throws Exception {
       Object value = get(bean);
       Mark mark = markOf(value, getType(), this, initial, out);

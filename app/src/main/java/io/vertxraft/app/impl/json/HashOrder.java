@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
@@ -30,14 +31,20 @@ public final class HashOrder {
 
   /** Returns the substitute for an empty container; null if it has none. */
   Object replace(Object empty, JavaType declared, BeanProperty property) {
-    Object table = empty instanceof Map ? new Unordered.Entries<>() : new Unordered.Elements<>();
-    if (!ContainerTypes.isHashed(empty) || !declared.getRawClass().isInstance(table)) {
+    if (!ContainerTypes.isHashed(empty)) {
       return null;
     }
     String name =
         property == null || property.getMember() == null
             ? "an untyped value"
             : property.getMember().getDeclaringClass().getSimpleName() + "." + property.getName();
+    Object table = empty instanceof Map ? new Unordered.Concurrent<>() : new Unordered.Elements<>();
+    if (declared.hasRawClass(ConcurrentHashMap.class)) {
+      // No subclass can change the order of its keys, so another capacity has to do.
+      table = new ConcurrentHashMap<>(reverses.test(name) ? 256 : 1);
+    } else if (!declared.getRawClass().isInstance(table)) {
+      return null;
+    }
     tables.computeIfAbsent(name, first -> new ArrayList<>()).add(table);
     return table;
   }

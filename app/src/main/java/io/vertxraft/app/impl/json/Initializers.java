@@ -1,5 +1,6 @@
 package io.vertxraft.app.impl.json;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import java.lang.reflect.Constructor;
@@ -8,6 +9,9 @@ import java.lang.reflect.Modifier;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** Finds what the initializers of a class put into its fields. */
 final class Initializers {
@@ -43,26 +47,57 @@ final class Initializers {
         : null;
   }
 
-  /** Returns the kind of container that a load creates for a property by itself. */
-  static ContainerKind kindOf(BeanPropertyDefinition property, Object instance) {
-    Field field = containerField(property);
-    Object initial = field == null ? null : valueOf(field, instance);
-    Object empty =
-        field != null && instance != null && hasOwn(field, instance.getClass())
-            ? initial
-            : emptyLike(initial);
-    return empty == null
-        ? ContainerKind.ofClass(property.getRawPrimaryType())
-        : ContainerKind.of(empty);
+  /** Returns the instance fields of a class of the application, with the inherited ones first. */
+  static Stream<Field> fieldsOf(Class<?> type) {
+    return type == null || Containers.isOfJdk(type)
+        ? Stream.empty()
+        : Stream.concat(
+            fieldsOf(type.getSuperclass()),
+            Stream.of(type.getDeclaredFields())
+                .filter(field -> !Modifier.isStatic(field.getModifiers())));
+  }
+
+  static boolean isUnsaved(Field field) {
+    return Modifier.isTransient(field.getModifiers())
+        || field.isAnnotationPresent(JsonIgnore.class);
+  }
+
+  /** Returns a container like the one that a load fills for a field without a mark, or null. */
+  static Object filledFor(Field field, Class<?> owner) {
+    Object initial = field == null ? null : valueOf(field, instanceOf(owner));
+    return initial != null && hasOwn(field, owner) ? initial : emptyLike(initial);
   }
 
   /**
    * Returns whether each new instance has a mutable container of its own in a field. A load fills
-   * that one, which keeps its capacity, what it wraps, and the references of comparators to it.
+   * that one, which keeps its capacity, what it wraps, and the references of comparators and views
+   * to it. Of several fields with the same container, the first final one owns it, or else the
+   * first.
    */
   static boolean hasOwn(Field field, Class<?> owner) {
-    Object first = valueOf(field, instanceOf(owner));
-    return isFillable(first) && first != valueOf(field, instanceOf(owner));
+    Object instance = instanceOf(owner);
+    Object initial = valueOf(field, instance);
+    Object content = ContainerTypes.unwrapped(initial);
+    return isFillable(initial)
+        && initial != valueOf(field, instanceOf(owner))
+        && fieldsOf(owner)
+            .filter(each -> !isUnsaved(each) && isFillable(valueOf(each, instance)))
+            .filter(each -> ContainerTypes.unwrapped(valueOf(each, instance)) == content)
+            .min(Comparator.comparing(each -> !Modifier.isFinal(each.getModifiers())))
+            .orElse(field)
+            .equals(field);
+  }
+
+  /** Returns whether a field that is not saved is a view of a container. */
+  static boolean hasUnsavedView(Object instance, Object container) {
+    List<Object> views =
+        container instanceof Map<?, ?> map
+            ? List.of(map, map.keySet(), map.values(), map.entrySet())
+            : List.of(container);
+    return fieldsOf(instance.getClass())
+        .filter(Initializers::isUnsaved)
+        .map(each -> ContainerTypes.unwrapped(valueOf(each, instance)))
+        .anyMatch(value -> views.stream().anyMatch(view -> view == value));
   }
 
   /** Returns whether a final field is initialized with a view of a map, which a load must keep. */

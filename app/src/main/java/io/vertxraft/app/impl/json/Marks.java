@@ -32,7 +32,8 @@ import java.util.Map;
  *     mark: the number of values since the previous one, the type, the table's bits plus 32 times
  *     the role, and the id. The type is 0 for none, 1 if a varint length and a name in UTF-8
  *     follow, and otherwise 2 plus the position among the first 1,024 such names. If there are
- *     links, a zero comes first, and the root counts as a value
+ *     links, a zero and the ordinal of the {@link Links.Arguments} come first, and the root counts
+ *     as a value
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record Marks(byte[] kinds, byte[] graph) {
@@ -68,6 +69,9 @@ public record Marks(byte[] kinds, byte[] graph) {
     /** Begins the type of a linked object with properties; its name in a sealed type follows. */
     static final String OBJECT = "@";
 
+    /** The type of a shared {@code AtomicReference}. */
+    static final String HOLDER = "AtomicReference";
+
     static final String TYPE = "@type";
     static final String ID = "@id";
     static final String REF = "@ref";
@@ -84,6 +88,19 @@ public record Marks(byte[] kinds, byte[] graph) {
   /** Returns whether the JSON has references, which need format version 2. */
   boolean hasLinks() {
     return graph != null && graph.length > 0 && graph[0] == 0;
+  }
+
+  Links.Arguments arguments() {
+    return Links.Arguments.values()[hasLinks() ? graph[1] : 0];
+  }
+
+  Marks with(Links.Arguments arguments) {
+    if (!hasLinks()) {
+      return this;
+    }
+    byte[] changed = graph.clone();
+    changed[1] = (byte) arguments.ordinal();
+    return new Marks(kinds, changed);
   }
 
   static void writeKind(ByteArrayOutputStream kinds, long starts, ContainerKind kind) {
@@ -128,7 +145,7 @@ public record Marks(byte[] kinds, byte[] graph) {
       super(target, false);
       this.writer = writer;
       if (hasLinks) {
-        graph.write(0);
+        graph.writeBytes(new byte[2]);
       }
 
       target.setPrettyPrinter(new Counter());
@@ -145,7 +162,7 @@ public record Marks(byte[] kinds, byte[] graph) {
     /** Marks the value that is written next. */
     void markNext(Mark mark) {
       next = mark;
-      if (getOutputContext().inRoot() && graph.size() == 1) {
+      if (getOutputContext().inRoot() && graph.size() == 2) {
         valueStarts();
       } else if (getOutputContext().inRoot()) {
         next = null;
@@ -253,7 +270,7 @@ public record Marks(byte[] kinds, byte[] graph) {
       this.kinds = ByteBuffer.wrap(marks.kinds == null ? new byte[0] : marks.kinds);
       this.graph = ByteBuffer.wrap(marks.graph == null ? new byte[0] : marks.graph);
       readKind();
-      graph.position(marks.hasLinks() ? 1 : 0);
+      graph.position(marks.hasLinks() ? 2 : 0);
       untilMark = readVarint(graph);
     }
 

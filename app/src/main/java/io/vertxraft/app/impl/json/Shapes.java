@@ -16,6 +16,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.impl.json.JsonMapping;
+import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -66,7 +67,7 @@ final class Shapes {
    * @param tag tells it from the other subtypes of a sealed or annotated type, in every release
    * @param isPlain whether it is a container that behaves like any other of its kind
    * @param hasIdentity whether Jackson restores the references to its instances
-   * @param comparesByValue whether its {@code hashCode} can be used
+   * @param comparesByValue whether its {@code hashCode} covers its content
    * @param sealedName its name where a sealed supertype is declared; otherwise empty
    * @param value its row of {@link ValueTypes}, or null
    */
@@ -84,6 +85,8 @@ final class Shapes {
       this(form, List.of(), 0, isMutable, false, false, comparesByValue, "", value);
     }
   }
+
+  static final int WRITABLE = 2;
 
   private static final List<String> IMMUTABLE_CONTAINERS =
       List.of(
@@ -109,6 +112,19 @@ final class Shapes {
       shapes.put(type, known);
     }
     return known;
+  }
+
+  /**
+   * Returns 0 if a value cannot change, 1 if only behind a read-only wrapper, or {@link #WRITABLE}.
+   *
+   * @param shape that of the content; null for a buffer
+   */
+  int mutability(Object value, Object content, Shape shape) {
+    boolean isMutable =
+        shape == null
+            ? ((Buffer) value).length() > 0
+            : shape.isMutable() && !(shape.form() == Form.ARRAY && Array.getLength(value) == 0);
+    return !isMutable ? 0 : value == content || of(value.getClass()).isMutable() ? WRITABLE : 1;
   }
 
   /** Returns whether a value is an object of the application that consists of its fields. */
@@ -185,7 +201,7 @@ final class Shapes {
         fields.stream().anyMatch(field -> !Modifier.isFinal(field.getModifiers())),
         false,
         bean.getObjectIdInfo() != null,
-        false,
+        isGenerated(type, "hashCode"),
         bean.getClassAnnotations().has(JsonTypeInfo.class) ? "" : name,
         null);
   }
@@ -198,7 +214,7 @@ final class Shapes {
     boolean isPlain =
         isImmutable
             || (Containers.isOfJdk(type) && !hasOwnPolicy(type))
-            || name.startsWith("kotlin.")
+            || (name.startsWith("kotlin.") && !name.endsWith("WithDefaultImpl"))
             || Containers.isDefault(type)
             || (type.isAnonymousClass() && type.getDeclaredMethods().length == 0);
     List<Property> own = new ArrayList<>();
@@ -280,5 +296,13 @@ final class Shapes {
     } catch (NoSuchMethodException isInterface) {
       return false;
     }
+  }
+
+  /** Returns whether a record has the compiler's version of a method, which is final. */
+  static boolean isGenerated(Class<?> type, String method) {
+    return type.isRecord()
+        && Arrays.stream(type.getDeclaredMethods())
+            .anyMatch(
+                each -> each.getName().equals(method) && Modifier.isFinal(each.getModifiers()));
   }
 }

@@ -38,7 +38,14 @@ final class Sharing {
 
   private IdentityHashMap<Object, Shared> byObject = new IdentityHashMap<>(2);
   private final Map<Integer, Shared> byId = new HashMap<>();
+  private int lastId;
   private boolean hasLinks;
+
+  /** The number of further places of objects through which a handler can change something. */
+  long writableRepeats;
+
+  /** Whether a value or a container would change in a load without marks. */
+  boolean needsMarks;
 
   /** Returns null for an object without an id. */
   Shared of(Object object) {
@@ -47,7 +54,7 @@ final class Sharing {
 
   /** Gives an id to an object that has been reached once. */
   Shared add(Object object) {
-    return add(object, byId.size() + 1, 1);
+    return add(object, ++lastId, 1);
   }
 
   Shared add(Object object, int id, long reaches) {
@@ -58,10 +65,10 @@ final class Sharing {
 
   /** Links an object, and returns its id. */
   int link(Object object, Shapes.Shape shape, Role role, int home) {
-    Shared shared = of(object) == null ? add(object) : of(object);
+    Shared shared = byObject.computeIfAbsent(object, first -> new Shared(++lastId, 1));
     shared.role = role;
     shared.home = home;
-    shared.type = shape.form() == Form.FIELDS ? Mark.OBJECT + shape.sealedName() : null;
+    shared.type = shape.form() == Form.FIELDS ? Mark.OBJECT.concat(shape.sealedName()) : null;
     hasLinks = true;
     return shared.id;
   }

@@ -15,6 +15,7 @@ import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
 import com.fasterxml.jackson.databind.deser.ValueInstantiator;
 import com.fasterxml.jackson.databind.deser.impl.FieldProperty;
+import com.fasterxml.jackson.databind.deser.impl.MethodProperty;
 import com.fasterxml.jackson.databind.deser.impl.NullsConstantProvider;
 import com.fasterxml.jackson.databind.deser.std.CollectionDeserializer;
 import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
@@ -27,6 +28,7 @@ import io.vertxraft.app.impl.json.ContainerTypes.Plan;
 import io.vertxraft.app.impl.json.Marks.Mark;
 import java.io.IOException;
 import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.util.AbstractCollection;
 import java.util.AbstractMap;
 import java.util.ArrayList;
@@ -87,9 +89,9 @@ final class StateContainers extends BeanDeserializerModifier {
       Field field = Initializers.containerField(definition);
       SettableBeanProperty property = builder.findProperty(definition.getFullName());
       if (field != null && property instanceof FieldProperty) {
-        boolean isOwn = Initializers.hasOwn(field, bean.getBeanClass());
-        boolean isView = Initializers.hasView(field, bean.getBeanClass());
-        builder.addOrReplaceProperty(new Initialized(property, field, isOwn, isView), true);
+        builder.addOrReplaceProperty(new Initialized(property, field, bean.getBeanClass()), true);
+      } else if (property instanceof MethodProperty && builder.getBuildMethod() == null) {
+        builder.addOrReplaceProperty(new Links.Setter(property), true);
       } else if (property instanceof FieldProperty
           && property.getType().isTypeOrSubTypeOf(JsonNode.class)) {
         // Jackson would replace null by an object that stands for it.
@@ -104,21 +106,28 @@ final class StateContainers extends BeanDeserializerModifier {
   }
 
   /** A field whose initializer decides the class of its container. */
-  private static final class Initialized extends SettableBeanProperty.Delegating {
+  static final class Initialized extends SettableBeanProperty.Delegating {
     private final transient Field field;
     private final boolean isOwn;
     private final boolean isView;
 
-    Initialized(SettableBeanProperty standard, Field field, boolean isOwn, boolean isView) {
+    private final Class<?> owner;
+
+    /** Whether its container has a comparator, which may read other fields. */
+    final boolean hasComparator;
+
+    Initialized(SettableBeanProperty standard, Field field, Class<?> owner) {
       super(standard);
-      this.isView = isView;
       this.field = field;
-      this.isOwn = isOwn;
+      this.owner = owner;
+      this.isOwn = Initializers.hasOwn(field, owner);
+      this.isView = Initializers.hasView(field, owner);
+      this.hasComparator = ContainerKind.comparatorOf(Initializers.filledFor(field, owner)) != null;
     }
 
     @Override
     protected SettableBeanProperty withDelegate(SettableBeanProperty other) {
-      return new Initialized(other, field, isOwn, isView);
+      return new Initialized(other, field, owner);
     }
 
     @Override
@@ -133,10 +142,24 @@ final class StateContainers extends BeanDeserializerModifier {
       } else if (delegate.getValueDeserializer() instanceof Filling filling
           && !delegate.hasValueTypeDeserializer()
           && filling.starts(parser)) {
-        delegate.set(instance, filling.read(parser, context, empty(instance)));
+        Object initial = empty(instance);
+        Object read = filling.read(parser, context, initial);
+        if (isOwn && read != null && read != initial && isDetached(initial, instance, context)) {
+          throw JsonMappingException.from(
+              context,
+              "a transient view would lose its container, which an earlier property shares: create the view where it is used");
+        }
+        delegate.set(instance, read);
       } else {
         delegate.deserializeAndSet(parser, context, instance);
       }
+    }
+
+    private boolean isDetached(Object initial, Object instance, DeserializationContext context) {
+      return initial != null
+          && Modifier.isFinal(field.getModifiers())
+          && GraphReader.of(context).isVerification()
+          && Initializers.hasUnsavedView(instance, initial);
     }
 
     private Object empty(Object instance) {
@@ -229,6 +252,10 @@ final class StateContainers extends BeanDeserializerModifier {
         // There is no name, or a later release has declared another class.
         plan = null;
         container = choose(mark.kind(), initial);
+      } else if (initial != null
+          && initial.getClass() == container.getClass()
+          && mark.type().equals(ContainerTypes.nameOf(initial, type, property))) {
+        container = initial;
       }
       if (container == null) {
         ValueInstantiator creators =
@@ -249,9 +276,13 @@ final class StateContainers extends BeanDeserializerModifier {
       } else if (plan != null && plan.finish() != ContainerTypes.AS_IS) {
         return plan.finish().apply(super.deserialize(parser, context, plan.container()));
       } else if (pieces == null) {
-        container = ContainerTypes.withTable(container, mark.tableBits(), container != initial);
+        container =
+            ContainerTypes.withTable(
+                container,
+                mark.tableBits(),
+                container == initial ? property.getMember().getMember() : null);
       }
-      if (graph != null && graph.links != null) {
+      if (graph != null && graph.links != null && !(parser instanceof Marks.Input)) {
         graph.links.fill(container, parser, into -> at -> super.deserialize(at, context, into));
       } else if (pieces != null && parser instanceof Marks.Input in && !graph.isWithinShared()) {
         super.deserialize(parser, context, new Sink(container, in, pieces, isArgument).view());

@@ -19,6 +19,7 @@ import io.vertxraft.impl.json.JsonMapping;
 import io.vertxraft.impl.json.SurrogateReader;
 import java.io.IOException;
 import java.io.Reader;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -51,17 +52,17 @@ public final class StateJson<S> {
     private final Chunks json = new Chunks();
     private final Fingerprint original;
     private Marks marks;
-    private boolean mayBehaveOtherwise;
 
     private Saved(Fingerprint original) {
       this.original = original;
     }
 
     /**
-     * Returns whether a handler could tell the state from a loaded one by a hash table or a view.
+     * Returns whether a release of format version 1 would refuse to save it, and load another
+     * state.
      */
-    public boolean mayBehaveOtherwise() {
-      return mayBehaveOtherwise;
+    public boolean needsMarks() {
+      return original.sharing().needsMarks || original.sharing().writableRepeats > 0;
     }
 
     /** Returns the JSON. */
@@ -69,7 +70,7 @@ public final class StateJson<S> {
       return json;
     }
 
-    /** Returns the marks, which {@link StateJson#read} needs with the JSON. */
+    /** Returns the marks, which {@link StateJson#read} needs with the JSON, once verified. */
     public Marks marks() {
       return marks;
     }
@@ -165,6 +166,13 @@ public final class StateJson<S> {
         });
   }
 
+  /** Returns how often a state refers again to a mutable object. */
+  public long repeats(S state) throws IOException {
+    Fingerprint walk = fingerprint(Mode.ORIGINAL);
+    DeepStack.call(() -> walk.of(state));
+    return walk.sharing().writableRepeats;
+  }
+
   private Fingerprint fingerprint(Mode mode) {
     return new Fingerprint(shapes, mode);
   }
@@ -190,13 +198,12 @@ public final class StateJson<S> {
       if (sharing.hasLinks() && !mayLink) {
         throw new IOException(
             name(path)
-                + " has cycles or heavily shared objects, which need format version 2: upgrade all members, and run raftctl finalize-upgrade");
+                + " has cycles or heavily shared objects, which need format version 2: upgrade all members, and run raftctl finalize-upgrade, which applies from the next write");
       }
       try (Marks.Output out = output(saved.json, sharing, sharing.hasLinks())) {
         GraphWriter.announce(value, declared, null, out);
         mapper.writerFor(declared).writeValue(out, value);
         saved.marks = out.marks();
-        saved.mayBehaveOtherwise = out.writer.mayBehaveOtherwise;
       }
       saved.original.release();
       return saved;
@@ -231,16 +238,33 @@ public final class StateJson<S> {
     if (problem != null && pieces.mayNeedDropped(saved.original)) {
       problem = compare(saved, mapper.readerFor(declared), fingerprint(Mode.LOADED), path);
     }
-    if (problem != null) {
-      throw new IOException(problem);
+    if (problem == null) {
+      return saved;
     }
-    return saved;
+    for (Links.Arguments next : List.of(Links.Arguments.OBJECTS, Links.Arguments.ELEMENTS)) {
+      saved.marks = saved.marks.with(next);
+      if (saved.marks.hasLinks()
+          && compare(saved, mapper.readerFor(declared), fingerprint(Mode.LOADED), path) == null) {
+        return saved;
+      }
+    }
+    throw new IOException(
+        problem
+            + (saved.marks.hasLinks()
+                ? "; if a constructor needs a complete cycle, refer to one of its objects by an id"
+                : ""));
   }
 
   private String compare(Saved saved, ObjectReader reader, Fingerprint loaded, String path)
       throws IOException {
     try {
-      loaded.of(parse(reader, saved.json.copy(), saved.marks, new GraphReader(loaded, null)));
+      GraphReader graph = new GraphReader(loaded, null);
+      loaded.of(parse(reader, saved.json.copy(), saved.marks, graph));
+      String difference = saved.original.differenceFrom(loaded);
+      if (difference == null && graph.links != null) {
+        graph.links.check();
+      }
+      return difference == null ? null : name(path) + difference;
     } catch (UnrecognizedPropertyException e) {
       return describe(e, path)
           + "; if it holds a subclass of the declared class, declare a sealed interface instead";
@@ -250,8 +274,6 @@ public final class StateJson<S> {
           ? name(path) + lost
           : "the state cannot be read back from its JSON: " + describe(e, path);
     }
-    String difference = saved.original.differenceFrom(loaded);
-    return difference == null ? null : name(path) + difference;
   }
 
   /** Reads a state, and rejects properties that the classes lack. */
@@ -300,7 +322,7 @@ public final class StateJson<S> {
               }
               try (Marks.Output out = output(converted, new Sharing(), marks.hasLinks())) {
                 tree.write(result, out);
-                return out.marks();
+                return out.marks().with(marks.arguments());
               }
             });
     return read(converted, marks.kinds() == null ? marks : newMarks);
@@ -312,6 +334,9 @@ public final class StateJson<S> {
 
   /** Loads a copy of a saved state; {@code order} is null to keep its hash tables as they are. */
   public S copy(Saved saved, HashOrder order) throws IOException {
+    if (saved.marks.hasLinks()) {
+      verify(saved);
+    }
     S copy =
         DeepStack.call(
             () ->
@@ -330,13 +355,14 @@ public final class StateJson<S> {
   private <T> T parse(ObjectReader base, Chunks json, Marks marks, GraphReader graph)
       throws IOException {
     ObjectReader reader = base.withAttribute(GraphReader.class, graph);
-    if (marks.hasLinks()) {
-      try (Marks.Input in = input(json.copy(), marks)) {
-        in.setCodec(reader);
-        graph.links = new Links(in);
+    graph.loader = type.getRawClass().getClassLoader();
+    try (Marks.Input ahead = marks.hasLinks() ? input(json.copy(), marks) : null;
+        Marks.Input in = input(json, marks)) {
+      if (ahead != null) {
+        ahead.setCodec(reader);
+        graph.links = new Links(ahead, marks.arguments(), graph.isVerification());
       }
-    }
-    try (Marks.Input in = input(json, marks)) {
+
       in.setCodec(reader);
       return reader.readValue(in);
     }

@@ -101,12 +101,7 @@ final class TypeCheck {
         && ValueTypes.of(type.getRawClass()) == null
         && type.isConcrete()
         && isWrittenAsObject(type)) {
-      return describe(
-          path,
-          type,
-          "whose content Jackson cannot read: use "
-              + SUBSTITUTES.getOrDefault(
-                  type.getRawClass(), "a record, or register a Jackson module for it"));
+      return closed(type, path);
     }
     if (Containers.isOfJdk(type.getRawClass()) && type.isTypeOrSubTypeOf(Map.Entry.class)) {
       return type.isAbstract()
@@ -118,6 +113,11 @@ final class TypeCheck {
     try {
       JsonDeserializer<?> deserializer = context.findNonContextualValueDeserializer(type);
       if (deserializer instanceof BeanDeserializerBase bean) {
+        if (isState
+            && SUBSTITUTES.containsKey(type.getRawClass())
+            && !bean.getValueInstantiator().canCreateUsingDelegate()) {
+          return closed(type, path);
+        }
         if (!canCreate(bean.getValueInstantiator(), type)) {
           return noCreator(type, path);
         }
@@ -132,6 +132,13 @@ final class TypeCheck {
           ? ofProperty
           : describe(path, type, "which Jackson cannot read: " + JsonFormat.reason(e));
     }
+  }
+
+  private static String closed(JavaType type, String path) {
+    String substitute =
+        SUBSTITUTES.getOrDefault(
+            type.getRawClass(), "a record, or register a Jackson module for it");
+    return describe(path, type, "whose content Jackson cannot read: use " + substitute);
   }
 
   private String ofKey(JavaType map, String path) {

@@ -24,7 +24,6 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.UUID;
@@ -95,15 +94,10 @@ final class ValueKeys extends SimpleModule {
     }
   }
 
-  /** The compiler declares the {@code toString} of a record as final. */
   private static boolean hasGeneratedText(Class<?> type) {
-    try {
-      return !Shapes.overrides(type, "toString")
-          || KotlinData.isDataClass(type)
-          || (type.isRecord() && Modifier.isFinal(type.getMethod("toString").getModifiers()));
-    } catch (NoSuchMethodException e) {
-      throw new LinkageError(type.getName() + " has no toString method", e);
-    }
+    return !Shapes.overrides(type, "toString")
+        || KotlinData.isDataClass(type)
+        || Shapes.isGenerated(type, "toString");
   }
 
   /** Returns whether a record with only this component is written as the component. */

@@ -2,7 +2,9 @@ package io.vertxraft.app.impl.json;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import com.fasterxml.jackson.core.io.NumberOutput;
 import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import com.fasterxml.jackson.databind.util.ClassUtil;
 import io.vertx.core.buffer.Buffer;
@@ -36,6 +38,7 @@ import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.AbstractMap;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Calendar;
 import java.util.Currency;
@@ -46,6 +49,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TimeZone;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -54,6 +58,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The table of the JDK's value types that a state may hold; {@link ContainerTypes} lists the maps
@@ -63,6 +68,22 @@ import java.util.regex.Pattern;
 @SuppressWarnings({"JavaUtilDate", "JavaInstantGetSecondsGetNano"}) // applications use these
 public final class ValueTypes {
   static final JavaType UNTYPED = TypeFactory.unknownType();
+
+  /** The name of a {@code new Object()}. */
+  static final String LOCK = "Object";
+
+  private static final Set<Class<?>> JSON_CLASSES =
+      Set.of(
+          String.class,
+          Boolean.class,
+          Byte.class,
+          Short.class,
+          Integer.class,
+          Long.class,
+          BigInteger.class,
+          JsonObject.class,
+          JsonArray.class);
+  private static final String ENUM = "enum:";
 
   /**
    * A supported type.
@@ -233,6 +254,15 @@ public final class ValueTypes {
 
   /** Returns what a load needs besides the JSON of a value; null if nothing. */
   static String nameOf(Object value, JavaType declared) {
+    if (value instanceof Enum<?> constant && declared.isJavaLangObject()) {
+      return ENUM + constant.getDeclaringClass().getName() + ":" + constant.name();
+    }
+    if (value instanceof JsonNode node && (node.isNumber() || node.isBinary())) {
+      return nameOf(JsonNodes.contentOf(node), UNTYPED);
+    }
+    if (value.getClass() == Object.class) {
+      return LOCK;
+    }
     String name = NAMES.get(value.getClass());
     if (name == null
         || value instanceof Integer
@@ -263,6 +293,50 @@ public final class ValueTypes {
     int colon = name == null ? -1 : name.indexOf(':');
     Row row = colon < 0 ? null : ROWS.get(name.substring(0, colon));
     return row == null ? value : row.restore().apply(value, name.substring(colon + 1));
+  }
+
+  /** Returns the enum constant of a name; {@code read} if there is none, or no longer. */
+  static Object constantOf(String name, ClassLoader loader, Object read) {
+    if (!name.startsWith(ENUM)) {
+      return read;
+    }
+    String[] parts = name.split(":", 3);
+    try {
+      return Stream.ofNullable(Class.forName(parts[1], false, loader).getEnumConstants())
+          .<Object>flatMap(Arrays::stream)
+          .filter(each -> ((Enum<?>) each).name().equals(parts[2]))
+          .findFirst()
+          .orElse(read);
+    } catch (ClassNotFoundException renamed) {
+      return read;
+    }
+  }
+
+  /** Returns the number that a load without marks gives, if it is the same. */
+  static Object normalized(Object value) {
+    if (value instanceof Float number) {
+      return Double.valueOf(NumberOutput.toString(number.floatValue(), true));
+    }
+    if (value instanceof BigInteger number && number.bitLength() < Long.SIZE) {
+      return number.longValue();
+    }
+    if (value instanceof BigDecimal number) {
+      double near = number.doubleValue();
+      if (number.scale() == 0) {
+        return normalized(number.toBigInteger());
+      }
+      String text = Double.isFinite(near) ? NumberOutput.toString(near, true) : "0";
+      return new BigDecimal(text).toString().equals(number.toString()) ? (Object) near : number;
+    }
+    return value;
+  }
+
+  /** Returns whether a value of a tree loads with the same checksum without its mark. */
+  static boolean isPlainJson(Object value) {
+    Object loaded = normalized(value);
+    return loaded instanceof Double number
+        ? Double.isFinite(number)
+        : loaded == null || JSON_CLASSES.contains(loaded.getClass());
   }
 
   /** The JSON has only the name, which another member may resolve differently. */

@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Runs a model as a state machine.
@@ -213,7 +214,7 @@ public final class ModelStateMachine<S> implements StateMachine {
   public long fullHash() {
     try {
       Checksum checksum = new Checksum();
-      SnapshotFiles.writeHead(replica, checksum);
+      SnapshotFiles.writeHead(replica, false, checksum);
       checksum.add(replica.revisions().lastCall());
       checksum.add(replica.revisions().lastTimer());
       addState(replica.state(), Replica.FORMAT_VERSION, checksum);
@@ -235,6 +236,11 @@ public final class ModelStateMachine<S> implements StateMachine {
       return "the revisions";
     }
     return model.save() == null ? model.stateJson().difference(state(), other.state()) : null;
+  }
+
+  /** Returns how often a JSON state refers again to a mutable object. */
+  public long repeats() throws IOException {
+    return model.save() == null ? model.stateJson().repeats(state()) : 0;
   }
 
   /** Encodes the writes again, because a timer keeps the bytes of the release that created it. */
@@ -279,18 +285,13 @@ public final class ModelStateMachine<S> implements StateMachine {
     ModelStateMachine<S> load(HashOrder order) throws IOException;
   }
 
-  /**
-   * Saves the state on the calling thread; returns null if the model has its own snapshots, or the
-   * state has neither hash tables nor views.
-   */
+  /** Saves the state on the calling thread; returns null if the model has its own snapshots. */
   public Copies<S> copies() throws IOException {
     if (model.save() != null) {
       return null;
     }
     StateJson.Saved saved = model.stateJson().save(replica.state(), true);
-    if (!saved.mayBehaveOtherwise()) {
-      return null;
-    }
+
     Replica<S> rest = replica.withState(null);
     return order ->
         new ModelStateMachine<>(rest.withState(model.stateJson().copy(saved, order)), worker);
@@ -309,16 +310,18 @@ public final class ModelStateMachine<S> implements StateMachine {
     Replica<S> current = replica;
     S state = current.state();
     Details details = Details.of(current);
+    // The worker captures the state before the head.
+    AtomicBoolean needsMarks = new AtomicBoolean();
     Future<Details> stateSaved =
         model.save() == null
-            ? saveJson(state, writer).map(details::withMarks)
+            ? saveJson(state, writer, needsMarks).map(details::withMarks)
             : Objects.requireNonNull(model.save().apply(state, writer), "save returned null")
                 .map(details);
     Chunks head = new Chunks();
     Future<?> headCaptured =
         read(
             () -> {
-              SnapshotFiles.writeHead(current, head);
+              SnapshotFiles.writeHead(current, needsMarks.get(), head);
               return null;
             });
     return headCaptured
@@ -337,9 +340,13 @@ public final class ModelStateMachine<S> implements StateMachine {
   }
 
   /** Returns the marks. Writes wait only until the state is captured. */
-  private Future<Marks> saveJson(S state, SnapshotWriter writer) {
+  private Future<Marks> saveJson(S state, SnapshotWriter writer, AtomicBoolean needsMarks) {
     boolean mayLink = replica.mayLink();
-    return read(() -> model.stateJson().save(state, mayLink))
+    return read(() -> {
+          StateJson.Saved saved = model.stateJson().save(state, mayLink);
+          needsMarks.set(saved.needsMarks());
+          return saved;
+        })
         .compose(
             saved ->
                 worker.runAside(

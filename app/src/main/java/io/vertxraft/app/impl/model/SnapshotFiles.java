@@ -30,6 +30,9 @@ final class SnapshotFiles {
 
   private static final int FORMAT = 1;
 
+  /** The same content, for a state that earlier releases must not load without its marks. */
+  private static final int MARKED_FORMAT = 2;
+
   private static final ObjectMapper MAPPER =
       new ObjectMapper(
           JsonFactory.builder()
@@ -99,11 +102,13 @@ final class SnapshotFiles {
 
   private SnapshotFiles() {}
 
-  static void writeHead(Replica<?> replica, OutputStream out) throws IOException {
+  static void writeHead(Replica<?> replica, boolean needsMarks, OutputStream out)
+      throws IOException {
     MAPPER.writeValue(
         out,
         new Head(
-            FORMAT,
+            // The release of format version 0 loses the same in its own snapshots.
+            needsMarks && replica.revisions().formatVersion() == 1 ? MARKED_FORMAT : FORMAT,
             replica.model().version(),
             replica.revisions().revision(),
             replica.timers().all(),
@@ -115,12 +120,12 @@ final class SnapshotFiles {
     try (JsonParser start = MAPPER.createParser(file.copy().drain())) {
       start.nextToken();
       int found = "format".equals(start.nextFieldName()) ? start.nextIntValue(0) : 0;
-      if (found != FORMAT) {
+      if (found != FORMAT && found != MARKED_FORMAT) {
         throw new IOException(
             format(
-                "%s has format %d, but this release reads only format %d: upgrade vertx-raft on"
+                "%s has format %d, but this release reads only formats up to %d: upgrade vertx-raft on"
                     + " this member",
-                HEAD_FILE, found, FORMAT));
+                HEAD_FILE, found, MARKED_FORMAT));
       }
     }
     return MAPPER.readValue(file.drain(), Head.class);

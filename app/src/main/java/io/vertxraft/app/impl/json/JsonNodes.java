@@ -1,0 +1,63 @@
+package io.vertxraft.app.impl.json;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.BinaryNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/** Takes Jackson's trees apart, so that their nodes have marks like any other value. */
+final class JsonNodes {
+  private JsonNodes() {}
+
+  /** Returns the children of a node in a map or list, its number or bytes, or else the node. */
+  static Object contentOf(JsonNode node) {
+    if (node.isObject()) {
+      Map<String, JsonNode> children = new LinkedHashMap<>();
+      node.properties().forEach(each -> children.put(each.getKey(), each.getValue()));
+      return children;
+    }
+    if (node.isArray()) {
+      return IntStream.range(0, node.size()).mapToObj(node::get).toList();
+    }
+    return node instanceof BinaryNode bytes
+        ? bytes.binaryValue()
+        : node.isNumber() ? node.numberValue() : node;
+  }
+
+  /** Reads a node; returns null for a token that needs no more than Jackson's deserializer. */
+  static JsonNode read(JsonParser in, DeserializationContext context) throws IOException {
+    JsonNodeFactory nodes = context.getNodeFactory();
+    if (in.isExpectedStartObjectToken()) {
+      ObjectNode object = nodes.objectNode();
+      while (in.nextValue() != JsonToken.END_OBJECT) {
+        object.set(in.currentName(), context.readValue(in, JsonNode.class));
+      }
+      return object;
+    }
+    if (in.isExpectedStartArrayToken()) {
+      ArrayNode array = nodes.arrayNode();
+      while (in.nextToken() != JsonToken.END_ARRAY) {
+        array.add(context.readValue(in, JsonNode.class));
+      }
+      return array;
+    }
+    return switch (String.valueOf(GraphReader.markAt(in).type())) {
+      case "Short" -> nodes.numberNode(in.getShortValue());
+      case "Long" -> nodes.numberNode(in.getLongValue());
+      case "Float" -> nodes.numberNode(Float.parseFloat(in.getText()));
+      case "Double" -> nodes.numberNode(Double.parseDouble(in.getText()));
+      case "BigInteger" -> nodes.numberNode(in.getBigIntegerValue());
+      case "BigDecimal" -> nodes.numberNode(in.getDecimalValue());
+      case "byte[]" -> nodes.binaryNode(in.getBinaryValue());
+      default -> null;
+    };
+  }
+}
