@@ -276,7 +276,8 @@ paths:
         | `stop-replica` | `group`; optionally `node`, which must be the serving node, and `force` to accept the loss of the quorum |
         | `start-replica` | `group`; optionally `node` |
         | `move-replica` | `group`, `from`, `to` |
-        | `destroy-group` | `group`, and `confirm` with the same value |
+        | `destroy-group` | `group`, and `confirm` with the same value; optionally `force`, and with it `node` |
+        | `rebuild-registry` | optionally `lost` (`n4,n5`) |
         | `drain`, `undrain`, `decommission` | `node` |
         | `rebalance`, `cancel-rebalance`, `finalize-upgrade` | none |
       parameters:

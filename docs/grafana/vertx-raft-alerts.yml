@@ -242,8 +242,14 @@ groups:
         annotations:
           summary: "{{ $labels.node }} rejects commands for lack of memory"
           description: "Raise memoryBytesMax, or reduce the commands in flight."
+      - alert: RaftHostDuplicateGroup
+        expr: max by (cluster) (raft_host_alarms{code="DUPLICATE_GROUP"}) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "Several groups of {{ $labels.cluster }} have the same id"
+          description: "'raftctl groups' names their nodes. Choose one, and destroy the other with --force --node."
       - alert: RaftHostAlarm
-        expr: raft_host_alarms{code!~"PEER_UNREACHABLE|NO_LEADER|DISK_FULL"} > 0
+        expr: raft_host_alarms{code!~"PEER_UNREACHABLE|NO_LEADER|DISK_FULL|DUPLICATE_GROUP"} > 0
         for: 1m
         labels: {severity: warning}
         annotations:

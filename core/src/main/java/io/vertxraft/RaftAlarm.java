@@ -73,6 +73,12 @@ public class RaftAlarm {
    */
   public static final String TIMING_DIFFERS = "TIMING_DIFFERS";
 
+  /** The registry of a cluster of hosts has no quorum, so groups cannot be created or destroyed. */
+  public static final String REGISTRY_UNAVAILABLE = "REGISTRY_UNAVAILABLE";
+
+  /** More than one group in a cluster of hosts has the same id, and calls reach either of them. */
+  public static final String DUPLICATE_GROUP = "DUPLICATE_GROUP";
+
   /** The disk of this {@link RaftHost} is too full for its replicas to accept entries. */
   public static final String DISK_FULL = "DISK_FULL";
 
@@ -83,7 +89,7 @@ public class RaftAlarm {
 
   /** Returns whether an alarm with this code means that the member's data cannot be trusted. */
   public static boolean isCritical(String code) {
-    return STATE_DIVERGED.equals(code) || SECOND_GROUP.equals(code);
+    return STATE_DIVERGED.equals(code) || SECOND_GROUP.equals(code) || DUPLICATE_GROUP.equals(code);
   }
 
   /** Creates an empty alarm. */

@@ -9,6 +9,7 @@ import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
 import io.vertxraft.spi.RaftStorage;
 import io.vertxraft.spi.Transport;
+import java.util.List;
 import java.util.function.Function;
 
 /**
@@ -54,9 +55,9 @@ public interface RaftHost {
   Future<Void> close();
 
   /**
-   * Creates a group on its initial members, which must all be up and need not include this node.
-   * Repeating an identical request resumes an interrupted creation; a conflicting request is
-   * refused.
+   * Creates a group on its initial members, which need not include this node. A majority of them
+   * must be up, and so must a quorum of the registry unless the group exists. Repeating an
+   * identical request resumes an interrupted creation; a conflicting request is refused.
    *
    * @param groupId 1 to 64 characters of {@code A-Z a-z 0-9 . _ -}
    */
@@ -65,9 +66,45 @@ public interface RaftHost {
   /**
    * Destroys a group permanently, from any node. Each replica deletes its data; a replica that is
    * offline does so when it returns. The id can then be used for a new group. A group that has
-   * permanently lost its quorum needs a forced recovery first.
+   * permanently lost its quorum needs {@link #forceDestroyGroup(String)}.
    */
   Future<Void> destroyGroup(String groupId);
+
+  /**
+   * Destroys a group without its quorum, and frees its id. The caller confirms that the group is
+   * not working on nodes that cannot be reached: those delete their replicas when they return, with
+   * any writes that they have accepted meanwhile.
+   *
+   * @return fails with {@code GROUP_EXISTS} if more than one group has the id
+   */
+  default Future<Void> forceDestroyGroup(String groupId) {
+    return forceDestroyGroup(groupId, null);
+  }
+
+  /**
+   * Like {@link #forceDestroyGroup(String)}, for one of {@linkplain RaftAlarm#DUPLICATE_GROUP
+   * several groups with the same id}.
+   *
+   * @param nodeId a running node with a replica of the group to destroy; null if there is only one
+   *     group
+   */
+  default Future<Void> forceDestroyGroup(String groupId, String nodeId) {
+    return Future.failedFuture(
+        new UnsupportedOperationException("this host cannot force a destruction"));
+  }
+
+  /**
+   * Builds the cluster's registry from the groups on its nodes, after the registry has permanently
+   * lost its quorum. All nodes but the lost ones must be up. The ids of groups that only lost nodes
+   * hold become free. Decommission those nodes afterwards.
+   *
+   * @param lostNodes the nodes that the caller confirms to be permanently down, and not merely
+   *     unreachable
+   */
+  default Future<Void> rebuildRegistry(List<String> lostNodes) {
+    return Future.failedFuture(
+        new UnsupportedOperationException("this host cannot rebuild the registry"));
+  }
 
   /**
    * Moves a group's replica between two nodes, from any node. The group stays available, and the
@@ -215,7 +252,8 @@ public interface RaftHost {
   Future<Void> cancelRebalance();
 
   /**
-   * Calls {@link RaftNode#finalizeUpgrade()} for every running group, on all nodes.
+   * Calls {@link RaftNode#finalizeUpgrade()} for every running group, on all nodes. A cluster of an
+   * earlier release also gets its registry.
    *
    * @return fails with {@code VERSION_UNSUPPORTED} and the first group or node that is not ready;
    *     other groups may have switched, and it is safe to retry

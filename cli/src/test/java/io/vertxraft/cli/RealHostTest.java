@@ -185,6 +185,12 @@ class RealHostTest {
                 || hosts.get("n1").replica("a") == null);
     until(() -> replicas().equals(Map.of("n1", 1, "n2", 2, "n3", 2, "n4", 1)));
 
+    succeeds("n1", "groups create d --replicas n2", "was created");
+    succeeds("n1", "groups destroy d --confirm d --force --node n2", "was destroyed");
+    assertThat(hosts.get("n2").replica("d")).isNull();
+    succeeds("n1", "nodes rebuild-registry", "the registry is available");
+    assertThat(raftctl("n1", "nodes rebuild-registry --lost n2,n3")).isNotEqualTo(ExitCodes.OK);
+
     succeeds("n1", "nodes drain n2", "the drain of n2 has finished");
     succeeds("n1", "nodes", "n2 +up,drained +127.0.0.1:7001 +2 +0 ");
     succeeds("n1", "nodes undrain n2", "n2 was undrained");

@@ -209,7 +209,13 @@ final class NodeLifecycle {
             addresses(),
             CurrentMembers.resolver(options),
             scheduler,
-            new Inbound(member.receiver()::receive, member.receiver()::gone, clients))
+            new Inbound(
+                member.receiver()::receive,
+                member.receiver()::gone,
+                calls.shared().fate().servesClients()
+                    ? clients
+                    : request ->
+                        Future.succeededFuture(ClientReply.refused("the group is internal"))))
         .map(
             newEndpoint -> {
               endpoint = newEndpoint;

@@ -20,7 +20,11 @@ class ReplicaMetricsTest {
     assertThat(
             Stream.concat(
                 Catalogue.ALARMS.stream(),
-                Stream.of(RaftAlarm.TIMING_DIFFERS, RaftAlarm.DISK_FULL)))
+                Stream.of(
+                    RaftAlarm.TIMING_DIFFERS,
+                    RaftAlarm.REGISTRY_UNAVAILABLE,
+                    RaftAlarm.DUPLICATE_GROUP,
+                    RaftAlarm.DISK_FULL)))
         .hasSameElementsAs(Stream.of(RaftAlarm.class.getFields()).map(Field::getName).toList());
   }
 

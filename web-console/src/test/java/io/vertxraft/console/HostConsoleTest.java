@@ -298,6 +298,7 @@ class HostConsoleTest {
     requests.put("rebalance", "{}");
     requests.put("cancel-rebalance", "{}");
     requests.put("finalize-upgrade", "{}");
+    requests.put("rebuild-registry", "{'lost':'n4, n5'}");
 
     requests.forEach(
         (name, body) ->
@@ -319,7 +320,8 @@ class HostConsoleTest {
             "decommission[n3]",
             "rebalance[n1]",
             "cancelRebalance[]",
-            "finalizeUpgrade[]");
+            "finalizeUpgrade[]",
+            "rebuildRegistry[[n4, n5]]");
     assertThat(column(get("api/v1/audit").json(), "entries", "action"))
         .containsExactlyElementsOf(requests.keySet());
     assertThat(column(get("api/v1/nodes").json(), "operations", "kind"))
@@ -338,6 +340,8 @@ class HostConsoleTest {
         destroy-group | {'group':'g00001'} | confirm is missing
         destroy-group | {'group':'g00001','confirm':'g00002'} | type g00001
         destroy-group | {'group':'x','confirm':'x'} | no node that answers has group 'x'
+        destroy-group | {'group':'x','confirm':'y','force':true} | type x
+        destroy-group | {'group':'g00001','confirm':'g00001','node':'n1'} | add force
         create-group | {'group':'a/b'} | a/b
         create-group | {'group':'x','replicas':'n1,n9'} | there is no node 'n9'
         create-group | {'group':'x','replicas':'n1,n5'} | n5 is down

@@ -16,4 +16,9 @@ public interface ReplicaFate {
   default boolean canBeClaimed() {
     return true;
   }
+
+  /** Returns false for a group of the host itself. */
+  default boolean servesClients() {
+    return true;
+  }
 }

@@ -34,8 +34,11 @@ import io.vertxraft.runtime.host.link.HostCalls;
 import io.vertxraft.runtime.host.link.HostContexts;
 import io.vertxraft.runtime.host.link.HostFrame;
 import io.vertxraft.runtime.host.link.HostRecord;
+import io.vertxraft.runtime.host.link.KnownCluster;
 import io.vertxraft.runtime.host.link.NodeDirectory;
+import io.vertxraft.runtime.host.link.Roster;
 import io.vertxraft.runtime.host.liveness.HostLiveness;
+import io.vertxraft.runtime.host.registry.RegistryState;
 import io.vertxraft.runtime.host.replica.HostAccess;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.NodeFactory;
@@ -50,6 +53,7 @@ import io.vertxraft.spi.HostReceiver;
 import io.vertxraft.spi.RaftScheduler;
 import io.vertxraft.spi.RaftStorage;
 import io.vertxraft.spi.Transport;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -139,6 +143,7 @@ public final class HostRuntime implements RaftHost {
 
   private Future<Running> listen(GroupCatalog catalog) {
     HostRecord stored = new HostRecord(catalog);
+    KnownCluster cluster = new KnownCluster(stored);
     NodeDirectory nodes = new NodeDirectory(options, stored);
     return completeOn(
             scheduler,
@@ -150,17 +155,18 @@ public final class HostRuntime implements RaftHost {
               HostCalls calls = new HostCalls(options, scheduler, joined);
               HostLiveness liveness =
                   new HostLiveness(
-                      options, contexts, joined, calls, nodes, catalog, replicas::size);
+                      options, contexts, joined, calls, nodes, cluster, catalog, replicas::size);
               NodeFactory factory =
                   new NodeFactory(contexts, storage, transport, liveness, HostBudgets.of(options));
               HostParts parts =
                   new HostParts(
                       options,
                       scheduler,
-                      stateMachines,
+                      this::newStateMachine,
                       catalog,
                       joined,
                       stored,
+                      cluster,
                       calls,
                       nodes,
                       liveness,
@@ -176,6 +182,10 @@ public final class HostRuntime implements RaftHost {
                       new HostOperations(parts, lifecycle, router, attributes));
               return running;
             });
+  }
+
+  private StateMachine newStateMachine(String groupId) {
+    return groupId.equals(Roster.REGISTRY) ? new RegistryState() : stateMachines.apply(groupId);
   }
 
   private Future<Void> startReplicas(Running host) {
@@ -284,7 +294,7 @@ public final class HostRuntime implements RaftHost {
   @Override
   public RaftNode replica(String groupId) {
     Replica replica = replicas.get(groupId);
-    return replica == null ? null : replica.node();
+    return replica == null || groupId.equals(Roster.REGISTRY) ? null : replica.node();
   }
 
   @Override
@@ -336,6 +346,17 @@ public final class HostRuntime implements RaftHost {
   @Override
   public Future<Void> destroyGroup(String groupId) {
     return whileRunning(host -> host.lifecycle().destroyGroup(groupId));
+  }
+
+  @Override
+  public Future<Void> forceDestroyGroup(String groupId, String nodeId) {
+    return whileRunning(host -> host.lifecycle().forceDestroyGroup(groupId, nodeId));
+  }
+
+  @Override
+  public Future<Void> rebuildRegistry(List<String> lostNodes) {
+    List<String> copy = new ArrayList<>(lostNodes);
+    return whileRunning(host -> host.lifecycle().rebuildRegistry(copy));
   }
 
   @Override

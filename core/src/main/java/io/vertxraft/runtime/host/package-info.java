@@ -28,7 +28,10 @@
  * Without a live quorum it still campaigns, because pings may be wrong, but all such replicas of an
  * event loop together make at most 50 attempts per election timeout.
  *
- * <h2>A host creates a group by two-phase commit</h2>
+ * <h2>Creation without a registry</h2>
+ *
+ * <p>The {@linkplain io.vertxraft.runtime.host.registry registry} decides creations. This section
+ * describes a cluster that has none yet, whose hosts must work with those of earlier releases.
  *
  * <p>The first initial member coordinates. The others store a <i>prepared</i> replica, which never
  * runs, and return its incarnation. The coordinator's own record is the decision. It holds the
@@ -124,8 +127,8 @@
  *       includes its node, and no replica of its own group that answers knows a leader. A restart
  *       withdraws the stop. To the former group, the deletion is a lost disk: the tombstone
  *       destroys no other replica, and the node's next replica has a new incarnation.
- *   <li><b>Limits.</b> The tombstone shows that the former group may live on a silent node, so the
- *       id can be reused only when all listed nodes answer.
+ *   <li><b>Limits.</b> The tombstone shows that the former group may live on a silent node, so
+ *       without a registry the id can be reused only when all listed nodes answer.
  * </ul>
  *
  * <h2>Load</h2>

@@ -174,6 +174,18 @@ final class GroupChanges {
         description = "The group's id again. A terminal asks for it if it is missing.")
     private String confirm;
 
+    @Option(
+        names = "--force",
+        description =
+            "Destroys it without its quorum. Make sure that it is not working on unreachable nodes.")
+    private boolean force;
+
+    @Option(
+        names = "--node",
+        paramLabel = "ID",
+        description = "With --force, if several groups have the id: a node of the one to destroy.")
+    private String node;
+
     Destroy() {}
 
     @Override
@@ -203,7 +215,12 @@ final class GroupChanges {
                 "destroying a group deletes its data: add --confirm %s",
                 PlainText.text(groupId())));
       }
-      return super.parameters().put("confirm", confirm == null ? groupId() : confirm);
+      JsonObject parameters =
+          super.parameters().put("confirm", confirm == null ? groupId() : confirm);
+      if (force) {
+        parameters.put("force", true);
+      }
+      return node == null ? parameters : parameters.put("node", node);
     }
   }
 }

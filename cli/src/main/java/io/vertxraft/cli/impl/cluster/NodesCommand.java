@@ -9,8 +9,11 @@ import io.vertxraft.cli.impl.output.StatusText;
 import io.vertxraft.cli.impl.output.Table;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Lists and manages the nodes of a cluster of hosts. */
@@ -25,7 +28,8 @@ import picocli.CommandLine.Parameters;
       NodesCommand.Undrain.class,
       NodesCommand.Decommission.class,
       NodesCommand.Rebalance.class,
-      NodesCommand.CancelRebalance.class
+      NodesCommand.CancelRebalance.class,
+      NodesCommand.RebuildRegistry.class
     },
     mixinStandardHelpOptions = true)
 public final class NodesCommand extends ConsoleCommand {
@@ -207,6 +211,33 @@ public final class NodesCommand extends ConsoleCommand {
     @Override
     JsonObject parameters() {
       return new JsonObject();
+    }
+  }
+
+  /** Rebuilds the registry. */
+  @Command(
+      name = "rebuild-registry",
+      description =
+          "Builds the registry from the groups on the nodes, after it has permanently lost its quorum.",
+      mixinStandardHelpOptions = true)
+  static final class RebuildRegistry extends HostActionCommand {
+    @Option(
+        names = "--lost",
+        paramLabel = "ID",
+        split = ",",
+        description = "The nodes that are permanently down. All others must be up.")
+    private List<String> lost = new ArrayList<>();
+
+    RebuildRegistry() {}
+
+    @Override
+    String action() {
+      return "rebuild-registry";
+    }
+
+    @Override
+    JsonObject parameters() {
+      return lost.isEmpty() ? new JsonObject() : JsonObject.of("lost", String.join(",", lost));
     }
   }
 }

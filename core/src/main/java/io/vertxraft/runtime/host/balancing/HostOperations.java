@@ -50,17 +50,18 @@ public final class HostOperations {
     this.attributes = attributes;
     this.feed = new ReplicaFeed(parts, attributes::isStopping);
     this.census = new GroupCensus(parts, feed);
-    this.alarms = new NodeAlarms(parts);
+    this.alarms = new NodeAlarms(parts, lifecycle.registry());
     this.offers = new LeaderOffers(parts);
     this.balancer = new LeaderBalancer(parts, offers);
     this.duties =
         new NodeDuties(
             parts,
+            lifecycle.registry().client(),
             census,
             new LeaderDrain(parts, offers),
             step -> lifecycle.moveReplica(step.groupId(), step.from(), step.to()));
     this.operations = new OperationCalls(parts);
-    this.upgrade = new HostUpgrade(parts);
+    this.upgrade = new HostUpgrade(parts, lifecycle);
     parts
         .calls()
         .handle(ReplicaFeed.KIND, (from, request) -> Future.succeededFuture(feed.page(request)));
@@ -152,7 +153,7 @@ public final class HostOperations {
         peer.replicas(),
         peer.leaders(),
         peer.isDraining(),
-        peer.isDecommissioning() || duties.decommissions(id));
+        peer.isDecommissioning() || parts.roster().excludes(id) || duties.decommissions(id));
   }
 
   public Future<DrainReport> drain(DrainOptions options) {

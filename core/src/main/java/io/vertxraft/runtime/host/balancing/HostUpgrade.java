@@ -10,6 +10,7 @@ import io.vertxraft.RaftHost;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.impl.context.CallerFutures;
+import io.vertxraft.runtime.host.lifecycle.GroupLifecycle;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.Replica;
 import java.util.ArrayList;
@@ -29,8 +30,10 @@ final class HostUpgrade {
   private static final int BATCH = 64;
 
   private final HostParts parts;
+  private final GroupLifecycle lifecycle;
 
-  HostUpgrade(HostParts parts) {
+  HostUpgrade(HostParts parts, GroupLifecycle lifecycle) {
+    this.lifecycle = lifecycle;
     this.parts = parts;
     parts.calls().handle(KIND, (from, request) -> finalizeBatch(request.getString(AFTER, "")));
   }
@@ -40,7 +43,8 @@ final class HostUpgrade {
     return (int)
         parts.replicas().all().values().stream()
             .map(Replica::view)
-            .filter(view -> view.ready() && view.hasOlderFormat())
+            .filter(
+                view -> view.ready() && (view.hasOlderFormat() || lifecycle.awaitsFinalization()))
             .count();
   }
 
@@ -51,12 +55,18 @@ final class HostUpgrade {
         .compose(
             asked ->
                 failures.isEmpty()
-                    ? Future.succeededFuture()
+                    ? buildRegistry()
                     : Future.failedFuture(
                         new Rejected(
                             Rejected.Reason.VERSION_UNSUPPORTED,
                             "not every group is finalized: " + failures.get(0),
                             null)));
+  }
+
+  private Future<Void> buildRegistry() {
+    return parts.roster().isComplete()
+        ? Future.succeededFuture()
+        : lifecycle.rebuildRegistry(List.of());
   }
 
   private Future<Void> askEach(Iterator<String> nodes, List<String> failures) {

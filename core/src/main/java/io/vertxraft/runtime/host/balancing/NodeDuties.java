@@ -12,8 +12,11 @@ import io.vertxraft.Member;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.impl.json.JsonLists;
 import io.vertxraft.logging.Logs;
+import io.vertxraft.runtime.host.link.KnownCluster;
+import io.vertxraft.runtime.host.link.Roster;
 import io.vertxraft.runtime.host.listing.GroupCensus;
 import io.vertxraft.runtime.host.liveness.PeerHost;
+import io.vertxraft.runtime.host.registry.RegistryClient;
 import io.vertxraft.runtime.host.replica.HostParts;
 import java.lang.System.Logger;
 import java.util.ArrayList;
@@ -38,6 +41,7 @@ final class NodeDuties {
   private static final Logger LOG = Logs.of(NodeDuties.class);
 
   private final HostParts parts;
+  private final RegistryClient registry;
   private final GroupCensus census;
   private final LeaderDrain drain;
   private final Function<Step, Future<Void>> move;
@@ -51,8 +55,13 @@ final class NodeDuties {
   private boolean isClosed;
 
   NodeDuties(
-      HostParts parts, GroupCensus census, LeaderDrain drain, Function<Step, Future<Void>> move) {
+      HostParts parts,
+      RegistryClient registry,
+      GroupCensus census,
+      LeaderDrain drain,
+      Function<Step, Future<Void>> move) {
     this.parts = parts;
+    this.registry = registry;
     this.census = census;
     this.drain = drain;
     this.move = move;
@@ -81,7 +90,16 @@ final class NodeDuties {
         .calls()
         .handle(
             CANCEL, (from, request) -> cancel(kind(request), request.getString("node")).mapEmpty());
-    parts.calls().handle(RETIRE, (from, request) -> retire(request.getString("node")).mapEmpty());
+    parts
+        .calls()
+        .handle(
+            RETIRE,
+            (from, request) ->
+                parts
+                    .cluster()
+                    .adoptFrom(request)
+                    .compose(adopted -> retire(request.getString("node")))
+                    .mapEmpty());
   }
 
   static JsonObject request(Kind kind, String nodeId) {
@@ -191,6 +209,17 @@ final class NodeDuties {
               nodeId, homeless.size(), homeless.get(0), MovePlan.NO_TARGET),
           null);
     }
+    return kind == Kind.REBALANCE || !parts.roster().exists()
+        ? launch(mover, kind, nodeId)
+        : registry.exclude(nodeId, true).compose(decided -> launch(mover, kind, nodeId));
+  }
+
+  private Future<DrainReport> launch(Relocation mover, Kind kind, String nodeId) {
+    requireOpen();
+    Relocation running = current(kind, nodeId);
+    if (running != null && !running.isFinished()) {
+      return store().map(stored -> running.report(false));
+    }
     if (kind == Kind.REBALANCE) {
       rebalance = mover;
     } else {
@@ -211,7 +240,15 @@ final class NodeDuties {
         .start()
         .compose(
             emptied ->
-                kind == Kind.REBALANCE ? Future.succeededFuture() : announceRetirement(nodeId))
+                kind == Kind.REBALANCE
+                    ? Future.succeededFuture()
+                    : registry
+                        .retire(nodeId)
+                        .compose(
+                            left ->
+                                current(kind, nodeId) == mover
+                                    ? announceRetirement(nodeId)
+                                    : Future.succeededFuture()))
         .onComplete(
             announced -> {
               mover.finish();
@@ -229,14 +266,19 @@ final class NodeDuties {
     for (Member node : parts.nodes().all()) {
       if (parts.liveness().isUp(node.getNodeId())) {
         calls.add(
-            parts.calls().call(node.getNodeId(), RETIRE, new JsonObject().put("node", nodeId)));
+            parts
+                .calls()
+                .call(
+                    node.getNodeId(),
+                    RETIRE,
+                    JsonObject.of("node", nodeId, KnownCluster.ROSTER, parts.roster().toJson())));
       }
     }
     return Future.join(calls).mapEmpty();
   }
 
   private Future<Void> retire(String nodeId) {
-    if (parts.liveness().peer(nodeId) == null) {
+    if (parts.liveness().peer(nodeId) == null || (parts.roster().exists() && !hasLeft(nodeId))) {
       return Future.succeededFuture();
     }
     if (parts.liveness().isUp(nodeId)) {
@@ -250,6 +292,12 @@ final class NodeDuties {
   /** Cancels a rebalance, or undrains a node. */
   private Future<Void> cancel(Kind kind, String nodeId) {
     requireOpen();
+    return kind != Kind.REBALANCE && parts.roster().excludes(nodeId)
+        ? registry.exclude(nodeId, false).compose(decided -> end(kind, nodeId))
+        : end(kind, nodeId);
+  }
+
+  private Future<Void> end(Kind kind, String nodeId) {
     Relocation mover = kind == Kind.REBALANCE ? rebalance : decommissions.remove(nodeId);
     if (mover != null) {
       mover.stop();
@@ -263,19 +311,39 @@ final class NodeDuties {
     return store();
   }
 
+  private boolean hasLeft(String nodeId) {
+    return parts.roster().state(nodeId) == Roster.State.LEFT;
+  }
+
+  /** Catches up on decommissions that were begun or cancelled while this node was away. */
+  private void followRoster() {
+    String self = parts.nodeId();
+    if (parts.roster().excludes(self) && !decommissions(self)) {
+      launch(mover(Kind.DECOMMISSION, self), Kind.DECOMMISSION, self);
+    }
+    for (String id : List.copyOf(decommissions.keySet())) {
+      if (parts.roster().state(id) == Roster.State.ACTIVE) {
+        end(Kind.DECOMMISSION, id);
+      }
+    }
+  }
+
   void tick() {
     drain.tick();
+    followRoster();
     for (PeerHost peer : parts.liveness().peers()) {
       String id = peer.nodeId();
       Relocation mover = decommissions.get(id);
       if (!peer.isUp()) {
-        if (retired.contains(id) || (peer.isDecommissioning() && peer.replicas() == 0)) {
+        if (hasLeft(id)
+            || retired.contains(id)
+            || (peer.isDecommissioning() && peer.replicas() == 0)) {
           retire(id);
         }
       } else if (mover != null && (mover.isFinished() || peer.isDecommissioning())) {
         decommissions.remove(id).stop();
         store();
-      } else if (mover != null) {
+      } else if (mover != null && !parts.roster().exists()) {
         // The node has returned, and takes over its own decommission.
         parts.calls().tell(id, BEGIN, request(Kind.DECOMMISSION, id));
       }

@@ -6,7 +6,6 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.GroupOptions;
 import io.vertxraft.RaftException.Rejected;
-import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.host.replica.GroupCharter;
 import io.vertxraft.runtime.host.replica.Holding;
 import io.vertxraft.runtime.host.replica.Holdings;
@@ -19,8 +18,6 @@ import io.vertxraft.runtime.host.replica.Replica;
 import io.vertxraft.runtime.host.replica.ReplicaRecord;
 import io.vertxraft.spi.StorageException;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,10 +25,10 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Creates a group by two-phase commit, on its first founder. The other founders store prepared
- * replicas; the coordinator's own record, which binds all their incarnations, is the decision.
- * Without that record the creation is aborted, and {@link ReplicaAudit} cleans up after a crash.
- * Confined to the host's context.
+ * Creates a group in a cluster that has no registry yet, as earlier releases do: by two-phase
+ * commit, on its first founder. The other founders store prepared replicas; the coordinator's own
+ * record, which binds all their incarnations, is the decision. Without that record the creation is
+ * aborted, and {@link ReplicaAudit} cleans up after a crash. Confined to the host's context.
  */
 final class CreationCoordinator {
   static final String CREATE = "group.create";
@@ -44,15 +41,18 @@ final class CreationCoordinator {
   private final LifecycleCalls calls;
   private final Inventory inventory;
   private final LocalReplicas replicas;
+  private final GroupLaunch launch;
 
   /** The attempts in progress, by group id. */
   private final Map<String, Future<Void>> attempts = new HashMap<>();
 
-  /** How many groups each node has been asked to lead first. */
-  private final Map<String, Integer> firstLeaders = new HashMap<>();
-
   CreationCoordinator(
-      HostParts parts, LifecycleCalls calls, Inventory inventory, LocalReplicas replicas) {
+      HostParts parts,
+      LifecycleCalls calls,
+      Inventory inventory,
+      LocalReplicas replicas,
+      GroupLaunch launch) {
+    this.launch = launch;
     this.parts = parts;
     this.calls = calls;
     this.inventory = inventory;
@@ -138,17 +138,10 @@ final class CreationCoordinator {
     if (isEarly && found.isDoubtful()) {
       throw LifecycleErrors.busy(format("group '%s' is looking for its leader", groupId));
     }
-    for (Map.Entry<String, Holding.Held> live : found.live().entrySet()) {
-      GroupCharter charter = live.getValue().charter();
-      if (!charter.isRepeatedBy(request)) {
-        throw LifecycleErrors.rejected(
-            Rejected.Reason.GROUP_EXISTS,
-            format(
-                "%s holds a group '%s' that was created with the replicas %s and the overrides %s:"
-                    + " repeat that request, choose another id, or destroy the group",
-                live.getKey(), groupId, charter.founderIds(), charter.overrides().encode()));
-      }
+    for (Holding.Held live : found.live().values()) {
+      live.charter().requireRepeatedBy(groupId, request);
     }
+
     return !found.live().isEmpty();
   }
 
@@ -200,23 +193,22 @@ final class CreationCoordinator {
   private Future<Void> prepare(Attempt attempt, GroupCharter charter) {
     String groupId = attempt.groupId();
     List<String> others = charter.founderIds().subList(1, charter.founders().size());
-    JsonObject request =
-        LifecycleCalls.about(groupId, charter.identity())
-            .put("record", ReplicaRecord.prepared(charter, inventory.epoch()).toJson());
-    List<Future<JsonObject>> answers =
-        others.stream().map(node -> calls.whileUp(node, Founders.PREPARE, request)).toList();
     JsonObject token = new JsonObject().put("token", attempt.token());
-    return Future.join(answers)
-        .compose(prepared -> calls.whileUp(attempt.caller(), GroupCreation.CONFIRM, token))
+    return launch
+        .prepare(groupId, charter, others, inventory.epoch())
         .compose(
-            confirmed -> {
-              GroupCharter bound = charter;
-              for (int i = 0; i < others.size(); i++) {
-                bound = bound.with(others.get(i), answers.get(i).result().getLong("incarnation"));
-              }
-              ReplicaRecord decision = ReplicaRecord.founder(bound);
-              return replicas.inTurn(groupId, () -> replicas.store(groupId, decision));
-            })
+            bound ->
+                calls
+                    .whileUp(attempt.caller(), GroupCreation.CONFIRM, token)
+                    .map(ReplicaRecord.founder(bound.with(parts.nodeId(), 0))))
+        .compose(
+            decision ->
+                replicas.inTurn(
+                    groupId,
+                    () ->
+                        parts.roster().exists()
+                            ? Future.failedFuture(LifecycleErrors.rebuilding())
+                            : replicas.store(groupId, decision)))
         .compose(
             replica -> start(replica, others), cause -> abort(groupId, charter, others, cause));
   }
@@ -259,47 +251,7 @@ final class CreationCoordinator {
                     ? replicas.run(replica, true)
                     : Future.succeededFuture()));
     others.forEach(node -> starts.add(calls.whileUp(node, Founders.START, request)));
-    return LifecycleCalls.settled(starts)
-        .compose(started -> elect(groupId, charter, starts))
-        .map(elected -> requireStarted(starts));
-  }
-
-  /** A founder that is merely silent starts later, but one that has failed needs an operator. */
-  private static Void requireStarted(List<Future<?>> starts) {
-    for (Future<?> start : starts) {
-      if (start.cause() instanceof IllegalStateException failure) {
-        throw new IllegalStateException(
-            "the group was created, but " + failure.getMessage(), failure);
-      }
-    }
-    return null;
-  }
-
-  /** Lets one founder campaign now that all listen, and waits until they know a leader. */
-  private Future<Void> elect(String groupId, GroupCharter charter, List<Future<?>> starts) {
-    List<MembershipEntry.Member> started = new ArrayList<>();
-    for (int i = 0; i < starts.size(); i++) {
-      if (starts.get(i).succeeded()) {
-        started.add(charter.founders().get(i));
-      }
-    }
-    if (started.isEmpty()) {
-      return Future.succeededFuture();
-    }
-    String leader =
-        Collections.min(
-                started,
-                Comparator.comparing((MembershipEntry.Member each) -> each.priority() == 0)
-                    .thenComparing(each -> parts.liveness().isDraining(each.id()))
-                    .thenComparingInt(each -> -each.priority())
-                    .thenComparingInt(each -> firstLeaders.getOrDefault(each.id(), 0))
-                    .thenComparingLong(MembershipEntry.Member::incarnation))
-            .id();
-    firstLeaders.merge(leader, 1, Integer::sum);
-    return calls.toAll(
-        started.stream().map(MembershipEntry.Member::id).toList(),
-        Founders.ELECT,
-        LifecycleCalls.about(groupId, charter.identity()).put("leader", leader));
+    return launch.finish(groupId, charter, starts);
   }
 
   /** Skips the fields of later releases, which the constructor would reject as misspelled. */

@@ -14,8 +14,8 @@ import io.vertxraft.runtime.host.replica.ReplicaRecord;
 import java.util.function.Function;
 
 /**
- * Serves a {@link CreationCoordinator}'s requests on a founder. Each names the creation id, so that
- * a delayed one cannot affect another creation. Confined to the host's context.
+ * Serves a {@link GroupLaunch}'s requests on a founder. Each names the creation id, so that a
+ * delayed one cannot affect another creation. Confined to the host's context.
  */
 final class Founders {
   static final String PREPARE = "group.create.prepare";
@@ -39,7 +39,8 @@ final class Founders {
   }
 
   void listen() {
-    handleInTurn(PREPARE, this::prepare);
+    handleInTurn(
+        PREPARE, request -> parts.cluster().adoptFrom(request).compose(stored -> prepare(request)));
     handleInTurn(ABORT, this::abort);
     handleInTurn(START, this::start);
     parts.calls().handle(ELECT, (from, request) -> elect(request));
@@ -67,7 +68,10 @@ final class Founders {
     String groupId = request.getString(LifecycleCalls.GROUP);
     ReplicaRecord record = ReplicaRecord.fromJson(request.getJsonObject("record"));
     Replica repeated = replica(request);
-    if (inventory.isDeciding(groupId)
+    if (record.isFencedBy(parts.roster())) {
+      return Future.failedFuture(LifecycleErrors.rebuilding());
+    }
+    if ((!parts.roster().exists() && inventory.isDeciding(groupId))
         || parts.replicas().outdates(groupId, record.identity(), record.admission())) {
       return Future.failedFuture(LifecycleErrors.occupied(parts.nodeId(), groupId));
     }
@@ -89,6 +93,9 @@ final class Founders {
     if (replica == null || !charter.binds(parts.nodeId(), replica.incarnation())) {
       return Future.failedFuture(
           LifecycleErrors.noReplica(parts.nodeId(), request.getString(LifecycleCalls.GROUP)));
+    }
+    if (replica.record().isFencedBy(parts.roster())) {
+      return Future.failedFuture(LifecycleErrors.rebuilding());
     }
     return replica.isPrepared()
         ? replicas.found(replica, charter, true).mapEmpty()

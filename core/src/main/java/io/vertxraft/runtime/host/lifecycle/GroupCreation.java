@@ -7,7 +7,6 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.GroupOptions;
 import io.vertxraft.Member;
 import io.vertxraft.RaftException.Rejected;
-import io.vertxraft.RaftException.Unknown;
 import io.vertxraft.runtime.context.GuardedCalls;
 import io.vertxraft.runtime.host.link.Throttle;
 import io.vertxraft.runtime.host.liveness.PeerHost;
@@ -22,10 +21,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 
 /**
- * Serves {@code createGroup}: chooses the founders, and asks the first of them to {@linkplain
- * CreationCoordinator coordinate} until the outcome is final. Confined to the host's context.
+ * Serves {@code createGroup}: chooses the founders, and makes attempts until the outcome is final.
+ * Those go through the {@linkplain RegisteredCreation registry}, or until the cluster has one
+ * through a {@linkplain CreationCoordinator coordinator}. Confined to the host's context.
  *
  * <p>A host runs up to 64 creations at a time, fewer while they are slow, and queues the others.
  */
@@ -34,7 +35,7 @@ final class GroupCreation {
   static final String CONFIRM = "group.create.confirm";
 
   /** A call that has left the queue. */
-  private static final class Request {
+  private final class Request implements RegisteredCreation.Call {
     private final String groupId;
     private final GroupOptions options;
     private final long token;
@@ -50,6 +51,24 @@ final class GroupCreation {
       this.token = token;
       this.since = since;
     }
+
+    @Override
+    public boolean isEarly() {
+      return !calls.hasWaitedForNode(since);
+    }
+
+    @Override
+    public List<Member> place() {
+      List<String> named = options.getReplicas();
+      GroupCreation.this.place(
+          this, named.isEmpty() ? placement.choose(count(options.getReplicaCount()), true) : named);
+      return founders;
+    }
+
+    @Override
+    public void committing() {
+      isConfirmed = true;
+    }
   }
 
   private static final int IN_FLIGHT_MAX = 64;
@@ -64,12 +83,16 @@ final class GroupCreation {
   private final Inventory inventory;
   private final ReplicaPlacement placement;
   private final Throttle throttle;
+  private final RegisteredCreation.Services services;
+  private final RegistryFounding founding;
   private final Map<Long, Request> requests = new HashMap<>();
 
-  GroupCreation(HostParts parts, LifecycleCalls calls, Inventory inventory) {
-    this.parts = parts;
-    this.calls = calls;
-    this.inventory = inventory;
+  GroupCreation(RegisteredCreation.Services services, RegistryFounding founding) {
+    this.services = services;
+    this.founding = founding;
+    this.parts = services.parts();
+    this.calls = services.calls();
+    this.inventory = services.inventory();
     this.placement = new ReplicaPlacement(parts);
     this.throttle = new Throttle(parts.scheduler(), IN_FLIGHT_MAX, parts.electionTimeoutNanos());
     parts.calls().handle(CONFIRM, (from, request) -> confirm(request.getLong("token")));
@@ -125,6 +148,44 @@ final class GroupCreation {
     if (calls.isClosed()) {
       throw LifecycleErrors.closed(parts.nodeId());
     }
+    return founding
+        .hasRegistry()
+        .compose(
+            has -> has ? register(request) : attemptWithoutRegistry(request),
+            cause -> unlessFound(request, () -> Future.failedFuture(cause)));
+  }
+
+  private Future<Void> register(Request request) {
+    RegisteredCreation attempt =
+        new RegisteredCreation(services, request.groupId, request.options, request);
+    return isRegistryReady()
+        ? attempt
+            .run()
+            .recover(
+                cause ->
+                    isRegistryReady() || !(cause instanceof Rejected)
+                        ? Future.failedFuture(cause)
+                        : unlessFound(request, () -> Future.failedFuture(cause)))
+        : unlessFound(request, attempt::run);
+  }
+
+  private boolean isRegistryReady() {
+    return services.registry().failure() == null && parts.roster().isComplete();
+  }
+
+  /** Applications repeat their creations at every start, which must not depend on the registry. */
+  private Future<Void> unlessFound(Request request, Supplier<Future<Void>> otherwise) {
+    return inventory
+        .take(request.groupId, 0, node -> false)
+        .compose(
+            found ->
+                CreationCoordinator.exists(
+                        request.groupId, request.options, found, request.isEarly())
+                    ? Future.succeededFuture()
+                    : otherwise.get());
+  }
+
+  private Future<Void> attemptWithoutRegistry(Request request) {
     List<String> named = request.options.getReplicas();
     if (request.founders.isEmpty()
         && !named.isEmpty()
@@ -140,7 +201,7 @@ final class GroupCreation {
         .compose(
             found ->
                 CreationCoordinator.exists(
-                        request.groupId, request.options, found, isEarly(request))
+                        request.groupId, request.options, found, request.isEarly())
                     ? Future.succeededFuture()
                     : placeAndCoordinate(request, found));
   }
@@ -162,7 +223,7 @@ final class GroupCreation {
     request.founders = founders;
   }
 
-  private List<String> emptiest(int wanted, Holdings found) {
+  private int count(int wanted) {
     int known = parts.nodes().all().size();
     int count = wanted == 0 ? Math.min(REPLICAS_BY_DEFAULT, known) : wanted;
     if (count > known) {
@@ -170,11 +231,16 @@ final class GroupCreation {
           format(
               "replicaCount is %d, but there are %d nodes: lower it, or add nodes", count, known));
     }
+    return count;
+  }
+
+  private List<String> emptiest(int wanted, Holdings found) {
+    int count = count(wanted);
     // That many silent nodes could hold the whole group of an earlier call.
     if (found.unreachable().size() >= count) {
       throw calls.missing(found.unreachable());
     }
-    return placement.choose(count);
+    return placement.choose(count, false);
   }
 
   private Future<Void> coordinate(Request request) {
@@ -183,14 +249,10 @@ final class GroupCreation {
         new JsonObject()
             .put(LifecycleCalls.GROUP, request.groupId)
             .put("token", request.token)
-            .put("early", isEarly(request))
+            .put("early", request.isEarly())
             .put("options", request.options.toJson())
             .put("charter", charter.toJson());
     return calls.whileUp(charter.coordinator(), CreationCoordinator.CREATE, message).mapEmpty();
-  }
-
-  private boolean isEarly(Request request) {
-    return !calls.hasWaitedForNode(request.since);
   }
 
   /** Returns whether founders have only missed pings lately, as overloaded nodes do. */
@@ -209,7 +271,7 @@ final class GroupCreation {
     long elapsed = parts.scheduler().nanoTime() - request.since;
     boolean retries =
         LifecycleErrors.is(cause, Rejected.Reason.NODE_UNAVAILABLE)
-            ? isEarly(request) || (elapsed < 3 * calls.patienceNanos() && areFoundersSlow(request))
+            ? request.isEarly() || (elapsed < 3 * calls.patienceNanos() && areFoundersSlow(request))
             : LifecycleErrors.is(cause, Rejected.Reason.MEMBERSHIP_BUSY)
                 && elapsed < calls.patienceNanos();
     return retries ? Future.succeededFuture() : Future.failedFuture(cause);
@@ -223,11 +285,7 @@ final class GroupCreation {
         || LifecycleErrors.is(cause, Rejected.Reason.HOST_FULL)) {
       return cause;
     }
-    return new Unknown(
-        Unknown.Reason.FORWARD_LOST,
-        format(
-            "group '%s' may have been created; repeat the call to find out (%s)",
-            request.groupId, cause.getMessage()),
-        null);
+    return LifecycleErrors.undecided(
+        format("group '%s' may have been created", request.groupId), cause);
   }
 }

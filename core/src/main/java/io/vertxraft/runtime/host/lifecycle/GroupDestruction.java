@@ -7,6 +7,10 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.runtime.ReplicaControl;
 import io.vertxraft.runtime.host.link.Throttle;
+import io.vertxraft.runtime.host.registry.IdStatus;
+import io.vertxraft.runtime.host.registry.Registration;
+import io.vertxraft.runtime.host.registry.Registration.Phase;
+import io.vertxraft.runtime.host.registry.RegistryClient;
 import io.vertxraft.runtime.host.replica.Holding;
 import io.vertxraft.runtime.host.replica.Holdings;
 import io.vertxraft.runtime.host.replica.HostParts;
@@ -15,14 +19,18 @@ import io.vertxraft.runtime.host.replica.LifecycleCalls;
 import io.vertxraft.runtime.host.replica.LifecycleErrors;
 import io.vertxraft.runtime.host.replica.LocalReplicas;
 import io.vertxraft.runtime.host.replica.Replica;
-import io.vertxraft.spi.GroupIdentity;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
- * Serves {@code destroyGroup}: lets the leader commit the terminal entry, and then notifies the
- * replicas. Confined to the host's context.
+ * Serves {@code destroyGroup}: records the decision in the registry, lets the leader commit the
+ * terminal entry, and then notifies the replicas. Confined to the host's context.
  */
 final class GroupDestruction {
   /** Reports that a group's terminal entry is committed. */
@@ -37,9 +45,21 @@ final class GroupDestruction {
   private final Inventory inventory;
   private final LocalReplicas replicas;
   private final Throttle throttle;
+  private final RegistryClient registry;
+  private final RegistryFounding founding;
+
+  /** The identities of the groups that this host is finishing off for the registry. */
+  private final Set<Long> resumed = new HashSet<>();
 
   GroupDestruction(
-      HostParts parts, LifecycleCalls calls, Inventory inventory, LocalReplicas replicas) {
+      HostParts parts,
+      LifecycleCalls calls,
+      Inventory inventory,
+      LocalReplicas replicas,
+      RegistryClient registry,
+      RegistryFounding founding) {
+    this.registry = registry;
+    this.founding = founding;
     this.parts = parts;
     this.calls = calls;
     this.inventory = inventory;
@@ -59,17 +79,174 @@ final class GroupDestruction {
   }
 
   Future<Void> destroy(String groupId) {
-    GroupIdentity.requireId("groupId", groupId);
+
     if (throttle.waiting() >= WAITING_MAX) {
       throw LifecycleErrors.rejected(
           Rejected.Reason.OVERLOADED,
           format("%d groups wait to be destroyed: retry with backoff", WAITING_MAX));
     }
-    return throttle.run(() -> run(groupId));
+    return throttle.run(() -> lookUp(groupId).compose(status -> run(groupId, status)));
   }
 
-  private Future<Void> run(String groupId) {
+  /** Yields null if the cluster has no registry. */
+  private Future<IdStatus> lookUp(String groupId) {
+    return founding
+        .hasRegistry()
+        .compose(has -> has ? registry.read(groupId) : Future.succeededFuture());
+  }
+
+  private Future<Void> run(String groupId, IdStatus status) {
     LeaderRequest request = new LeaderRequest(parts, calls, inventory, groupId);
+    request.decideBy(() -> decide(groupId, request, status));
+    if (status == null) {
+      return end(groupId, request)
+          .recover(
+              cause ->
+                  parts.roster().exists()
+                      ? Future.failedFuture(cause)
+                      : abandon(groupId, request.found(), cause));
+    }
+    if (status.groups().size() > 1) {
+      throw LifecycleErrors.duplicated(groupId);
+    }
+    if (status.groups().isEmpty()) {
+      // A forced recovery may have left replicas behind.
+      return inventory
+          .take(groupId, 0, node -> false)
+          .compose(
+              found ->
+                  found.live().isEmpty()
+                      ? notifyReplicas(
+                              groupId, found.replicas(held -> found.isDestroyed(held.identity())))
+                          .compose(done -> absent(groupId, status.wasUsed()))
+                      : end(groupId, request));
+    }
+    request.expect(status.groups().get(0).identity());
+    return end(groupId, request);
+  }
+
+  private static Future<Void> absent(String groupId, boolean wasUsed) {
+    return wasUsed
+        ? Future.succeededFuture()
+        : Future.failedFuture(LifecycleErrors.notFound(groupId));
+  }
+
+  /** Decides only once the group has a leader, so that a rejected call changes nothing. */
+  private Future<?> decide(String groupId, LeaderRequest request, IdStatus status) {
+    Holding.Held target =
+        Collections.max(
+            request.found().started(request.identity()).values(),
+            Comparator.comparingLong(Holding.Held::index));
+    if (status == null
+        && request.found().live().values().stream()
+            .anyMatch(held -> held.leaderId() != null && !target.continues(held.identity()))) {
+      throw LifecycleErrors.duplicated(groupId);
+    }
+    if (!parts.roster().exists()) {
+      return Future.succeededFuture();
+    }
+    for (String member : target.members()) {
+      if (parts.endpoint().isOlder(member)) {
+        throw LifecycleErrors.older(member);
+      }
+    }
+    return registry
+        .advance(
+            groupId,
+            new Registration(target.identity(), Phase.ENDING, target.charter()),
+            target.formerIdentities())
+        .recover(cause -> undecided(groupId, cause));
+  }
+
+  private static <T> Future<T> undecided(String groupId, Throwable cause) {
+    return Future.failedFuture(
+        LifecycleErrors.undecided(format("group '%s' may be destroyed", groupId), cause));
+  }
+
+  /** Finishes a decided destruction, whose caller may have gone. */
+  void resume(String groupId, long identity) {
+    if (resumed.size() < IN_FLIGHT_MAX && resumed.add(identity)) {
+      LeaderRequest request = new LeaderRequest(parts, calls, inventory, groupId);
+      request.pin(identity);
+      end(groupId, request)
+          .recover(cause -> calls.pause(calls.patienceNanos()))
+          .onComplete(done -> resumed.remove(identity));
+    }
+  }
+
+  /** See {@link io.vertxraft.RaftHost#forceDestroyGroup(String, String)}; the node may be null. */
+  Future<Void> force(String groupId, String nodeId) {
+    return lookUp(groupId)
+        .compose(
+            status ->
+                inventory
+                    .take(groupId, 0, node -> false)
+                    .compose(
+                        found -> {
+                          Set<Long> doomed = doomed(groupId, nodeId, status, found);
+                          if (doomed.isEmpty()) {
+                            return absent(
+                                groupId,
+                                found.hasDestroyed() || (status != null && status.wasUsed()));
+                          }
+                          List<Future<Void>> purges =
+                              status == null
+                                  ? List.of()
+                                  : doomed.stream()
+                                      .map(identity -> registry.purge(groupId, identity))
+                                      .toList();
+                          return Future.all(purges)
+                              .compose(
+                                  purged ->
+                                      notifyReplicas(
+                                          groupId,
+                                          found.replicas(held -> doomed.contains(held.identity()))),
+                                  cause -> undecided(groupId, cause));
+                        }));
+  }
+
+  /**
+   * Returns the identity of the group on a node, or else those of the id's only group and of its
+   * predecessors.
+   */
+  private Set<Long> doomed(String groupId, String nodeId, IdStatus status, Holdings found) {
+    Set<Long> identities = new TreeSet<>();
+    found
+        .live()
+        .forEach(
+            (node, held) -> {
+              if (nodeId == null || nodeId.equals(node)) {
+                identities.add(held.identity());
+              }
+            });
+    if (identities.contains(0L)) {
+      throw LifecycleErrors.busy(
+          format("a replica of group '%s' is waiting for its first leader", groupId));
+    }
+    if (nodeId != null) {
+      if (identities.isEmpty()) {
+        throw found.byNode().containsKey(calls.node(nodeId).getNodeId())
+            ? LifecycleErrors.noReplica(nodeId, groupId)
+            : calls.missing(List.of(nodeId));
+      }
+      return identities;
+    }
+    if (status == null && identities.isEmpty() && !found.unreachable().isEmpty()) {
+      throw calls.missing(found.unreachable());
+    }
+    if (status != null) {
+      status.groups().forEach(group -> identities.add(group.identity()));
+    }
+    if (identities.size() > 1
+        && found.live().values().stream()
+            .noneMatch(held -> identities.stream().allMatch(held::continues))) {
+      throw LifecycleErrors.duplicated(groupId);
+    }
+    return identities;
+  }
+
+  /** Commits the terminal entry. */
+  private Future<Void> end(String groupId, LeaderRequest request) {
     return calls
         .repeat(
             () ->
@@ -82,16 +259,25 @@ final class GroupDestruction {
             cause ->
                 LifecycleErrors.is(cause, Rejected.Reason.GROUP_DESTROYED)
                     ? notifyReplicas(groupId, request)
-                    : abandon(groupId, request.found(), request.outcome(cause)));
+                    : Future.failedFuture(request.outcome(cause)));
   }
 
   /** Waits until the replicas on the nodes that are up are deleted. */
   private Future<Void> notifyReplicas(String groupId, LeaderRequest request) {
     long identity = request.identity();
     Holdings found = request.found();
-    return notifyReplicas(
-        groupId,
-        found.replicas(held -> held.identity() == identity || found.isDestroyed(held.identity())));
+    // If the registry misses this, its leader finds the tombstones.
+    Future<?> freed =
+        parts.roster().exists() && identity != 0
+            ? registry.ended(groupId, identity)
+            : Future.succeededFuture();
+    return LifecycleCalls.settled(
+        List.of(
+            freed,
+            notifyReplicas(
+                groupId,
+                found.replicas(
+                    held -> held.identity() == identity || found.isDestroyed(held.identity())))));
   }
 
   private Future<Void> notifyReplicas(String groupId, Map<String, Holding.Held> holders) {

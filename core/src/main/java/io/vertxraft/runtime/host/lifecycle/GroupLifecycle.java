@@ -8,7 +8,10 @@ import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.runtime.context.Rejections;
 import io.vertxraft.runtime.context.ReplicaView;
+import io.vertxraft.runtime.host.link.Roster;
 import io.vertxraft.runtime.host.link.Throttle;
+import io.vertxraft.runtime.host.registry.Registry;
+import io.vertxraft.runtime.host.replica.HostAccess;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.Inventory;
 import io.vertxraft.runtime.host.replica.LifecycleCalls;
@@ -18,7 +21,7 @@ import io.vertxraft.runtime.host.replica.Replica;
 import io.vertxraft.runtime.host.replica.Tombstone;
 import io.vertxraft.runtime.host.routing.GroupRouter;
 import io.vertxraft.spi.GroupCatalog;
-import io.vertxraft.spi.GroupIdentity;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 
@@ -36,6 +39,8 @@ public final class GroupLifecycle {
   private final GroupCreation creation;
   private final GroupDestruction destruction;
   private final ReplicaMoves moves;
+  private final Registry registry;
+  private final RegistryFounding founding;
 
   public GroupLifecycle(HostParts parts, GroupRouter router) {
     this.parts = parts;
@@ -43,12 +48,19 @@ public final class GroupLifecycle {
     this.calls = new LifecycleCalls(parts);
     this.replicas = new LocalReplicas(parts, calls);
     Inventory inventory = new Inventory(parts, replicas);
-    this.audit = new ReplicaAudit(parts, calls, inventory, replicas);
+    GroupLaunch launch = new GroupLaunch(parts, calls);
+    this.registry = new Registry(parts, calls, replicas, router);
+    this.founding = new RegistryFounding(parts, calls, registry, launch);
+    this.audit = new ReplicaAudit(parts, inventory, replicas, registry);
     this.joins = new ReplicaJoins(parts, calls, replicas, audit);
-    this.creation = new GroupCreation(parts, calls, inventory);
-    this.destruction = new GroupDestruction(parts, calls, inventory, replicas);
+    this.creation =
+        new GroupCreation(
+            new RegisteredCreation.Services(parts, calls, inventory, registry.client(), launch),
+            founding);
+    this.destruction =
+        new GroupDestruction(parts, calls, inventory, replicas, registry.client(), founding);
     this.moves = new ReplicaMoves(parts, calls, inventory, replicas);
-    new CreationCoordinator(parts, calls, inventory, replicas).listen();
+    new CreationCoordinator(parts, calls, inventory, replicas, launch).listen();
     new Founders(parts, calls, inventory, replicas).listen();
   }
 
@@ -66,15 +78,29 @@ public final class GroupLifecycle {
         replicas.resumeDeletion(each.groupId(), tombstone, deletions);
       }
     }
-    audit.start();
+    tickLater();
     Throttle openings =
         new Throttle(
             parts.scheduler(), parts.options().getCampaignsMax(), parts.electionTimeoutNanos() / 4);
     return LifecycleCalls.settled(
         stored.stream()
             .filter(replica -> !replica.isPrepared())
+            .sorted(Comparator.comparing(replica -> !replica.groupId().equals(Roster.REGISTRY)))
             .map(replica -> reopen(replica, openings))
             .toList());
+  }
+
+  private void tickLater() {
+    calls
+        .pause(parts.electionTimeoutNanos())
+        .onSuccess(
+            due -> {
+              tickLater();
+              audit.sweep();
+              registry.tick();
+              founding.tick();
+              registry.forEachEnding(destruction::resume);
+            });
   }
 
   /**
@@ -105,15 +131,40 @@ public final class GroupLifecycle {
   }
 
   public Future<Void> createGroup(String groupId, GroupOptions options) {
-    return creation.create(groupId, options).andThen(done -> router.forget(groupId));
+    return creation
+        .create(HostAccess.requireGroupId(groupId), options)
+        .andThen(done -> router.forget(groupId));
   }
 
   public Future<Void> destroyGroup(String groupId) {
-    return destruction.destroy(groupId).andThen(done -> router.forget(groupId));
+    return destruction
+        .destroy(HostAccess.requireGroupId(groupId))
+        .andThen(done -> router.forget(groupId));
+  }
+
+  public Future<Void> forceDestroyGroup(String groupId, String nodeId) {
+    return destruction
+        .force(HostAccess.requireGroupId(groupId), nodeId)
+        .andThen(done -> router.forget(groupId));
+  }
+
+  public Registry registry() {
+    return registry;
+  }
+
+  public Future<Void> rebuildRegistry(List<String> lost) {
+    return founding.rebuild(lost);
+  }
+
+  /** Returns whether the cluster gets its registry only when its upgrade is finalized. */
+  public boolean awaitsFinalization() {
+    return founding.awaitsFinalization();
   }
 
   public Future<Void> moveReplica(String groupId, String from, String to) {
-    return moves.move(groupId, from, to).andThen(done -> router.forget(groupId));
+    return moves
+        .move(HostAccess.requireGroupId(groupId), from, to)
+        .andThen(done -> router.forget(groupId));
   }
 
   public Future<Void> stopReplica(String groupId) {
@@ -140,7 +191,7 @@ public final class GroupLifecycle {
 
   private Future<Void> withReplica(String groupId, Function<Replica, Future<Void>> change) {
     return replicas.inTurn(
-        GroupIdentity.requireId("groupId", groupId),
+        HostAccess.requireGroupId(groupId),
         () -> {
           Replica replica = parts.replicas().get(groupId);
           if (replica != null && !replica.isPrepared()) {

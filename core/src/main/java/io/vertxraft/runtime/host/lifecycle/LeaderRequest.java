@@ -20,6 +20,7 @@ import io.vertxraft.spi.GroupIdentity;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Sends an operation's requests to the host of a group's leader, wherever that is. It keeps to the
@@ -42,12 +43,33 @@ final class LeaderRequest {
   /** Whether the operation may have begun. */
   private boolean isSent;
 
+  /** The identity that the registry has for the group, or 0. */
+  private long registered;
+
+  private Supplier<Future<?>> decision = Future::succeededFuture;
+
   LeaderRequest(HostParts parts, LifecycleCalls calls, Inventory inventory, String groupId) {
     this.parts = parts;
     this.calls = calls;
     this.inventory = inventory;
     this.groupId = GroupIdentity.requireId("groupId", groupId);
     progressed();
+  }
+
+  /** Keeps to a registered group, or to the one that a forced recovery has made of it. */
+  void expect(long group) {
+    registered = group;
+  }
+
+  /** Keeps to exactly this group. */
+  void pin(long group) {
+    identity = group;
+    isIdentityFinal = true;
+  }
+
+  /** Sets a step that must succeed once a leader is found, before it gets a request. */
+  void decideBy(Supplier<Future<?>> step) {
+    decision = step;
   }
 
   /** Returns the group's identity, or 0 if no replica has been found. */
@@ -97,12 +119,12 @@ final class LeaderRequest {
     // Nodes that seem to be down are asked only if no other node knows the group.
     boolean asksAll = found != null && found.live().isEmpty();
     return inventory
-        .take(groupId, identity, node -> asksAll)
-        .map(
+        .take(groupId, identity == 0 ? registered : identity, node -> asksAll)
+        .compose(
             holdings -> {
               found = holdings;
               choose(asksAll);
-              return null;
+              return leader == null ? Future.succeededFuture() : decision.get().mapEmpty();
             });
   }
 
@@ -111,12 +133,16 @@ final class LeaderRequest {
       // A replica that a forced recovery has left behind has another identity, and no leader.
       identity =
           found.live().values().stream()
+              .filter(held -> held.continues(registered))
               .sorted(Comparator.comparing(held -> held.leaderId() == null))
               .mapToLong(Holding.Held::identity)
               .filter(known -> known != 0)
               .findFirst()
               .orElse(0);
       isIdentityFinal = identity != 0 && !found.isDoubtful();
+      if (identity == 0 && found.isDestroyed(registered)) {
+        identity = registered;
+      }
     }
     if (identity != 0 && found.isDestroyed(identity)) {
       throw Rejections.destroyed(groupId);
@@ -139,6 +165,12 @@ final class LeaderRequest {
 
   /** Fails if the group does not exist, or if only nodes that do not answer could hold it. */
   private void requireHope(boolean wereAllAsked) {
+    if (registered != 0 && !found.replicas(held -> held.identity() == registered).isEmpty()) {
+      return;
+    }
+    if (registered != 0 && found.unreachable().isEmpty()) {
+      throw LifecycleErrors.lost(groupId);
+    }
     if (found.unreachable().isEmpty()) {
       throw found.hasDestroyed()
           ? Rejections.destroyed(groupId)
@@ -170,7 +202,7 @@ final class LeaderRequest {
         format(
             "no leader of group '%s' has made progress within %d ms: check that a quorum of its"
                 + " replicas is running, and retry; if the quorum is permanently lost, first recover the"
-                + " group with 'raftctl storage force-members'",
+                + " group with 'raftctl storage force-members', or discard it with a forced destruction",
             groupId, TimeUnit.NANOSECONDS.toMillis(calls.patienceNanos()));
     return isSent
         ? new Unknown(Unknown.Reason.DEADLINE, message, null)

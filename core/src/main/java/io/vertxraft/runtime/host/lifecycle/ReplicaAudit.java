@@ -2,6 +2,9 @@ package io.vertxraft.runtime.host.lifecycle;
 
 import io.vertx.core.Future;
 import io.vertxraft.runtime.ReplicaControl;
+import io.vertxraft.runtime.host.link.Roster;
+import io.vertxraft.runtime.host.registry.IdStatus;
+import io.vertxraft.runtime.host.registry.Registry;
 import io.vertxraft.runtime.host.replica.GroupCharter;
 import io.vertxraft.runtime.host.replica.Holding;
 import io.vertxraft.runtime.host.replica.Holdings;
@@ -17,6 +20,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 
 /**
  * Finds out what has become of the groups of replicas that have no leader: whether their creation
@@ -34,17 +38,19 @@ public final class ReplicaAudit {
   private static final int IN_FLIGHT_MAX = 64;
 
   private final HostParts parts;
-  private final LifecycleCalls calls;
+
   private final Inventory inventory;
   private final LocalReplicas replicas;
+  private final Registry registry;
   private int inFlight;
 
   /** The group id after which the next sweep begins, so that all replicas get their turn. */
   private String resumeAfter = "";
 
-  ReplicaAudit(HostParts parts, LifecycleCalls calls, Inventory inventory, LocalReplicas replicas) {
+  ReplicaAudit(HostParts parts, Inventory inventory, LocalReplicas replicas, Registry registry) {
+    this.registry = registry;
     this.parts = parts;
-    this.calls = calls;
+
     this.inventory = inventory;
     this.replicas = replicas;
     parts
@@ -57,18 +63,13 @@ public final class ReplicaAudit {
             });
   }
 
-  /** Sweeps once per election timeout, until the host closes. */
-  void start() {
-    calls
-        .pause(parts.electionTimeoutNanos())
-        .onSuccess(
-            due -> {
-              NavigableMap<String, Replica> all = parts.replicas().all();
-              String after = resumeAfter;
-              all.tailMap(after, false).values().forEach(this::sweep);
-              all.headMap(after, true).values().forEach(this::sweep);
-              start();
-            });
+  /** Runs once per election timeout. */
+  void sweep() {
+    NavigableMap<String, Replica> all = parts.replicas().all();
+    String after = resumeAfter;
+    Optional.ofNullable(parts.replicas().get(Roster.REGISTRY)).ifPresent(this::sweep);
+    all.tailMap(after, false).values().forEach(this::sweep);
+    all.headMap(after, true).values().forEach(this::sweep);
   }
 
   private void sweep(Replica replica) {
@@ -115,6 +116,9 @@ public final class ReplicaAudit {
     Map<String, Holding.Held> started = found.started(replica.identity());
     if (replica.isPrepared()) {
       return resolve(replica, found, started.values());
+    }
+    if (registry.owesCatalog()) {
+      return Future.succeededFuture();
     }
     // The former group may hold writes that the recovered one lacks, so the operator must consent.
     if (replica.isStopped()
@@ -163,12 +167,32 @@ public final class ReplicaAudit {
 
   /** Starts a prepared replica if its creation was committed, and discards it if it was aborted. */
   private Future<Void> resolve(Replica replica, Holdings found, Collection<Holding.Held> started) {
+    if (parts.roster().exists()
+        && (started.isEmpty() || replica.record().isFencedBy(parts.roster()))) {
+      return replica.groupId().equals(Roster.REGISTRY) || found.isDeciding(replica.identity())
+          ? Future.succeededFuture()
+          : registry
+              .client()
+              .release(replica.groupId(), replica.identity())
+              .compose(status -> resolve(replica, status));
+    }
     if (started.isEmpty()) {
       return isAborted(replica.record(), found)
           ? replicas.discard(replica)
           : Future.succeededFuture();
     }
-    GroupCharter charter = started.iterator().next().charter();
+    return startIfBound(replica, started.iterator().next().charter());
+  }
+
+  private Future<Void> resolve(Replica replica, IdStatus status) {
+    return status.groups().stream()
+        .filter(group -> group.identity() == replica.identity())
+        .findAny()
+        .map(group -> startIfBound(replica, group.charter()))
+        .orElseGet(() -> replicas.discard(replica));
+  }
+
+  private Future<Void> startIfBound(Replica replica, GroupCharter charter) {
     // A duplicate request can prepare a replica on a founder that has lost its disk since.
     return charter.binds(parts.nodeId(), replica.incarnation())
         ? replicas.found(replica, charter, false)

@@ -63,7 +63,12 @@ final class ReplicaJoins {
     this.replicas = replicas;
     this.audit = audit;
     parts.calls().handle(UNKNOWN, this::memberLacksReplica);
-    parts.calls().handle(JOIN, (from, request) -> join(request).mapEmpty());
+    parts
+        .calls()
+        .handle(
+            JOIN,
+            (from, request) ->
+                parts.cluster().adoptFrom(request).compose(stored -> join(request)).mapEmpty());
   }
 
   /** Handles a message for a group that has no running replica here. */
@@ -168,7 +173,7 @@ final class ReplicaJoins {
         new JsonObject()
             .put(LifecycleCalls.GROUP, replica.groupId())
             .put("record", record.toJson());
-    return calls.whileUp(to, JOIN, request).mapEmpty();
+    return calls.whileUp(to, JOIN, parts.cluster().stamp(request)).mapEmpty();
   }
 
   // --- on the member ----------------------------------------------------------------------------

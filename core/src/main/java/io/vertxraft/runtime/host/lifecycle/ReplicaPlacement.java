@@ -36,9 +36,10 @@ final class ReplicaPlacement {
    * one of them may lead, if there is such a node.
    *
    * @param replicaCount see {@link GroupOptions#getReplicaCount()}
+   * @param mayBeDown whether a minority may be down, if too few nodes are up
    * @throws Rejected if there are too few
    */
-  List<String> choose(int replicaCount) {
+  List<String> choose(int replicaCount, boolean mayBeDown) {
     long now = parts.scheduler().nanoTime();
     if (now - placedAt > SETTLED_TIMEOUTS * parts.electionTimeoutNanos()) {
       expected.clear();
@@ -58,6 +59,13 @@ final class ReplicaPlacement {
     }
     int count =
         replicaCount > 0 ? replicaCount : Math.min(DEFAULT_COUNT, parts.nodes().all().size());
+    usable.sort(Comparator.comparing(expected::get));
+    if (mayBeDown && usable.size() > count / 2 && usable.size() < count) {
+      parts.liveness().peers().stream()
+          .map(PeerHost::nodeId)
+          .filter(id -> !parts.liveness().isUp(id) && !parts.liveness().isDraining(id))
+          .forEach(usable::add);
+    }
     if (usable.size() < count) {
       throw new Rejected(
           Rejected.Reason.NODE_UNAVAILABLE,
@@ -66,7 +74,7 @@ final class ReplicaPlacement {
               count, usable, obstacles.isEmpty() ? "" : " (" + String.join(", ", obstacles) + ")"),
           null);
     }
-    usable.sort(Comparator.comparing(expected::get));
+
     List<String> chosen = new ArrayList<>(usable.subList(0, count));
     if (chosen.stream().noneMatch(this::mayLead)) {
       usable.stream().filter(this::mayLead).findFirst().ifPresent(id -> chosen.set(count - 1, id));

@@ -41,6 +41,7 @@ public final class GroupCensus {
   private final Map<String, GroupInfo> merged = new TreeMap<>();
   private final Set<String> changed = new TreeSet<>();
   private Set<String> mergedFrom = Set.of();
+  private List<String> duplicates = List.of();
   private long usedAt;
   private int inFlight;
 
@@ -91,12 +92,19 @@ public final class GroupCensus {
       merged.clear();
       answered.values().forEach(mirror -> changed.addAll(mirror.rows().keySet()));
     }
+    changed.addAll(duplicates);
+    duplicates = parts.roster().duplicates();
+    changed.addAll(duplicates);
     for (String groupId : changed) {
       Map<String, ReplicaRow> rows = new LinkedHashMap<>();
       answered.forEach(
           (node, mirror) -> rows.compute(node, (key, none) -> mirror.rows().get(groupId)));
       merged.compute(
-          groupId, (key, old) -> rows.isEmpty() ? null : GroupMerge.of(rows, mergedFrom));
+          groupId,
+          (key, old) ->
+              rows.isEmpty()
+                  ? null
+                  : GroupMerge.of(rows, mergedFrom, duplicates.contains(groupId)));
     }
     changed.clear();
     List<String> unreachable =

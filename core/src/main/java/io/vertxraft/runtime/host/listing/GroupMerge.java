@@ -4,10 +4,13 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.GroupInfo;
 import io.vertxraft.GroupState;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Combines what the replicas of one group know. */
 final class GroupMerge {
@@ -27,8 +30,9 @@ final class GroupMerge {
    *
    * @param rows at least one row, by node
    * @param answered the nodes that were heard; those without a row have no replica
+   * @param isDuplicate whether the registry has several groups with this id
    */
-  static GroupInfo of(Map<String, ReplicaRow> rows, Set<String> answered) {
+  static GroupInfo of(Map<String, ReplicaRow> rows, Set<String> answered, boolean isDuplicate) {
     // An id can be reused while a replica of its former group is still stopped.
     long led =
         rows.values().stream()
@@ -43,6 +47,12 @@ final class GroupMerge {
             .orElseThrow()
             .info();
     String leaderId = best.leaderId();
+    if (isDuplicate
+        || rows.values().stream()
+            .anyMatch(
+                row -> row.leads() && row.identity() != 0 && led != 0 && row.identity() != led)) {
+      return with(best, GroupState.FAILED, leaderId, duplicates(rows));
+    }
     if (leaderId != null
         && answered.contains(leaderId)
         && !(rows.containsKey(leaderId) && rows.get(leaderId).leads())) {
@@ -77,6 +87,23 @@ final class GroupMerge {
       }
     }
     return best;
+  }
+
+  private static String duplicates(Map<String, ReplicaRow> rows) {
+    Map<Long, List<String>> nodes = new LinkedHashMap<>();
+    rows.forEach(
+        (node, row) -> nodes.computeIfAbsent(row.identity(), none -> new ArrayList<>()).add(node));
+    return nodes.values().stream()
+        .map(
+            ids ->
+                format(
+                    "one on %s with commit index %d",
+                    ids,
+                    ids.stream()
+                        .mapToLong(id -> rows.get(id).info().commitIndex())
+                        .max()
+                        .orElse(0)))
+        .collect(Collectors.joining(", ", "several groups have this id: ", ""));
   }
 
   private static GroupInfo with(GroupInfo group, GroupState state, String leaderId, String detail) {

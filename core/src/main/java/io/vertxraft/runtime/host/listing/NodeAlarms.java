@@ -9,7 +9,9 @@ import io.vertxraft.consensus.NodeLiveness;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.host.liveness.PeerHost;
+import io.vertxraft.runtime.host.registry.Registry;
 import io.vertxraft.runtime.host.replica.HostParts;
+import io.vertxraft.runtime.host.replica.LifecycleErrors;
 import io.vertxraft.runtime.host.replica.Replica;
 import java.lang.System.Logger;
 import java.util.ArrayList;
@@ -34,6 +36,7 @@ public final class NodeAlarms {
   private static final int LEADERLESS_TIMEOUTS = 10;
 
   private final HostParts parts;
+  private final Registry registry;
 
   /** Since when each running replica has been seen without a leader, by group id. */
   private Map<String, Long> leaderlessSince = Map.of();
@@ -41,7 +44,8 @@ public final class NodeAlarms {
   /** When each raised alarm was logged, by its code and node. */
   private Map<String, Long> logged = Map.of();
 
-  public NodeAlarms(HostParts parts) {
+  public NodeAlarms(HostParts parts, Registry registry) {
+    this.registry = registry;
     this.parts = parts;
   }
 
@@ -61,7 +65,16 @@ public final class NodeAlarms {
     addLocal(alarms, RaftAlarm.CERTIFICATE_TRUST, parts.endpoint().trustTrouble(), now);
     addLocal(alarms, RaftAlarm.TLS_OPTIONAL, parts.endpoint().plainTextWarning(), now);
     addLocal(alarms, RaftAlarm.DISK_FULL, shortage(), now);
+    addLocal(alarms, RaftAlarm.REGISTRY_UNAVAILABLE, registry.trouble(), now);
+    addLocal(alarms, RaftAlarm.DUPLICATE_GROUP, duplicates(), now);
     return alarms;
+  }
+
+  private String duplicates() {
+    List<String> ids = parts.roster().duplicates();
+    return ids.isEmpty()
+        ? null
+        : LifecycleErrors.duplicated(String.join("' or '", ids)).getMessage();
   }
 
   private String leaderless(long now) {

@@ -10,6 +10,7 @@ import io.vertxraft.consensus.NodeLiveness;
 import io.vertxraft.consensus.WakeCause;
 import io.vertxraft.runtime.host.link.HostCalls;
 import io.vertxraft.runtime.host.link.HostContexts;
+import io.vertxraft.runtime.host.link.KnownCluster;
 import io.vertxraft.runtime.host.link.NodeDirectory;
 import io.vertxraft.spi.GroupCatalog;
 import io.vertxraft.spi.HostEndpoint;
@@ -42,6 +43,7 @@ public final class HostLiveness implements NodeLiveness {
   private final HostEndpoint endpoint;
   private final HostCalls calls;
   private final NodeDirectory nodes;
+  private final KnownCluster cluster;
   private final IntSupplier replicas;
   private final long timeoutNanos;
   private final long intervalNanos;
@@ -67,6 +69,7 @@ public final class HostLiveness implements NodeLiveness {
       HostEndpoint endpoint,
       HostCalls calls,
       NodeDirectory nodes,
+      KnownCluster cluster,
       GroupCatalog catalog,
       IntSupplier replicas) {
     this.options = options;
@@ -74,6 +77,7 @@ public final class HostLiveness implements NodeLiveness {
     this.endpoint = endpoint;
     this.calls = calls;
     this.nodes = nodes;
+    this.cluster = cluster;
     this.replicas = replicas;
     this.timeoutNanos = TimeUnit.MILLISECONDS.toNanos(timing().getElectionTimeoutMs());
     this.intervalNanos = TimeUnit.MILLISECONDS.toNanos(timing().getHeartbeatIntervalMs());
@@ -139,6 +143,11 @@ public final class HostLiveness implements NodeLiveness {
   /** Sets what pings announce. A draining node campaigns after all others. */
   public void announce(boolean isDraining, boolean isDecommissioning) {
     flags = (isDraining ? Ping.DRAINING : 0) | (isDecommissioning ? Ping.DECOMMISSIONING : 0);
+  }
+
+  /** Returns whether pings announce the decommission of this node. */
+  public boolean isDecommissioning() {
+    return (flags & Ping.DECOMMISSIONING) != 0;
   }
 
   /** Sets whether pings announce that this host is opening or closing its replicas. */
@@ -219,6 +228,9 @@ public final class HostLiveness implements NodeLiveness {
 
   @Override
   public boolean isDraining(String nodeId) {
+    if (cluster.roster().excludes(nodeId)) {
+      return true;
+    }
     PeerHost peer = peer(nodeId);
     return peer == null
         ? nodeId.equals(options.getNodeId()) && (flags & Ping.DRAINING) != 0

@@ -6,6 +6,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.host.link.HostCalls;
+import io.vertxraft.runtime.host.link.Roster;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -96,7 +97,9 @@ final class LeaderDigests {
   private void enter(ReplicaSupervision replica, ReplicaView view, boolean isMember) {
     long key = key(replica.groupId(), view);
     if (view.leads()) {
-      leaders += isMember ? 1 : -1;
+      if (!replica.groupId().equals(Roster.REGISTRY)) {
+        leaders += isMember ? 1 : -1;
+      }
       for (MembershipEntry.Member member : view.configuration().members()) {
         if (!member.id().equals(self)) {
           with(member.id()).led.set(key, replica, isMember);

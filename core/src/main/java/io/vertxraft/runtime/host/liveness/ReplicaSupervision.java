@@ -5,6 +5,7 @@ import io.vertxraft.consensus.WakeCause;
 import io.vertxraft.runtime.context.PauseMeter;
 import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.context.Supervision;
+import io.vertxraft.runtime.host.link.Roster;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.function.Consumer;
 
@@ -83,7 +84,9 @@ public final class ReplicaSupervision implements Supervision {
 
   @Override
   public void woke(WakeCause cause) {
-    liveness.woke(cause);
+    if (!groupId.equals(Roster.REGISTRY)) {
+      liveness.woke(cause);
+    }
   }
 
   @Override

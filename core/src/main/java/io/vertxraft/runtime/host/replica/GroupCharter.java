@@ -1,9 +1,12 @@
 package io.vertxraft.runtime.host.replica;
 
+import static io.vertxraft.impl.text.Text.format;
+
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.GroupOptions;
 import io.vertxraft.Member;
+import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.protocol.MembershipEntry;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,5 +112,16 @@ public record GroupCharter(
             ? request.getReplicaCount() == 0 || request.getReplicaCount() == founders.size()
             : Set.copyOf(request.getReplicas()).equals(Set.copyOf(founderIds()));
     return samePlacement && overrides.equals(request.getOverrides());
+  }
+
+  /** Fails with {@code GROUP_EXISTS} unless a request repeats this creation. */
+  public void requireRepeatedBy(String groupId, GroupOptions request) {
+    if (!isRepeatedBy(request)) {
+      throw LifecycleErrors.rejected(
+          Rejected.Reason.GROUP_EXISTS,
+          format(
+              "a group '%s' was created with the replicas %s and the overrides %s: repeat that request, choose another id, or destroy the group",
+              groupId, founderIds(), overrides.encode()));
+    }
   }
 }

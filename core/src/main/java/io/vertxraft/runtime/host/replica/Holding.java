@@ -1,7 +1,5 @@
 package io.vertxraft.runtime.host.replica;
 
-import static io.vertxraft.impl.text.Text.format;
-
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftException.Rejected;
@@ -56,6 +54,18 @@ public record Holding(
       List<Long> formerIdentities,
       boolean isStopped) {
 
+    /**
+     * Returns whether the replica belongs to a group, or to one that was recovered from it; 0
+     * matches any.
+     */
+    public boolean continues(long group) {
+      return group == 0
+          || identity == 0
+          || identity == group
+          || charter.identity() == group
+          || formerIdentities.contains(group);
+    }
+
     private static Held fromJson(JsonObject json) {
       return new Held(
           json.getLong("identity"),
@@ -86,11 +96,7 @@ public record Holding(
   /** Returns why the node takes no new replica, or null. */
   public Rejected refusal(String nodeId) {
     if (isDraining) {
-      return LifecycleErrors.rejected(
-          Rejected.Reason.MEMBERSHIP_REFUSED,
-          format(
-              "%s is drained, and takes no new replicas: undrain it or choose another node",
-              nodeId));
+      return LifecycleErrors.drained(nodeId);
     }
     return replicas >= groupsMax ? LifecycleErrors.full(nodeId, groupsMax) : null;
   }

@@ -75,4 +75,10 @@ public record Holdings(Map<String, Holding> byNode, List<String> unreachable) {
   public Map<String, Holding.Held> started(long identity) {
     return replicas(held -> !held.isPrepared() && held.identity() == identity);
   }
+
+  /** Returns whether a node is working on the given creation. */
+  public boolean isDeciding(long identity) {
+    return identity != 0
+        && byNode.values().stream().anyMatch(holding -> holding.deciding() == identity);
+  }
 }

@@ -1,5 +1,7 @@
 package io.vertxraft.runtime.host.replica;
 
+import static io.vertxraft.impl.text.Text.format;
+
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertxraft.NodeState;
@@ -13,8 +15,10 @@ import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.NodeRuntime;
 import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.context.VertxScheduler;
+import io.vertxraft.runtime.host.link.Roster;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
+import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.HostChannel;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.LinkedHashSet;
@@ -67,6 +71,16 @@ public final class HostAccess {
                 .setInFlightMax(IN_FLIGHT_MAX));
   }
 
+  /** Returns the id, or throws {@link IllegalArgumentException} if an application cannot use it. */
+  public static String requireGroupId(String groupId) {
+    if (Roster.REGISTRY.equals(groupId)) {
+      throw new IllegalArgumentException(
+          format(
+              "groupId '%s' is reserved for the cluster's registry: choose another one", groupId));
+    }
+    return GroupIdentity.requireId("groupId", groupId);
+  }
+
   /** Returns a replica's node if it runs and is a member, and otherwise null. */
   public static NodeRuntime servingNode(Replica replica, String nodeId) {
     if (replica == null) {
@@ -95,6 +109,7 @@ public final class HostAccess {
 
   /** See {@link io.vertxraft.RaftHost#group}. */
   public RaftCommands group(String groupId) {
+    requireGroupId(groupId);
     return new RoutedCommands(
         () -> servingNode(replicas.get(groupId), nodeId),
         () -> currentNode(replicas.get(groupId), nodeId),

@@ -4,7 +4,9 @@ import io.vertxraft.RaftHostOptions;
 import io.vertxraft.StateMachine;
 import io.vertxraft.runtime.host.link.HostCalls;
 import io.vertxraft.runtime.host.link.HostRecord;
+import io.vertxraft.runtime.host.link.KnownCluster;
 import io.vertxraft.runtime.host.link.NodeDirectory;
+import io.vertxraft.runtime.host.link.Roster;
 import io.vertxraft.runtime.host.liveness.HostLiveness;
 import io.vertxraft.spi.GroupCatalog;
 import io.vertxraft.spi.HostEndpoint;
@@ -29,6 +31,7 @@ public record HostParts(
     GroupCatalog catalog,
     HostEndpoint endpoint,
     HostRecord stored,
+    KnownCluster cluster,
     HostCalls calls,
     NodeDirectory nodes,
     HostLiveness liveness,
@@ -42,5 +45,10 @@ public record HostParts(
   /** Returns the election timeout, which all groups share. */
   public long electionTimeoutNanos() {
     return TimeUnit.MILLISECONDS.toNanos(options.getGroupDefaults().getElectionTimeoutMs());
+  }
+
+  /** Returns what this host knows of the registry. Thread-safe. */
+  public Roster roster() {
+    return cluster.roster();
   }
 }

@@ -3,6 +3,7 @@ package io.vertxraft.runtime.host.replica;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.RaftException.Unknown;
 import java.util.Collection;
 import java.util.List;
 
@@ -100,5 +101,40 @@ public final class LifecycleErrors {
         format(
             "the node '%s' is not among the known nodes %s: correct the id, or start that node",
             nodeId, known));
+  }
+
+  public static Rejected drained(String nodeId) {
+    return rejected(
+        Rejected.Reason.MEMBERSHIP_REFUSED,
+        format(
+            "%s is drained, and takes no new replicas: undrain it or choose another node", nodeId));
+  }
+
+  public static Rejected rebuilding() {
+    return busy("the cluster's registry is being built");
+  }
+
+  public static Rejected lost(String groupId) {
+    return rejected(
+        Rejected.Reason.GROUP_EXISTS,
+        format(
+            "group '%s' is registered, but no node holds a replica of it: bring back the directory of one of its nodes, or free the id with a forced destruction",
+            groupId));
+  }
+
+  public static Rejected duplicated(String groupId) {
+    return rejected(
+        Rejected.Reason.GROUP_EXISTS,
+        format(
+            "more than one group has the id '%s': choose the one to discard, and name one of its nodes in a forced destruction",
+            groupId));
+  }
+
+  /** Returns the failure of a call that may have had an effect. */
+  public static Unknown undecided(String effect, Throwable cause) {
+    return new Unknown(
+        Unknown.Reason.FORWARD_LOST,
+        format("%s; repeat the call to find out (%s)", effect, cause.getMessage()),
+        null);
   }
 }

@@ -9,6 +9,7 @@ import io.vertxraft.Bootstrap;
 import io.vertxraft.GroupOptions;
 import io.vertxraft.Member;
 import io.vertxraft.NodeState;
+import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.StateMachine;
 import io.vertxraft.logging.Logs;
@@ -17,12 +18,14 @@ import io.vertxraft.runtime.ReplicaControl;
 import io.vertxraft.runtime.context.GuardedCalls;
 import io.vertxraft.runtime.context.ReplicaFate;
 import io.vertxraft.runtime.context.StateMachineContext;
+import io.vertxraft.runtime.host.link.Roster;
 import io.vertxraft.runtime.host.link.Throttle;
 import io.vertxraft.spi.GroupCatalog;
 import io.vertxraft.spi.RaftStorage;
 import java.lang.System.Logger;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,6 +48,8 @@ public final class LocalReplicas {
   /** The pause before a failed deletion is repeated, in election timeouts. */
   private static final int DELETION_PAUSE_TIMEOUTS = 10;
 
+  private static final int REGISTRY_SNAPSHOT_ENTRIES = 2_000;
+
   private final HostParts parts;
   private final LifecycleCalls calls;
   private final ReplicaTable table;
@@ -58,6 +63,12 @@ public final class LocalReplicas {
 
   /** The replicas that are being stored, and are not in the table yet. */
   private int storing;
+
+  /** The prepared replicas whose start is being stored. */
+  private int founding;
+
+  /** The state machines of new replicas that have not run yet. */
+  private final Map<String, StateMachine> fresh = new HashMap<>();
 
   public LocalReplicas(HostParts parts, LifecycleCalls calls) {
     this.parts = parts;
@@ -85,6 +96,16 @@ public final class LocalReplicas {
     return table.size() + storing;
   }
 
+  /** Returns whether the table shows every replica that may be on the disk. */
+  public boolean mirrorsCatalog() {
+    return storing == 0 && founding == 0 && parts.catalog().stalledNanos() != Long.MAX_VALUE;
+  }
+
+  /** Returns the state machine of a replica that has a node. */
+  public StateMachine stateMachine(String groupId) {
+    return runs.get(groupId).stateMachine();
+  }
+
   // --- storing and running ----------------------------------------------------------------------
 
   /** Stores a new replica under a new incarnation, without starting it. */
@@ -92,18 +113,35 @@ public final class LocalReplicas {
     if (table.get(groupId) != null || isDeleting(groupId)) {
       return Future.failedFuture(LifecycleErrors.occupied(parts.nodeId(), groupId));
     }
-    if (count() >= parts.options().getGroupsMax()) {
+    if (count() >= parts.options().getGroupsMax() && !groupId.equals(Roster.REGISTRY)) {
       return Future.failedFuture(
           LifecycleErrors.full(parts.nodeId(), parts.options().getGroupsMax()));
     }
     // Refuses overrides that do not fit this node's defaults.
     options(groupId, record);
+    if (record.stage() != ReplicaRecord.Stage.JOINER) {
+      fresh.put(groupId, firstStateMachine(groupId));
+    }
     storing++;
     return parts
         .catalog()
         .create(groupId, record.encode())
         .andThen(done -> storing--)
+        .onFailure(cause -> fresh.remove(groupId))
         .map(this::list);
+  }
+
+  /** Lets the factory refuse a group before its creation is decided. */
+  private StateMachine firstStateMachine(String groupId) {
+    try {
+      return newStateMachine(groupId);
+    } catch (RuntimeException e) {
+      throw new IllegalStateException(
+          format(
+              "group '%s' was not created, because the state machine factory on %s has failed: %s; check the id, or remove the cause",
+              groupId, parts.nodeId(), e),
+          e);
+    }
   }
 
   /** Adds a stored replica to the table. */
@@ -125,9 +163,11 @@ public final class LocalReplicas {
    */
   public Future<Void> found(Replica replica, GroupCharter charter, boolean isNew) {
     ReplicaRecord record = ReplicaRecord.founder(charter);
+    founding++;
     return parts
         .catalog()
         .update(replica.groupId(), record.encode())
+        .andThen(done -> founding--)
         .compose(
             stored -> {
               replica.record(record);
@@ -137,6 +177,7 @@ public final class LocalReplicas {
 
   /** Removes a prepared replica. It has never voted, so it needs no tombstone. */
   public Future<Void> discard(Replica replica) {
+    fresh.remove(replica.groupId());
     return parts.catalog().discard(replica.groupId()).onSuccess(done -> table.remove(replica));
   }
 
@@ -199,6 +240,11 @@ public final class LocalReplicas {
         parts.scheduler().execute(() -> LocalReplicas.this.destroyed(groupId, identity));
       }
 
+      @Override
+      public boolean servesClients() {
+        return !groupId.equals(Roster.REGISTRY);
+      }
+
       /** Hosts bootstrap nothing, and the claimant may be the old leader of a destroyed group. */
       @Override
       public boolean canBeClaimed() {
@@ -209,16 +255,36 @@ public final class LocalReplicas {
 
   private StateMachine newStateMachine(String groupId) {
     return Objects.requireNonNull(
-        parts.stateMachines().apply(groupId), "the state machine factory returned null");
+        fresh.containsKey(groupId) ? fresh.remove(groupId) : parts.stateMachines().apply(groupId),
+        "the state machine factory returned null");
   }
 
   /** No hosted replica bootstraps its group: a founder's log already names the voters. */
   private RaftOptions options(String groupId, ReplicaRecord record) {
-    return parts
-        .options()
+    return (groupId.equals(Roster.REGISTRY) ? registryOptions() : parts.options())
         .forGroup(
             groupId, members(record), new GroupOptions().setOverrides(record.charter().overrides()))
         .setBootstrap(Bootstrap.NEVER);
+  }
+
+  /** The application's limits, threading and snapshot policy do not apply to the registry. */
+  private RaftHostOptions registryOptions() {
+    RaftOptions shared = parts.options().getGroupDefaults();
+    RaftOptions own =
+        new RaftOptions()
+            .setElectionTimeoutMs(shared.getElectionTimeoutMs())
+            .setHeartbeatIntervalMs(shared.getHeartbeatIntervalMs())
+            .setClockDriftMaxPercent(shared.getClockDriftMaxPercent())
+            .setStorageStallMs(shared.getStorageStallMs())
+            .setAddress(shared.getAddress())
+            .setAddressPattern(shared.getAddressPattern())
+            .setPeerResolver(shared.getPeerResolver())
+            .setApplyTimeoutMs(3 * shared.getElectionTimeoutMs())
+            .setForwardToLeader(false)
+            .setReplicaCheckIntervalMs(0)
+            .setStateMachineThreading(ThreadingModel.EVENT_LOOP);
+    own.getSnapshots().setEntries(REGISTRY_SNAPSHOT_ENTRIES);
+    return new RaftHostOptions(parts.options()).setGroupDefaults(own);
   }
 
   /** Returns a replica's first contacts, with the addresses and priorities that they have now. */

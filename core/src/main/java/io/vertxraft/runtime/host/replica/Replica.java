@@ -25,6 +25,9 @@ public final class Replica {
   /** The consecutive sweeps of {@code ReplicaAudit} in which the replica had no leader. */
   private int doubts;
 
+  /** A digest of what the registry was last told about the replica. */
+  private long reported;
+
   Replica(String groupId, long incarnation, long storedIdentity, ReplicaRecord record) {
     this.storedIdentity = storedIdentity;
     this.groupId = groupId;
@@ -101,5 +104,13 @@ public final class Replica {
 
   public void doubts(int count) {
     doubts = count;
+  }
+
+  public long reported() {
+    return reported;
+  }
+
+  public void reported(long digest) {
+    reported = digest;
   }
 }

@@ -6,6 +6,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
+import io.vertxraft.runtime.host.link.Roster;
 import io.vertxraft.spi.GroupCatalog;
 import java.util.List;
 
@@ -18,7 +19,8 @@ import java.util.List;
  * @param identity the group's identity when the replica was created; 0 if it is adopted
  * @param admission the index of a committed configuration that lists this replica
  * @param members the nodes that the replica contacts until its log names the members
- * @param coordinatorEpoch identifies the process that coordinates a prepared replica's creation
+ * @param coordinatorEpoch identifies what decides a prepared replica's creation: the registry, or
+ *     without one the coordinator's process
  */
 public record ReplicaRecord(
     Stage stage,
@@ -94,7 +96,7 @@ public record ReplicaRecord(
   }
 
   /** Fails if a stored record has another format than the given one. */
-  static void requireVersion(String what, JsonObject json, int supported) {
+  public static void requireVersion(String what, JsonObject json, int supported) {
     if (json.getInteger("version", 0) != supported) {
       throw new IllegalStateException(
           format(
@@ -122,5 +124,13 @@ public record ReplicaRecord(
 
   byte[] encode() {
     return toJson().toBuffer().getBytes();
+  }
+
+  /**
+   * Returns whether the replica was prepared before the present registry, which alone may let it
+   * start.
+   */
+  public boolean isFencedBy(Roster roster) {
+    return stage == Stage.PREPARED && roster.exists() && coordinatorEpoch != roster.registry();
   }
 }

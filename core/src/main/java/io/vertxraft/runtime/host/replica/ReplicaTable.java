@@ -1,5 +1,6 @@
 package io.vertxraft.runtime.host.replica;
 
+import io.vertxraft.runtime.host.link.Roster;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -20,12 +21,15 @@ public final class ReplicaTable {
 
   private volatile int size;
 
+  /** Kept apart, because listings, counts and balancing concern only the application's groups. */
+  private volatile Replica registry;
+
   /** Returns the replica of a group, or null. */
   public Replica get(String groupId) {
-    return replicas.get(groupId);
+    return groupId.equals(Roster.REGISTRY) ? registry : replicas.get(groupId);
   }
 
-  /** Returns all replicas by group id. */
+  /** Returns the application's replicas by group id. */
   public NavigableMap<String, Replica> all() {
     return Collections.unmodifiableNavigableMap(replicas);
   }
@@ -54,12 +58,37 @@ public final class ReplicaTable {
   }
 
   public void add(Replica replica) {
-    replicas.put(replica.groupId(), replica);
+    if (replica.groupId().equals(Roster.REGISTRY)) {
+      registry = replica;
+    } else {
+      replicas.put(replica.groupId(), replica);
+    }
     size = replicas.size();
   }
 
   void remove(Replica replica) {
+    if (registry == replica) {
+      registry = null;
+    }
     replicas.remove(replica.groupId(), replica);
     size = replicas.size();
+  }
+
+  /** Returns whether the host has or has had a replica. */
+  public boolean hasHistory() {
+    return size > 0 || !tombstones.isEmpty();
+  }
+
+  /** Returns the ids and identities of the application's destroyed groups, ordered by id. */
+  public List<Map.Entry<String, Long>> destroyed() {
+    return tombstones.keySet().stream()
+        .filter(id -> !id.equals(Roster.REGISTRY))
+        .sorted()
+        .flatMap(
+            id ->
+                tombstones(id).stream()
+                    .filter(Tombstone::isDestroyed)
+                    .map(stone -> Map.entry(id, stone.identity())))
+        .toList();
   }
 }

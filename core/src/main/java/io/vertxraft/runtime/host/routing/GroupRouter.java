@@ -10,13 +10,13 @@ import io.vertxraft.client.MemberList;
 import io.vertxraft.client.Replies;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.runtime.NodeRuntime;
+import io.vertxraft.runtime.host.link.Roster;
 import io.vertxraft.runtime.host.liveness.PeerHost;
 import io.vertxraft.runtime.host.replica.HostAccess;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.Replica;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
-import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.HostChannel;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.List;
@@ -78,7 +78,7 @@ public final class GroupRouter {
       return now(Replies.ok(null, new MemberList(0, List.copyOf(parts.nodes().all())).encode()));
     }
     try {
-      GroupIdentity.requireId("groupId", groupId);
+      HostAccess.requireGroupId(groupId);
     } catch (IllegalArgumentException e) {
       return now(
           Replies.failed(
@@ -93,7 +93,9 @@ public final class GroupRouter {
 
   private NodeRuntime localNode(String groupId, ClientRequest request) {
     Replica replica = parts.replicas().get(groupId);
-    if (replica == null || !GroupLocator.matches(replica.view().identity(), request.group())) {
+    if (replica == null
+        || groupId.equals(Roster.REGISTRY)
+        || !GroupLocator.matches(replica.view().identity(), request.group())) {
       return null;
     }
     return request.kind() == ClientRequest.Kind.READ && !LOCAL.equals(request.consistency())

@@ -48,7 +48,7 @@ class GroupListingTest {
   }
 
   private static List<String> inSync(Map<String, ReplicaRow> rows) {
-    return GroupMerge.of(rows, rows.keySet()).inSync();
+    return GroupMerge.of(rows, rows.keySet(), false).inSync();
   }
 
   @Test
@@ -77,15 +77,15 @@ class GroupListingTest {
             "n3",
             row(GroupState.NO_LEADER, null, 5, 1, false));
 
-    assertThat(GroupMerge.of(rows, ALL)).isEqualTo(rows.get("n2").info());
+    assertThat(GroupMerge.of(rows, ALL, false)).isEqualTo(rows.get("n2").info());
   }
 
   @Test
   void aFollowerIsBelievedOnlyIfItsLeaderHasNotAnswered() {
     Map<String, ReplicaRow> rows = Map.of("n2", row(GroupState.ACTIVE, "n1", 4, 1, false));
 
-    assertThat(GroupMerge.of(rows, Set.of("n2")).leaderId()).isEqualTo("n1");
-    assertThat(GroupMerge.of(rows, ALL).state()).isEqualTo(GroupState.NO_LEADER);
+    assertThat(GroupMerge.of(rows, Set.of("n2"), false).leaderId()).isEqualTo("n1");
+    assertThat(GroupMerge.of(rows, ALL, false).state()).isEqualTo(GroupState.NO_LEADER);
   }
 
   @Test
@@ -96,7 +96,8 @@ class GroupListingTest {
     GroupInfo merged =
         GroupMerge.of(
             Map.of("n1", leader, "n2", row(GroupState.FAILED, null, 1, 2, false), "n4", former),
-            ALL);
+            ALL,
+            false);
 
     assertThat(merged)
         .isEqualTo(new GroupInfo("g", GroupState.FAILED, "n1", 1, THREE, List.of(), 9, "n2: why"));

@@ -3,6 +3,7 @@ package io.vertxraft.testkit.impl.host;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.protocol.MembershipEntry;
+import io.vertxraft.runtime.host.link.Roster;
 import io.vertxraft.spi.GroupCatalog;
 import io.vertxraft.testkit.sim.SimDisk;
 import io.vertxraft.testkit.sim.SimLoop;
@@ -76,7 +77,8 @@ final class DeletionOracle {
   /** A host replaces a replica by a tombstone. */
   void burying(SimHost host, String groupId) {
     GroupHistory group = groupOf(host, groupId);
-    if (group != null) {
+    // A registry is replaced without its own consent.
+    if (group != null && !groupId.equals(Roster.REGISTRY)) {
       long incarnation = host.machine().disk().replica(groupId).incarnation();
       oracles.afterThisStep(() -> requireRemoved(host.nodeId(), incarnation, group));
     }

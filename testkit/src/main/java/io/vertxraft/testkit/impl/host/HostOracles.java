@@ -3,6 +3,7 @@ package io.vertxraft.testkit.impl.host;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.protocol.Message;
+import io.vertxraft.runtime.host.link.Roster;
 import io.vertxraft.testkit.LogChain;
 import io.vertxraft.testkit.oracle.OracleSuite;
 import io.vertxraft.testkit.oracle.Violation;
@@ -54,8 +55,12 @@ final class HostOracles {
     return histories.getOrDefault(groupId, List.of());
   }
 
+  /** Returns the histories of the application's groups. */
   List<GroupHistory> histories() {
-    return histories.values().stream().flatMap(List::stream).toList();
+    return histories.values().stream()
+        .flatMap(List::stream)
+        .filter(group -> !group.groupId().equals(Roster.REGISTRY))
+        .toList();
   }
 
   /** Returns the history of the group with an identity, or null. */

@@ -19,6 +19,8 @@ import io.vertxraft.runtime.NodeRuntime;
 import io.vertxraft.runtime.context.StateMachineContext;
 import io.vertxraft.runtime.host.HostRuntime;
 import io.vertxraft.runtime.host.link.HostContexts;
+import io.vertxraft.runtime.host.link.Roster;
+import io.vertxraft.runtime.host.replica.Replica;
 import io.vertxraft.spi.RaftScheduler;
 import io.vertxraft.spi.RaftStorage;
 import io.vertxraft.spi.Transport;
@@ -99,14 +101,17 @@ public final class SimHost {
     return replica != null && replica.isRunning() ? replica : null;
   }
 
-  /** Returns the running replicas, by group id. */
+  /** Returns the application's running replicas, by group id. */
   public List<SimReplica> replicas() {
-    return runs.values().stream().filter(SimReplica::isRunning).toList();
+    return runs.values().stream()
+        .filter(run -> run.isRunning() && !run.groupId().equals(Roster.REGISTRY))
+        .toList();
   }
 
   /** Returns the running member of a group, whether it is hosted or plain, or null. */
   public NodeRuntime node(String groupId) {
-    return runtime == null ? plainNodes.get(groupId) : (NodeRuntime) runtime.replica(groupId);
+    Replica hosted = isHost() ? runtime.parts().replicas().get(groupId) : null;
+    return hosted == null ? plainNodes.get(groupId) : hosted.node();
   }
 
   /** Returns whether the node's catalogue durably lists a replica of a group. */

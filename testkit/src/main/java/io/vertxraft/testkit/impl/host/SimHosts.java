@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
 import io.vertxraft.Consistency;
 import io.vertxraft.GroupOptions;
 import io.vertxraft.Member;
@@ -14,6 +15,7 @@ import io.vertxraft.consensus.Mark;
 import io.vertxraft.spi.StorageException;
 import io.vertxraft.testkit.oracle.Violation;
 import io.vertxraft.testkit.sim.SimLoop;
+import io.vertxraft.testkit.sim.SimMachine;
 import io.vertxraft.testkit.sim.SimNetwork;
 import io.vertxraft.testkit.sim.SimWorld;
 import java.util.ArrayList;
@@ -98,6 +100,29 @@ public final class SimHosts {
   /** Turns the invariants off, which large runs cannot afford. Call it before the first start. */
   public SimHosts withoutOracles() {
     oracles.disable();
+    return this;
+  }
+
+  /**
+   * Leaves a trace of an earlier release on each disk, so that only a finalization builds the
+   * registry. Call it before the first start.
+   */
+  public SimHosts withoutRegistry() {
+    byte[] tombstone =
+        JsonObject.of("version", 1, "identity", 1, "threading", "EVENT_LOOP").toBuffer().getBytes();
+    for (SimHost host : hosts()) {
+      SimMachine.Life life = host.machine().boot();
+      await(
+          life.storage()
+              .catalog(host.options().getClusterId(), host.nodeId(), life.scheduler())
+              .compose(
+                  catalog ->
+                      catalog
+                          .create("former", new byte[0])
+                          .compose(created -> catalog.bury("former", tombstone))
+                          .compose(buried -> catalog.delete("former"))));
+      host.crash();
+    }
     return this;
   }
 

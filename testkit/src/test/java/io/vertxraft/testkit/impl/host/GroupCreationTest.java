@@ -9,7 +9,6 @@ import static io.vertxraft.testkit.impl.host.LifecycleFixture.replay;
 import static io.vertxraft.testkit.impl.host.LifecycleFixture.requireOn;
 import static io.vertxraft.testkit.impl.host.LifecycleFixture.runMessages;
 import static io.vertxraft.testkit.impl.host.LifecycleFixture.start;
-import static io.vertxraft.testkit.impl.host.LifecycleFixture.started;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
@@ -32,6 +31,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class GroupCreationTest {
   /** Every how many messages a crash is tried; the extended profile tries all. */
   private static final int STRIDE = Integer.getInteger("lifecycle.stride", 5);
+
+  SimHosts started(long seed, int size) {
+    return LifecycleFixture.started(seed, size);
+  }
 
   @Test
   void aGroupElectsItsLeaderAtOnceInOneElection() {
@@ -127,17 +130,6 @@ class GroupCreationTest {
     assertThat(holders(hosts, "g")).isEmpty();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"n1", "n3"})
-  void anInitialMemberThatIsDownIsNamed(String founder) {
-    SimHosts hosts = started(7, 3);
-    hosts.host(founder).crash();
-
-    Future<Void> call = hosts.api("n2").createGroup("g", on("n1", "n2", "n3"));
-    assertRejected(hosts, call, Reason.NODE_UNAVAILABLE, founder);
-    assertThat(holders(hosts, "g")).isEmpty();
-  }
-
   @Test
   void anInitialMemberThatPausesRepeatedlyIsWaitedFor() {
     SimHosts hosts = started(17, 3);
@@ -213,27 +205,14 @@ class GroupCreationTest {
   @Test
   void initialMembersThatMissTheStartNeedNoRetry() {
     SimHosts hosts = started(10, 3);
+    List<HostTraffic.Sent> starts = record(hosts, "group.create.start");
     hosts.traffic().drop(sent -> sent.mentions("group.create.start"));
     hosts.api("n1").createGroup("g", on());
-    hosts.require(() -> hosts.host("n1").stores("g"), 1_000, "n1 decides");
+    hosts.require(() -> !starts.isEmpty(), 1_000, "the creation is decided");
     hosts.hosts().forEach(SimHost::crash);
 
     hosts.startAll();
     requireOn(hosts, "g", "n1", "n2", "n3");
-  }
-
-  @Test
-  void aCreationWhoseCoordinatorIsGoneCanBeDestroyed() {
-    SimHosts hosts = started(11, 3);
-    hosts.api("n1").createGroup("g", on());
-    hosts.require(() -> hosts.host("n2").stores("g"), 1_000, "n2 is prepared");
-    hosts.host("n1").crash();
-
-    Future<Void> blocked = hosts.api("n2").createGroup("g", on("n2", "n3"));
-    assertRejected(hosts, blocked, Reason.MEMBERSHIP_BUSY, "unfinished creation", "n1");
-    hosts.await(hosts.api("n3").destroyGroup("g"));
-    hosts.await(hosts.api("n2").createGroup("g", on("n2", "n3")));
-    requireOn(hosts, "g", "n2", "n3");
   }
 
   @ParameterizedTest

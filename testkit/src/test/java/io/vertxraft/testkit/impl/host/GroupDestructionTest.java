@@ -183,7 +183,7 @@ class GroupDestructionTest {
 
   @Test
   void aGroupWithoutAQuorumKeepsItsData() {
-    SimHosts hosts = started(9, 3);
+    SimHosts hosts = started(9, 5);
     hosts.create("g", "n1", "n2", "n3");
     hosts.host("n2").kill();
     hosts.host("n3").kill();

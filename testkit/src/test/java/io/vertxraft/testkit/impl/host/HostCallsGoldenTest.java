@@ -42,7 +42,9 @@ class HostCallsGoldenTest {
   private static final Path OBSERVED = Path.of("target/host-calls.txt");
 
   private final SimHosts hosts =
-      new SimHosts(1, 4, new RaftHostOptions().setBalanceLeaders(false)).withoutOracles();
+      new SimHosts(1, 4, new RaftHostOptions().setBalanceLeaders(false))
+          .withoutOracles()
+          .withoutRegistry();
 
   @Test
   void everyRequestAndReplyHasTheRecordedFields() throws IOException {
@@ -182,6 +184,18 @@ class HostCallsGoldenTest {
     operate(caller);
     recoverAndDestroy(caller);
     loseANode(caller);
+    useTheRegistry(caller);
+  }
+
+  private void useTheRegistry(RaftHost caller) {
+    hosts.startAll().run(3_000);
+    hosts.await(caller.finalizeUpgrade());
+    hosts.await(call("n4", "n1", "registry.check", new JsonObject()));
+    RaftHost outsider = hosts.api("n2");
+    hosts.await(outsider.undrain());
+    hosts.await(outsider.createGroup("j", on("n1", "n2", "n3")));
+    hosts.await(outsider.destroyGroup("j"));
+    hosts.await(outsider.forceDestroyGroup("h"));
   }
 
   private void createAndFail(RaftHost caller) {
@@ -236,7 +250,7 @@ class HostCallsGoldenTest {
     hosts.await(call("n4", "n1", "operation.begin", rebalance));
     hosts.await(caller.rebalance(new DrainOptions().setDryRun(true)));
     hosts.await(caller.cancelRebalance());
-    hosts.await(caller.finalizeUpgrade());
+
     JsonObject offer = JsonObject.of("leaders", 9, "groups", JsonObject.of("none", 1));
     assertThat(hosts.await(call("n4", "n1", "leaderships", offer)).getJsonObject("refused"))
         .hasSize(1);

@@ -189,6 +189,11 @@ class HostListingTest {
   @Test
   void aListingLargerThanOneMessageIsComplete() {
     started(hosts.withoutOracles());
+    List<Future<Void>> created = new ArrayList<>();
+    for (int i = 0; i < 120; i++) {
+      created.add(hosts.api("n1").createGroup(id(i), new GroupOptions().setReplicas("n1")));
+    }
+    hosts.await(Future.join(created));
     // Long details fill several pages with few groups.
     hosts
         .tolerate(cause -> true)
@@ -196,11 +201,8 @@ class HostListingTest {
             (node, group) -> {
               throw new IllegalStateException("x".repeat(600));
             });
-    List<Future<Void>> created = new ArrayList<>();
-    for (int i = 0; i < 120; i++) {
-      created.add(hosts.api("n1").createGroup(id(i), new GroupOptions().setReplicas("n1")));
-    }
-    hosts.failureOf(Future.join(created));
+    hosts.host("n1").kill();
+    hosts.startAll().run(500);
 
     GroupPage page = list(hosts, "n4", new GroupFilter().setLimit(200));
 

@@ -62,7 +62,7 @@ class HostLivenessTest {
   @Test
   void idleGroupsSendNothingAndObservingThemWakesNone() {
     start(5);
-    hosts.run(1_000);
+    hosts.run(3_000);
     long sent = hosts.traffic().groupMessages();
 
     hosts.run(60_000);
@@ -173,6 +173,7 @@ class HostLivenessTest {
 
   @Test
   void aMemberThatNoHostPingsKeepsItsGroupAwake() {
+    hosts = new SimHosts(1, 3, options).withoutRegistry();
     start(1);
     hosts.host("n3").kill();
     for (String node : List.of("n1", "n2")) {
@@ -288,7 +289,8 @@ class HostLivenessTest {
             });
 
     hosts.run(20_000);
-    assertThat(requests[0]).isBetween(1, 6 * 2 * 4);
+    // The registry is the seventh group.
+    assertThat(requests[0]).isBetween(1, 7 * 2 * 4);
 
     hosts.network().healAll();
     hosts.require(() -> groups.stream().allMatch(hosts::hasConverged), 2_000, "all groups are led");

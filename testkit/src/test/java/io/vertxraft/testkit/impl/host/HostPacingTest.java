@@ -15,6 +15,7 @@ import io.vertxraft.StateMachine;
 import io.vertxraft.protocol.IntroductionRequest;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.PreVoteRequest;
+import io.vertxraft.runtime.host.link.Roster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -36,7 +37,9 @@ class HostPacingTest {
     hosts.await(
         Future.all(groups.stream().map(id -> hosts.api("n1").createGroup(id, replicas)).toList()));
     hosts.run(5_000);
-    hosts.traffic().drop(message -> !sent.add(message));
+    hosts
+        .traffic()
+        .drop(message -> !Roster.REGISTRY.equals(message.groupId()) && !sent.add(message));
   }
 
   private long count(Class<? extends Message> type) {
@@ -137,6 +140,7 @@ class HostPacingTest {
     hosts.run(16_000);
 
     assertThat(hosts.await(hosts.api("n1").status()).alarms())
+        .filteredOn(alarm -> !alarm.getCode().equals(RaftAlarm.REGISTRY_UNAVAILABLE))
         .singleElement()
         .matches(alarm -> alarm.getCode().equals(RaftAlarm.NO_LEADER))
         .matches(alarm -> alarm.getText().contains("20 groups, such as 'g0'"));

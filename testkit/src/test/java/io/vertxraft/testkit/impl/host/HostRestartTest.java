@@ -49,7 +49,7 @@ class HostRestartTest {
 
   @Test
   void aReplicaThatCannotStartFailsAloneAndCanBeStartedLater() {
-    Set<String> broken = new HashSet<>(Set.of("bad"));
+    Set<String> broken = new HashSet<>();
     SimHosts hosts = new SimHosts(2, 1, new RaftHostOptions());
     hosts.stateMachines(
         (nodeId, groupId) -> {
@@ -59,8 +59,8 @@ class HostRestartTest {
           return new Tally(() -> 0);
         });
     start(hosts).create("good", "n1");
-    assertThat(hosts.failureOf(hosts.api("n1").createGroup("bad", on())))
-        .hasMessageContainingAll("was created", "n1", "the database is locked");
+    hosts.create("bad", "n1");
+    broken.add("bad");
     hosts.host("n1").kill();
     hosts.startAll();
 

@@ -5,20 +5,19 @@ import static io.vertxraft.testkit.impl.host.LifecycleFixture.assertRejected;
 import static io.vertxraft.testkit.impl.host.LifecycleFixture.forceRecovery;
 import static io.vertxraft.testkit.impl.host.LifecycleFixture.holders;
 import static io.vertxraft.testkit.impl.host.LifecycleFixture.incarnation;
-import static io.vertxraft.testkit.impl.host.LifecycleFixture.on;
 import static io.vertxraft.testkit.impl.host.LifecycleFixture.requireGone;
 import static io.vertxraft.testkit.impl.host.LifecycleFixture.requireOn;
 import static io.vertxraft.testkit.impl.host.LifecycleFixture.start;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
-import io.vertxraft.DrainOptions;
 import io.vertxraft.Member;
 import io.vertxraft.MembershipChange;
 import io.vertxraft.NodeState;
 import io.vertxraft.RaftException.Rejected.Reason;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.runtime.context.ReplicaView;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -75,6 +74,7 @@ class LostQuorumTest {
     hosts.host("n2").kill();
     hosts.host("n3").kill();
     hosts.run(3_000);
+    hosts.await(hosts.api("n4").rebuildRegistry(List.of("n2", "n3")));
     assertRejected(hosts, hosts.api("n4").destroyGroup("g"), Reason.NOT_LEADER, "force-members");
 
     recoverOn("n1");
@@ -117,16 +117,11 @@ class LostQuorumTest {
   }
 
   @Test
-  void theIdOfAReplacedReplicaIsReusedOnceTheLostNodeIsDecommissioned() {
+  void theIdOfAReplacedReplicaIsReusedWhileTheLostNodeIsSilent() {
     leaveN2Behind();
     hosts.await(hosts.api("n2").stopReplica("g"));
     hosts.await(addN2());
     hosts.await(hosts.api("n4").destroyGroup("g"));
-    Future<Void> early = hosts.api("n4").createGroup("g", on("n1", "n2"));
-    assertRejected(hosts, early, Reason.NODE_UNAVAILABLE, "n3");
-
-    hosts.await(hosts.api("n4").decommission(new DrainOptions().setNodeId("n3")));
-
     hosts.create("g", "n1", "n2");
     assertThat(hosts.write("n1", "g").count()).isEqualTo(1);
   }

@@ -285,7 +285,7 @@ class NodeOperationsTest {
 
     assertThat(replicas(hosts)).containsExactly(6, 6, 6, 6, 0, 0);
     assertRejected(
-        hosts.failureOf(hosts.api("n1").createGroup("five", new GroupOptions().setReplicaCount(5))),
+        hosts.failureOf(hosts.api("n1").createGroup("six", new GroupOptions().setReplicaCount(6))),
         Rejected.Reason.NODE_UNAVAILABLE,
         "n5 is drained, n6 is down");
   }

@@ -16,7 +16,6 @@ import io.vertxraft.GroupOptions;
 import io.vertxraft.GroupPage;
 import io.vertxraft.GroupState;
 import io.vertxraft.HostStatus;
-import io.vertxraft.NodeInfo;
 import io.vertxraft.RaftHost;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftNode;
@@ -123,8 +122,10 @@ final class GroupActions {
     return host.status()
         .compose(
             status -> {
-              for (String nodeId : options.getReplicas()) {
-                requireUp(status, nodeId);
+              List<String> down =
+                  options.getReplicas().stream().filter(nodeId -> !isUp(status, nodeId)).toList();
+              if (2 * down.size() >= options.getReplicas().size()) {
+                down.forEach(nodeId -> requireUp(status, nodeId));
               }
               return find(id, false).map(page -> allow(describeCreate(id, options, page)));
             });
@@ -144,16 +145,19 @@ final class GroupActions {
             : Words.list(options.getReplicas()));
   }
 
+  private static boolean isUp(HostStatus status, String nodeId) {
+    return status.nodes().stream()
+        .filter(known -> known.nodeId().equals(nodeId))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    format("there is no node '%s': 'raftctl nodes' lists the nodes", nodeId)))
+        .up();
+  }
+
   private static void requireUp(HostStatus status, String nodeId) {
-    NodeInfo node =
-        status.nodes().stream()
-            .filter(known -> known.nodeId().equals(nodeId))
-            .findFirst()
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        format("there is no node '%s': 'raftctl nodes' lists the nodes", nodeId)));
-    if (!node.up()) {
+    if (!isUp(status, nodeId)) {
       throw new IllegalArgumentException(
           format("%s is down: start it or choose another node", nodeId));
     }
@@ -352,18 +356,55 @@ final class GroupActions {
                 true,
                 List.of(),
                 null,
-                "type the group's id to confirm")),
+                "type the group's id to confirm"),
+            optional(
+                "force",
+                "Without its quorum",
+                ActionParameter.Type.FLAG,
+                "confirms that the group is not working on unreachable nodes"),
+            optional(
+                "node",
+                "Node",
+                ActionParameter.Type.TEXT,
+                "if several groups have this id, a node of the one to destroy by force")),
         p ->
-            existing(id(p))
+            describeDestroy(p)
                 .map(
-                    group ->
+                    text ->
                         id(p).equals(p.getString("confirm"))
-                            ? allow(
-                                format(
-                                    "group %s and all its data on %s are deleted permanently",
-                                    id(p), Words.list(group.voters())))
+                            ? allow(text)
                             : refuse(
                                 format("the confirmation is not the group's id: type %s", id(p)))),
-        p -> done(host.destroyGroup(id(p)), format("group %s was destroyed", id(p))));
+        p ->
+            done(
+                p.getBoolean("force", false)
+                    ? host.forceDestroyGroup(id(p), p.getString("node"))
+                    : host.destroyGroup(id(p)),
+                format("group %s was destroyed", id(p))));
+  }
+
+  private Future<String> describeDestroy(JsonObject parameters) {
+    String id = id(parameters);
+    String node = parameters.getString("node");
+    if (parameters.getBoolean("force", false)) {
+      return Future.succeededFuture(
+          format(
+              "%s and all its data are deleted permanently, also on nodes that return later",
+              node == null
+                  ? "group " + id
+                  : format("the group %s that has a replica on %s", id, node)));
+    }
+    if (node != null) {
+      throw new IllegalArgumentException(
+          format(
+              "node is '%s', but only a forced destruction takes a node: remove it, or add force",
+              node));
+    }
+    return existing(id)
+        .map(
+            group ->
+                format(
+                    "group %s and all its data on %s are deleted permanently",
+                    id, Words.list(group.voters())));
   }
 }

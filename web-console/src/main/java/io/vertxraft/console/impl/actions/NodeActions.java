@@ -13,6 +13,7 @@ import io.vertxraft.console.ActionParameter;
 import io.vertxraft.console.impl.actions.ActionRuns.Preview;
 import io.vertxraft.console.impl.actions.ReportingAction.Report;
 import io.vertxraft.console.impl.text.Words;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 
@@ -84,7 +85,38 @@ final class NodeActions {
                 Future.succeededFuture(
                     allow(
                         "all groups switch to the newest format version, which rules out a rollback")),
-            p -> done(host.finalizeUpgrade(), "the upgrade of all groups is finalized")));
+            p -> done(host.finalizeUpgrade(), "the upgrade of all groups is finalized")),
+        rebuildRegistry());
+  }
+
+  private HostAction rebuildRegistry() {
+    return new HostAction(
+        "rebuild-registry",
+        "Rebuild registry",
+        "Builds the registry from the groups on the nodes, after it has permanently lost its quorum.",
+        "node",
+        List.of(
+            HostAction.optional(
+                "lost",
+                "Lost nodes",
+                ActionParameter.Type.TEXT,
+                "the nodes that are permanently down, separated by commas")),
+        p ->
+            Future.succeededFuture(
+                allow(
+                    lost(p).isEmpty()
+                        ? "the registry is built from all nodes"
+                        : format(
+                            "the registry is built without %s, and the ids of groups that no other node holds become free",
+                            Words.list(lost(p))))),
+        p -> done(host.rebuildRegistry(lost(p)), "the registry is available"));
+  }
+
+  private static List<String> lost(JsonObject parameters) {
+    return Arrays.stream(parameters.getString("lost", "").split(","))
+        .map(String::strip)
+        .filter(id -> !id.isEmpty())
+        .toList();
   }
 
   private static HostAction operation(

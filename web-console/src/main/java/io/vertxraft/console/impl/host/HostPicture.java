@@ -65,7 +65,7 @@ public record HostPicture(
 
   /** Returns the health of the worst group; at best degraded while a node does not answer. */
   public ClusterHealth health() {
-    boolean isComplete = down().isEmpty() && unlisted().isEmpty();
+    boolean isComplete = down().isEmpty() && unlisted().isEmpty() && !lacksRegistry();
     return Stream.concat(
             Stream.of(isComplete ? ClusterHealth.HEALTHY : ClusterHealth.DEGRADED),
             groups.counts().entrySet().stream()
@@ -73,6 +73,12 @@ public record HostPicture(
                 .map(count -> GroupRows.health(count.getKey())))
         .max(Comparator.naturalOrder())
         .orElseThrow();
+  }
+
+  private boolean lacksRegistry() {
+    return statuses.stream()
+        .flatMap(status -> status.alarms().stream())
+        .anyMatch(alarm -> RaftAlarm.REGISTRY_UNAVAILABLE.equals(alarm.getCode()));
   }
 
   private String headline() {
@@ -83,6 +89,9 @@ public record HostPicture(
     count(problems, GroupState.NO_LEADER, "has no leader", "have no leader");
     count(problems, GroupState.DEGRADED, "is degraded", "are degraded");
     count(problems, GroupState.STOPPED, "is stopped", "are stopped");
+    if (lacksRegistry()) {
+      problems.add("the registry is unavailable");
+    }
     String condition =
         problems.isEmpty()
             ? format(

@@ -1,0 +1,125 @@
+package io.vertxraft.runtime.host.lifecycle;
+
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.protocol.MembershipEntry;
+import io.vertxraft.runtime.host.replica.GroupCharter;
+import io.vertxraft.runtime.host.replica.HostParts;
+import io.vertxraft.runtime.host.replica.LifecycleCalls;
+import io.vertxraft.runtime.host.replica.ReplicaRecord;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Prepares and starts the first replicas of a group; see {@link Founders}. Confined to the host's
+ * context.
+ */
+final class GroupLaunch {
+  private final HostParts parts;
+  private final LifecycleCalls calls;
+
+  /** How many groups each node has been asked to lead first. */
+  private final Map<String, Integer> firstLeaders = new HashMap<>();
+
+  GroupLaunch(HostParts parts, LifecycleCalls calls) {
+    this.parts = parts;
+    this.calls = calls;
+  }
+
+  /**
+   * Stores prepared replicas on some founders.
+   *
+   * @param decider see {@link ReplicaRecord#coordinatorEpoch()}
+   * @return the charter that binds those replicas, and has the other founders as absent
+   */
+  Future<GroupCharter> prepare(
+      String groupId, GroupCharter charter, List<String> nodes, long decider) {
+    JsonObject request =
+        parts
+            .cluster()
+            .stamp(LifecycleCalls.about(groupId, charter.identity()))
+            .put("record", ReplicaRecord.prepared(charter, decider).toJson());
+    List<Future<JsonObject>> answers =
+        nodes.stream().map(node -> calls.whileUp(node, Founders.PREPARE, request)).toList();
+    return Future.join(answers)
+        .map(
+            prepared -> {
+              GroupCharter bound = charter;
+              for (String id : charter.founderIds()) {
+                bound =
+                    bound.with(
+                        id,
+                        nodes.contains(id)
+                            ? answers.get(nodes.indexOf(id)).result().getLong("incarnation")
+                            : MembershipEntry.Member.ABSENT);
+              }
+              return bound;
+            });
+  }
+
+  /**
+   * Starts the prepared replicas. Fails if none has started, because a rebuilt registry would not
+   * find the group.
+   */
+  Future<Void> start(String groupId, GroupCharter charter) {
+    JsonObject request =
+        LifecycleCalls.about(groupId, charter.identity()).put("charter", charter.toJson());
+    List<Future<?>> starts = new ArrayList<>();
+    for (MembershipEntry.Member founder : charter.founders()) {
+      starts.add(
+          founder.isAbsent()
+              ? Future.failedFuture(calls.missing(List.of(founder.id())))
+              : calls.whileUp(founder.id(), Founders.START, request));
+    }
+    return finish(groupId, charter, starts).compose(elected -> Future.any(starts)).mapEmpty();
+  }
+
+  /** Waits for the starts, one for each founder, and for the first leader. */
+  Future<Void> finish(String groupId, GroupCharter charter, List<Future<?>> starts) {
+    return LifecycleCalls.settled(starts)
+        .compose(started -> elect(groupId, charter, starts))
+        .map(elected -> requireStarted(starts));
+  }
+
+  /** A founder that is merely silent starts later, but one that has failed needs an operator. */
+  private static Void requireStarted(List<Future<?>> starts) {
+    for (Future<?> start : starts) {
+      if (start.cause() instanceof IllegalStateException failure) {
+        throw new IllegalStateException(
+            "the group was created, but " + failure.getMessage(), failure);
+      }
+    }
+    return null;
+  }
+
+  /** Lets one founder campaign now that all listen, and waits until they know a leader. */
+  private Future<Void> elect(String groupId, GroupCharter charter, List<Future<?>> starts) {
+    List<MembershipEntry.Member> started = new ArrayList<>();
+    for (int i = 0; i < starts.size(); i++) {
+      if (starts.get(i).succeeded()) {
+        started.add(charter.founders().get(i));
+      }
+    }
+    if (started.isEmpty()) {
+      return Future.succeededFuture();
+    }
+    String leader =
+        Collections.min(
+                started,
+                Comparator.comparing((MembershipEntry.Member each) -> each.priority() == 0)
+                    .thenComparing(each -> parts.liveness().isDraining(each.id()))
+                    .thenComparingInt(each -> -each.priority())
+                    .thenComparingInt(each -> firstLeaders.getOrDefault(each.id(), 0))
+                    .thenComparingLong(MembershipEntry.Member::incarnation))
+            .id();
+    firstLeaders.merge(leader, 1, Integer::sum);
+    return calls.toAll(
+        started.stream().map(MembershipEntry.Member::id).toList(),
+        Founders.ELECT,
+        LifecycleCalls.about(groupId, charter.identity()).put("leader", leader));
+  }
+}

@@ -1,0 +1,408 @@
+package io.vertxraft.runtime.host.lifecycle;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.Member;
+import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.impl.json.JsonLists;
+import io.vertxraft.logging.Logs;
+import io.vertxraft.runtime.host.link.KnownCluster;
+import io.vertxraft.runtime.host.link.Roster;
+import io.vertxraft.runtime.host.liveness.PeerHost;
+import io.vertxraft.runtime.host.registry.Registry;
+import io.vertxraft.runtime.host.registry.RegistryVoters;
+import io.vertxraft.runtime.host.replica.GroupCharter;
+import io.vertxraft.runtime.host.replica.HostParts;
+import io.vertxraft.runtime.host.replica.LifecycleCalls;
+import io.vertxraft.runtime.host.replica.LifecycleErrors;
+import io.vertxraft.runtime.host.replica.Replica;
+import java.lang.System.Logger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Builds the registry of a new cluster, of an upgraded one, or of one that has lost it. All nodes
+ * must take part, except those that an operator declares lost. That is safe at any time, so timers
+ * decide only when to try. Confined to the host's context.
+ */
+final class RegistryFounding {
+  private static final Logger LOG = Logs.of(RegistryFounding.class);
+
+  /** Carries a roster, which the node adopts before it answers. */
+  private static final String SURVEY = "registry.survey";
+
+  /** Asks the first node to build the registry if that is due. */
+  private static final String CHECK = "registry.check";
+
+  /** How many election timeouts a registry may lack a leader while all nodes are up. */
+  private static final int LEADERLESS_TIMEOUTS = 10;
+
+  /**
+   * The answers of the nodes.
+   *
+   * @param older the nodes of releases without a registry
+   * @param silent the other nodes without an answer, including those that only an answer has named
+   */
+  private record Survey(Map<String, JsonObject> answers, List<String> older, List<String> silent) {
+    boolean any(String fact) {
+      return answers.values().stream().anyMatch(answer -> answer.getBoolean(fact));
+    }
+
+    boolean showsEarlierRelease() {
+      return !older.isEmpty() || any("earlier");
+    }
+
+    List<Roster> rosters() {
+      return answers.values().stream()
+          .map(answer -> Roster.fromJson(answer.getJsonObject(KnownCluster.ROSTER)))
+          .toList();
+    }
+
+    void requireAll() {
+      if (!older.isEmpty()) {
+        throw LifecycleErrors.rejected(
+            Rejected.Reason.VERSION_UNSUPPORTED,
+            format("%s runs no host that supports the registry: upgrade it first", older.get(0)));
+      }
+      if (!silent.isEmpty()) {
+        throw LifecycleErrors.rejected(
+            Rejected.Reason.NODE_UNAVAILABLE,
+            format(
+                "the cluster's registry is built from all nodes, and there is no answer from %s: start it, or rebuild the registry without it if it is lost",
+                String.join(", ", silent)));
+      }
+    }
+  }
+
+  private final HostParts parts;
+  private final LifecycleCalls calls;
+  private final Registry registry;
+  private final GroupLaunch launch;
+  private Future<?> building = Future.succeededFuture();
+  private Future<Survey> sharedSurvey = Future.succeededFuture();
+
+  /**
+   * The registry that the last surveys have found without a leader, and when the first and last of
+   * them ended.
+   */
+  private long suspect;
+
+  private long suspectSince;
+  private long suspectUntil;
+
+  RegistryFounding(HostParts parts, LifecycleCalls calls, Registry registry, GroupLaunch launch) {
+    this.parts = parts;
+    this.calls = calls;
+    this.registry = registry;
+    this.launch = launch;
+    parts
+        .calls()
+        .handle(
+            SURVEY,
+            (from, request) ->
+                parts
+                    .cluster()
+                    .adoptFrom(request)
+                    .compose(stored -> registry.removeFormerRegistry())
+                    .map(removed -> answer()));
+    parts
+        .calls()
+        .handle(
+            CHECK,
+            (from, request) -> {
+              check();
+              return Future.succeededFuture();
+            });
+    parts.liveness().onChange(peer -> tick());
+  }
+
+  /**
+   * Returns whether this host has data of a cluster without a registry, which can still be rolled
+   * back.
+   */
+  boolean awaitsFinalization() {
+    return !parts.roster().exists()
+        && !parts.cluster().isRestored()
+        && parts.replicas().hasHistory();
+  }
+
+  private JsonObject answer() {
+    Replica own = parts.replicas().get(Roster.REGISTRY);
+    return new JsonObject()
+        .put(KnownCluster.ROSTER, parts.roster().toJson())
+        .put("nodes", new JsonArray(parts.nodes().all().stream().map(Roster::address).toList()))
+        .put("earlier", awaitsFinalization())
+        .put("leaving", parts.liveness().isDecommissioning())
+        .put("member", own != null)
+        .put(
+            "leads",
+            own != null
+                && parts.roster().version() >= Roster.ACCEPTED
+                && own.view().leads()
+                && own.view().failure() == null);
+  }
+
+  /**
+   * Returns true if the cluster has a registry, and false if a node shows that its upgrade is not
+   * finalized. A new cluster gets its registry now.
+   *
+   * @return fails if only silent nodes could tell
+   */
+  Future<Boolean> hasRegistry() {
+    long since = parts.scheduler().nanoTime();
+    return calls.repeat(
+        () -> {
+          if (parts.roster().exists() || awaitsFinalization()) {
+            return Future.succeededFuture(parts.roster().exists());
+          }
+          if (sharedSurvey.isComplete()) {
+            sharedSurvey = survey(List.of());
+          }
+          return sharedSurvey.map(
+              found -> {
+                if (parts.roster().exists() || found.showsEarlierRelease()) {
+                  return parts.roster().exists();
+                }
+                if (calls.hasWaitedForNode(since)) {
+                  found.requireAll();
+                }
+                if (parts.scheduler().nanoTime() - since >= calls.patienceNanos()) {
+                  throw LifecycleErrors.rebuilding();
+                }
+                askForCheck();
+                return null;
+              });
+        });
+  }
+
+  /**
+   * A node that knows no other waits for a call, because it may have lost its disk and not have
+   * been contacted yet.
+   */
+  void tick() {
+    boolean isDue =
+        parts.roster().exists()
+            ? registry.isInDoubt()
+            : !parts.liveness().peers().isEmpty() && !awaitsFinalization();
+    if (isDue || (awaitsFinalization() && finalizesItself())) {
+      askForCheck();
+    }
+  }
+
+  private boolean finalizesItself() {
+    return parts.options().getGroupDefaults().isAutoFinalizeUpgrade();
+  }
+
+  /** Only one node builds the registry, because concurrent attempts abort each other. */
+  private void askForCheck() {
+    if (parts.liveness().peers().stream().allMatch(PeerHost::isUp)) {
+      parts
+          .calls()
+          .tell(parts.nodes().all().iterator().next().getNodeId(), CHECK, new JsonObject());
+    }
+  }
+
+  private void check() {
+    if (building.isComplete()
+        && !calls.isClosed()
+        && parts.liveness().peers().stream().allMatch(PeerHost::isUp)) {
+      building =
+          survey(List.of())
+              .compose(found -> isDue(found) ? build(found, List.of()) : Future.succeededFuture());
+    }
+  }
+
+  private boolean isDue(Survey found) {
+    found.requireAll();
+    if (!parts.roster().exists()) {
+      return !found.showsEarlierRelease() || finalizesItself();
+    }
+    long now = parts.scheduler().nanoTime();
+    long timeout = parts.electionTimeoutNanos();
+    if (found.any("leads")
+        || suspect != parts.roster().registry()
+        || now - suspectUntil > 3 * timeout) {
+      suspect = parts.roster().registry();
+      suspectSince = now;
+    }
+    suspectUntil = now;
+    return now - suspectSince
+        >= (found.any("member") && parts.roster().version() >= Roster.ACCEPTED
+                ? LEADERLESS_TIMEOUTS
+                : 2)
+            * timeout;
+  }
+
+  /** See {@link io.vertxraft.RaftHost#rebuildRegistry}. */
+  Future<Void> rebuild(List<String> lost) {
+    for (String nodeId : lost) {
+      if (!parts.roster().excludes(nodeId)) {
+        calls.node(nodeId);
+      }
+      if (parts.liveness().isUp(nodeId)) {
+        throw new IllegalArgumentException(
+            format(
+                "%s is named as lost, but it is up: name only nodes that will not return", nodeId));
+      }
+    }
+    Future<Void> built =
+        building
+            .transform(earlier -> survey(lost))
+            .compose(
+                found -> {
+                  if (!found.any("leads")) {
+                    return build(found, lost);
+                  }
+                  return lost.stream().allMatch(parts.roster()::excludes)
+                      ? Future.succeededFuture()
+                      : Future.failedFuture(
+                          LifecycleErrors.rejected(
+                              Rejected.Reason.MEMBERSHIP_REFUSED,
+                              format(
+                                  "the registry has a leader, and needs no rebuild: decommission %s instead",
+                                  String.join(", ", lost))));
+                });
+    building = built;
+    return built
+        .compose(
+            done -> registry.client().read(Roster.REGISTRY).recover(RegistryFounding::unfinished))
+        .mapEmpty();
+  }
+
+  private static <T> Future<T> unfinished(Throwable cause) {
+    return Future.failedFuture(
+        LifecycleErrors.undecided("the new registry is not complete yet", cause));
+  }
+
+  /** Exchanges rosters with all nodes. */
+  private Future<Survey> survey(List<String> lost) {
+    JsonObject request = JsonObject.of(KnownCluster.ROSTER, parts.roster().toJson());
+    Survey found = new Survey(new TreeMap<>(), new ArrayList<>(), new ArrayList<>());
+    List<Future<?>> asked = new ArrayList<>();
+    for (Member node : parts.nodes().all()) {
+      String id = node.getNodeId();
+      if (parts.endpoint().isOlder(id)) {
+        found.older().add(id);
+      } else if (parts.liveness().isUp(id)) {
+        asked.add(
+            calls
+                .whileUp(id, SURVEY, request)
+                .andThen(
+                    done -> {
+                      if (done.cause() instanceof IllegalStateException) {
+                        found.older().add(id);
+                      }
+                    })
+                .compose(
+                    answer ->
+                        parts
+                            .cluster()
+                            .adoptFrom(answer)
+                            .map(stored -> found.answers().put(id, answer))));
+      }
+    }
+    return LifecycleCalls.settled(asked).map(done -> withSilent(found, lost));
+  }
+
+  private Survey withSilent(Survey found, List<String> lost) {
+    Map<String, Member> named = new TreeMap<>();
+    parts.roster().nodes().forEach((id, node) -> named.put(id, node.member()));
+    parts.nodes().all().forEach(node -> named.put(node.getNodeId(), node));
+    for (JsonObject answer : found.answers().values()) {
+      JsonLists.<Member>objects(answer.getJsonArray("nodes"), Roster::address)
+          .forEach(node -> named.putIfAbsent(node.getNodeId(), node));
+    }
+    named.forEach(
+        (id, node) -> {
+          if (!found.answers().containsKey(id)
+              && !lost.contains(id)
+              && parts.roster().state(id) != Roster.State.LEFT) {
+            found.silent().add(id);
+            if (parts.nodes().get(id) == null) {
+              parts.nodes().learn(node);
+            }
+          }
+        });
+    return found;
+  }
+
+  private Future<Void> build(Survey found, List<String> lost) {
+    found.requireAll();
+    Roster proposed = propose(found, lost);
+    List<Member> chosen = RegistryVoters.choose(parts, proposed, List.of());
+    GroupCharter charter =
+        GroupCharter.of(
+            proposed.registry(),
+            chosen.isEmpty() ? List.of(calls.node(parts.nodeId())) : chosen,
+            new JsonObject());
+    LOG.log(
+        Logger.Level.INFO,
+        () ->
+            format(
+                "host '%s': building the registry from %s, on %s",
+                parts.nodeId(), proposed.awaited(), charter.founderIds()));
+    return parts
+        .cluster()
+        .adopt(proposed)
+        .compose(stored -> survey(lost))
+        .map(answers -> accepted(proposed, answers))
+        .compose(
+            accepted ->
+                launch
+                    .prepare(Roster.REGISTRY, charter, charter.founderIds(), proposed.registry())
+                    .compose(bound -> launch.start(Roster.REGISTRY, bound))
+                    .compose(started -> parts.cluster().adopt(accepted)))
+        .compose(stored -> survey(lost))
+        .<Void>mapEmpty()
+        .recover(RegistryFounding::unfinished);
+  }
+
+  private Roster propose(Survey found, List<String> lost) {
+    Roster old = parts.roster();
+    Map<String, Roster.Node> nodes = new TreeMap<>(old.nodes());
+    for (Member node : parts.nodes().all()) {
+      String id = node.getNodeId();
+      JsonObject answer = found.answers().get(id);
+      boolean leaves = lost.contains(id) || (answer != null && answer.getBoolean("leaving"));
+      if (!old.excludes(id)) {
+        nodes.put(
+            id, new Roster.Node(node, leaves ? Roster.State.LEAVING : Roster.State.ACTIVE, 0));
+      }
+    }
+    long identity = 1 + parts.scheduler().random(Long.MAX_VALUE - 1);
+    return new Roster(
+        old.cluster(),
+        old.generation() + 1,
+        identity,
+        Roster.PROPOSED,
+        nodes,
+        List.copyOf(found.answers().keySet()),
+        0,
+        List.of());
+  }
+
+  /**
+   * Requires that all nodes have stored the proposal. The cluster keeps an identity that any of
+   * them knows.
+   */
+  private static Roster accepted(Roster proposed, Survey found) {
+    found.requireAll();
+    List<Roster> rosters = found.rosters();
+    if (!proposed.awaited().containsAll(found.answers().keySet())
+        || rosters.stream().anyMatch(roster -> roster.registry() != proposed.registry())) {
+      throw LifecycleErrors.rebuilding();
+    }
+    long cluster =
+        rosters.stream()
+            .map(Roster::cluster)
+            .filter(known -> known != 0)
+            .findFirst()
+            .orElse(proposed.registry());
+    return proposed.with(cluster, Roster.ACCEPTED, proposed.nodes());
+  }
+}

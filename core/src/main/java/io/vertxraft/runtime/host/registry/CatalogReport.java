@@ -1,0 +1,118 @@
+package io.vertxraft.runtime.host.registry;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertxraft.runtime.host.link.Roster;
+import io.vertxraft.runtime.host.registry.Registration.Phase;
+import io.vertxraft.runtime.host.replica.HostParts;
+import io.vertxraft.runtime.host.replica.LocalReplicas;
+import io.vertxraft.runtime.host.replica.Replica;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Reports this host's replicas to the registry, which thereby learns the groups that it has not
+ * created. Deletes the replicas of groups that it has ended. Confined to the host's context.
+ */
+final class CatalogReport {
+  private final HostParts parts;
+  private final LocalReplicas replicas;
+  private final RegistryClient client;
+
+  /** The registry that has had this process's whole catalogue. */
+  private long enrolledIn;
+
+  private boolean isBusy;
+
+  CatalogReport(HostParts parts, LocalReplicas replicas, RegistryClient client) {
+    this.parts = parts;
+    this.replicas = replicas;
+    this.client = client;
+  }
+
+  /** Returns whether a registry that is being built may still need this host's catalogue. */
+  boolean isOwed() {
+    return parts.roster().exists()
+        && !parts.roster().isComplete()
+        && enrolledIn != parts.roster().registry();
+  }
+
+  /** Reports what has changed. */
+  void run() {
+    Roster roster = parts.roster();
+    if (isBusy || roster.version() < Roster.ACCEPTED || !replicas.mirrorsCatalog()) {
+      return;
+    }
+    isBusy = true;
+    boolean isFirst = enrolledIn != roster.registry();
+    boolean isStranger =
+        roster.awaited().contains(parts.nodeId())
+            || roster.state(parts.nodeId()) != Roster.State.ACTIVE;
+    Stream<Supplier<Future<?>>> ended =
+        isFirst && isStranger
+            ? parts.replicas().destroyed().stream()
+                .map(group -> () -> client.ended(group.getKey(), group.getValue()))
+            : Stream.empty();
+    Stream<Supplier<Future<?>>> held =
+        parts.replicas().all().values().stream()
+            .filter(replica -> !replica.isPrepared() && replica.reported() != digest(replica))
+            .map(replica -> () -> report(replica));
+    Iterator<Supplier<Future<?>>> reports = Stream.concat(ended, held).iterator();
+    Future.<Void>future(sent -> send(reports, sent))
+        .compose(
+            sent ->
+                isFirst && parts.roster().registry() == roster.registry()
+                    ? client.enrol().onSuccess(done -> enrolledIn = roster.registry())
+                    : Future.succeededFuture())
+        .onComplete(done -> isBusy = false);
+  }
+
+  /** Sends one batch at a time, so that other operations need not wait for the whole catalogue. */
+  private static void send(Iterator<Supplier<Future<?>>> reports, Promise<Void> sent) {
+    List<Future<?>> batch = new ArrayList<>();
+    while (reports.hasNext() && batch.size() < RegistryClient.BATCH_MAX) {
+      batch.add(reports.next().get());
+    }
+    if (batch.isEmpty()) {
+      sent.complete();
+    } else {
+      Future.join(batch).onComplete(done -> send(reports, sent), sent::fail);
+    }
+  }
+
+  /** Changes whenever a replica must be reported again. */
+  private long digest(Replica replica) {
+    long known = parts.roster().registry() + parts.roster().purges();
+    return (known * 1_000_003 + replica.identity()) * 1_009
+        + replica.view().committed().ancestry().epoch();
+  }
+
+  private Future<IdStatus> report(Replica replica) {
+    long digest = digest(replica);
+    long identity = replica.identity();
+    List<Long> former =
+        Stream.concat(
+                Stream.of(replica.record().identity()),
+                replica.view().committed().ancestry().formerIds().stream())
+            .filter(other -> other != 0 && other != identity)
+            .distinct()
+            .toList();
+    return client
+        .advance(
+            replica.groupId(),
+            new Registration(identity, Phase.LIVE, replica.record().charter()),
+            former)
+        .onSuccess(
+            status -> {
+              replica.reported(digest);
+              if (status.phase() == Phase.ENDED) {
+                replicas
+                    .destroyed(replica.groupId(), identity)
+                    .onFailure(cause -> replica.reported(0));
+              }
+            });
+  }
+}

@@ -1,0 +1,199 @@
+package io.vertxraft.runtime.host.registry;
+
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.Member;
+import io.vertxraft.MembershipChange;
+import io.vertxraft.protocol.MembershipEntry;
+import io.vertxraft.runtime.NodeRuntime;
+import io.vertxraft.runtime.host.link.KnownCluster;
+import io.vertxraft.runtime.host.link.Roster;
+import io.vertxraft.runtime.host.liveness.PeerHost;
+import io.vertxraft.runtime.host.registry.Registration.Phase;
+import io.vertxraft.runtime.host.replica.HostParts;
+import io.vertxraft.runtime.host.replica.LifecycleCalls;
+import io.vertxraft.runtime.host.replica.LocalReplicas;
+import io.vertxraft.runtime.host.replica.Replica;
+import io.vertxraft.runtime.host.replica.Tombstone;
+import io.vertxraft.runtime.host.routing.GroupRouter;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ObjLongConsumer;
+import java.util.function.Predicate;
+
+/**
+ * A host's standing duties towards the registry: it spreads the roster, reports its catalogue, and
+ * as the leader replaces voters. Confined to the host's context.
+ */
+public final class Registry {
+  private static final String KIND = "registry.roster";
+
+  /**
+   * How long a new voter may be silent, and how often a failed replica is replaced, in election
+   * timeouts.
+   */
+  private static final int PATIENCE_TIMEOUTS = 10;
+
+  /** The roster that a peer's process has received or is being sent. */
+  private record Sent(long epoch, long registry, long version) {}
+
+  private final HostParts parts;
+  private final LifecycleCalls calls;
+  private final LocalReplicas replicas;
+  private final RegistryClient client;
+  private final RegistryServer server;
+  private final CatalogReport report;
+  private final Map<String, Sent> sent = new HashMap<>();
+  private Future<?> change = Future.succeededFuture();
+  private Future<?> probe = Future.succeededFuture();
+  private Future<?> cleanUp = Future.succeededFuture();
+
+  /** The consecutive ticks in which the local replica has had no leader. */
+  private int leaderless;
+
+  public Registry(
+      HostParts parts, LifecycleCalls calls, LocalReplicas replicas, GroupRouter router) {
+    this.parts = parts;
+    this.calls = calls;
+    this.replicas = replicas;
+    this.client = new RegistryClient(parts, calls, router);
+    this.server = new RegistryServer(parts, calls, replicas);
+    this.report = new CatalogReport(parts, replicas, client);
+    parts.calls().handle(KIND, (from, request) -> parts.cluster().adoptFrom(request).mapEmpty());
+    parts.cluster().onChange(() -> parts.scheduler().execute(this::follow));
+    parts.liveness().onChange(this::inform);
+  }
+
+  public RegistryClient client() {
+    return client;
+  }
+
+  /**
+   * Returns whether the host must keep its removed replicas, which may be the only trace of their
+   * groups for a new registry.
+   */
+  public boolean owesCatalog() {
+    return report.isOwed();
+  }
+
+  /** Returns whether this host has a sign that the registry does not work. */
+  public boolean isInDoubt() {
+    return leaderless > 0 || client.failure() != null || !parts.roster().isComplete();
+  }
+
+  /** Returns why the registry has been unavailable for a while, or null. */
+  public String trouble() {
+    return client.failure() == null ? null : client.failure().getMessage();
+  }
+
+  /** On the leader, visits the groups whose destruction is unfinished, with their identities. */
+  public void forEachEnding(ObjLongConsumer<String> action) {
+    if (server.replica() != null && server.replica().view().ready()) {
+      GroupTable table = server.state().table();
+      for (String groupId : table.ending()) {
+        table.occupants(groupId).stream()
+            .filter(group -> group.phase() == Phase.ENDING)
+            .forEach(group -> action.accept(groupId, group.identity()));
+      }
+    }
+  }
+
+  /** Runs once per election timeout. */
+  public void tick() {
+    Replica own = parts.replicas().get(Roster.REGISTRY);
+    boolean works = own == null || (own.view().leaderId() != null && own.view().failure() == null);
+    leaderless = works ? 0 : leaderless + 1;
+    if (probe.isComplete()
+        && (client.failure() != null || (!works && leaderless % PATIENCE_TIMEOUTS == 0))) {
+      probe = client.refresh();
+    }
+    if (server.replica() != null) {
+      Future<Void> unused = parts.cluster().adopt(server.state().roster());
+      replaceVoters(own);
+    }
+    if (cleanUp.isComplete()
+        && !works
+        && leaderless % PATIENCE_TIMEOUTS == 0
+        && own.view().failure() != null
+        && replicas.mirrorsCatalog()) {
+      // No operator sees this replica. To the registry this is a lost disk, which its leader
+      // refills.
+      cleanUp = remove(replica -> replica == own, Tombstone.SUPERSEDED);
+    }
+    follow();
+  }
+
+  /** Acts on the roster. */
+  private void follow() {
+    Roster roster = parts.roster();
+    if (!roster.exists() || calls.isClosed()) {
+      return;
+    }
+    roster
+        .nodes()
+        .forEach(
+            (id, node) -> {
+              if (node.state() != Roster.State.LEFT && parts.nodes().get(id) == null) {
+                parts.nodes().learn(node.member());
+              }
+            });
+    if (cleanUp.isComplete()) {
+      cleanUp = removeFormerRegistry();
+    }
+    parts.liveness().peers().forEach(this::inform);
+    report.run();
+  }
+
+  /** Deletes the local replica of a registry that another one has replaced. */
+  public Future<Void> removeFormerRegistry() {
+    return remove(replica -> replica.identity() != parts.roster().registry(), Tombstone.DESTROYED);
+  }
+
+  private Future<Void> remove(Predicate<Replica> isDue, long removalIndex) {
+    return replicas.inTurn(
+        Roster.REGISTRY,
+        () -> {
+          Replica own = parts.replicas().get(Roster.REGISTRY);
+          return own != null && isDue.test(own)
+              ? replicas.remove(own, removalIndex)
+              : Future.succeededFuture();
+        });
+  }
+
+  /** Every host informs a new process, but only the registry's members send each change. */
+  private void inform(PeerHost peer) {
+    Roster roster = parts.roster();
+    Sent news =
+        new Sent(peer.epoch(), roster.registry(), server.replica() == null ? 0 : roster.version());
+    if (peer.isUp() && roster.exists() && !news.equals(sent.put(peer.nodeId(), news))) {
+      parts
+          .calls()
+          .call(peer.nodeId(), KIND, JsonObject.of(KnownCluster.ROSTER, roster.toJson()))
+          .onFailure(cause -> sent.remove(peer.nodeId(), news));
+    }
+  }
+
+  private void replaceVoters(Replica own) {
+    MembershipEntry now = own.view().configuration();
+    if (!own.view().ready() || now.isChanging() || !change.isComplete()) {
+      return;
+    }
+    List<String> present = now.members().stream().map(MembershipEntry.Member::id).toList();
+    List<Member> wanted = RegistryVoters.choose(parts, parts.roster(), present);
+    List<String> wantedIds = wanted.stream().map(Member::getNodeId).toList();
+    if (!wanted.isEmpty() && !wantedIds.equals(present)) {
+      MembershipChange next =
+          new MembershipChange()
+              .setSilenceLimitMs(
+                  TimeUnit.NANOSECONDS.toMillis(PATIENCE_TIMEOUTS * parts.electionTimeoutNanos()));
+      wanted.stream().filter(node -> !present.contains(node.getNodeId())).forEach(next::add);
+      present.stream().filter(id -> !wantedIds.contains(id)).forEach(next::remove);
+      NodeRuntime node = own.node();
+      // The quorum read renews a quiescent leader's contacts.
+      change =
+          calls.here(node.resolve(1, 1)).compose(read -> calls.here(node.changeMembership(next)));
+    }
+  }
+}

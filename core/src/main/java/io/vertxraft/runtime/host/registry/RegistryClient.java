@@ -1,0 +1,330 @@
+package io.vertxraft.runtime.host.registry;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.impl.json.JsonLists;
+import io.vertxraft.runtime.host.link.Roster;
+import io.vertxraft.runtime.host.liveness.PeerHost;
+import io.vertxraft.runtime.host.registry.Registration.Phase;
+import io.vertxraft.runtime.host.registry.RegistryState.Operation;
+import io.vertxraft.runtime.host.replica.GroupCharter;
+import io.vertxraft.runtime.host.replica.HostParts;
+import io.vertxraft.runtime.host.replica.LifecycleCalls;
+import io.vertxraft.runtime.host.replica.LifecycleErrors;
+import io.vertxraft.runtime.host.replica.Replica;
+import io.vertxraft.runtime.host.routing.GroupRouter;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Sends operations to the registry. Those that wait together share one message and one log entry.
+ * An operation that fails with {@code NODE_UNAVAILABLE} may still take effect. Confined to the
+ * host's context.
+ */
+public final class RegistryClient {
+  static final String KIND = "registry.apply";
+
+  /** Keeps a message below its limit, even with many members and overrides. */
+  static final int BATCH_MAX = 32;
+
+  /** How long the registry may take to answer, in election timeouts. */
+  private static final int TIMEOUTS = 5;
+
+  /** An operation is valid only for the registry that its caller knew. */
+  private record Pending(long registry, JsonObject op, Promise<JsonObject> result) {}
+
+  private final HostParts parts;
+  private final LifecycleCalls calls;
+  private final GroupRouter router;
+  private final ArrayDeque<Pending> waiting = new ArrayDeque<>();
+  private boolean isBusy;
+  private Throwable failure;
+
+  /** The registry's members as of its last answer. */
+  private List<String> members = List.of();
+
+  public RegistryClient(HostParts parts, LifecycleCalls calls, GroupRouter router) {
+    this.parts = parts;
+    this.calls = calls;
+    this.router = router;
+  }
+
+  /** Returns why the last request has failed, or null if it has succeeded. */
+  public Throwable failure() {
+    return failure;
+  }
+
+  /** Reserves an id for a creation, unless it is occupied or reserved. */
+  public Future<IdStatus> reserve(String groupId, long identity) {
+    return whenComplete(Operation.RESERVE.with(LifecycleCalls.about(groupId, identity)));
+  }
+
+  /** Commits a creation if its reservation holds and none of its nodes is decommissioned. */
+  public Future<IdStatus> create(String groupId, GroupCharter charter, long ticket) {
+    return submit(
+            Operation.CREATE
+                .with(LifecycleCalls.about(groupId, charter.identity()))
+                .put("charter", charter.toJson())
+                .put("ticket", ticket))
+        .map(IdStatus::fromJson);
+  }
+
+  /** Aborts a creation unless it is committed. Either outcome is then final. */
+  public Future<IdStatus> release(String groupId, long identity) {
+    return whenComplete(Operation.RELEASE.with(LifecycleCalls.about(groupId, identity)));
+  }
+
+  /** Looks an id up, linearizably. */
+  public Future<IdStatus> read(String groupId) {
+    return whenComplete(Operation.READ.with(LifecycleCalls.about(groupId, 0)));
+  }
+
+  /**
+   * Records that a group has reached a phase.
+   *
+   * @param former the identities that its forced recoveries have replaced
+   */
+  public Future<IdStatus> advance(String groupId, Registration group, List<Long> former) {
+    return submit(
+            Operation.ADVANCE
+                .with(group.toJson())
+                .put("group", groupId)
+                .put("former", new JsonArray(former)))
+        .map(IdStatus::fromJson);
+  }
+
+  /** Records that a group's terminal entry is committed. */
+  public Future<IdStatus> ended(String groupId, long identity) {
+    return advance(groupId, new Registration(identity, Phase.ENDED, null), List.of());
+  }
+
+  /** Ends a group without a terminal entry, and lets all hosts check their replicas. */
+  public Future<Void> purge(String groupId, long identity) {
+    return submit(
+            Operation.PURGE
+                .with(new Registration(identity, Phase.ENDED, null).toJson())
+                .put("group", groupId))
+        .mapEmpty();
+  }
+
+  /** Adds this node or updates its address, after it has reported its catalogue. */
+  Future<Void> enrol() {
+    return submit(Operation.ENROL.with(Roster.address(calls.node(parts.nodeId())))).mapEmpty();
+  }
+
+  /** Brings this host's roster up to date. */
+  Future<Roster> refresh() {
+    return submit(Operation.READ.with(new JsonObject())).map(done -> parts.roster());
+  }
+
+  /** Begins or cancels the decommission of a node. */
+  public Future<Void> exclude(String nodeId, boolean isExcluded) {
+    Roster.State state = isExcluded ? Roster.State.LEAVING : Roster.State.ACTIVE;
+    return refresh()
+        .compose(
+            roster ->
+                roster.excludes(nodeId) == isExcluded
+                    ? Future.succeededFuture()
+                    : setState(nodeId, state))
+        .compose(
+            done ->
+                parts.roster().excludes(nodeId) == isExcluded
+                    ? Future.succeededFuture()
+                    : Future.failedFuture(
+                        LifecycleErrors.busy(
+                            "another operation is changing the state of " + nodeId)));
+  }
+
+  /**
+   * Finishes the decommission of an empty node once the registry has left it too, unless it is
+   * cancelled.
+   */
+  public Future<Void> retire(String nodeId) {
+    return calls
+        .repeat(
+            () ->
+                parts.roster().state(nodeId) != Roster.State.LEAVING
+                    ? Future.succeededFuture(true)
+                    : refresh()
+                        .compose(
+                            roster ->
+                                mayLeave(roster, nodeId)
+                                    ? setState(nodeId, Roster.State.LEFT)
+                                    : calls.pause(parts.electionTimeoutNanos()))
+                        .<Boolean>mapEmpty()
+                        .otherwiseEmpty())
+        .mapEmpty();
+  }
+
+  private boolean mayLeave(Roster roster, String nodeId) {
+    return roster.state(nodeId) == Roster.State.LEAVING
+        && (!members.contains(nodeId)
+            || roster.nodes().keySet().stream().allMatch(roster::excludes));
+  }
+
+  private Future<Void> setState(String nodeId, Roster.State state) {
+    Roster.Node node = parts.roster().nodes().get(nodeId);
+    return submit(
+            Operation.SET_STATE
+                .with(Roster.address(node == null ? calls.node(nodeId) : node.member()))
+                .put("state", state.name())
+                .put("changes", node == null ? 0 : node.changes()))
+        .recover(
+            cause ->
+                Future.failedFuture(
+                    LifecycleErrors.undecided(
+                        "the state of " + nodeId + " may have changed", cause)))
+        .mapEmpty();
+  }
+
+  /** Repeats an operation while the registry is being built. */
+  private Future<IdStatus> whenComplete(JsonObject op) {
+    long since = parts.scheduler().nanoTime();
+    return calls.repeat(
+        () ->
+            submit(op)
+                .map(IdStatus::fromJson)
+                .map(
+                    status -> {
+                      if (!status.isComplete() && isOverdue(since)) {
+                        throw LifecycleErrors.rejected(
+                            Rejected.Reason.NODE_UNAVAILABLE,
+                            format(
+                                "the registry is being built, and waits for the groups of %s: start those nodes, or decommission them if they are lost",
+                                parts.roster().awaited()));
+                      }
+                      return status.isComplete() ? status : null;
+                    }));
+  }
+
+  /** While all nodes answer, the registry is only slow or being rebuilt, and gets more time. */
+  private boolean isOverdue(long since) {
+    boolean lacksNode =
+        parts.liveness().peers().stream()
+            .anyMatch(peer -> !peer.isUp() && calls.hasWaitedForNode(peer.lastContact()));
+    return parts.scheduler().nanoTime() - since
+        >= (lacksNode ? TIMEOUTS * parts.electionTimeoutNanos() : calls.patienceNanos());
+  }
+
+  private Future<JsonObject> submit(JsonObject op) {
+    Pending pending = new Pending(parts.roster().registry(), op, Promise.promise());
+    waiting.add(pending);
+    if (!isBusy) {
+      isBusy = true;
+      parts.scheduler().execute(this::flush);
+    }
+    return pending.result().future();
+  }
+
+  private void flush() {
+    isBusy = !waiting.isEmpty();
+    if (!isBusy) {
+      return;
+    }
+    long registry = waiting.peek().registry();
+    List<Pending> batch = new ArrayList<>();
+    while (batch.size() < BATCH_MAX
+        && !waiting.isEmpty()
+        && waiting.peek().registry() == registry) {
+      batch.add(waiting.poll());
+    }
+    JsonObject request =
+        JsonObject.of(
+            "registry",
+            registry,
+            "version",
+            parts.roster().version(),
+            "ops",
+            new JsonArray(batch.stream().map(Pending::op).toList()));
+    long since = parts.scheduler().nanoTime();
+    calls
+        .repeat(() -> attempt(request, since))
+        .onComplete(
+            (reply, cause) -> {
+              failure = cause;
+              if (cause != null) {
+                batch.addAll(waiting);
+                waiting.clear();
+              } else {
+                members = JsonLists.strings(reply.getJsonArray("members"));
+              }
+              parts.scheduler().execute(this::flush);
+              for (int i = 0; i < batch.size(); i++) {
+                batch
+                    .get(i)
+                    .result()
+                    .complete(
+                        cause == null ? reply.getJsonArray("results").getJsonObject(i) : null,
+                        cause);
+              }
+            });
+  }
+
+  /** Yields null if the request is to be repeated. */
+  private Future<JsonObject> attempt(JsonObject request, long since) {
+    long timeoutMs = TimeUnit.NANOSECONDS.toMillis(TIMEOUTS * parts.electionTimeoutNanos());
+    return locate()
+        .compose(
+            node ->
+                parts
+                    .calls()
+                    .call(node, KIND, request, timeoutMs, () -> parts.liveness().isUp(node)))
+        .compose(reply -> parts.cluster().adoptFrom(reply).map(reply))
+        .transform(
+            done -> {
+              if (request.getLong("registry") != parts.roster().registry()) {
+                return Future.failedFuture(LifecycleErrors.rebuilding());
+              }
+              if (done.failed()) {
+                router.forget(Roster.REGISTRY);
+              }
+              return done.failed() && isOverdue(since)
+                  ? Future.failedFuture(unavailable(done.cause().getMessage()))
+                  : Future.succeededFuture(done.result());
+            });
+  }
+
+  private Future<String> locate() {
+    Replica own = parts.replicas().get(Roster.REGISTRY);
+    String leaderId = own == null ? null : own.view().leaderId();
+    if (leaderId != null && own.identity() == parts.roster().registry()) {
+      // A command wakes a follower whose leader is down.
+      return Future.succeededFuture(parts.liveness().isUp(leaderId) ? leaderId : parts.nodeId());
+    }
+    return router
+        .locate(Roster.REGISTRY)
+        .map(
+            route ->
+                route.nodes().stream()
+                    .filter(parts.liveness()::isUp)
+                    .findFirst()
+                    .orElse(route.nodes().get(0)))
+        .recover(cause -> Future.failedFuture("none of its replicas answers"));
+  }
+
+  /** Returns the refusal of a change that needs the registry. */
+  public Rejected unavailable(String cause) {
+    List<String> down =
+        parts.liveness().peers().stream()
+            .filter(peer -> !peer.isUp())
+            .map(PeerHost::nodeId)
+            .toList();
+    return LifecycleErrors.rejected(
+        Rejected.Reason.NODE_UNAVAILABLE,
+        format(
+            "the cluster's registry has no working quorum (%s), so groups cannot be created or destroyed and nodes cannot be decommissioned; existing groups do not need it: %s",
+            cause,
+            down.isEmpty()
+                ? "check the nodes' disks and logs, and retry"
+                : format(
+                    "start %s, or rebuild the registry without the nodes that are lost",
+                    String.join(", ", down))));
+  }
+}

@@ -1,0 +1,38 @@
+/**
+ * The internal group that records a cluster's nodes and group ids. <b>One id never has two live
+ * groups.</b>
+ *
+ * <h2>Creation and destruction</h2>
+ *
+ * <ul>
+ *   <li><b>Invariant.</b> A prepared replica starts only under a charter that the registry has
+ *       committed, and that binds its incarnation. The registry commits one only if it is complete,
+ *       no group occupies the id, and the creation presents the ticket of its reservation. A
+ *       released reservation never gets that ticket again, so an abort is final.
+ *   <li><b>Invariant.</b> An id becomes free only on proof of its group's terminal entry, or by a
+ *       forced destruction. After the latter all hosts report their replicas again, and delete
+ *       those of that group.
+ *   <li>Initial members that are down are absent in the charter, and join like any new replica.
+ * </ul>
+ *
+ * <h2>Building a registry</h2>
+ *
+ * <p>One node proposes a roster of a higher generation to all nodes that any of them knows. Once
+ * all have stored it, the new group starts, and each node reports its catalogue. The registry is
+ * complete when all have done so.
+ *
+ * <ul>
+ *   <li><b>Invariant.</b> A complete registry knows every group that has a started replica. A node
+ *       that has stored a roster deletes its replica of any earlier registry, and starts no replica
+ *       that was prepared earlier unless the new registry knows its group. Until it has reported
+ *       its catalogue it keeps removed replicas, so a moving group is not missed.
+ *   <li><b>Invariant.</b> No node stores a replica for a host that knows a registry before it has
+ *       stored that registry's roster. Replicas without a roster therefore prove an earlier
+ *       release, and only such proof lets a host create groups without a registry.
+ *   <li><b>Limits.</b> Nodes that are declared lost, or were decommissioned, are not waited for. If
+ *       they return with a group whose id has been reused, both groups are registered and raise an
+ *       alarm. Empty nodes that list only each other cannot be told from a new cluster. Identities
+ *       of destroyed groups are kept, like tombstones.
+ * </ul>
+ */
+package io.vertxraft.runtime.host.registry;
