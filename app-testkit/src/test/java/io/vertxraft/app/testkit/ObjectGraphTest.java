@@ -330,6 +330,25 @@ class ObjectGraphTest {
   }
 
   @Test
+  void manyWrappersShowTheirOwnLists() {
+    TestModel<State> model = TestModel.of(MODEL);
+    for (int i = 0; i < 300; i++) {
+      List<String> list = new ArrayList<>();
+      Collections.addAll(
+          model.state().lists,
+          Collections.unmodifiableList(list),
+          Collections.unmodifiableList(list),
+          Collections.synchronizedList(list));
+    }
+    List<List<String>> lists = model.restart().state().lists;
+    for (int i = 2; i < lists.size(); i += 3) {
+      lists.get(i).add("a");
+    }
+
+    assertThat(lists).containsOnly(List.of("a"));
+  }
+
+  @Test
   void aComparatorMayBeAConstantOfTheElements() {
     Queue<Order> queue =
         loaded(saved -> saved.queues.add(new PriorityQueue<>(Order.BY_STATUS))).queues.get(0);

@@ -3,8 +3,6 @@ package io.vertxraft.app.impl.json;
 import com.fasterxml.jackson.databind.BeanProperty;
 import com.fasterxml.jackson.databind.JavaType;
 import java.io.IOException;
-import java.io.ObjectOutputStream;
-import java.io.OutputStream;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Modifier;
@@ -273,11 +271,9 @@ final class ContainerTypes {
   static Object unwrapped(Object value) {
     Object inner =
         value != null && WRAPPER_CLASSES.contains(value.getClass()) ? wrappedBy(value) : null;
-    return inner == null || isImmutable(inner) ? value : unwrapped(inner);
-  }
-
-  private static boolean isImmutable(Object container) {
-    return NAMES.getOrDefault(container.getClass(), "").endsWith(".of");
+    return inner == null || NAMES.getOrDefault(inner.getClass(), "").endsWith(".of")
+        ? value
+        : unwrapped(inner);
   }
 
   /** Returns whether the order of a container depends on hash codes. */
@@ -305,36 +301,12 @@ final class ContainerTypes {
     }
   }
 
-  /** Serialization visits the closed field of a wrapper. Nothing is written. */
   private static Object wrappedBy(Object wrapper) {
-    List<Object> parts = new ArrayList<>();
-    try (ObjectOutputStream visitor =
-        new ObjectOutputStream(OutputStream.nullOutputStream()) {
-          {
-            enableReplaceObject(true);
-          }
-
-          @Override
-          protected Object replaceObject(Object part) {
-            parts.add(part);
-            return parts.size() == 1 ? part : null;
-          }
-        }) {
-      visitor.writeObject(wrapper);
-    } catch (IOException e) {
-      return null;
+    Object inner = ClosedFields.wrappedBy(wrapper);
+    if (inner == null || !inner.getClass().getName().equals("java.util.CollSer")) {
+      return inner instanceof Map || inner instanceof Collection ? inner : null;
     }
     // An immutable container has replaced itself by its serial form.
-    Object inner = parts.size() > 1 ? parts.get(1) : null;
-    return inner == null || inner instanceof Map || inner instanceof Collection
-        ? inner
-        : immutableCopy(wrapper, inner);
-  }
-
-  private static Object immutableCopy(Object wrapper, Object serialForm) {
-    if (!serialForm.getClass().getName().equals("java.util.CollSer")) {
-      return null;
-    }
     return wrapper instanceof Map ? Map.of() : wrapper instanceof Set ? Set.of() : List.of();
   }
 
@@ -419,7 +391,6 @@ final class ContainerTypes {
         ((Collection<Object>) table).add(key);
       }
     }
-    (table instanceof Map<?, ?> map ? map.keySet() : (Collection<?>) table).clear();
-    return table;
+    return Initializers.cleared(table);
   }
 }

@@ -40,7 +40,7 @@ final class DeepStack {
         () -> {
           Thread.currentThread().setContextClassLoader(loader);
           try {
-            result.complete(task.call());
+            result.complete(ClosedFields.during(task));
           } catch (Throwable t) {
             result.completeExceptionally(new CompletionException(t));
           }

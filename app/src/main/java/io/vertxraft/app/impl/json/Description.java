@@ -18,7 +18,7 @@ import com.fasterxml.jackson.databind.util.ClassUtil;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringWriter;
-import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Field;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -205,9 +205,9 @@ public record Description(
         add(type.getContentType(), path + "[*]");
         if (type.isMapLikeType()) {
           add(type.getKeyType(), path + "[key]");
-          RecordComponent[] key = type.getKeyType().getRawClass().getRecordComponents();
-          if (key != null && key.length == 1 && ValueKeys.isPlain(key[0].getType())) {
-            result.jsonPaths.put(path + "[key]." + key[0].getName(), path + "[key]");
+          Field key = ValueKeys.onlyComponent(type.getKeyType());
+          if (key != null) {
+            result.jsonPaths.put(path + "[key]." + key.getName(), path + "[key]");
           }
           return "map";
         }

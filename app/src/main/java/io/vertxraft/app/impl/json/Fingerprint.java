@@ -164,7 +164,7 @@ final class Fingerprint {
   private boolean isDropping;
 
   private Slot slot = new Slot("");
-  private ComparatorHash comparators;
+  private boolean hasComparators;
   private long budget = Long.MAX_VALUE;
   private long ofIdentified;
   private long value;
@@ -301,7 +301,7 @@ final class Fingerprint {
 
   /** Returns whether a constructor or a comparator may have missed the dropped elements. */
   boolean mayNeedDropped(Fingerprint original) {
-    return hasShortenedArgument || (hasDropped && (original.comparators != null || cyclic != null));
+    return hasShortenedArgument || (hasDropped && (original.hasComparators || cyclic != null));
   }
 
   /** Returns the path and the description of a difference from a loaded tree, or null. */
@@ -647,8 +647,8 @@ final class Fingerprint {
     Comparator<?> comparator = ContainerKind.comparatorOf(container);
     if (comparator != null && comparator != Containers.KEY_ORDER) {
       note(comparator.getClass());
-      comparators = comparators == null ? ComparatorHash.create() : comparators;
-      policy = mix(policy, comparators.of(comparator));
+      hasComparators = true;
+      policy = mix(policy, ClosedFields.hashOf(comparator));
     }
     return container instanceof BlockingQueue<?> queue
             && queue.remainingCapacity() < Integer.MAX_VALUE

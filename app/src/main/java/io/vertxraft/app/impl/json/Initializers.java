@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -124,14 +125,10 @@ final class Initializers {
   /** Returns an empty container with the class and the comparator of another, or null. */
   static Object emptyLike(Object initial) {
     if (initial instanceof EnumSet<?> set) {
-      EnumSet<?> empty = set.clone();
-      empty.clear();
-      return empty;
+      return cleared(set.clone());
     }
     if (initial instanceof EnumMap<?, ?> map) {
-      EnumMap<?, ?> empty = map.clone();
-      empty.clear();
-      return empty;
+      return cleared(map.clone());
     }
     if (initial == null || !canCreate(initial.getClass())) {
       return null;
@@ -144,5 +141,10 @@ final class Initializers {
     } catch (ReflectiveOperationException needsArguments) {
       return null;
     }
+  }
+
+  static Object cleared(Object container) {
+    (container instanceof Map<?, ?> map ? map.entrySet() : (Collection<?>) container).clear();
+    return container;
   }
 }

@@ -49,6 +49,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -294,22 +295,16 @@ public final class JsonFormat {
    */
   public Codec<Object> legacyCodec(JavaType type, boolean isInput, String what) {
     Map<JavaType, Codec<Object>> once = new ConcurrentHashMap<>(1);
-    Supplier<Codec<Object>> codec =
-        () ->
-            once.computeIfAbsent(
-                type,
-                first ->
-                    codec(
-                        isInput
-                            ? others.computeIfAbsent(
-                                "inputs",
-                                name -> mapping(base.copy(), new Containers(Use.LEGACY_INPUT)))
-                            : others.computeIfAbsent(
-                                "outputs", name -> mapping(base.copy(), orderedSets())),
-                        type,
-                        what,
-                        UnaryOperator.identity()));
+    Function<JavaType, Codec<Object>> create =
+        first -> codec(legacyMapping(isInput), type, what, UnaryOperator.identity());
+    Supplier<Codec<Object>> codec = () -> once.computeIfAbsent(type, create);
     return Codec.of(value -> codec.get().encode(value), bytes -> codec.get().decode(bytes));
+  }
+
+  private JsonMapping<Object> legacyMapping(boolean isInput) {
+    return others.computeIfAbsent(
+        isInput ? "inputs" : "outputs",
+        name -> mapping(base.copy(), isInput ? new Containers(Use.LEGACY_INPUT) : orderedSets()));
   }
 
   /** Describes the JSON of a write, query, reply or event. */

@@ -164,15 +164,9 @@ final class StateContainers extends BeanDeserializerModifier {
 
     private Object empty(Object instance) {
       Object initial = Initializers.valueOf(field, instance);
-      if (!isOwn || !Initializers.isFillable(initial)) {
-        return Initializers.emptyLike(initial);
-      }
-      if (initial instanceof Map<?, ?> map) {
-        map.clear();
-      } else {
-        ((Collection<?>) initial).clear();
-      }
-      return initial;
+      return isOwn && Initializers.isFillable(initial)
+          ? Initializers.cleared(initial)
+          : Initializers.emptyLike(initial);
     }
   }
 

@@ -278,7 +278,7 @@ public final class StateJson<S> {
 
   /** Reads a state, and rejects properties that the classes lack. */
   public S read(Chunks json, Marks marks) throws IOException {
-    return read(mapper.readerFor(type), json, marks);
+    return read(mapper.readerFor(type), json, marks, null);
   }
 
   /**
@@ -301,7 +301,7 @@ public final class StateJson<S> {
             return (newer == null ? UNKNOWN : newer).isInitial(name, parser);
           }
         };
-    return read(mapper.readerFor(type).withHandler(dropsInitial), json, marks);
+    return read(mapper.readerFor(type).withHandler(dropsInitial), json, marks, null);
   }
 
   /** Reads a state after converting its JSON. */
@@ -328,8 +328,9 @@ public final class StateJson<S> {
     return read(converted, marks.kinds() == null ? marks : newMarks);
   }
 
-  private S read(ObjectReader reader, Chunks json, Marks marks) throws IOException {
-    return DeepStack.call(() -> this.<S>parse(reader, json, marks, new GraphReader(null, null)));
+  private S read(ObjectReader reader, Chunks json, Marks marks, HashOrder order)
+      throws IOException {
+    return DeepStack.call(() -> this.<S>parse(reader, json, marks, new GraphReader(null, order)));
   }
 
   /** Loads a copy of a saved state; {@code order} is null to keep its hash tables as they are. */
@@ -337,14 +338,7 @@ public final class StateJson<S> {
     if (saved.marks.hasLinks()) {
       verify(saved);
     }
-    S copy =
-        DeepStack.call(
-            () ->
-                this.<S>parse(
-                    mapper.readerFor(type),
-                    saved.json.copy(),
-                    saved.marks,
-                    new GraphReader(null, order)));
+    S copy = read(mapper.readerFor(type), saved.json.copy(), saved.marks, order);
     if (order != null) {
       order.apply();
     }

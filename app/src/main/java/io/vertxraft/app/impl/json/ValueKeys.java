@@ -24,7 +24,6 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
-import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.UUID;
 
@@ -37,6 +36,8 @@ import java.util.UUID;
 @SuppressWarnings("serial")
 final class ValueKeys extends SimpleModule {
   private static final JsonFactory TEXT = JsonFormat.textFactory();
+  private static final List<Class<?>> PLAIN =
+      List.of(String.class, long.class, int.class, UUID.class);
 
   /** A copy of the application's mapper, whose own mappings of keys take precedence. */
   private final ObjectMapper probe;
@@ -100,24 +101,11 @@ final class ValueKeys extends SimpleModule {
         || Shapes.isGenerated(type, "toString");
   }
 
-  /** Returns whether a record with only this component is written as the component. */
-  static boolean isPlain(Class<?> component) {
-    return List.of(String.class, long.class, int.class, UUID.class).contains(component);
-  }
-
   /** Returns the field of a record with one string or whole number, or null. */
-  private static Field onlyComponent(JavaType type) {
-    Class<?> raw = type.getRawClass();
-    RecordComponent[] components = raw.getRecordComponents();
-    if (components == null || components.length != 1 || !isPlain(components[0].getType())) {
-      return null;
-    }
-    try {
-      Field field = raw.getDeclaredField(components[0].getName());
-      return field.trySetAccessible() ? field : null;
-    } catch (NoSuchFieldException e) {
-      throw new LinkageError(raw.getName() + " has no field for its component", e);
-    }
+  static Field onlyComponent(JavaType type) {
+    List<Field> fields = Initializers.fieldsOf(type.getRawClass()).toList();
+    Field only = type.isRecordType() && fields.size() == 1 ? fields.get(0) : null;
+    return only != null && PLAIN.contains(only.getType()) && only.trySetAccessible() ? only : null;
   }
 
   private static final class Writer extends JsonSerializer<Object> {
