@@ -55,6 +55,9 @@ public interface HostEndpoint {
    */
   void nodes(List<PeerAddress> nodes);
 
+  /** Closes the connections to and from a node, so that both ends repeat their handshake. */
+  default void reconnect(String node) {}
+
   /**
    * Returns why a node is unreachable, as {@link Transport.Endpoint#trouble} does. Thread-safe.
    *

@@ -36,4 +36,21 @@ public interface HostReceiver {
   default Future<ClientReply> serve(String groupId, ClientRequest request) {
     return Future.succeededFuture(ClientReply.refused("clients are not served here"));
   }
+
+  /**
+   * Returns the random identity of the host's cluster, or 0 while it is unknown. A transport
+   * refuses a connection if both ends have one and they differ. Called on any thread.
+   */
+  default long clusterIdentity() {
+    return 0;
+  }
+
+  /**
+   * Returns whether the transport may connect to an address that the host or a group lists. If not,
+   * it uses only the addresses that a resolver returns or that the node itself announces. Called on
+   * any thread, before each attempt.
+   */
+  default boolean mayDial(PeerAddress listed) {
+    return true;
+  }
 }

@@ -41,6 +41,7 @@
  * <p>To support a host, also implement {@code joinHost}. The transport then listens without groups,
  * carries the opaque messages of {@code HostEndpoint.send} with the priority of heartbeats, and
  * gives {@code HostReceiver} the messages and client requests for groups that have not joined. It
- * must be able to answer a connected node that the host does not list.
+ * must be able to answer a connected node that the host does not list. To keep copies and other
+ * clusters apart, it obeys {@code HostReceiver.mayDial} and compares {@code clusterIdentity}.
  */
 package io.vertxraft.spi;

@@ -43,7 +43,7 @@ record PeerDialogue(
 
   @Override
   public String mismatch(MultiMap headers, HttpConnection connection) {
-    String mismatch = Handshake.checkResponse(headers, self.clusterId(), peerId);
+    String mismatch = Handshake.checkResponse(headers, self, groups, peerId);
     return mismatch == null && tls
         ? PeerCertificate.mismatch(connection::peerCertificates, self.clusterId(), peerId)
         : mismatch;

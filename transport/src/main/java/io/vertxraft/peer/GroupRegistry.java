@@ -67,6 +67,18 @@ public final class GroupRegistry {
     return present == null ? null : present.receiver();
   }
 
+  /** Returns the identity of the host's cluster, or 0. */
+  long clusterIdentity() {
+    HostReceiver receiver = hostReceiver();
+    return receiver == null ? 0 : receiver.clusterIdentity();
+  }
+
+  /** Returns whether the host, if there is one, permits connections to a listed address. */
+  boolean mayDial(PeerAddress address) {
+    HostReceiver receiver = hostReceiver();
+    return receiver == null || receiver.mayDial(address);
+  }
+
   /** Returns the host, or null. */
   JoinedHost host() {
     return host;

@@ -47,6 +47,9 @@ public final class Handshake {
    */
   public static final String HOST = "raft-host";
 
+  /** The key of the identity of a host's cluster, in hexadecimal; absent while it has none. */
+  private static final String CLUSTER_IDENTITY = "raft-cluster-identity";
+
   /** The key of the sender's group identities, as {@code group:hex,group:hex}. */
   private static final String IDENTITIES = "raft-identities";
 
@@ -128,6 +131,9 @@ public final class Handshake {
   static void putProcess(MultiMap headers, GroupRegistry groups, String peerId) {
     headers.set(SPEAKER, Long.toHexString(groups.speaker()));
     headers.set(HOST, groups.host() == null ? "0" : "1");
+    if (groups.clusterIdentity() != 0) {
+      headers.set(CLUSTER_IDENTITY, Long.toHexString(groups.clusterIdentity()));
+    }
     Stream<JoinedGroup> shared =
         peerId == null ? Stream.empty() : groups.all().stream().filter(g -> g.hasPeer(peerId));
     String identities =
@@ -245,7 +251,26 @@ public final class Handshake {
       return new Refusal(
           Status.UNAVAILABLE, format("'%s' has joined no group at present", self.nodeId()));
     }
-    return null;
+    String otherCluster = checkClusterIdentity(headers, groups);
+    return otherCluster == null ? null : new Refusal(Status.PERMISSION_DENIED, otherCluster);
+  }
+
+  private static String checkClusterIdentity(MultiMap headers, GroupRegistry groups) {
+    long own = groups.clusterIdentity();
+    long other = hex(headers.get(CLUSTER_IDENTITY));
+    return own == 0 || other == 0 || own == other
+        ? null
+        : format(
+            "the hosts belong to different clusters of the same name, with the identities %x and %x:"
+                + " correct the address, or empty the directory of the node that is to join",
+            own, other);
+  }
+
+  /** Like {@link #checkResponse(MultiMap, String, String)}, and compares the hosts' clusters. */
+  public static String checkResponse(
+      MultiMap headers, GroupIdentity self, GroupRegistry groups, String peerId) {
+    String mismatch = checkResponse(headers, self.clusterId(), peerId);
+    return mismatch == null ? checkClusterIdentity(headers, groups) : mismatch;
   }
 
   /**

@@ -261,6 +261,13 @@ public final class InboundStreams {
     return new Inbound(new StreamId(peerId, kind), new PeerProcess(parts.groups(), 0));
   }
 
+  /** Ends all streams of a peer. */
+  void close(String peerId, String reason) {
+    for (StreamKind kind : StreamKind.values()) {
+      openStreams(peerId, kind).forEach(stream -> stream.close(reason));
+    }
+  }
+
   private List<Inbound> openStreams(String peerId, StreamKind kind) {
     Slot slot = streams.get(new StreamId(peerId, kind));
     return slot == null ? List.of() : slot.open;

@@ -52,7 +52,7 @@ final class PeerFinder {
     this.parts = parts;
   }
 
-  /** Returns the addresses of a peer, most likely first; empty if it is no longer in any group. */
+  /** Returns the addresses of a peer, most likely first; empty if none may be dialled. */
   List<PeerAddress> known(String nodeId) {
     if (parts.groups().addresses(nodeId).isEmpty()) {
       return List.of();
@@ -76,7 +76,7 @@ final class PeerFinder {
     Announcements announcements = announcements(nodeId);
     all.add(answers.get(nodeId));
     all.add(announcements.trusted());
-    all.addAll(parts.groups().addresses(nodeId));
+    parts.groups().addresses(nodeId).stream().filter(parts.groups()::mayDial).forEach(all::add);
     all.add(announcements.trustedCaller());
     all.remove(null);
     return all;

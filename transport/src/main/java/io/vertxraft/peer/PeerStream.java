@@ -37,6 +37,9 @@ final class PeerStream {
 
   private static final long NO_TIMER = -1;
 
+  private static final String NO_ADDRESS =
+      "its stored address is not used until a running node confirms it, or it is listed in the options";
+
   /**
    * A connection to a node of another group is kept for this many maximum reconnect delays, so that
    * both sides can exchange introductions and report the mistake.
@@ -180,6 +183,17 @@ final class PeerStream {
         });
   }
 
+  /** Ends the connection, if there is one, and connects again. Any thread. */
+  void reconnect(String reason) {
+    context.runOnContext(
+        v -> {
+          if (connected) {
+            hangUp();
+            ended(reason, Dialer.Ending.BROKEN);
+          }
+        });
+  }
+
   /** The real member may be at another address, or its host name may resolve to one by now. */
   private void leaveSoonIfForeign() {
     if (foreignTimer != NO_TIMER || !connected || !process.isForeign()) {
@@ -223,12 +237,8 @@ final class PeerStream {
   }
 
   /** Returns the address to try, which after a miss is the next known one. */
-  private PeerAddress likeliest() {
-    List<PeerAddress> known = finder.known(peer.nodeId());
+  private PeerAddress likeliest(List<PeerAddress> known) {
     int last = known.indexOf(peer);
-    if (known.isEmpty()) {
-      return peer;
-    }
     if (missed) {
       return known.get((last + 1) % known.size());
     }
@@ -317,7 +327,12 @@ final class PeerStream {
   }
 
   private void dial() {
-    turnTo(likeliest());
+    List<PeerAddress> known = finder.known(peer.nodeId());
+    if (known.isEmpty()) {
+      ended(NO_ADDRESS, Dialer.Ending.UNRESOLVED);
+      return;
+    }
+    turnTo(likeliest(known));
     process = new PeerProcess(parts.groups(), 0);
     reader = new FrameReader(parts, peer.nodeId(), kind, true, new Replies());
     dialer.dial(

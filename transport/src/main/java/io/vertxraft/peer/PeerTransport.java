@@ -552,6 +552,13 @@ public abstract class PeerTransport implements Transport {
     }
 
     @Override
+    public void reconnect(String node) {
+      String reason = "the host requires a new handshake";
+      peers.reconnect(node, reason);
+      home().runOnContext(v -> inbound.close(node, reason));
+    }
+
+    @Override
     public String trouble(String node) {
       return host.hasLeft()
           ? format("the transport of '%s' is closed", host.identity().nodeId())

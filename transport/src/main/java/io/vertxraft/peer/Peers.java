@@ -75,7 +75,8 @@ final class Peers {
   }
 
   private void connect(GroupIdentity self, String peerId, Context home) {
-    List<PeerAddress> known = finder.known(peerId);
+    List<PeerAddress> usable = finder.known(peerId);
+    List<PeerAddress> known = usable.isEmpty() ? parts.groups().addresses(peerId) : usable;
     // Empty if another thread has just removed the peer.
     if (!known.isEmpty() && !peerId.equals(self.nodeId())) {
       streams
@@ -242,6 +243,11 @@ final class Peers {
   String trouble(String peerId) {
     PeerStream stream = stream(peerId, StreamKind.CONTROL);
     return stream == null ? null : stream.trouble();
+  }
+
+  /** Ends the open streams to a peer, which then connect again. */
+  void reconnect(String peerId, String reason) {
+    forEachStream(peerId, stream -> stream.reconnect(reason));
   }
 
   /** Makes future connections use the new keys and certificates. */

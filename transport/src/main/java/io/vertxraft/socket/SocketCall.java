@@ -153,7 +153,7 @@ final class SocketCall implements InboundDecoder.Sink, CallLife.Call {
       life.end(format("it refused: %s, %s", status, answer.get(Greeting.MESSAGE)), ending);
       return;
     }
-    String mismatch = Handshake.checkResponse(answer, self.clusterId(), peer.nodeId());
+    String mismatch = Handshake.checkResponse(answer, self, parts.groups(), peer.nodeId());
     if (mismatch == null && options.isTls()) {
       mismatch =
           PeerCertificate.mismatch(socket::peerCertificates, self.clusterId(), peer.nodeId());

@@ -26,7 +26,8 @@
  * sends nothing else before it has verified the answer. Both ends may add {@code raft-speaker}, a
  * random number of their process, and {@code raft-identities}, the identities of their groups as
  * {@code group:hex,group:hex}. {@code raft-host} is 1 if the sender runs a host, and 0 if it only
- * knows host messages. Unknown keys are ignored.
+ * knows host messages. A host adds {@code raft-cluster-identity} in hexadecimal once it has one.
+ * Unknown keys are ignored.
  *
  * <pre>
  * type  content

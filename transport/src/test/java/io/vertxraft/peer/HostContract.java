@@ -12,6 +12,7 @@ import io.vertxraft.protocol.TimeoutNow;
 import io.vertxraft.spi.HostEndpoint;
 import io.vertxraft.spi.PeerAddress;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What every transport offers to hosts. */
@@ -53,6 +54,48 @@ public abstract class HostContract extends ContractTest {
     assertThat(a.endpoint.isOlder("n2")).isFalse();
     assertThatThrownBy(() -> a.endpoint.send("n2", new byte[control.length() + 1]))
         .isInstanceOf(IllegalArgumentException.class);
+  }
+
+  @Test
+  void hostsOfDifferentClustersAreRefusedOnceBothKnowTheirs() {
+    TestHost a = host("n1", n1);
+    a.cluster = 0xa;
+    TestHost b = host("n2", n1, n2);
+    a.endpoint.nodes(List.of(n1, n2));
+    a.awaitStreams();
+    b.awaitStreams();
+    a.reach(b);
+
+    b.cluster = 0xb;
+    b.endpoint.reconnect("n1");
+
+    until(
+        () ->
+            Stream.of(a, b)
+                .flatMap(host -> host.transport.peers().stream())
+                .allMatch(
+                    stream ->
+                        stream.kind().onDemand()
+                            || (!stream.connected()
+                                && stream.lastError().contains("different clusters"))));
+    b.cluster = 0xa;
+    a.reach(b);
+  }
+
+  @Test
+  void anAddressThatTheHostBarsIsNotDialledButAnAnnouncedOneIs() {
+    TestHost original = host("n2", n2);
+    TestHost a = host("n1", n1);
+    a.barred = n2;
+    group(a, "n1", 7, n1, n2);
+
+    until(() -> String.valueOf(a.endpoint.trouble("n2")).contains("stored address is not used"));
+    PeerAddress moved = address("n2");
+    TestHost b = host("n2", n1, moved);
+    a.awaitStreams();
+
+    a.reach(b);
+    assertThat(original.received).isEmpty();
   }
 
   @Test

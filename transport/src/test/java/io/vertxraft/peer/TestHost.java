@@ -24,6 +24,9 @@ public final class TestHost implements HostReceiver {
 
   public final Queue<String> gone = new ConcurrentLinkedQueue<>();
   public final Queue<Unknown> unknown = new ConcurrentLinkedQueue<>();
+  volatile long cluster;
+  volatile PeerAddress barred;
+
   private final String id;
 
   public record Unknown(String from, String groupId, Origin origin, Message message) {}
@@ -42,6 +45,16 @@ public final class TestHost implements HostReceiver {
   @Override
   public void receive(String from, byte[] payload) {
     received.add(from + ": " + new String(payload, UTF_8));
+  }
+
+  @Override
+  public long clusterIdentity() {
+    return cluster;
+  }
+
+  @Override
+  public boolean mayDial(PeerAddress listed) {
+    return !listed.equals(barred);
   }
 
   @Override
