@@ -17,6 +17,7 @@ public final class Eligibility {
   private final FollowerLease promise = new FollowerLease();
   private final StallDetector writes = new StallDetector();
   private boolean shortOfRoom;
+  private DiskReserve reserve = DiskReserve.NONE;
   private long damagedTerm;
   private boolean leaving;
   private boolean fenced;
@@ -54,7 +55,21 @@ public final class Eligibility {
 
   /** Returns whether disk space is too low to accept entries. */
   public boolean isShortOfRoom() {
-    return shortOfRoom;
+    return shortOfRoom && !(reserve.takesCommands() && reserve.isUsable());
+  }
+
+  /** Sets the space that remains while the disk is low. */
+  public void reserve(DiskReserve newReserve) {
+    reserve = newReserve;
+  }
+
+  DiskReserve reserve() {
+    return reserve;
+  }
+
+  /** Returns whether this member stores only the entries that the reserve is for. */
+  boolean usesReserve() {
+    return isShortOfRoom() && reserve.isUsable();
   }
 
   void shortOfRoom(boolean isShortOfRoom) {
@@ -84,7 +99,8 @@ public final class Eligibility {
   int features() {
     return HeartbeatReply.CONFIGURATIONS
         | HeartbeatReply.READ_ONLY_MODE
-        | (shortOfRoom ? HeartbeatReply.DISK_FULL : 0)
+        | (isShortOfRoom() ? HeartbeatReply.DISK_FULL : 0)
+        | (usesReserve() ? HeartbeatReply.USES_RESERVE : 0)
         | (withoutState || isolated ? HeartbeatReply.NOT_SERVING : 0)
         | (formatVersion > 0 ? HeartbeatReply.UNSAVED : 0)
         | (formatVersion << HeartbeatReply.FORMAT_VERSION_SHIFT)
@@ -176,13 +192,13 @@ public final class Eligibility {
 
   /** Returns whether this member has no reason to give up a leadership. */
   boolean isFitToLead() {
-    return !shortOfRoom && !withoutState && !isolated && !leaving;
+    return !isShortOfRoom() && !withoutState && !isolated && !leaving;
   }
 
   /** Returns how many election timeouts this member yields to others before it campaigns. */
   int timeoutsToWait(Configuration configuration) {
     return priorities.timeoutsToWait(
-        configuration, shortOfRoom || withoutState || isolated || draining.getAsBoolean());
+        configuration, isShortOfRoom() || withoutState || isolated || draining.getAsBoolean());
   }
 
   /** Returns the nanoseconds for which storage has had pending writes and completed none. */

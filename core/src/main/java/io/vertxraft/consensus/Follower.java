@@ -41,6 +41,9 @@ final class Follower extends Role {
   /** The first index that this term's leader has required of a corrupt log; 0 for none. */
   private long healIndex;
 
+  /** The last entry for the {@link DiskReserve} that this term's leader has sent; 0 for none. */
+  private long reserveIndex;
+
   private final FollowerQuiescence quiescence;
 
   Follower(MemberState state, String leaderId, long now) {
@@ -216,6 +219,7 @@ final class Follower extends Role {
     }
     LogView log = state.log();
     long prev = message.prevLogIndex();
+    noteReserveEntries(message);
     if (prev > log.lastIndex()) {
       state.reached(Mark.GAP_REFUSED);
       reply(from, AppendEntriesReply.refused(state.term(), prev, 0, log.lastIndex() + 1));
@@ -234,6 +238,7 @@ final class Follower extends Role {
       // The logs match, so do not refuse. The leader retries the unacknowledged entries.
       state.reached(Mark.NO_ROOM_FOR_ENTRIES);
       verifiedIndex = Math.max(verifiedIndex, prev);
+      takeIntoReserve(message);
     } else {
       takeAll(message);
     }
@@ -246,6 +251,35 @@ final class Follower extends Role {
    */
   void verifyTo(long committed) {
     verifiedIndex = Math.max(verifiedIndex, committed);
+  }
+
+  private void noteReserveEntries(AppendEntries message) {
+    if (state.eligibility().usesReserve()) {
+      for (LogEntry entry : message.entries()) {
+        if (DiskReserve.isFor(entry)) {
+          reserveIndex = Math.max(reserveIndex, entry.index());
+        }
+      }
+    }
+  }
+
+  /**
+   * Stores the entries that the reserve is for, and the uncommitted commands before them. A quorum
+   * holds the committed ones, so no member has to catch up within its reserve.
+   */
+  private void takeIntoReserve(AppendEntries message) {
+    long bytesLeft = state.eligibility().reserve().appendBytesMax();
+    for (LogEntry entry : message.entries()) {
+      boolean isHeld = entry.index() <= state.log().lastIndex();
+      boolean isNeeded =
+          isHeld || entry.index() > message.leaderCommit() || DiskReserve.isFor(entry);
+      bytesLeft -= isHeld ? 0 : entry.encodedBytes();
+      if (entry.index() > reserveIndex || !isNeeded || bytesLeft < 0) {
+        return;
+      }
+      take(entry);
+      verifiedIndex = Math.max(verifiedIndex, entry.index());
+    }
   }
 
   private void takeAll(AppendEntries message) {

@@ -37,6 +37,9 @@ final class Leader extends Role {
   private long nextHeartbeat;
   private AppendEntries lastBuilt;
 
+  /** The last entry of this term that the {@link DiskReserve} is for, or null. */
+  private LogEntry forReserve;
+
   Leader(MemberState state, long now) {
     super(state);
     this.codec = new EntryCodec(state.settings().groupId());
@@ -124,7 +127,11 @@ final class Leader extends Role {
 
   /** Appends one entry whose payload follows the header in {@code bytes}. */
   void append(byte[] bytes, EntryType type) {
-    state.log().append(codec.seal(bytes, state.log().lastIndex() + 1, state.term(), type));
+    LogEntry entry = codec.seal(bytes, state.log().lastIndex() + 1, state.term(), type);
+    state.log().append(entry);
+    if (DiskReserve.isFor(entry)) {
+      forReserve = entry;
+    }
   }
 
   /** Appends a configuration, which takes effect immediately (§6). */
@@ -212,10 +219,12 @@ final class Leader extends Role {
       return;
     }
     transfer.tick(now);
+    commitBeforeLeaving();
     updateMembership(now);
     long stuckSince = now - state.settings().electionTimeoutNanos();
     for (Progress follower : followers.values()) {
       follower.allowProbe();
+      askForReserve(follower);
       if (follower.stuckSince(stuckSince)) {
         state.reached(Mark.STUCK_FOLLOWER_PROBED);
         probe(follower, follower.matchIndex() + 1, "no answer to entries in flight");
@@ -225,6 +234,31 @@ final class Leader extends Role {
     quiescence.tick(now);
     if (!isQuiescent()) {
       rounds.sendRound(now);
+    }
+  }
+
+  /**
+   * A removed leader must commit its whole log before the transfer, which may need the reserves.
+   */
+  private void commitBeforeLeaving() {
+    if (transfer.holdsProposals()
+        && !state.configuration().voters().contains(state.nodeId())
+        && state.log().lastIndex()
+            > Math.max(state.commitIndex(), forReserve == null ? 0 : forReserve.index())
+        && followers.values().stream().anyMatch(Progress::usesReserve)) {
+      append(EntryCodec.allocate(0), EntryType.NO_OP);
+    }
+  }
+
+  /**
+   * Sends an entry for the reserve out of order, because the commands before it may fill the
+   * follower's window. The follower then accepts those commands.
+   */
+  private void askForReserve(Progress follower) {
+    if (follower.usesReserve()
+        && forReserve != null
+        && forReserve.index() > Math.max(state.commitIndex(), follower.matchIndex())) {
+      state.effects().send(follower.nodeId(), build(forReserve.index(), List.of(forReserve)));
     }
   }
 

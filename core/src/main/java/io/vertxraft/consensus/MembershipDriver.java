@@ -10,6 +10,7 @@ import io.vertxraft.protocol.MembershipEntry.Member;
 import io.vertxraft.protocol.MembershipEntry.Outcome;
 import io.vertxraft.protocol.MembershipEntry.Seat;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
@@ -378,7 +379,7 @@ final class MembershipDriver implements MemberView {
       return "does not answer";
     }
     Progress follower = followers.get(id);
-    if (follower.isDiskFull()) {
+    if (follower.isDiskFull() && !countsWithinReserve(id)) {
       return "has a full disk";
     }
     if (follower.isDamaged()) {
@@ -387,6 +388,23 @@ final class MembershipDriver implements MemberView {
     return follower.lags(state.commitIndex(), state.settings().electionTimeoutNanos(), now)
         ? "is more than an election timeout behind"
         : null;
+  }
+
+  /**
+   * Returns whether a voter counts for a change although its disk is full. It does only if the
+   * group can commit no commands anyway, so that no change takes that ability away.
+   */
+  private boolean countsWithinReserve(String id) {
+    Collection<String> voters = state.configuration().voters();
+    return (isSelf(id) ? state.eligibility().usesReserve() : followers.get(id).usesReserve())
+        && voters.contains(id)
+        && voters.stream().filter(this::storesCommands).count() < Quorum.majority(voters.size());
+  }
+
+  private boolean storesCommands(String id) {
+    return isSelf(id)
+        ? !state.eligibility().isShortOfRoom()
+        : answers(id) && !followers.get(id).isDiskFull();
   }
 
   @Override
@@ -413,7 +431,7 @@ final class MembershipDriver implements MemberView {
 
   @Override
   public String obstacleToLeading(String id) {
-    return transfer.obstacleToLeading(id, now);
+    return isSelf(id) && countsWithinReserve(id) ? null : transfer.obstacleToLeading(id, now);
   }
 
   @Override

@@ -204,6 +204,11 @@ public final class Progress {
     return (features & HeartbeatReply.DISK_FULL) != 0;
   }
 
+  /** Returns whether the follower's disk is full, but its {@link DiskReserve} is not. */
+  boolean usesReserve() {
+    return (features & HeartbeatReply.USES_RESERVE) != 0;
+  }
+
   /** Starts a catch-up round unless one is open. */
   void startRound(long lastIndex, long now) {
     rounds.start(lastIndex, matchIndex, now);

@@ -265,7 +265,7 @@ public final class RaftCore {
   /** Reports whether disk space is low. No entries are accepted while it is. */
   public void roomChanged(boolean isShortOfRoom, long now) {
     state.eligibility().shortOfRoom(isShortOfRoom);
-    if (isShortOfRoom && state.role() instanceof Leader leader) {
+    if (state.eligibility().isShortOfRoom() && state.role() instanceof Leader leader) {
       leader.transfer().makeWay(now);
     }
   }

@@ -61,6 +61,12 @@ public record HeartbeatReply(
    */
   public static final int UNSAVED = 1 << 13;
 
+  /**
+   * Despite {@link #DISK_FULL}, the follower stores the entries that change the members or end the
+   * group.
+   */
+  public static final int USES_RESERVE = 1 << 14;
+
   /** Position of the four bits of the format version in the features. */
   public static final int FORMAT_VERSION_SHIFT = 3;
 

@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * The durable list of the replicas in a storage and of the tombstones of former replicas.
  *
- * <p>All methods except {@link #stalledNanos} are called on the context that was given to {@link
+ * <p>All methods that are not thread-safe are called on the context that was given to {@link
  * RaftStorage#catalog}, where all futures complete. The changes of one group take effect in call
  * order. Changes are durable when their future completes, and share their syncs with concurrent
  * ones. A change that does not fit the state of its group fails with an {@link
@@ -103,6 +103,19 @@ public interface GroupCatalog {
    * @return 0 if there is none; {@link Long#MAX_VALUE} after the storage has failed
    */
   long stalledNanos();
+
+  /** Returns the free space, as {@link GroupStorage#room()} does. Thread-safe. */
+  default Room room() {
+    return Room.UNLIMITED;
+  }
+
+  /**
+   * Returns how many bytes can still be appended while space is {@linkplain Room#low() low}. A host
+   * uses them to destroy groups and to move replicas away. Thread-safe.
+   */
+  default long reserveBytes() {
+    return 0;
+  }
 
   /**
    * Checks the size of a record.

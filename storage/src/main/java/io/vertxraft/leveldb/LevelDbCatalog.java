@@ -7,6 +7,7 @@ import io.vertxraft.leveldb.impl.directory.ReplicaRecord;
 import io.vertxraft.leveldb.impl.directory.ReplicaRecord.State;
 import io.vertxraft.spi.GroupCatalog;
 import io.vertxraft.spi.GroupIdentity;
+import io.vertxraft.spi.Room;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -134,6 +135,16 @@ final class LevelDbCatalog implements GroupCatalog {
   @Override
   public long stalledNanos() {
     return storage.stalledNanos();
+  }
+
+  @Override
+  public Room room() {
+    return storage.room();
+  }
+
+  @Override
+  public long reserveBytes() {
+    return storage.reserveBytes();
   }
 
   private static String id(String groupId) {

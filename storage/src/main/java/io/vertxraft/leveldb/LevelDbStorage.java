@@ -7,6 +7,7 @@ import io.vertx.core.Promise;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.context.SharedResource;
 import io.vertxraft.leveldb.impl.directory.DiskFiles;
+import io.vertxraft.leveldb.impl.directory.DiskSpaceGuard;
 import io.vertxraft.leveldb.impl.directory.FileCalls;
 import io.vertxraft.leveldb.impl.directory.FreeSpace;
 import io.vertxraft.leveldb.impl.directory.SafeLog;
@@ -215,6 +216,13 @@ public final class LevelDbStorage implements RaftStorage {
   /** Implements {@link GroupCatalog#stalledNanos}. */
   long stalledNanos() {
     return Math.max(writer.busyNanos(), committer.blockedNanos());
+  }
+
+  /** Implements {@link GroupCatalog#reserveBytes}. */
+  long reserveBytes() {
+    return committer.blockedNanos() > 0
+        ? 0
+        : Math.max(0, room.usableBytes() - DiskSpaceGuard.floorBytes(options.settings()));
   }
 
   boolean isClosing() {

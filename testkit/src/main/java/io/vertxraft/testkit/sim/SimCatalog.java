@@ -5,6 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.Future;
 import io.vertxraft.spi.GroupCatalog;
 import io.vertxraft.spi.GroupIdentity;
+import io.vertxraft.spi.Room;
 import io.vertxraft.spi.StorageException;
 import java.util.List;
 import java.util.Set;
@@ -130,6 +131,16 @@ final class SimCatalog implements GroupCatalog {
   @Override
   public long stalledNanos() {
     return storage.hasFailed() ? Long.MAX_VALUE : disk.stalledNanos();
+  }
+
+  @Override
+  public Room room() {
+    return disk.room();
+  }
+
+  @Override
+  public long reserveBytes() {
+    return disk.freeBytes();
   }
 
   private boolean hasReplica(String groupId) {

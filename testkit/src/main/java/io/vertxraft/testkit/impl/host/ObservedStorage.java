@@ -5,6 +5,7 @@ import io.vertxraft.spi.GroupCatalog;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.RaftStorage;
+import io.vertxraft.spi.Room;
 import java.util.List;
 import java.util.concurrent.Executor;
 
@@ -99,6 +100,16 @@ final class ObservedStorage implements RaftStorage {
     @Override
     public long stalledNanos() {
       return catalog.stalledNanos();
+    }
+
+    @Override
+    public Room room() {
+      return catalog.room();
+    }
+
+    @Override
+    public long reserveBytes() {
+      return catalog.reserveBytes();
     }
   }
 }
