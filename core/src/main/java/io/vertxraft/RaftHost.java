@@ -224,10 +224,11 @@ public interface RaftHost {
   }
 
   /**
-   * Drains a node and moves its replicas, four at a time, to the nodes with the fewest replicas.
-   * The node may be down, provided that its groups have a quorum without it. The operation resumes
-   * after a restart. It is refused if a replica has no node to go to. The empty node leaves the
-   * node list once it is down.
+   * Drains a node and moves its replicas, four at a time, to the nodes with the fewest replicas
+   * among those with disk space in suitable {@linkplain RaftHostOptions#getZone() zones}. The node
+   * may be down, provided that its groups have a quorum without it. The operation resumes after a
+   * restart. It is refused if a replica has no node to go to. The empty node leaves the node list
+   * once it is down.
    */
   @GenIgnore(GenIgnore.PERMITTED_TYPE)
   Future<DrainReport> decommission(DrainOptions options);
@@ -240,8 +241,9 @@ public interface RaftHost {
 
   /**
    * Moves replicas, four at a time, from the fullest nodes to the emptiest until their numbers
-   * differ by at most one. Use it after adding nodes. Nodes that are down or drained take no part.
-   * The operation resumes after a restart of this node.
+   * differ by at most one, as far as disk space and zones permit. It first moves voters out of a
+   * zone whose loss would cost their group its quorum. Use it after adding nodes. Nodes that are
+   * down or drained take no part. The operation resumes after a restart of this node.
    *
    * @param options must not name a node
    */

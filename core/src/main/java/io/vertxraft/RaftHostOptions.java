@@ -37,6 +37,7 @@ public class RaftHostOptions {
 
   private String clusterId = RaftOptions.DEFAULT_CLUSTER_ID;
   private String nodeId;
+  private String zone;
   private List<Member> nodes = new ArrayList<>();
   private RaftOptions groupDefaults = new RaftOptions();
 
@@ -80,6 +81,7 @@ public class RaftHostOptions {
   public RaftHostOptions(RaftHostOptions other) {
     clusterId = other.clusterId;
     nodeId = other.nodeId;
+    zone = other.zone;
     nodes = new ArrayList<>(other.nodes);
     groupDefaults = new RaftOptions(other.groupDefaults);
     groupsMax = other.groupsMax;
@@ -101,6 +103,7 @@ public class RaftHostOptions {
     JsonObject values = JsonLists.withoutNulls(READER.read(json));
     clusterId = values.getString("clusterId", clusterId);
     nodeId = values.getString("nodeId", nodeId);
+    zone = values.getString("zone", zone);
     nodes = JsonLists.objects(values.getJsonArray("nodes"), Member::new);
     groupDefaults = new RaftOptions(values.getJsonObject("groupDefaults", new JsonObject()));
     groupsMax = values.getInteger("groupsMax", groupsMax);
@@ -119,6 +122,7 @@ public class RaftHostOptions {
         new JsonObject()
             .put("clusterId", clusterId)
             .put("nodeId", nodeId)
+            .put("zone", zone)
             .put("nodes", JsonLists.array(nodes, Member::toJson))
             .put("groupDefaults", groupDefaults.toJson())
             .put("groupsMax", groupsMax)
@@ -141,6 +145,9 @@ public class RaftHostOptions {
   public RaftHostOptions validate() {
     GroupIdentity.requireId("clusterId", clusterId);
     GroupIdentity.requireId("nodeId", nodeId);
+    if (zone != null) {
+      GroupIdentity.requireId("zone", zone);
+    }
     if (nodes.stream().noneMatch(node -> node.getNodeId().equals(nodeId))) {
       throw new IllegalArgumentException(
           format("nodeId '%s' is not among the nodes %s: add it with its address", nodeId, nodes));
@@ -227,6 +234,21 @@ public class RaftHostOptions {
   /** Sets {@linkplain #getNodeId() the node id}. */
   public RaftHostOptions setNodeId(String nodeId) {
     this.nodeId = nodeId;
+    return this;
+  }
+
+  /**
+   * Returns the label that this node shares with those that can fail together with it, such as a
+   * rack or an availability zone. Placement avoids a quorum in one zone. By default (null) the node
+   * is a zone of its own.
+   */
+  public String getZone() {
+    return zone;
+  }
+
+  /** Sets {@linkplain #getZone() the zone}, which has the syntax of a node id. */
+  public RaftHostOptions setZone(String zone) {
+    this.zone = zone;
     return this;
   }
 

@@ -291,7 +291,7 @@ final class GroupMember {
     receiver.start(peers, calls.admin(), hosted);
     replicas.start(peers.calls());
     identity.start(endpoint);
-    calls.memberPolls().attach(core);
+    calls.memberPolls().attach(core, hosted::located);
     hosted.start(peers, this::mayQuiesce);
     host.start();
     handshake.start(endpoint, peers.calls());

@@ -1,5 +1,6 @@
 package io.vertxraft.runtime;
 
+import io.vertxraft.Member;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.consensus.WakeCause;
 import io.vertxraft.protocol.EntryType;
@@ -54,6 +55,7 @@ final class HostedMember implements Supervision.Supervised {
     if (parts.shared().isHosted()) {
       removal = peers.removal();
       core.quiescence().enable(supervision.liveness(), supervision.quiesceAfterNanos(), isIdle);
+      core.eligibility().reserve(supervision.reserve());
       parts.host().gate(gate);
       peers.calls().onRequest(this::exchanged);
       supervision.attach(this);
@@ -83,6 +85,11 @@ final class HostedMember implements Supervision.Supervised {
       }
     }
     views.turnEnded();
+  }
+
+  /** See {@link Supervision#located}. */
+  Member located(Member listed) {
+    return supervision.located(listed);
   }
 
   /** Reports a batch of commands or reads. */

@@ -191,10 +191,12 @@ class StartAndStopTest {
   @Test
   void groupsStartFromTheSameConfigurationAndStopWithVertx() throws Exception {
     shared.put("console", 0).put("multiRaft.groupsMax", 7).put("multiRaft.balanceLeaders", false);
+    shared.put("multiRaft.zone", "eu-1a");
     List<Future<AppGroups>> starts =
         IDS.stream().map(id -> AppGroups.start(newVertx(id), Shop.MODEL, config(id))).toList();
     List<AppGroups> nodes = Future.all(starts).await().list();
     AppGroups first = nodes.get(0);
+    assertThat(first.host().options().getZone()).isEqualTo("eu-1a");
     Await.until(
         "all nodes", () -> first.host().status().await().nodes().stream().allMatch(NodeInfo::up));
     first.host().createGroup("t1", new GroupOptions().setReplicaCount(3)).await();

@@ -1,5 +1,7 @@
 package io.vertxraft.runtime.context;
 
+import io.vertxraft.Member;
+import io.vertxraft.consensus.DiskReserve;
 import io.vertxraft.consensus.NodeLiveness;
 import io.vertxraft.consensus.WakeCause;
 import java.util.List;
@@ -34,6 +36,16 @@ public interface Supervision {
   /** Returns the host's opinion of the other nodes; null without a host. */
   default NodeLiveness liveness() {
     return null;
+  }
+
+  /** Returns the space that the replica may use while the disk is low. */
+  default DiskReserve reserve() {
+    return DiskReserve.NONE;
+  }
+
+  /** Returns a member with the address at which clients find it; null if that is not known. */
+  default Member located(Member listed) {
+    return listed;
   }
 
   /** Returns how long a group must be idle before it quiesces; 0 for never. */

@@ -38,6 +38,7 @@ import io.vertxraft.runtime.host.link.KnownCluster;
 import io.vertxraft.runtime.host.link.NodeDirectory;
 import io.vertxraft.runtime.host.link.Roster;
 import io.vertxraft.runtime.host.liveness.HostLiveness;
+import io.vertxraft.runtime.host.liveness.NodeConditions;
 import io.vertxraft.runtime.host.registry.RegistryState;
 import io.vertxraft.runtime.host.replica.HostAccess;
 import io.vertxraft.runtime.host.replica.HostParts;
@@ -50,6 +51,7 @@ import io.vertxraft.spi.ClientRequest;
 import io.vertxraft.spi.GroupCatalog;
 import io.vertxraft.spi.HostEndpoint;
 import io.vertxraft.spi.HostReceiver;
+import io.vertxraft.spi.PeerAddress;
 import io.vertxraft.spi.RaftScheduler;
 import io.vertxraft.spi.RaftStorage;
 import io.vertxraft.spi.Transport;
@@ -144,11 +146,15 @@ public final class HostRuntime implements RaftHost {
   private Future<Running> listen(GroupCatalog catalog) {
     HostRecord stored = new HostRecord(catalog);
     KnownCluster cluster = new KnownCluster(stored);
-    NodeDirectory nodes = new NodeDirectory(options, stored);
+    NodeDirectory nodes = new NodeDirectory(options, stored, catalog);
     return completeOn(
             scheduler,
             transport.joinHost(
-                options.getClusterId(), nodeId(), nodes.addresses(), scheduler, new Inbound()))
+                options.getClusterId(),
+                nodeId(),
+                nodes.addresses(),
+                scheduler,
+                new Inbound(cluster, nodes)))
         .map(
             joined -> {
               endpoint = joined;
@@ -171,7 +177,8 @@ public final class HostRuntime implements RaftHost {
                       nodes,
                       liveness,
                       replicas,
-                      factory);
+                      factory,
+                      new NodeConditions(options, scheduler, nodes, liveness));
               GroupRouter router = new GroupRouter(parts);
               GroupLifecycle lifecycle = new GroupLifecycle(parts, router);
               running =
@@ -238,6 +245,24 @@ public final class HostRuntime implements RaftHost {
 
   /** Drops the messages that arrive before the components exist; their senders repeat them. */
   private final class Inbound implements HostReceiver {
+    private final KnownCluster cluster;
+    private final NodeDirectory nodes;
+
+    Inbound(KnownCluster cluster, NodeDirectory nodes) {
+      this.cluster = cluster;
+      this.nodes = nodes;
+    }
+
+    @Override
+    public long clusterIdentity() {
+      return cluster.roster().cluster();
+    }
+
+    @Override
+    public boolean mayDial(PeerAddress listed) {
+      return nodes.mayDial(listed);
+    }
+
     @Override
     public void receive(String from, byte[] frame) {
       HostParts parts = parts();

@@ -88,12 +88,12 @@
  *   <li><b>Invariant.</b> A tombstone is durable before {@code StateMachine.destroy()} is called,
  *       and that call succeeds before log and snapshots are deleted. Both steps are repeated after
  *       a crash, and the id stays occupied on that node until they end.
- *   <li><b>Limits.</b> The entry needs a quorum with disk space. It is refused while a connected
- *       member runs no host; one that is offline may later stop at the entry. An unfinished
- *       creation is destroyed without an entry if no node that answers has started it, and the
- *       silent initial members are fewer than a quorum. A replica whose peers have all lost their
- *       tombstones stays, without a leader. So does one that a forced recovery has left behind,
- *       until it is replaced.
+ *   <li><b>Limits.</b> The entry needs a quorum with disk space or a {@link
+ *       io.vertxraft.consensus.DiskReserve}. It is refused while a connected member runs no host;
+ *       one that is offline may later stop at the entry. An unfinished creation is destroyed
+ *       without an entry if no node that answers has started it, and the silent initial members are
+ *       fewer than a quorum. A replica whose peers have all lost their tombstones stays, without a
+ *       leader. So does one that a forced recovery has left behind, until it is replaced.
  * </ul>
  *
  * <h2>A removed replica deletes itself</h2>

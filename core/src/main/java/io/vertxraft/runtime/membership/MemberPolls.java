@@ -3,6 +3,7 @@ package io.vertxraft.runtime.membership;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Member;
 import io.vertxraft.RaftException;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftOptions;
@@ -13,8 +14,11 @@ import io.vertxraft.runtime.context.Rejections;
 import io.vertxraft.spi.ClientRequest;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 
 /**
  * Answers the long polls of clients for the member list, see {@link ClientRequest.Kind#MEMBERS}. A
@@ -31,6 +35,7 @@ public final class MemberPolls {
   private final RaftOptions options;
   private final Map<Promise<Buffer>, Poll> waiting = new LinkedHashMap<>();
   private RaftCore core;
+  private UnaryOperator<Member> locator;
   private RaftException refusal;
   private long seenVersion;
 
@@ -40,8 +45,13 @@ public final class MemberPolls {
     this.options = options;
   }
 
-  /** Starts serving a member's list. */
-  public void attach(RaftCore newCore) {
+  /**
+   * Starts serving a member's list.
+   *
+   * @param newLocator gives a member its present address, or returns null to omit it
+   */
+  public void attach(RaftCore newCore, UnaryOperator<Member> newLocator) {
+    locator = newLocator;
     core = newCore;
     refusal = null;
   }
@@ -91,7 +101,9 @@ public final class MemberPolls {
           new Rejected(Rejected.Reason.NOT_LEADER, options.getNodeId() + " is not running", null));
     } else if (version() >= versionMin) {
       // The newest configuration, even if uncommitted, names new members as early as possible.
-      answer.tryComplete(new MemberList(version(), CurrentMembers.of(options, core)).encode());
+      List<Member> members =
+          CurrentMembers.of(options, core).stream().map(locator).filter(Objects::nonNull).toList();
+      answer.tryComplete(new MemberList(version(), members).encode());
     } else if (refusal != null) {
       answer.tryFail(refusal);
     } else if (core.leaderId() == null || CurrentMembers.isRemoved(options, core)) {

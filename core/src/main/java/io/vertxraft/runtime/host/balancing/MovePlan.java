@@ -5,43 +5,43 @@ import io.vertxraft.DrainReport.Step;
 import io.vertxraft.GroupInfo;
 import io.vertxraft.GroupState;
 import io.vertxraft.runtime.host.listing.ReplicaRow;
+import io.vertxraft.runtime.host.liveness.Placement;
+import io.vertxraft.runtime.host.liveness.Placement.Condition;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Iterator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 
-/** Plans replica moves to the nodes with the fewest replicas. */
+/** Plans replica moves to the nodes that a {@link Placement} prefers. */
 public final class MovePlan {
   static final String NO_TARGET =
-      "every other node is a member already, down, drained or at groupsMax";
+      "every other node is a member already, down, drained, out of disk space or at groupsMax";
 
   private final Collection<GroupInfo> groups;
-  private final Map<String, Integer> capacities;
+  private final Placement placement;
   private final Map<String, List<Step>> begun;
-  private final Map<String, Integer> counts = new TreeMap<>();
 
   /**
    * Creates a plan for one use.
    *
    * @param groups all groups, ordered by id
-   * @param capacities the {@code groupsMax} of each node that is up and not drained
+   * @param placement has counted no replicas yet
    * @param begun the moves, by group, that count as made whether or not {@code groups} shows them
    */
   public MovePlan(
-      Collection<GroupInfo> groups,
-      Map<String, Integer> capacities,
-      Map<String, List<Step>> begun) {
+      Collection<GroupInfo> groups, Placement placement, Map<String, List<Step>> begun) {
     this.groups = groups;
-    this.capacities = capacities;
+    this.placement = placement;
     this.begun = begun;
-    capacities.keySet().forEach(id -> counts.put(id, 0));
+
     for (GroupInfo group : groups) {
       Set<String> members = new TreeSet<>(group.voters());
       members.addAll(group.learners());
@@ -49,7 +49,7 @@ public final class MovePlan {
         members.remove(move.from());
         members.add(move.to());
       }
-      members.forEach(member -> counts.computeIfPresent(member, (id, count) -> count + 1));
+      members.forEach(member -> placement.addReplicas(member, 1));
     }
   }
 
@@ -58,20 +58,36 @@ public final class MovePlan {
     List<Step> steps = new ArrayList<>();
     for (GroupInfo group : groups) {
       if (ReplicaRow.hasMember(group, nodeId) && !begun.containsKey(group.groupId())) {
-        String target =
-            counts.keySet().stream()
-                .filter(
-                    id -> !id.equals(nodeId) && hasCapacity(id) && !ReplicaRow.hasMember(group, id))
-                .min(Comparator.comparing(counts::get))
-                .orElse(null);
+        String target = target(group, nodeId);
         if (target != null) {
-          counts.merge(target, 1, Integer::sum);
+          placement.addReplicas(target, 1);
         }
         String problem = target == null ? NO_TARGET : obstacle(group);
         steps.add(new Step(group.groupId(), nodeId, target, problem));
       }
     }
     return steps;
+  }
+
+  /** Returns the best node for a member's replica, or null. */
+  private String target(GroupInfo group, String from) {
+    List<String> candidates =
+        placement.nodes(Condition.READY).stream()
+            .filter(id -> !ReplicaRow.hasMember(group, id))
+            .toList();
+    return placement.choose(candidates, fellowVoters(group, from), group.voters().size());
+  }
+
+  /** Returns the other voters; none for a learner, whose zone does not matter. */
+  private static List<String> fellowVoters(GroupInfo group, String member) {
+    return group.voters().contains(member)
+        ? group.voters().stream().filter(id -> !id.equals(member)).toList()
+        : List.of();
+  }
+
+  /** Returns how crowded the zone of a member's replica would be on a node. */
+  private int crowding(GroupInfo group, String member, String nodeId) {
+    return placement.crowding(nodeId, fellowVoters(group, member), group.voters().size());
   }
 
   private static String obstacle(GroupInfo group) {
@@ -81,7 +97,10 @@ public final class MovePlan {
     return group.state() == GroupState.MOVING ? "the members are changing" : null;
   }
 
-  /** Returns the moves that even out the nodes. Healthy groups are preferred. */
+  /**
+   * Returns the moves that spread quorums over the zones and even out the nodes. Healthy groups are
+   * preferred.
+   */
   public List<Step> even() {
     List<GroupInfo> movable =
         groups.stream()
@@ -89,8 +108,15 @@ public final class MovePlan {
             .sorted(Comparator.comparing(group -> !isSteady(group)))
             .toList();
     List<Step> steps = new ArrayList<>();
-    // The moves of one group involve distinct nodes, so that they can run in any order.
-    Set<List<String>> involved = new LinkedHashSet<>();
+    Map<String, List<Step>> planned = new TreeMap<>();
+    Consumer<Step> add =
+        step -> {
+          steps.add(step);
+          planned.computeIfAbsent(step.groupId(), id -> new ArrayList<>()).add(step);
+          placement.addReplicas(step.from(), -1);
+          placement.addReplicas(step.to(), 1);
+        };
+    movable.forEach(group -> spread(group).ifPresent(add));
     // A group that does not suit a pair of nodes never will, so each pair passes over it once.
     Map<String, Iterator<GroupInfo>> unseen = new TreeMap<>();
     BiFunction<String, String, Step> find =
@@ -99,23 +125,46 @@ public final class MovePlan {
               unseen.computeIfAbsent(from + " " + to, pair -> movable.iterator());
           while (rest.hasNext()) {
             GroupInfo group = rest.next();
-            if (ReplicaRow.hasMember(group, from)
-                && !ReplicaRow.hasMember(group, to)
-                && !involved.contains(List.of(group.groupId(), from))
-                && !involved.contains(List.of(group.groupId(), to))) {
-              return new Step(group.groupId(), from, to, isSteady(group) ? null : group.detail());
+            if (suits(group, from, to, planned.getOrDefault(group.groupId(), List.of()))) {
+              return step(group, from, to);
             }
           }
           return null;
         };
     for (Step step = widest(find); step != null; step = widest(find)) {
-      steps.add(step);
-      involved.add(List.of(step.groupId(), step.from()));
-      involved.add(List.of(step.groupId(), step.to()));
-      counts.merge(step.from(), -1, Integer::sum);
-      counts.merge(step.to(), 1, Integer::sum);
+      add.accept(step);
     }
     return steps;
+  }
+
+  /** Returns a move out of a zone whose loss would cost the group its quorum. */
+  private Optional<Step> spread(GroupInfo group) {
+    return group.voters().stream()
+        .filter(from -> crowding(group, from, from) > 0)
+        .sorted(placement.byLoad().reversed())
+        .map(from -> step(group, from, target(group, from)))
+        .filter(
+            step ->
+                step.to() != null
+                    && crowding(group, step.from(), step.to())
+                        < crowding(group, step.from(), step.from()))
+        .findFirst();
+  }
+
+  /**
+   * The moves of one group can run in any order: they involve distinct nodes, and only the first
+   * changes a zone.
+   */
+  private boolean suits(GroupInfo group, String from, String to, List<Step> planned) {
+    return ReplicaRow.hasMember(group, from)
+        && !ReplicaRow.hasMember(group, to)
+        && planned.stream().noneMatch(step -> step.from().equals(from) || step.to().equals(to))
+        && (placement.haveSameLabel(from, to)
+            || (planned.isEmpty() && crowding(group, from, to) <= crowding(group, from, from)));
+  }
+
+  private static Step step(GroupInfo group, String from, String to) {
+    return new Step(group.groupId(), from, to, isSteady(group) ? null : group.detail());
   }
 
   private static boolean isSteady(GroupInfo group) {
@@ -124,11 +173,14 @@ public final class MovePlan {
 
   /** Returns a move from the fullest node to the emptiest for which there is one, or null. */
   private Step widest(BiFunction<String, String, Step> find) {
-    List<String> nodes = new ArrayList<>(counts.keySet());
-    nodes.sort(Comparator.comparing(counts::get));
-    for (String to : nodes) {
+    List<String> nodes =
+        placement.nodes(Condition.AT_LIMIT).stream()
+            .sorted(Comparator.comparing(placement::replicas))
+            .toList();
+    for (String to :
+        placement.nodes(Condition.READY).stream().sorted(placement.byLoad()).toList()) {
       for (int i = nodes.size() - 1;
-          hasCapacity(to) && counts.get(nodes.get(i)) - counts.get(to) >= 2;
+          placement.replicas(nodes.get(i)) - placement.replicas(to) >= 2;
           i--) {
         Step step = find.apply(nodes.get(i), to);
         if (step != null) {
@@ -137,10 +189,6 @@ public final class MovePlan {
       }
     }
     return null;
-  }
-
-  private boolean hasCapacity(String nodeId) {
-    return counts.get(nodeId) < capacities.get(nodeId);
   }
 
   /** Returns the steps for a {@link DrainReport}. */

@@ -13,6 +13,7 @@ import io.vertxraft.runtime.host.listing.GroupCensus;
 import io.vertxraft.runtime.host.listing.ReplicaMirror;
 import io.vertxraft.runtime.host.listing.ReplicaRow;
 import io.vertxraft.runtime.host.liveness.PeerHost;
+import io.vertxraft.runtime.host.liveness.Placement;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.ArrayList;
@@ -173,15 +174,14 @@ final class Relocation {
   }
 
   private List<Step> plan(GroupCensus.Result groups) {
-    Map<String, Integer> capacities = new TreeMap<>();
-    groups
-        .answered()
-        .forEach(
-            (id, mirror) -> {
-              if (!parts.liveness().isDraining(id)) {
-                capacities.put(id, mirror.groupsMax());
-              }
-            });
+    Placement placement =
+        parts
+            .conditions()
+            .placement(
+                id ->
+                    groups.answered().containsKey(id)
+                        ? groups.answered().get(id).groupsMax()
+                        : null);
     Map<String, List<Step>> begun = new TreeMap<>();
     for (Collection<Step> steps : List.of(recent, inFlight.values())) {
       steps.forEach(
@@ -195,7 +195,7 @@ final class Relocation {
                         group.state() == GroupState.MOVING && !begun.containsKey(group.groupId()))
                 .filter(group -> kind == Kind.REBALANCE || ReplicaRow.hasMember(group, nodeId))
                 .count();
-    MovePlan plan = new MovePlan(groups.groups(), capacities, begun);
+    MovePlan plan = new MovePlan(groups.groups(), placement, begun);
     if (kind == Kind.REBALANCE) {
       return plan.even();
     }
@@ -258,6 +258,7 @@ final class Relocation {
 
   private void moved(Step step, Throwable cause) {
     inFlight.remove(step.groupId());
+    parts.conditions().tried(step.to(), cause == null);
     if (cause == null) {
       done++;
       recent.add(step);

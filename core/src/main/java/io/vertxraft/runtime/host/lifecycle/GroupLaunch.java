@@ -2,10 +2,12 @@ package io.vertxraft.runtime.host.lifecycle;
 
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.host.replica.GroupCharter;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.LifecycleCalls;
+import io.vertxraft.runtime.host.replica.LifecycleErrors;
 import io.vertxraft.runtime.host.replica.ReplicaRecord;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -43,8 +45,7 @@ final class GroupLaunch {
             .cluster()
             .stamp(LifecycleCalls.about(groupId, charter.identity()))
             .put("record", ReplicaRecord.prepared(charter, decider).toJson());
-    List<Future<JsonObject>> answers =
-        nodes.stream().map(node -> calls.whileUp(node, Founders.PREPARE, request)).toList();
+    List<Future<JsonObject>> answers = nodes.stream().map(node -> prepare(node, request)).toList();
     return Future.join(answers)
         .map(
             prepared -> {
@@ -59,6 +60,17 @@ final class GroupLaunch {
               }
               return bound;
             });
+  }
+
+  private Future<JsonObject> prepare(String node, JsonObject request) {
+    return calls
+        .whileUp(node, Founders.PREPARE, request)
+        .andThen(
+            done ->
+                parts
+                    .conditions()
+                    .tried(
+                        node, !LifecycleErrors.is(done.cause(), Rejected.Reason.NODE_UNAVAILABLE)));
   }
 
   /**

@@ -197,13 +197,23 @@ final class LeaderRequest {
         : cause;
   }
 
+  private boolean isMember(String nodeId) {
+    return found != null
+        && found.live().values().stream().anyMatch(held -> held.members().contains(nodeId));
+  }
+
   private RaftException timeout() {
+    String fullDisks = parts.conditions().fullDisks(this::isMember);
     String message =
         format(
             "no leader of group '%s' has made progress within %d ms: check that a quorum of its"
-                + " replicas is running, and retry; if the quorum is permanently lost, first recover the"
-                + " group with 'raftctl storage force-members', or discard it with a forced destruction",
-            groupId, TimeUnit.NANOSECONDS.toMillis(calls.patienceNanos()));
+                + " replicas is running, and retry; %s",
+            groupId,
+            TimeUnit.NANOSECONDS.toMillis(calls.patienceNanos()),
+            fullDisks != null
+                ? fullDisks
+                : "if the quorum is permanently lost, first recover the group with 'raftctl storage"
+                    + " force-members', or discard it with a forced destruction");
     return isSent
         ? new Unknown(Unknown.Reason.DEADLINE, message, null)
         : LifecycleErrors.rejected(Rejected.Reason.NOT_LEADER, message);

@@ -323,9 +323,7 @@ final class RegistryFounding {
               && !lost.contains(id)
               && parts.roster().state(id) != Roster.State.LEFT) {
             found.silent().add(id);
-            if (parts.nodes().get(id) == null) {
-              parts.nodes().learn(node);
-            }
+            parts.nodes().note(node);
           }
         });
     return found;

@@ -215,6 +215,12 @@ final class ReplicaMoves {
     if (target.refusal(to) != null) {
       return Future.failedFuture(target.refusal(to));
     }
+    if (parts.liveness().isDiskFull(to)) {
+      return Future.failedFuture(
+          LifecycleErrors.rejected(
+              Rejected.Reason.STORAGE_FULL,
+              parts.conditions().fullDisks(to::equals) + ", or choose another node"));
+    }
     Future<MembershipReport> ended = node.changeMembership(change);
     return calls
         .atMost(calls.heartbeatNanos(), ended)

@@ -6,6 +6,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.logging.Logs;
+import io.vertxraft.spi.GroupCatalog;
 import io.vertxraft.spi.PeerAddress;
 import java.lang.System.Logger;
 import java.util.Collection;
@@ -13,6 +14,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -21,6 +24,10 @@ import java.util.TreeSet;
  * The nodes that a host knows, with their addresses: those in its options, and those that it has
  * learned of and stored. An address in the options takes precedence. Confined to the host's
  * context.
+ *
+ * <p>A copy of a directory holds the addresses of the original cluster. A host therefore uses an
+ * address only if it is in the options, or if a running node has confirmed it since the host's own
+ * address last changed.
  */
 public final class NodeDirectory {
   /** Bounds the pings and the host record. */
@@ -37,10 +44,25 @@ public final class NodeDirectory {
   /** The nodes of the options that have left the cluster. */
   private final Set<String> forgotten = new TreeSet<>();
 
+  /** The learned nodes whose addresses must not be used. */
+  private final Set<String> unconfirmed = new TreeSet<>();
+
+  /** Stored, so that placement knows the zones of nodes that are down. */
+  private final Map<String, String> zones = new TreeMap<>();
+
+  private final String ownAddress;
+
+  /** Whether the directory may have been used at another address. */
+  private final boolean hasMoved;
+
   private volatile NavigableMap<String, Member> known;
+
+  /** The known nodes, each with its address if that may be used. */
+  private volatile Map<String, Optional<Member>> usable;
+
   private Runnable listener = () -> {};
 
-  public NodeDirectory(RaftHostOptions options, HostRecord stored) {
+  public NodeDirectory(RaftHostOptions options, HostRecord stored, GroupCatalog catalog) {
     this.self = options.getNodeId();
     this.stored = stored;
     options.getNodes().forEach(node -> configured.put(node.getNodeId(), node));
@@ -50,7 +72,27 @@ public final class NodeDirectory {
       learned.put(member.getNodeId(), member);
     }
     section.getJsonArray("forgotten", new JsonArray()).forEach(id -> forgotten.add((String) id));
-    merge();
+    section
+        .getJsonArray("unconfirmed", new JsonArray())
+        .forEach(id -> unconfirmed.add((String) id));
+    section
+        .getJsonObject("zones", new JsonObject())
+        .forEach(zone -> zones.put(zone.getKey(), (String) zone.getValue()));
+    zones.compute(self, (id, before) -> options.getZone());
+    ownAddress = configured.get(self).getHost() + ":" + configured.get(self).getPort();
+    String before = section.getString("address");
+    // Earlier releases stored no address. Only hosts write the records of replicas.
+    hasMoved =
+        before == null
+            ? catalog.replicas().stream().anyMatch(replica -> replica.record().length > 0)
+            : !before.equals(ownAddress) || section.getBoolean("moved");
+    if (ownAddress.equals(before)) {
+      merge();
+    } else {
+      // If this write is lost, the next start comes to the same result.
+      unconfirmed.addAll(learned.keySet());
+      storeOrLog();
+    }
   }
 
   /** Sets the callback for changes. */
@@ -69,9 +111,56 @@ public final class NodeDirectory {
   }
 
   public List<PeerAddress> addresses() {
-    return all().stream()
-        .map(node -> new PeerAddress(node.getNodeId(), node.getHost(), node.getPort()))
-        .toList();
+    return all().stream().map(NodeDirectory::address).toList();
+  }
+
+  private static PeerAddress address(Member node) {
+    return new PeerAddress(node.getNodeId(), node.getHost(), node.getPort());
+  }
+
+  /** Returns the nodes whose addresses may be used, ordered by id. Thread-safe. */
+  public List<Member> confirmed() {
+    return usable.values().stream().flatMap(Optional::stream).toList();
+  }
+
+  /** Returns a group's member with the address to use, or null if there is none. Thread-safe. */
+  public Member located(Member listed) {
+    return usable
+        .getOrDefault(listed.getNodeId(), hasMoved ? Optional.empty() : Optional.of(listed))
+        .orElse(null);
+  }
+
+  /** Returns whether an address may be used. Thread-safe. */
+  public boolean mayDial(PeerAddress listed) {
+    Map<String, Optional<Member>> nodes = usable;
+    return nodes.containsKey(listed.nodeId())
+        ? nodes.get(listed.nodeId()).filter(node -> address(node).equals(listed)).isPresent()
+        : !hasMoved;
+  }
+
+  /** Returns the zone that a node has last announced, or null. */
+  public String zone(String nodeId) {
+    return zones.get(nodeId);
+  }
+
+  /** Records the zone of a known node, which may be null. */
+  public void learnZone(String nodeId, String zone) {
+    if (!Objects.equals(zone, zones.get(nodeId))) {
+      zones.compute(nodeId, (id, before) -> zone);
+      storeOrLog();
+    }
+  }
+
+  /** Adds an unknown node that stored data names, here or elsewhere, without using its address. */
+  public void note(Member node) {
+    String id = node.getNodeId();
+    if (configured.containsKey(id)) {
+      learn(node);
+    } else if (get(id) == null && known.size() < NODES_MAX) {
+      learned.put(id, node);
+      unconfirmed.add(id);
+      storeOrLog();
+    }
   }
 
   /** Adds a running node, or updates the address of one that is not in the options. */
@@ -81,7 +170,7 @@ public final class NodeDirectory {
       if (forgotten.remove(id)) {
         storeOrLog();
       }
-    } else if (!node.equals(learned.get(id))
+    } else if ((unconfirmed.remove(id) || !node.equals(learned.get(id)))
         && (learned.containsKey(id) || known.size() < NODES_MAX)) {
       learned.put(id, node);
       storeOrLog();
@@ -91,6 +180,8 @@ public final class NodeDirectory {
   /** Removes another node from the list, until it makes contact again. */
   public Future<Void> forget(String nodeId) {
     learned.remove(nodeId);
+    unconfirmed.remove(nodeId);
+    zones.remove(nodeId);
     if (configured.containsKey(nodeId) && !nodeId.equals(self)) {
       forgotten.add(nodeId);
     }
@@ -111,7 +202,11 @@ public final class NodeDirectory {
     return stored.put(
         SECTION,
         new JsonObject()
+            .put("address", ownAddress)
+            .put("moved", hasMoved)
             .put("learned", nodes)
+            .put("unconfirmed", new JsonArray(List.copyOf(unconfirmed)))
+            .put("zones", new JsonObject(new TreeMap<String, Object>(zones)))
             .put("forgotten", new JsonArray(List.copyOf(forgotten))));
   }
 
@@ -119,6 +214,15 @@ public final class NodeDirectory {
     NavigableMap<String, Member> merged = new TreeMap<>(learned);
     merged.putAll(configured);
     merged.keySet().removeAll(forgotten);
+    Map<String, Optional<Member>> next = new TreeMap<>();
+    merged.forEach(
+        (id, node) ->
+            next.put(
+                id,
+                unconfirmed.contains(id) && !configured.containsKey(id)
+                    ? Optional.empty()
+                    : Optional.of(node)));
+    usable = next;
     known = Collections.unmodifiableNavigableMap(merged);
   }
 }

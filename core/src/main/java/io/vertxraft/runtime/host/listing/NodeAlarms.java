@@ -13,6 +13,7 @@ import io.vertxraft.runtime.host.registry.Registry;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.LifecycleErrors;
 import io.vertxraft.runtime.host.replica.Replica;
+import io.vertxraft.spi.Room;
 import java.lang.System.Logger;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -105,8 +106,12 @@ public final class NodeAlarms {
     leaderlessSince = found;
   }
 
-  /** The replicas share one storage, so any running one knows. */
+  /** The replicas share one storage, so any running one knows what a custom catalogue may not. */
   private String shortage() {
+    Room room = parts.catalog().room();
+    if (room.low()) {
+      return room.reason();
+    }
     for (Replica replica : parts.replicas().all().values()) {
       ReplicaView view = replica.view();
       if (view.state() == NodeState.RUNNING) {

@@ -44,6 +44,7 @@ public final class HostLiveness implements NodeLiveness {
   private final HostCalls calls;
   private final NodeDirectory nodes;
   private final KnownCluster cluster;
+  private final GroupCatalog catalog;
   private final IntSupplier replicas;
   private final long timeoutNanos;
   private final long intervalNanos;
@@ -78,6 +79,7 @@ public final class HostLiveness implements NodeLiveness {
     this.calls = calls;
     this.nodes = nodes;
     this.cluster = cluster;
+    this.catalog = catalog;
     this.replicas = replicas;
     this.timeoutNanos = TimeUnit.MILLISECONDS.toNanos(timing().getElectionTimeoutMs());
     this.intervalNanos = TimeUnit.MILLISECONDS.toNanos(timing().getHeartbeatIntervalMs());
@@ -128,6 +130,14 @@ public final class HostLiveness implements NodeLiveness {
   public boolean isUp(String nodeId) {
     PeerHost peer = peer(nodeId);
     return peer == null ? nodeId.equals(options.getNodeId()) : peer.isUp();
+  }
+
+  /** Returns whether a node, which may be the local one, has last reported a full disk. */
+  public boolean isDiskFull(String nodeId) {
+    PeerHost peer = peer(nodeId);
+    return peer == null
+        ? nodeId.equals(options.getNodeId()) && catalog.room().low()
+        : peer.isDiskFull();
   }
 
   /** Returns the random number of this host's process, as its pings announce it. */
@@ -187,6 +197,14 @@ public final class HostLiveness implements NodeLiveness {
   /** Thread-safe. */
   long quiesceAfterNanos() {
     return TimeUnit.MILLISECONDS.toNanos(options.effectiveQuiesceAfterMs());
+  }
+
+  GroupCatalog catalog() {
+    return catalog;
+  }
+
+  NodeDirectory nodes() {
+    return nodes;
   }
 
   LeaderDigests digests() {
@@ -274,10 +292,13 @@ public final class HostLiveness implements NodeLiveness {
             digests.ledHash(peer.nodeId()),
             leaders(),
             replicas.getAsInt(),
-            flags | (isRestarting ? Ping.RESTARTING : 0),
+            flags
+                | (isRestarting ? Ping.RESTARTING : 0)
+                | (catalog.room().low() ? Ping.DISK_FULL : 0),
             (int) timing().getElectionTimeoutMs(),
             timing().getClockDriftMaxPercent(),
-            nodes.get(options.getNodeId()));
+            nodes.get(options.getNodeId()),
+            new Ping.Traits(cluster.roster().cluster(), options.getGroupsMax(), options.getZone()));
     endpoint.send(peer.nodeId(), ping.encode());
   }
 
@@ -288,11 +309,17 @@ public final class HostLiveness implements NodeLiveness {
     if (ping == null || (isSameProcess && ping.sentAt() - before.sentAt() < 0)) {
       return;
     }
+    if (isOtherCluster(ping.traits().cluster())) {
+      // One end had no identity yet when the connection was opened.
+      endpoint.reconnect(from);
+      return;
+    }
     nodes.learn(ping.sender());
     PeerHost peer = peer(from);
     if (peer == null) {
       return;
     }
+    nodes.learnZone(from, ping.traits().zone());
     long now = scheduler.nanoTime();
     boolean wasRestarting = peer.isRestarting();
     if (isSameProcess && ping.echoEpoch() == epoch && ping.echoSentAt() != before.echoSentAt()) {
@@ -310,6 +337,11 @@ public final class HostLiveness implements NodeLiveness {
     if (peer.isUp()) {
       digests.pinged(from, ping.ledHash(), isRestarting, now);
     }
+  }
+
+  private boolean isOtherCluster(long identity) {
+    long own = cluster.roster().cluster();
+    return own != 0 && identity != 0 && own != identity;
   }
 
   public void gone(String nodeId) {
@@ -365,8 +397,11 @@ public final class HostLiveness implements NodeLiveness {
   private Future<JsonObject> listed(JsonObject list) {
     for (Object text : list.getJsonArray(NODES)) {
       String listed = (String) text;
-      if (nodes.get(listed.substring(0, listed.indexOf('='))) == null) {
+      Member known = nodes.get(listed.substring(0, listed.indexOf('=')));
+      if (known == null) {
         nodes.learn(Member.parse(listed));
+      } else if (!isUp(known.getNodeId())) {
+        nodes.learn(Member.parse(listed).withPriority(known.getPriority()));
       }
     }
     return Future.succeededFuture();

@@ -69,6 +69,14 @@ public final class PeerHost {
     return last == null ? 0 : last.replicas();
   }
 
+  int groupsMax() {
+    return (last == null ? Ping.Traits.UNKNOWN : last.traits()).groupsMax();
+  }
+
+  boolean isDiskFull() {
+    return last != null && (last.flags() & Ping.DISK_FULL) != 0;
+  }
+
   public boolean isDraining() {
     return last != null && (last.flags() & Ping.DRAINING) != 0;
   }

@@ -5,6 +5,7 @@ import io.vertxraft.runtime.host.link.HostFrame;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 
 /**
  * The periodic message between two hosts. It is also the reply to the last ping of its receiver.
@@ -15,7 +16,8 @@ import java.nio.charset.StandardCharsets;
  * @param echoEpoch the epoch of the last ping that the sender has received, or 0
  * @param echoSentAt the send time of that ping
  * @param ledHash the hash of the groups that the sender leads and the receiver replicates
- * @param flags {@link #DRAINING}, {@link #DECOMMISSIONING} and {@link #RESTARTING}
+ * @param flags {@link #DRAINING}, {@link #DECOMMISSIONING}, {@link #RESTARTING} and {@link
+ *     #DISK_FULL}
  * @param sender the sender's address and priority
  */
 record Ping(
@@ -29,16 +31,39 @@ record Ping(
     int flags,
     int electionTimeoutMs,
     int clockDriftMaxPercent,
-    Member sender) {
+    Member sender,
+    Traits traits) {
+  /**
+   * The fields that earlier releases do not send.
+   *
+   * @param cluster the identity of the sender's cluster, or 0
+   * @param zone the sender's zone, or null
+   */
+  record Traits(long cluster, int groupsMax, String zone) {
+    static final Traits UNKNOWN = new Traits(0, Integer.MAX_VALUE, null);
+
+    private static Traits decode(ByteBuffer in) {
+      if (!in.hasRemaining()) {
+        return UNKNOWN;
+      }
+      long cluster = in.getLong();
+      int groupsMax = in.getInt();
+      String zone = text(in);
+      return new Traits(cluster, groupsMax, zone.isEmpty() ? null : zone);
+    }
+  }
+
   static final int DRAINING = 1;
   static final int DECOMMISSIONING = 1 << 1;
   static final int RESTARTING = 1 << 2;
+  static final int DISK_FULL = 1 << 3;
 
-  private static final int FIXED_BYTES = 63;
+  private static final int FIXED_BYTES = 77;
 
   byte[] encode() {
     byte[] host = sender.getHost().getBytes(StandardCharsets.UTF_8);
-    return ByteBuffer.allocate(FIXED_BYTES + host.length)
+    byte[] zone = Objects.requireNonNullElse(traits.zone(), "").getBytes(StandardCharsets.UTF_8);
+    return ByteBuffer.allocate(FIXED_BYTES + host.length + zone.length)
         .put(HostFrame.PING)
         .putLong(epoch)
         .putLong(sentAt)
@@ -54,6 +79,10 @@ record Ping(
         .putShort((short) sender.getPort())
         .putShort((short) host.length)
         .put(host)
+        .putLong(traits.cluster())
+        .putInt(traits.groupsMax())
+        .putShort((short) zone.length)
+        .put(zone)
         .array();
   }
 
@@ -77,7 +106,8 @@ record Ping(
           in.get(),
           in.getInt(),
           in.getInt(),
-          sender(from, in, before == null ? null : before.sender()));
+          sender(from, in, before == null ? null : before.sender()),
+          Traits.decode(in));
     } catch (BufferUnderflowException | IllegalArgumentException malformed) {
       return null;
     }
@@ -86,16 +116,18 @@ record Ping(
   private static Member sender(String from, ByteBuffer in, Member before) {
     int priority = in.get();
     int port = Short.toUnsignedInt(in.getShort());
-    int length = Short.toUnsignedInt(in.getShort());
-    if (length > in.remaining()) {
-      throw new BufferUnderflowException();
-    }
-    String host = new String(in.array(), in.position(), length, StandardCharsets.UTF_8);
+    String host = text(in);
     boolean isSame =
         before != null
             && before.getHost().equals(host)
             && before.getPort() == port
             && before.getPriority() == priority;
     return isSame ? before : new Member(from, host, port, priority);
+  }
+
+  private static String text(ByteBuffer in) {
+    byte[] bytes = new byte[Short.toUnsignedInt(in.getShort())];
+    in.get(bytes);
+    return new String(bytes, StandardCharsets.UTF_8);
   }
 }

@@ -1,5 +1,7 @@
 package io.vertxraft.runtime.host.liveness;
 
+import io.vertxraft.Member;
+import io.vertxraft.consensus.DiskReserve;
 import io.vertxraft.consensus.NodeLiveness;
 import io.vertxraft.consensus.WakeCause;
 import io.vertxraft.runtime.context.PauseMeter;
@@ -52,6 +54,16 @@ public final class ReplicaSupervision implements Supervision {
   @Override
   public NodeLiveness liveness() {
     return liveness;
+  }
+
+  @Override
+  public DiskReserve reserve() {
+    return new DiskReserve(liveness.catalog()::reserveBytes, groupId.equals(Roster.REGISTRY));
+  }
+
+  @Override
+  public Member located(Member listed) {
+    return liveness.nodes().located(listed);
   }
 
   @Override

@@ -1,2 +1,5 @@
-/** Pings between hosts, and the pacing of the wake-ups and campaigns that follow from them. */
+/**
+ * Pings between hosts, and what follows from them: the pacing of wake-ups and campaigns, and
+ * placement.
+ */
 package io.vertxraft.runtime.host.liveness;

@@ -136,7 +136,7 @@ public final class Registry {
         .forEach(
             (id, node) -> {
               if (node.state() != Roster.State.LEFT && parts.nodes().get(id) == null) {
-                parts.nodes().learn(node.member());
+                parts.nodes().note(node.member());
               }
             });
     if (cleanUp.isComplete()) {

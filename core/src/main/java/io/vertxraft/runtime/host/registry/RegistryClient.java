@@ -311,6 +311,7 @@ public final class RegistryClient {
 
   /** Returns the refusal of a change that needs the registry. */
   public Rejected unavailable(String cause) {
+    String fullDisks = parts.conditions().fullDisks(id -> true);
     List<String> down =
         parts.liveness().peers().stream()
             .filter(peer -> !peer.isUp())
@@ -320,7 +321,7 @@ public final class RegistryClient {
         Rejected.Reason.NODE_UNAVAILABLE,
         format(
             "the cluster's registry has no working quorum (%s), so groups cannot be created or destroyed and nodes cannot be decommissioned; existing groups do not need it: %s",
-            cause,
+            fullDisks == null ? cause : cause + "; " + fullDisks,
             down.isEmpty()
                 ? "check the nodes' disks and logs, and retry"
                 : format(

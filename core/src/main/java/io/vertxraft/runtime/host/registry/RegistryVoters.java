@@ -3,7 +3,9 @@ package io.vertxraft.runtime.host.registry;
 import io.vertxraft.Member;
 import io.vertxraft.runtime.host.link.Roster;
 import io.vertxraft.runtime.host.liveness.PeerHost;
+import io.vertxraft.runtime.host.liveness.Placement;
 import io.vertxraft.runtime.host.replica.HostParts;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -11,6 +13,9 @@ import java.util.List;
 /** Chooses the registry's voters. */
 public final class RegistryVoters {
   private static final int VOTERS_MAX = 5;
+
+  /** The fewest voters that tolerate a failure. */
+  private static final int VOTERS_MIN = 3;
 
   /** A voter is replaced after it has been down for this many election timeouts. */
   private static final int ABSENCE_TIMEOUTS = 30;
@@ -23,24 +28,62 @@ public final class RegistryVoters {
    * @param present the voters so far, which stay unless there is a reason
    */
   public static List<Member> choose(HostParts parts, Roster roster, Collection<String> present) {
-    List<Member> candidates =
+    List<String> active =
         parts.nodes().all().stream()
-            .filter(node -> roster.state(node.getNodeId()) == Roster.State.ACTIVE)
-            .filter(
-                node ->
-                    present.contains(node.getNodeId()) || parts.liveness().isUp(node.getNodeId()))
-            .sorted(
-                Comparator.comparing((Member node) -> isAbsent(parts, node.getNodeId()))
-                    .thenComparing(node -> node.getPriority() == 0)
-                    .thenComparing(node -> !present.contains(node.getNodeId()))
-                    .thenComparing(node -> !parts.liveness().isUp(node.getNodeId()))
-                    .thenComparing(node -> parts.liveness().isDraining(node.getNodeId())))
+            .map(Member::getNodeId)
+            .filter(id -> roster.state(id) == Roster.State.ACTIVE)
+            .filter(id -> present.contains(id) || parts.liveness().isUp(id))
             .toList();
-    int count = Math.min(VOTERS_MAX, Math.max(0, candidates.size() - 1) | 1);
-    return candidates.stream()
-        .limit(count)
-        .sorted(Comparator.comparing(Member::getNodeId))
-        .toList();
+    // A node with a full disk could not install the snapshot that it needs to join.
+    List<String> able =
+        active.stream()
+            .filter(id -> present.contains(id) || !parts.liveness().isDiskFull(id))
+            .toList();
+    List<String> candidates = able.size() < VOTERS_MIN ? active : able;
+    if (candidates.isEmpty()) {
+      return List.of();
+    }
+    Placement placement = parts.conditions().placement();
+    List<String> voters =
+        choose(
+            parts,
+            placement,
+            candidates,
+            present,
+            Math.min(VOTERS_MAX, (candidates.size() - 1) | 1));
+    if (voters.size() > VOTERS_MIN && dependsOnZone(placement, voters)) {
+      List<String> fewer = choose(parts, placement, candidates, present, VOTERS_MIN);
+      voters = dependsOnZone(placement, fewer) ? voters : fewer;
+    }
+    return voters.stream().sorted().map(parts.nodes()::get).toList();
+  }
+
+  private static List<String> choose(
+      HostParts parts,
+      Placement placement,
+      List<String> candidates,
+      Collection<String> present,
+      int count) {
+    Comparator<String> need =
+        Comparator.comparing((String id) -> isAbsent(parts, id))
+            .thenComparing(id -> !present.contains(id) && parts.liveness().isDiskFull(id));
+    Comparator<String> mayLead =
+        Comparator.comparing(id -> parts.nodes().get(id).getPriority() == 0);
+    Comparator<String> preference =
+        mayLead
+            .thenComparing(id -> !present.contains(id))
+            .thenComparing(id -> !parts.liveness().isUp(id))
+            .thenComparing(placement::condition)
+            .thenComparing(placement.byLoad());
+    List<String> voters = new ArrayList<>();
+    while (voters.size() < count) {
+      voters.add(placement.choose(candidates, voters, count, need, preference));
+    }
+    return voters;
+  }
+
+  private static boolean dependsOnZone(Placement placement, List<String> voters) {
+    return voters.stream().anyMatch(id -> placement.crowding(id, voters, voters.size()) > 0);
   }
 
   private static boolean isAbsent(HostParts parts, String nodeId) {

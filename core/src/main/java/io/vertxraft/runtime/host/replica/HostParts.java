@@ -8,6 +8,7 @@ import io.vertxraft.runtime.host.link.KnownCluster;
 import io.vertxraft.runtime.host.link.NodeDirectory;
 import io.vertxraft.runtime.host.link.Roster;
 import io.vertxraft.runtime.host.liveness.HostLiveness;
+import io.vertxraft.runtime.host.liveness.NodeConditions;
 import io.vertxraft.spi.GroupCatalog;
 import io.vertxraft.spi.HostEndpoint;
 import io.vertxraft.spi.RaftScheduler;
@@ -36,7 +37,8 @@ public record HostParts(
     NodeDirectory nodes,
     HostLiveness liveness,
     ReplicaTable replicas,
-    NodeFactory nodeFactory) {
+    NodeFactory nodeFactory,
+    NodeConditions conditions) {
   /** Returns the local node's id. */
   public String nodeId() {
     return options.getNodeId();

@@ -19,7 +19,6 @@ import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
 import io.vertxraft.spi.HostChannel;
 import io.vertxraft.spi.RaftScheduler;
-import java.util.List;
 
 /**
  * Serves single attempts of client requests for any group: through the local replica if it can, and
@@ -75,7 +74,7 @@ public final class GroupRouter {
                       : Future.succeededFuture(reply));
     }
     if (groupId.equals(HostChannel.NO_GROUP) && request.kind() == ClientRequest.Kind.MEMBERS) {
-      return now(Replies.ok(null, new MemberList(0, List.copyOf(parts.nodes().all())).encode()));
+      return now(Replies.ok(null, new MemberList(0, parts.nodes().confirmed()).encode()));
     }
     try {
       HostAccess.requireGroupId(groupId);

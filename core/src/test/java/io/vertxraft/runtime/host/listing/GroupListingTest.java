@@ -7,6 +7,7 @@ import io.vertxraft.DrainReport.Step;
 import io.vertxraft.GroupInfo;
 import io.vertxraft.GroupState;
 import io.vertxraft.runtime.host.balancing.MovePlan;
+import io.vertxraft.runtime.host.liveness.Placement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -112,7 +113,12 @@ class GroupListingTest {
     Map<String, Integer> capacities =
         Map.of("n1", 10_000, "n2", 10_000, "n3", 10_000, "n4", 10_000, "n5", 2_000);
 
-    List<Step> steps = new MovePlan(groups, capacities, Map.of()).even();
+    Map<String, Placement.Node> nodes = new TreeMap<>();
+    capacities.forEach(
+        (id, limit) ->
+            nodes.put(id, new Placement.Node(Placement.Condition.READY, null, limit, 0)));
+
+    List<Step> steps = new MovePlan(groups, new Placement(nodes), Map.of()).even();
 
     Map<String, Integer> gains = new TreeMap<>();
     for (Step step : steps) {

@@ -13,8 +13,20 @@ import org.junit.jupiter.api.Test;
 
 class PingTest {
   private static final Ping PING =
-      new Ping(1, 2, 3, 4, 5, 6, 7, Ping.DRAINING, 1_000, 10, new Member("n2", "h", 40_000, 3));
-  private static final String GOLDEN =
+      new Ping(
+          1,
+          2,
+          3,
+          4,
+          5,
+          6,
+          7,
+          Ping.DRAINING,
+          1_000,
+          10,
+          new Member("n2", "h", 40_000, 3),
+          new Ping.Traits(8, 9, "z"));
+  private static final String EARLIER =
       "01"
           + "0000000000000001"
           + "0000000000000002"
@@ -30,6 +42,7 @@ class PingTest {
           + "9c40"
           + "0001"
           + "68";
+  private static final String GOLDEN = EARLIER + "0000000000000008" + "00000009" + "0001" + "7a";
 
   @Test
   void theFormatIsStableAndMayBeExtended() {
@@ -38,10 +51,15 @@ class PingTest {
   }
 
   @Test
-  void aTruncatedPingIsDropped() {
+  void aTruncatedPingIsDroppedUnlessItHasTheEarlierFormat() {
     byte[] frame = PING.encode();
     for (int length = 1; length < frame.length; length++) {
-      assertThat(Ping.decode("n2", Arrays.copyOf(frame, length), PING)).isNull();
+      Ping ping = Ping.decode("n2", Arrays.copyOf(frame, length), PING);
+      if (length == EARLIER.length() / 2) {
+        assertThat(ping.traits()).isEqualTo(Ping.Traits.UNKNOWN);
+      } else {
+        assertThat(ping).isNull();
+      }
     }
   }
 

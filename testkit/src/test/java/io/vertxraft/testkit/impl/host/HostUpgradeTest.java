@@ -84,6 +84,8 @@ class HostUpgradeTest {
 
     upgrade("n3");
     hosts.host("n3").kill();
+    hosts.require(
+        () -> GROUPS.stream().allMatch(hosts::hasConverged), 10_000, "all groups have leaders");
     assertThat(hosts.failureOf(hosts.api("n1").finalizeUpgrade())).hasMessageContaining("n3");
 
     assertThat(GROUPS).allMatch(group -> formatOf(group) == 0);
