@@ -115,11 +115,9 @@ final class CommitBugs {
           List.of(
               consensus(
                   "Leader",
-                  "state.log().append(codec.seal("
-                      + "bytes, state.log().lastIndex() + 1, state.term(), type));",
+                  "state.log().append(entry);",
                   """
-                    state.log().append(
-                            codec.seal(bytes, state.log().lastIndex() + 1, state.term(), type));
+                    state.log().append(entry);
                         if (state.isLoneVoter()) {
                           state.commitTo(state.log().lastIndex());
                         }

@@ -3,7 +3,6 @@ package io.vertxraft.testkit.impl.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertxraft.DelegatingStateMachine;
-import io.vertxraft.RaftHostOptions;
 import io.vertxraft.StateMachine;
 import java.util.HashSet;
 import java.util.List;
@@ -19,7 +18,7 @@ class HostUpgradeTest {
 
   private final Set<String> upgraded = new HashSet<>();
   private final SimHosts hosts =
-      new SimHosts(1, 4, new RaftHostOptions()).withoutOracles().stateMachines(this::release);
+      new SimHosts(1, 4, OperatedHosts.unbalanced()).withoutOracles().stateMachines(this::release);
 
   private StateMachine release(String nodeId, String groupId) {
     int formatVersion = upgraded.contains(nodeId) ? 1 : 0;
