@@ -55,6 +55,7 @@ public final class MemberAssembly {
   private final RaftOptions options;
   private final Promise<Void> stopped = Promise.promise();
   private final List<String> warnings = new ArrayList<>();
+  private String directory;
   private RaftStorage storage;
   private Transport transport;
   private volatile RaftNode node;
@@ -79,6 +80,7 @@ public final class MemberAssembly {
   /** Creates LevelDB storage and the gRPC transport, which open when the member starts. */
   public MemberAssembly open(LevelDbOptions storageOptions, GrpcTransportOptions peers) {
     storage = LevelDbStorage.create(storageOptions);
+    directory = storageOptions.getDirectory();
     add("the storage", storage::close);
     transport = GrpcTransport.create(vertx, peers);
     add("the transport", transport::close);
@@ -102,7 +104,17 @@ public final class MemberAssembly {
   /** Starts the member of one group; completes when it runs, possibly before there is a leader. */
   public Future<Void> startNode(StateMachine stateMachine) {
     node = RaftNode.create(vertx, options, stateMachine, storage, transport);
-    return start(node::start, node::close);
+    return start(directory == null ? node::start : this::checkAndStartNode, node::close);
+  }
+
+  private Future<Void> checkAndStartNode() {
+    return vertx
+        .executeBlocking(() -> DirectoryCheck.refusal(directory, options), false)
+        .compose(
+            refusal ->
+                refusal == null
+                    ? node.start()
+                    : Future.failedFuture(new IllegalStateException(refusal)));
   }
 
   /**
