@@ -47,9 +47,11 @@ final class ManifestChunks {
           what, offered.groupId(), offered.clusterId(), group, cluster);
     }
     // Membership entries identify the group; without them, only the member lists can be compared.
+    // A host's new replica has no such list, but is told its group's identity.
     boolean isSameGroup =
         offered.membership().isKnown()
             || parts.core().log().memberships().inForce().isKnown()
+            || (parts.shared().isHosted() && parts.storage().groupIdentity() != 0)
             || offered.configuration().members().equals(own);
     if (!isSameGroup) {
       return format(
