@@ -338,11 +338,21 @@ paths:
       parameters:
         - {name: X-Raft-Console, in: header, required: true, schema: {type: string}, description: Must be 1.}
       requestBody:
-        description: An empty object, or local set to true for a backup without a quorum.
+        description: >-
+          An empty object, or local set to true for a backup without a quorum. A host needs group, and answers 421
+          without a running replica of it, or if the optional clusterIdentity is not its own. It sends the group's
+          overrides in the header X-Raft-Overrides, as JSON in Base64.
         required: true
         content: {application/json: {schema: {type: object}}}
       responses:
         '200': {description: OK, content: {application/zip: {}}}
+        default: {$ref: '#/components/responses/Error'}
+  /backup/contents:
+    get:
+      summary: What a backup of a host's cluster must contain
+      description: 503 if the list could lack a group or a shard.
+      responses:
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/BackupContents'}}}}
         default: {$ref: '#/components/responses/Error'}
   /audit:
     get:
@@ -877,6 +887,17 @@ components:
                   index: {type: integer}
                   applicationVersion: {type: integer}
                   repliesAfterIndex: {type: integer}
+    BackupContents:
+      type: object
+      properties:
+        clusterId: {type: string}
+        clusterIdentity: {type: string}
+        program: {type: string}
+        shards: {type: integer}
+        startedAtMs: {type: integer}
+        local: {type: boolean}
+        groups: {type: integer}
+        groupIds: {type: array, items: {type: string}}
     Audit:
       type: object
       properties:

@@ -78,6 +78,7 @@ import java.util.function.Supplier;
  * the simulator runs the same code.
  */
 public final class NodeRuntime implements RaftNode, BoundedCommands {
+  private final StateMachine stateMachine;
   private final RaftOptions options;
   private final RaftScheduler scheduler;
   private final NodeCalls calls;
@@ -149,6 +150,7 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
             this::serve);
     calls.admin(payload -> AdminRequests.answer(this, payload));
     requireValidVersion(stateMachine);
+    this.stateMachine = stateMachine;
     calls
         .proposals()
         .validator(Objects.requireNonNull(stateMachine.commandValidator(), "commandValidator"));
@@ -160,6 +162,11 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
   /** Returns the operations that only a host needs. */
   public ReplicaControl control() {
     return control;
+  }
+
+  /** Returns the state machine, for a host that reads an internal group. */
+  public StateMachine stateMachine() {
+    return stateMachine;
   }
 
   private static void requireValidVersion(StateMachine stateMachine) {

@@ -127,7 +127,7 @@ final class GroupTable {
     GroupState group = groups.get(groupId);
     if (group == null) {
       requireRoom();
-      return add(groupId, new byte[0]);
+      return add(groupId, new byte[0], IdentityFile.draw());
     }
     if (group.refusal != null) {
       throw group.refusal;
@@ -136,7 +136,7 @@ final class GroupTable {
   }
 
   /** Creates a replica with its own incarnation. */
-  ReplicaRecord create(String groupId, byte[] record) throws IOException {
+  ReplicaRecord create(String groupId, byte[] record, long incarnation) throws IOException {
     if (find(groupId) != null) {
       throw new IllegalStateException(
           format(
@@ -146,15 +146,15 @@ final class GroupTable {
     checkSpelling(groupId);
     requireRoom();
     migrate();
-    return catalog.get(add(groupId, record).number);
+    return catalog.get(add(groupId, record, incarnation).number);
   }
 
-  private GroupState add(String groupId, byte[] record) {
+  private GroupState add(String groupId, byte[] record, long incarnation) {
     int number = catalog.listsGroups() ? catalog.nextNumber() : ++lastNumber;
     GroupState group = new GroupState(number, groupId, GroupMeta.EMPTY);
     group.found = RecoveredLog.empty();
     if (catalog.listsGroups()) {
-      catalog.put(ReplicaRecord.of(number, State.LIVE, groupId, IdentityFile.draw(), record));
+      catalog.put(ReplicaRecord.of(number, State.LIVE, groupId, incarnation, record));
     }
     groups.put(groupId, group);
     spellingsOf(groupId).add(groupId);

@@ -3,6 +3,7 @@ package io.vertxraft.leveldb;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
+import io.vertxraft.leveldb.impl.directory.IdentityFile;
 import io.vertxraft.leveldb.impl.directory.ReplicaRecord;
 import io.vertxraft.leveldb.impl.directory.ReplicaRecord.State;
 import io.vertxraft.spi.GroupCatalog;
@@ -65,7 +66,11 @@ final class LevelDbCatalog implements GroupCatalog {
     return storage.change(
         null,
         context,
-        opened -> replica(opened.groups().create(id(groupId), GroupCatalog.requireRecord(record))));
+        opened ->
+            replica(
+                opened
+                    .groups()
+                    .create(id(groupId), GroupCatalog.requireRecord(record), IdentityFile.draw())));
   }
 
   @Override

@@ -52,7 +52,7 @@ public final class SnapshotArchive {
     void write(SnapshotFile file, Buffer piece) throws IOException;
   }
 
-  private static final Sink NOWHERE =
+  static final Sink NOWHERE =
       new Sink() {
         @Override
         public void manifest(SnapshotManifest manifest) {
@@ -134,6 +134,13 @@ public final class SnapshotArchive {
   private static void requireEntry(ZipInputStream zip, String name, String expected)
       throws IOException {
     ZipEntry entry = zip.getNextEntry();
+    if (entry != null && entry.getName().equals(ClusterArchive.HEAD)) {
+      throw new StorageException(
+          Kind.IO_ERROR,
+          format(
+              "'%s' is the backup of a cluster of hosts, not of one group: use 'raftctl restore'",
+              name));
+    }
     if (entry == null || !entry.getName().equals(expected)) {
       throw damaged(name, format("the entry '%s' is missing or out of order", expected), null);
     }

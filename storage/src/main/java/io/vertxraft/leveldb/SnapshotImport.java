@@ -4,12 +4,14 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.leveldb.impl.directory.CatalogFiles;
 import io.vertxraft.leveldb.impl.directory.DataDirectory;
 import io.vertxraft.leveldb.impl.directory.FreeSpace;
 import io.vertxraft.leveldb.impl.directory.Identity;
 import io.vertxraft.leveldb.impl.directory.IdentityFile;
 import io.vertxraft.leveldb.impl.directory.OwnerLock;
 import io.vertxraft.leveldb.impl.directory.Presence;
+import io.vertxraft.leveldb.impl.directory.RestoreNote;
 import io.vertxraft.leveldb.impl.snapshot.SnapshotPaths;
 import io.vertxraft.protocol.HardState;
 import io.vertxraft.protocol.MembershipEntry.Member;
@@ -86,13 +88,31 @@ public final class SnapshotImport {
     requireEmpty(home);
     // Verify the whole archive first, so that most failures happen before anything is written.
     long bytes = SnapshotArchive.verify(archive).bytes();
+    return stage(
+        home,
+        bytes,
+        freeSpace,
+        building -> {
+          SnapshotManifest manifest = build(archive, building, owner, voters, engine, freeSpace);
+          IdentityFile.create(building, Member.imported(manifest.lastIndex(), IdentityFile.draw()));
+          return manifest;
+        });
+  }
+
+  /** Fills a staging directory. */
+  interface Builder<T> {
+    T build(Path building) throws IOException;
+  }
+
+  /** Builds a storage inside an empty directory, which becomes valid only if that succeeds. */
+  static <T> T stage(Path home, long bytes, FreeSpace freeSpace, Builder<T> builder)
+      throws IOException {
     DataDirectory.createDurably(home, DataDirectory::sync);
     Path building = home.resolve(DataDirectory.IMPORTING);
     try {
-      SnapshotManifest manifest = build(archive, building, owner, voters, engine, freeSpace);
-      IdentityFile.create(building, Member.imported(manifest.lastIndex(), IdentityFile.draw()));
+      T result = builder.build(building);
       takePlace(building, home);
-      return manifest;
+      return result;
     } catch (Throwable e) {
       if (!Presence.exists(Identity.file(home))) {
         DataDirectory.deleteTree(building);
@@ -117,7 +137,7 @@ public final class SnapshotImport {
   }
 
   /** The root of a new file system counts as empty. */
-  private static void requireEmpty(Path home) throws IOException {
+  static void requireEmpty(Path home) throws IOException {
     if (!Presence.exists(home)) {
       return;
     }
@@ -145,11 +165,62 @@ public final class SnapshotImport {
         LevelDbStorage.create(
             new LevelDbOptions().setDirectory(building.toString()).setEngine(engine), freeSpace);
     try {
-      GroupStorage group = await(storage.open(owner, Runnable::run));
-      await(group.requireVoters(voters));
-      Unpacking unpacking = new Unpacking(group, owner, voters);
+      Unpacking unpacking =
+          new Unpacking(
+              storage,
+              owner.nodeId(),
+              exported -> exported.restoredAs(owner.clusterId(), owner.groupId(), voters));
       SnapshotArchive.read(archive, unpacking);
-      SnapshotManifest manifest = await(unpacking.draft.publish());
+      return unpacking.finish();
+    } finally {
+      await(storage.close());
+    }
+  }
+
+  /** Chooses the snapshot with which a new member starts. */
+  interface Successor {
+    /** Returns the new manifest, or null to skip the snapshot. */
+    SnapshotManifest of(SnapshotManifest exported) throws IOException;
+  }
+
+  /** Receives the content of an archive like a snapshot from a leader of the new group. */
+  static final class Unpacking implements SnapshotArchive.Sink {
+    private final LevelDbStorage storage;
+    private final String nodeId;
+    private final Successor successor;
+    private GroupStorage group;
+    private SnapshotDraft draft;
+
+    Unpacking(LevelDbStorage storage, String nodeId, Successor successor) {
+      this.storage = storage;
+      this.nodeId = nodeId;
+      this.successor = successor;
+    }
+
+    @Override
+    public void manifest(SnapshotManifest exported) throws IOException {
+      SnapshotManifest manifest = successor.of(exported);
+      if (manifest != null) {
+        GroupIdentity owner = new GroupIdentity(manifest.clusterId(), manifest.groupId(), nodeId);
+        group = await(storage.open(owner, Runnable::run));
+        await(group.requireVoters(manifest.configuration().voters()));
+        draft = await(group.snapshots().receive(manifest));
+      }
+    }
+
+    @Override
+    public void write(SnapshotFile file, Buffer piece) throws IOException {
+      if (draft != null) {
+        await(draft.append(file.name(), SnapshotChunk.of(piece)));
+      }
+    }
+
+    /** Publishes the snapshot and starts the log after it. Returns null if it was skipped. */
+    SnapshotManifest finish() throws IOException {
+      if (draft == null) {
+        return null;
+      }
+      SnapshotManifest manifest = await(draft.publish());
       await(
           group.write(
               new StorageWrite(
@@ -157,34 +228,8 @@ public final class SnapshotImport {
                   new LogStart(manifest.lastIndex() + 1, manifest.lastTerm()),
                   0,
                   List.of())));
+      await(group.close());
       return manifest;
-    } finally {
-      await(storage.close());
-    }
-  }
-
-  /** Receives the content of an archive like a snapshot from a leader of the new group. */
-  private static final class Unpacking implements SnapshotArchive.Sink {
-    private final GroupStorage group;
-    private final GroupIdentity owner;
-    private final Set<String> voters;
-    private SnapshotDraft draft;
-
-    Unpacking(GroupStorage group, GroupIdentity owner, Set<String> voters) {
-      this.group = group;
-      this.owner = owner;
-      this.voters = voters;
-    }
-
-    @Override
-    public void manifest(SnapshotManifest exported) throws IOException {
-      SnapshotManifest manifest = exported.restoredAs(owner.clusterId(), owner.groupId(), voters);
-      draft = await(group.snapshots().receive(manifest));
-    }
-
-    @Override
-    public void write(SnapshotFile file, Buffer piece) throws IOException {
-      await(draft.append(file.name(), SnapshotChunk.of(piece)));
     }
   }
 
@@ -200,6 +245,8 @@ public final class SnapshotImport {
             || name.equals(OwnerLock.FILE)
             || name.equals(Identity.COPY)
             || name.equals(IdentityFile.NAME)
+            || name.equals(RestoreNote.NAME)
+            || CatalogFiles.NAMES.contains(name)
             || name.equals(SnapshotPaths.ROOT)) {
           Files.move(child, home.resolve(name), StandardCopyOption.ATOMIC_MOVE);
         }

@@ -107,8 +107,8 @@ public final class RaftConsoleBuilder {
 
   /**
    * Lets callers download {@linkplain RaftNode#backup() backups}, which contain all of the group's
-   * data. Each request is authorized and audited as the action {@code backup}. Has no effect
-   * without {@link #enableActions}.
+   * data; on a host, those of every group. Each request is authorized and audited as the action
+   * {@code backup}. Has no effect without {@link #enableActions}.
    */
   public RaftConsoleBuilder enableBackups() {
     this.backups = true;

@@ -9,19 +9,26 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertxraft.ConfigurationStatus;
+import io.vertxraft.GroupOptions;
 import io.vertxraft.GroupState;
 import io.vertxraft.LogCompactedException;
 import io.vertxraft.LogRecord;
+import io.vertxraft.Member;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftEventType;
+import io.vertxraft.RaftHost;
+import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftRole;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.SnapshotResult;
 import io.vertxraft.StateMachine;
 import io.vertxraft.examples.harness.Await;
+import io.vertxraft.impl.backup.ClusterDescription;
 import io.vertxraft.impl.context.PausingClock;
+import io.vertxraft.testkit.LocalNetwork;
+import io.vertxraft.testkit.MemoryStorage;
 import io.vertxraft.testkit.TestGroup;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -90,6 +97,7 @@ class OpenApiTest {
     get("capabilities");
     hostRoutes();
     routesThatNeedRealMembers();
+    backupContents();
 
     assertThat(problems).isEmpty();
     assertThat(api.unused()).as("described, but in no response").isSubsetOf(NOT_PROVOKED);
@@ -236,6 +244,25 @@ class OpenApiTest {
     node.apply(Buffer.buffer("{}")).await();
     List.of("state", "members", "settings", "log").forEach(this::get);
     Await.until(() -> post("actions/check-replicas", "{}").containsKey("result"));
+  }
+
+  private void backupContents() {
+    RaftHostOptions options =
+        new RaftHostOptions().setNodeId("n1").addNode(new Member("n1", "127.0.0.1", 1));
+    RaftHost host =
+        RaftHost.create(
+            vertx,
+            options,
+            new MemoryStorage(),
+            new LocalNetwork().transport(),
+            id -> StateMachine.of(command -> Buffer.buffer()));
+    host.start().compose(started -> host.createGroup("s0", new GroupOptions())).await();
+    serve("real-host", full(RaftConsole.builder(vertx, host)));
+    assertThat(get("backup/contents").getJsonArray("groupIds")).containsExactly("s0");
+    host.advertise(ClusterDescription.SHARDS, "2");
+    host.advertise(ClusterDescription.SHARD_IDS, "s.");
+    assertThat(get("backup/contents").getString("error"))
+        .contains("only 1 of the store's 2 shards");
   }
 
   private void serve(String name, RaftConsoleBuilder builder) {

@@ -11,32 +11,35 @@ import io.vertxraft.cli.impl.http.HttpExchange;
 import io.vertxraft.cli.impl.output.PlainText;
 import io.vertxraft.cli.impl.output.Progress;
 import io.vertxraft.cli.impl.storage.BackupFile;
+import io.vertxraft.cli.impl.storage.BackupReport;
 import io.vertxraft.cli.impl.storage.BackupVerifyCommand;
 import io.vertxraft.leveldb.SnapshotArchive;
 import io.vertxraft.spi.SnapshotManifest;
 import io.vertxraft.spi.StorageException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Downloads a backup from a running member. */
+/** Downloads a backup of a running group or cluster of hosts. */
 @Command(
     name = "backup",
     description = {
       "Downloads a verified backup from a running member.",
       "It contains every write that was acknowledged before the command started. FILE appears only"
-          + " when it is complete, and is never overwritten. Protect it like the storage directory."
+          + " when it is complete, and is never overwritten. Protect it like the storage directory.",
+      "From hosts it takes all groups or fails; name the consoles of all nodes in --url. Each group"
+          + " is consistent in itself, but the groups are saved at different moments."
     },
     subcommands = BackupVerifyCommand.class,
     mixinStandardHelpOptions = true)
 public final class BackupCommand extends ConsoleCommand {
   private static final int PREPARE_SECONDS = 3_600;
-  private static final int SILENCE_SECONDS = 60;
+  private static final long PROGRESS_FROM_BYTES = 16 * 1024 * 1024;
 
   @Parameters(
       arity = "0..1",
@@ -49,6 +52,8 @@ public final class BackupCommand extends ConsoleCommand {
       description =
           "Back up what the member has applied. Needs no quorum, but may miss acknowledged writes.")
   private boolean local;
+
+  private long received;
 
   BackupCommand() {}
 
@@ -66,9 +71,13 @@ public final class BackupCommand extends ConsoleCommand {
     if (toOutput && streams().isInteractive()) {
       throw usageError("standard output is a terminal: redirect it, or name a file");
     }
-    SnapshotManifest manifest;
+    Progress progress = new Progress(err());
+    BackupReport backup;
     try {
-      manifest = toOutput ? download(console, streams().out()) : downloadToFile(console);
+      backup =
+          toOutput
+              ? download(console, streams().out(), progress)
+              : downloadToFile(console, progress);
     } catch (StorageException e) {
       if (e.kind() != StorageException.Kind.CORRUPT) {
         throw e;
@@ -77,85 +86,69 @@ public final class BackupCommand extends ConsoleCommand {
     }
     PrintWriter report = toOutput ? err() : out;
     if (json()) {
-      print(BackupFile.json(manifest).put("archive", file.toString()), report);
+      print(backup.json().put("archive", file.toString()), report);
     } else {
       report.println(
           format(
               "wrote and verified %s: %s",
-              toOutput ? "the backup" : "'" + file + "'", BackupFile.describe(manifest)));
+              toOutput ? "the backup" : "'" + file + "'", backup.text()));
     }
     return ExitCodes.OK;
   }
 
-  private SnapshotManifest downloadToFile(ConsoleClient console) throws IOException {
+  private BackupReport downloadToFile(ConsoleClient console, Progress progress) throws IOException {
     try (BackupFile target = new BackupFile(file)) {
-      SnapshotManifest manifest = download(console, target.out());
-      target.publish();
-      return manifest;
+      BackupReport backup = download(console, target.out(), progress);
+      target.publish(progress);
+      return backup;
     }
   }
 
   /** Copies the archive while verifying it. */
-  private SnapshotManifest download(ConsoleClient console, OutputStream out) throws IOException {
-    try (HttpExchange response =
-        console.backup(new JsonObject().put("local", local), SILENCE_SECONDS)) {
-      return SnapshotArchive.verify(
-          new Copying(console, response.body(), out), console.address() + "api/v1/backup");
+  private BackupReport download(ConsoleClient console, OutputStream out, Progress progress)
+      throws IOException {
+
+    try {
+      return isHost(console)
+          ? BackupReport.of(new ClusterDownload(console, local, progress).writeTo(out))
+          : BackupReport.of(downloadGroup(console, out, progress));
+    } catch (IOException e) {
+      throw new IOException(
+          format("the backup cannot be written to '%s': %s", file, e.getMessage()), e);
     }
   }
 
-  /** Writes what is read from it. Tells a failed download from a corrupt archive. */
-  private final class Copying extends InputStream {
-    private static final long PROGRESS_FROM_BYTES = 16 * 1024 * 1024;
-
-    private final Progress progress = new Progress(err());
-    private final ConsoleClient console;
-    private final InputStream in;
-    private final OutputStream out;
-    private long bytes;
-
-    Copying(ConsoleClient console, InputStream in, OutputStream out) {
-      this.console = console;
-      this.in = in;
-      this.out = out;
+  private static boolean isHost(ConsoleClient console) {
+    try {
+      return console.get("capabilities", Map.of()).getBoolean("host", false);
+    } catch (ConsoleException e) {
+      // A proxy may forward only the backup's route. A host refuses the request that follows.
+      return false;
     }
+  }
 
-    @Override
-    public int read() throws IOException {
-      byte[] one = new byte[1];
-      return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-    }
-
-    @Override
-    public int read(byte[] into, int offset, int length) throws IOException {
-      int count;
-      try {
-        count = in.read(into, offset, length);
-      } catch (IOException e) {
-        throw new ConsoleException(
-            ExitCodes.UNREACHABLE,
-            format(
-                "the backup from %s failed after %s (%s): retry; the member's audit log may name the cause",
-                console.address(), PlainText.bytes(bytes), PlainText.text(e.getMessage())),
-            e);
+  private SnapshotManifest downloadGroup(ConsoleClient console, OutputStream out, Progress progress)
+      throws IOException {
+    received = 0;
+    Download.Listener copy =
+        (chunk, offset, count) -> {
+          out.write(chunk, offset, count);
+          received += count;
+          if (received >= PROGRESS_FROM_BYTES) {
+            progress.update(() -> "received " + PlainText.bytes(received));
+          }
+        };
+    try (HttpExchange response =
+        console.backup(new JsonObject().put("local", local), Download.SILENCE_SECONDS)) {
+      SnapshotManifest manifest =
+          SnapshotArchive.verify(
+              new Download(console, response.body(), copy), console.address() + "api/v1/backup");
+      if (console.address().toString().endsWith("/groups/" + manifest.groupId() + "/")) {
+        err()
+            .println(
+                "raftctl: warning: this is only one group, and cannot restore a sharded store or a cluster of hosts: for that, omit --group");
       }
-      if (count > 0) {
-        write(into, offset, count);
-      }
-      return count;
-    }
-
-    private void write(byte[] from, int offset, int count) throws IOException {
-      try {
-        out.write(from, offset, count);
-      } catch (IOException e) {
-        throw new IOException(
-            format("the backup cannot be written to '%s': %s", file, e.getMessage()), e);
-      }
-      bytes += count;
-      if (bytes >= PROGRESS_FROM_BYTES) {
-        progress.update(() -> "received " + PlainText.bytes(bytes));
-      }
+      return manifest;
     }
   }
 }

@@ -77,6 +77,15 @@ public final class ConsoleClient {
     selected = false;
   }
 
+  /**
+   * Returns a client of the endpoints that answer now, so that a paused node delays no failover.
+   */
+  public ConsoleClient answering() {
+    List<Endpoint> alive =
+        endpoints.stream().filter(endpoint -> probe(endpoint, "capabilities") != null).toList();
+    return alive.isEmpty() ? this : new ConsoleClient(alive, timeoutSeconds, isTimeoutSet);
+  }
+
   /** Probes briefly, because a paused or partitioned member still accepts connections. */
   private void select() {
     int firstAnswering = -1;

@@ -294,6 +294,12 @@ final class Endpoint {
               "the console at %s does not belong to a RaftHost, which this command needs",
               address));
     }
+    if (isHost && route.startsWith("backup")) {
+      return ConsoleException.refused(
+          format(
+              "the console at %s serves no backup of its cluster: turn on its admin actions and backups, or upgrade the node",
+              address));
+    }
     if ("groups".equals(console.getString("kind")) && !HOST_ROUTES.matcher(route).matches()) {
       return new ConsoleException(
           ExitCodes.USAGE,

@@ -1,12 +1,7 @@
 package io.vertxraft.cli.impl.storage;
 
-import static io.vertxraft.impl.text.Text.format;
-
-import io.vertx.core.json.JsonObject;
-import io.vertxraft.cli.impl.output.PlainText;
-import io.vertxraft.cli.impl.output.Timestamps;
-import io.vertxraft.leveldb.SnapshotArchive;
-import io.vertxraft.spi.SnapshotManifest;
+import io.vertxraft.cli.impl.output.Progress;
+import io.vertxraft.cli.impl.output.ProgressStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -45,10 +40,11 @@ public final class BackupFile implements Closeable {
   }
 
   /** Syncs the file, verifies it by reading it back, and renames it. */
-  public void publish() throws IOException {
+  public void publish(Progress progress) throws IOException {
     channel.force(true);
     channel.close();
-    SnapshotArchive.verify(partial);
+    BackupReport unused =
+        BackupReport.verify(new ProgressStream(partial, progress), partial.toString());
     Files.move(partial, target);
     if (target.getFileSystem().supportedFileAttributeViews().contains("posix")) {
       try (FileChannel directory = FileChannel.open(partial.getParent())) {
@@ -62,21 +58,5 @@ public final class BackupFile implements Closeable {
   public void close() throws IOException {
     channel.close();
     Files.deleteIfExists(partial);
-  }
-
-  /** Returns a one-line description of a backup. */
-  public static String describe(SnapshotManifest manifest) {
-    return format(
-        "group %s of cluster %s at index %d, %s, saved %s",
-        manifest.groupId(),
-        manifest.clusterId(),
-        manifest.lastIndex(),
-        PlainText.bytes(manifest.bytes()),
-        Timestamps.moment(manifest.savedAtMs()));
-  }
-
-  /** Returns the description of a backup as JSON. */
-  public static JsonObject json(SnapshotManifest manifest) {
-    return SnapshotDirectoryCommand.json(manifest);
   }
 }

@@ -4,11 +4,10 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.cli.impl.ExitCodes;
 import io.vertxraft.cli.impl.output.PlainText;
 import io.vertxraft.cli.impl.output.StandardStreams;
-import io.vertxraft.leveldb.SnapshotArchive;
-import io.vertxraft.spi.SnapshotManifest;
 import io.vertxraft.spi.StorageException;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -40,14 +39,12 @@ public final class BackupVerifyCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     PrintWriter out = spec.commandLine().getOut();
     try {
-      SnapshotManifest manifest =
+      BackupReport backup =
           file.toString().equals("-")
-              ? SnapshotArchive.verify(StandardStreams.of(spec).in(), "standard input")
-              : SnapshotArchive.verify(file);
+              ? BackupReport.verify(StandardStreams.of(spec).in(), "standard input")
+              : BackupReport.verify(Files.newInputStream(file), file.toString());
       out.println(
-          json
-              ? BackupFile.json(manifest).put("healthy", true).encodePrettily()
-              : "good     " + BackupFile.describe(manifest));
+          json ? backup.json().put("healthy", true).encodePrettily() : "good     " + backup.text());
       return ExitCodes.OK;
     } catch (StorageException e) {
       if (e.kind() != StorageException.Kind.CORRUPT) {

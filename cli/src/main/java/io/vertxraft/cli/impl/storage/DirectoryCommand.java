@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.cli.impl.ExitCodes;
+import io.vertxraft.impl.backup.HostDirectory;
 import io.vertxraft.leveldb.StorageInspector;
 import io.vertxraft.spi.StorageException;
 import io.vertxraft.spi.StorageException.Kind;
@@ -41,12 +42,16 @@ abstract class DirectoryCommand implements Callable<Integer> {
   }
 
   /**
-   * Returns the selected group.
+   * Returns the selected group. A host's registry is selected only by name.
    *
    * @param asked the value of {@code --group}, or null if it was omitted
    */
   String group(StorageInspector storage, String asked) {
-    List<String> groups = storage.groups().stream().map(StorageInspector.Group::groupId).toList();
+    List<String> groups =
+        storage.groups().stream()
+            .map(StorageInspector.Group::groupId)
+            .filter(id -> id.equals(asked) || !HostDirectory.isRegistry(id))
+            .toList();
     if (asked == null && groups.size() != 1) {
       throw usageError("--group is missing: use one of " + groups);
     }

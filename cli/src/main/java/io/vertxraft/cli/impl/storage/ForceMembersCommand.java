@@ -6,6 +6,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
 import io.vertxraft.cli.impl.ExitCodes;
+import io.vertxraft.impl.backup.HostDirectory;
 import io.vertxraft.leveldb.ForcedMembers;
 import io.vertxraft.leveldb.StorageInspector;
 import io.vertxraft.leveldb.StorageOwner;
@@ -58,6 +59,12 @@ final class ForceMembersCommand extends DirectoryCommand {
 
   @Override
   int execute(Path storageDirectory, PrintWriter out) throws IOException {
+    if (HostDirectory.isRegistry(groupId)) {
+      throw usageError(
+          format(
+              "'%s' is the cluster's registry, whose members cannot be forced: start the surviving nodes, and rebuild the registry without the lost ones",
+              groupId));
+    }
     Survivor survivor;
     try (StorageInspector storage = StorageInspector.open(storageDirectory, engine.value())) {
       survivor = storage.survivor(group(storage, groupId));

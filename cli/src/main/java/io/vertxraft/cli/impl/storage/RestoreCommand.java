@@ -2,31 +2,111 @@ package io.vertxraft.cli.impl.storage;
 
 import static io.vertxraft.impl.text.Text.format;
 
-import io.vertxraft.leveldb.SnapshotArchive;
-import io.vertxraft.spi.GroupIdentity;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.cli.impl.output.PlainText;
+import io.vertxraft.cli.impl.output.Progress;
+import io.vertxraft.cli.impl.output.ProgressStream;
+import io.vertxraft.impl.backup.ClusterDescription;
+import io.vertxraft.leveldb.ClusterArchive;
+import io.vertxraft.leveldb.ClusterImport;
 import java.io.IOException;
-import java.nio.file.Path;
+import java.io.InputStream;
+import java.io.PrintWriter;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** Imports a backup, and requires a new cluster id. */
 @Command(
     name = "restore",
     description = {
-      "Initializes an empty directory from a backup, as a member of a new group.",
+      "Initializes an empty directory from a backup, as a member of a new group or cluster.",
       "Run it for each member with the same FILE, cluster, group and members. Then start them with"
           + " --bootstrap never. The cluster id must differ from the backup's, so that the old group,"
-          + " which may keep running, cannot interfere."
+          + " which may keep running, cannot interfere.",
+      "For the backup of a cluster of hosts, the members are all new nodes. Their ids and their"
+          + " number may differ from the original's."
     })
 public final class RestoreCommand extends SnapshotImportCommand {
+  @Option(
+      names = "--replicas",
+      paramLabel = "COUNT",
+      description =
+          "For a cluster of hosts, the replicas of each group (default: as many as it had voters, at most one per node).")
+  private int replicas;
+
   RestoreCommand() {}
 
   @Override
-  void check(Path file, GroupIdentity owner) throws IOException {
-    if (SnapshotArchive.verify(file).clusterId().equals(owner.clusterId())) {
+  void checkSource(String sourceClusterId, Request request) {
+    if (sourceClusterId.equals(request.clusterId())) {
       throw new IllegalArgumentException(
           format(
               "--cluster-id '%s' is that of the backup, so members of the old group could connect: choose a new one",
-              owner.clusterId()));
+              sourceClusterId));
     }
+  }
+
+  @Override
+  void initialize(Request request, PrintWriter out, PrintWriter err) throws IOException {
+    ClusterDescription cluster = ClusterArchive.describe(request.archive());
+    if (cluster == null) {
+      if (replicas != 0) {
+        throw new IllegalArgumentException(
+            "--replicas is set, but the backup holds one group, of which every member has a replica: omit it");
+      }
+      super.initialize(request, out, err);
+      return;
+    }
+    checkSource(cluster.clusterId(), request);
+    // Scripts pass "default", because the option used to be required.
+    if (request.groupId() != null && !request.groupId().equals("default")) {
+      throw new IllegalArgumentException(
+          format(
+              "--group-id is '%s', but the backup holds a whole cluster, whose groups keep their ids: omit it",
+              request.groupId()));
+    }
+    Progress progress = new Progress(err);
+    progress.begin(
+        format("restoring %s from a backup of %d groups", request.nodeId(), cluster.groups()));
+    ClusterImport.Target target =
+        new ClusterImport.Target(
+            request.clusterId(), request.nodeId(), request.members(), replicas);
+    try (InputStream content = new ProgressStream(request.archive(), progress)) {
+      print(
+          request,
+          ClusterImport.run(
+              request.archive(), content, request.directory(), target, request.engine()),
+          out);
+    }
+  }
+
+  private static void print(Request request, ClusterImport.Result result, PrintWriter out) {
+    BackupReport backup = BackupReport.of(result.backup());
+    if (request.json()) {
+      out.println(
+          new JsonObject()
+              .put("clusterId", request.clusterId())
+              .put("nodeId", request.nodeId())
+              .put("directory", request.directory().toString())
+              .put("replicas", result.held())
+              .put("backup", backup.json())
+              .encodePrettily());
+      return;
+    }
+    ClusterDescription source = result.backup().cluster();
+    out.println(
+        format(
+            "initialized node %s of cluster %s with %d replicas, from a backup of %s",
+            request.nodeId(), request.clusterId(), result.held(), backup.text()));
+    out.println(
+        format(
+            "Restore the same file with the same options for each of %s. Then start %s on all of them, with these members and %s.",
+            String.join(", ", request.members()),
+            PlainText.text(source.program()),
+            source.shards() == 0
+                ? "the cluster id " + request.clusterId()
+                : format(
+                    "--cluster-id %s --shards %d --bootstrap never",
+                    request.clusterId(), source.shards())));
   }
 }

@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.cli.impl.ExitCodes;
 import io.vertxraft.cli.impl.output.FailureText;
+import io.vertxraft.impl.backup.HostDirectory;
 import io.vertxraft.leveldb.SnapshotInspector;
 import io.vertxraft.leveldb.SnapshotInspector.Snapshot;
 import java.io.IOException;
@@ -30,13 +31,20 @@ public final class SnapshotExportCommand extends SnapshotDirectoryCommand {
   SnapshotExportCommand() {}
 
   @Override
-  int print(SnapshotInspector storage, List<Snapshot> chosen, PrintWriter out) throws IOException {
+  int print(SnapshotInspector storage, List<Snapshot> all, PrintWriter out) throws IOException {
+    // A registry is never restored, but built from the restored groups.
+    List<Snapshot> chosen =
+        all.stream().filter(each -> !HostDirectory.isRegistry(each.groupId())).toList();
     List<String> groups = chosen.stream().map(Snapshot::groupId).distinct().toList();
     if (groups.size() > 1) {
       throw usageError("--group is missing: use one of " + groups);
     }
     if (chosen.isEmpty()) {
-      throw usageError(format("there are no snapshots in '%s'", storage.directory()));
+      throw usageError(
+          format(
+              "there are no snapshots in '%s'%s",
+              storage.directory(),
+              all.isEmpty() ? "" : " to export: the registry is never restored"));
     }
     Snapshot newest = chosen.get(0);
     export(storage, newest);

@@ -4,7 +4,9 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.cli.impl.ExitCodes;
+import io.vertxraft.leveldb.SnapshotArchive;
 import io.vertxraft.leveldb.SnapshotImport;
+import io.vertxraft.leveldb.StorageEngine;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.SnapshotManifest;
 import io.vertxraft.spi.StorageException;
@@ -53,7 +55,10 @@ public class SnapshotImportCommand implements Callable<Integer> {
       description = "The new cluster.")
   private String clusterId;
 
-  @Option(names = "--group-id", required = true, paramLabel = "ID", description = "The new group.")
+  @Option(
+      names = "--group-id",
+      paramLabel = "ID",
+      description = "The new group (default: the id in FILE).")
   private String groupId;
 
   @Option(names = "--node-id", required = true, paramLabel = "ID", description = "The new member.")
@@ -77,8 +82,63 @@ public class SnapshotImportCommand implements Callable<Integer> {
 
   SnapshotImportCommand() {}
 
-  /** Checks the new member's identity before anything is written. */
-  void check(Path file, GroupIdentity owner) throws IOException {}
+  /**
+   * The checked arguments.
+   *
+   * @param groupId null for the id in the archive
+   */
+  record Request(
+      Path archive,
+      Path directory,
+      String clusterId,
+      String groupId,
+      String nodeId,
+      Set<String> members,
+      StorageEngine engine,
+      boolean json) {}
+
+  /** Checks the source's cluster id before anything is written. */
+  void checkSource(String sourceClusterId, Request request) {}
+
+  /** Initializes the directory, and prints the result. */
+  void initialize(Request request, PrintWriter out, PrintWriter err) throws IOException {
+    SnapshotManifest source = SnapshotArchive.verify(archive);
+    checkSource(source.clusterId(), request);
+    GroupIdentity owner =
+        new GroupIdentity(clusterId, groupId == null ? source.groupId() : groupId, nodeId);
+    SnapshotManifest manifest =
+        SnapshotImport.run(archive, directory, owner, request.members(), engine.value());
+    out.println(
+        json
+            ? SnapshotDirectoryCommand.json(manifest)
+                .put("nodeId", nodeId)
+                .put("directory", directory.toString())
+                .encodePrettily()
+            : format(
+                "initialized %s from the snapshot at index %d, term %d: %d bytes in"
+                    + " %d files, members %s; the log continues after index %d",
+                owner,
+                manifest.lastIndex() - manifest.skippedIndexes(),
+                manifest.lastTerm(),
+                manifest.bytes(),
+                manifest.files().size(),
+                manifest.configuration(),
+                manifest.lastIndex()));
+    if (!json) {
+      out.printf(
+          Locale.ROOT,
+          "Import the same file for every member. Then start them with --cluster-id %s and"
+              + " --bootstrap never (RaftOptions: bootstrap NEVER), so that nodes with empty"
+              + " directories cannot create a second group.%n",
+          clusterId);
+    }
+    if (!owner.groupId().equals(source.groupId())) {
+      err.println(
+          format(
+              "raftctl: warning: the file holds only group '%s', which is now named '%s'",
+              source.groupId(), owner.groupId()));
+    }
+  }
 
   @Override
   public final Integer call() throws IOException {
@@ -90,7 +150,9 @@ public class SnapshotImportCommand implements Callable<Integer> {
               archive));
     }
     requireId("--cluster-id", clusterId);
-    requireId("--group-id", groupId);
+    if (groupId != null) {
+      requireId("--group-id", groupId);
+    }
     requireId("--node-id", nodeId);
     members.forEach(member -> requireId("--member", member));
     // A duplicate suggests that a member was omitted, which would silently create a smaller group.
@@ -104,34 +166,10 @@ public class SnapshotImportCommand implements Callable<Integer> {
     }
     PrintWriter out = spec.commandLine().getOut();
     try {
-      GroupIdentity owner = new GroupIdentity(clusterId, groupId, nodeId);
-      check(archive, owner);
-      SnapshotManifest manifest =
-          SnapshotImport.run(archive, directory, owner, voters, engine.value());
-      out.println(
-          json
-              ? SnapshotDirectoryCommand.json(manifest)
-                  .put("nodeId", nodeId)
-                  .put("directory", directory.toString())
-                  .encodePrettily()
-              : format(
-                  "initialized %s from the snapshot at index %d, term %d: %d bytes in"
-                      + " %d files, members %s; the log continues after index %d",
-                  owner,
-                  manifest.lastIndex() - manifest.skippedIndexes(),
-                  manifest.lastTerm(),
-                  manifest.bytes(),
-                  manifest.files().size(),
-                  manifest.configuration(),
-                  manifest.lastIndex()));
-      if (!json) {
-        out.printf(
-            Locale.ROOT,
-            "Import the same file for every member. Then start them with --cluster-id %s and"
-                + " --bootstrap never (RaftOptions: bootstrap NEVER), so that nodes with empty"
-                + " directories cannot create a second group.%n",
-            clusterId);
-      }
+      initialize(
+          new Request(archive, directory, clusterId, groupId, nodeId, voters, engine.value(), json),
+          out,
+          spec.commandLine().getErr());
       return ExitCodes.OK;
     } catch (StorageException e) {
       if (e.kind() != Kind.CORRUPT) {

@@ -292,6 +292,9 @@ public final class LocalReplicas {
     if (record.stage() == ReplicaRecord.Stage.ADOPTED) {
       return parts.options().getNodes();
     }
+    if (record.stage() == ReplicaRecord.Stage.RESTORED) {
+      return record.restoredOn().stream().map(parts.nodes()::get).filter(Objects::nonNull).toList();
+    }
     Map<String, Member> byAddress = new LinkedHashMap<>();
     for (Member stored : record.members()) {
       Member known = parts.nodes().get(stored.getNodeId());

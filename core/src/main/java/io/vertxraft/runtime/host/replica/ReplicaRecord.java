@@ -6,6 +6,8 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
+import io.vertxraft.impl.backup.HostDirectory;
+import io.vertxraft.impl.json.JsonLists;
 import io.vertxraft.runtime.host.link.Roster;
 import io.vertxraft.spi.GroupCatalog;
 import java.util.List;
@@ -16,11 +18,13 @@ import java.util.List;
  * @param stage how the replica came to this node
  * @param charter the group's charter; its incarnations are unknown while the stage is {@code
  *     PREPARED}
- * @param identity the group's identity when the replica was created; 0 if it is adopted
+ * @param identity the group's identity when the replica was created; 0 if it is adopted or restored
  * @param admission the index of a committed configuration that lists this replica
  * @param members the nodes that the replica contacts until its log names the members
  * @param coordinatorEpoch identifies what decides a prepared replica's creation: the registry, or
  *     without one the coordinator's process
+ * @param restoredOn the initial voters of a restored replica, whose addresses a restore does not
+ *     know
  */
 public record ReplicaRecord(
     Stage stage,
@@ -28,10 +32,11 @@ public record ReplicaRecord(
     long identity,
     long admission,
     List<Member> members,
-    long coordinatorEpoch) {
+    long coordinatorEpoch,
+    List<String> restoredOn) {
   /** The record of a replica that a plain node has written, which the catalogue holds as empty. */
   static final ReplicaRecord ADOPTED =
-      new ReplicaRecord(Stage.ADOPTED, GroupCharter.ADOPTED, 0, 0, List.of(), 0);
+      new ReplicaRecord(Stage.ADOPTED, GroupCharter.ADOPTED, 0, 0, List.of(), 0, List.of());
 
   private static final int VERSION = 1;
 
@@ -44,7 +49,9 @@ public record ReplicaRecord(
     /** Requested by a leader. It starts empty, and never bootstraps a group. */
     JOINER,
     /** Written by a plain node. */
-    ADOPTED
+    ADOPTED,
+    /** Imported from a cluster's backup. Its first election gives the group an identity. */
+    RESTORED
   }
 
   public static ReplicaRecord prepared(GroupCharter charter, long coordinatorEpoch) {
@@ -57,12 +64,12 @@ public record ReplicaRecord(
 
   private static ReplicaRecord ofFounder(Stage stage, GroupCharter charter, long epoch) {
     List<Member> members = charter.founders().stream().map(GroupCharter::node).toList();
-    return new ReplicaRecord(stage, charter, charter.identity(), 1, members, epoch);
+    return new ReplicaRecord(stage, charter, charter.identity(), 1, members, epoch, List.of());
   }
 
   public static ReplicaRecord joiner(
       GroupCharter charter, long identity, long admission, List<Member> members) {
-    return new ReplicaRecord(Stage.JOINER, charter, identity, admission, members, 0);
+    return new ReplicaRecord(Stage.JOINER, charter, identity, admission, members, 0, List.of());
   }
 
   /**
@@ -85,6 +92,10 @@ public record ReplicaRecord(
     requireVersion("replica", json, VERSION);
     Stage stage = Stage.valueOf(json.getString("stage"));
     GroupCharter charter = GroupCharter.fromJson(json.getJsonObject("charter"));
+    if (stage == Stage.RESTORED) {
+      return new ReplicaRecord(
+          stage, charter, 0, 1, List.of(), 0, JsonLists.strings(json.getJsonArray("restoredOn")));
+    }
     if (stage != Stage.JOINER) {
       return ofFounder(stage, charter, json.getLong("coordinatorEpoch", 0L));
     }
@@ -107,6 +118,9 @@ public record ReplicaRecord(
   }
 
   public JsonObject toJson() {
+    if (stage == Stage.RESTORED) {
+      return HostDirectory.restoredReplica(restoredOn, charter.overrides());
+    }
     JsonObject json =
         new JsonObject()
             .put("version", VERSION)

@@ -1,5 +1,7 @@
 package io.vertxraft.runtime.host.replica;
 
+import static io.vertxraft.impl.text.Text.format;
+
 import io.vertx.core.Future;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.EntryType;
@@ -17,13 +19,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Opens the storage of a replica that a host has created. Such a replica knows its group's identity
  * from the start, and a founder's log begins with the charter's entry, so that no election ever
- * bootstraps the group.
+ * bootstraps the group. A restored replica is the exception: it starts like any imported member.
  */
 final class ReplicaStorage implements RaftStorage {
   /** The term of the first entry. No node leads it. */
@@ -98,9 +101,18 @@ final class ReplicaStorage implements RaftStorage {
       return idleNanos;
     }
 
-    /** The log alone defines the members. */
+    /**
+     * The log alone defines the members, but a restored group needs them all for its first entry.
+     */
     @Override
     public Future<Void> requireVoters(Set<String> voters) {
+      if (!voters.containsAll(record.restoredOn())) {
+        return Future.failedFuture(
+            new IllegalStateException(
+                format(
+                    "it was restored with the members %s, of which this host knows only %s, so its options must list the others",
+                    record.restoredOn(), new TreeSet<>(voters))));
+      }
       return Future.succeededFuture();
     }
 

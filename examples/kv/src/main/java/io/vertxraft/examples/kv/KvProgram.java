@@ -42,9 +42,11 @@ final class KvProgram implements Program<KvApplication> {
 
   private static final String FOR_A_VALUE = ", to hold a value of --value-bytes-max";
 
+  static final String NAME = "raft-kv";
+
   @Override
   public String name() {
-    return "raft-kv";
+    return NAME;
   }
 
   @Override

@@ -7,6 +7,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.vertxraft.examples.kv.ShardLayout.Phase;
 import io.vertxraft.leveldb.impl.directory.DataDirectory;
+import io.vertxraft.leveldb.impl.directory.RestoreNote;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -18,7 +19,8 @@ import java.util.stream.Stream;
 
 /**
  * The file that marks a data directory as sharded. It is written before the storage creates
- * anything, so a directory with data and without it is unsharded. All methods block.
+ * anything, so a directory with data and without it is unsharded, unless a restore has left its
+ * {@link RestoreNote}. All methods block.
  */
 record LayoutFile(Path directory) {
   static final String NAME = "shards.json";
@@ -70,13 +72,16 @@ record LayoutFile(Path directory) {
                   + " --shards %d, %s",
               stored.shards(), wanted.shards(), stored.shards(), COPY_KEYS));
     }
+    if (!Files.exists(directory.resolve(NAME))) {
+      write(stored);
+    }
     return stored;
   }
 
   private ShardLayout read() throws IOException {
     Path file = directory.resolve(NAME);
     if (!Files.exists(file)) {
-      return null;
+      return restored();
     }
     try {
       return ShardLayout.parse(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
@@ -86,6 +91,22 @@ record LayoutFile(Path directory) {
               "%s cannot be read: %s; copy the file from another node of the cluster",
               NAME, e.getMessage()));
     }
+  }
+
+  /** Returns the layout of the backup that the directory was restored from, or null. */
+  private ShardLayout restored() throws IOException {
+    RestoreNote note = RestoreNote.read(directory);
+    if (note == null) {
+      return null;
+    }
+    String program = note.source().program();
+    if (!program.equals(KvProgram.NAME)) {
+      throw refusal(
+          format(
+              "it was restored from a backup of %s; start that program, or use another directory",
+              program));
+    }
+    return new ShardLayout(Phase.CREATED, note.source().shards(), note.replicas());
   }
 
   /** Replaces the file atomically and durably. */

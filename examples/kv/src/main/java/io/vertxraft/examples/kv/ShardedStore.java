@@ -6,6 +6,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Consistency;
 import io.vertxraft.RaftHost;
 import io.vertxraft.StateMachine;
+import io.vertxraft.impl.backup.ClusterDescription;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.server.impl.http.HostedGroups;
 import io.vertxraft.server.impl.http.Problem;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
+import java.util.Map;
 
 /** The map spread over the groups of a host. Any node serves any key. */
 final class ShardedStore implements KvStore, HostedGroups {
@@ -68,6 +70,17 @@ final class ShardedStore implements KvStore, HostedGroups {
         HEAP_CHECK_INTERVAL_MS,
         id -> host.status().onSuccess(status -> checkHeap(status.replicaCount())));
     return setup.run().onSuccess(this::checkReplicas).mapEmpty();
+  }
+
+  @Override
+  public Map<String, String> description() {
+    return Map.of(
+        ClusterDescription.PROGRAM,
+        KvProgram.NAME,
+        ClusterDescription.SHARDS,
+        Integer.toString(sharding.shards()),
+        ClusterDescription.SHARD_IDS,
+        sharding.groupIdPattern());
   }
 
   private void checkReplicas(ShardLayout layout) {

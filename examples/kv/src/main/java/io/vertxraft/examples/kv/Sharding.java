@@ -49,6 +49,11 @@ public record Sharding(int shards) {
     return "shard-" + "0".repeat(width - number.length()) + number + "-of-" + shards;
   }
 
+  /** Returns a regular expression for the ids of the shards' groups. */
+  String groupIdPattern() {
+    return "shard-[0-9]+-of-" + shards;
+  }
+
   /** Returns the id of the group that holds a key. */
   public String groupOf(KvKey key) {
     return groupId(shardOf(key));

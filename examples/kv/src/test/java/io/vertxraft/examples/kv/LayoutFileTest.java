@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertxraft.examples.kv.ShardLayout.Phase;
+import io.vertxraft.impl.backup.ClusterDescription;
+import io.vertxraft.leveldb.impl.directory.RestoreNote;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,6 +49,19 @@ class LayoutFileTest {
         .hasMessageContaining("--shards is not set; start with --shards 16");
     assertThat(Files.readString(directory.resolve(LayoutFile.NAME))).isEqualTo(GOLDEN);
     assertThat(file.open(SIXTEEN)).isEqualTo(SIXTEEN.in(Phase.CREATED));
+  }
+
+  @Test
+  void a_restored_directory_has_the_program_and_the_shards_of_its_backup() throws IOException {
+    LayoutFile file = new LayoutFile(directory);
+    new RestoreNote(new ClusterDescription("old", "AppGroups", 0, 0, 5, false), 3).write(directory);
+    assertThatThrownBy(() -> file.open(EIGHT)).hasMessageContaining("a backup of AppGroups");
+
+    new RestoreNote(new ClusterDescription("old", "raft-kv", 16, 0, 16, false), 3).write(directory);
+    assertThatThrownBy(file::requireUnsharded).hasMessageContaining("start with --shards 16");
+    assertThatThrownBy(() -> file.open(EIGHT)).hasMessageContaining("start with --shards 16");
+    assertThat(file.open(SIXTEEN)).isEqualTo(SIXTEEN.in(Phase.CREATED));
+    assertThat(Files.readString(directory.resolve(LayoutFile.NAME))).isEqualTo(GOLDEN);
   }
 
   @ParameterizedTest

@@ -56,6 +56,7 @@ public final class HostBackend implements Backend {
 
   @Override
   public Future<Void> start(Vertx vertx, MeterRegistry registry) {
+    groups.description().forEach(host::advertise);
     groups.run(vertx, host).onFailure(refused);
     return RaftMetrics.bind(vertx, host, registry, metricsOptions)
         .onSuccess(bound -> metrics = bound)

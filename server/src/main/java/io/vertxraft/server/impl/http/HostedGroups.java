@@ -4,6 +4,8 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertxraft.RaftHost;
 import io.vertxraft.StateMachine;
+import io.vertxraft.impl.backup.ClusterDescription;
+import java.util.Map;
 
 /** The groups of an application that runs on a {@link RaftHost}. */
 public interface HostedGroups {
@@ -17,6 +19,11 @@ public interface HostedGroups {
    */
   default Future<Void> run(Vertx vertx, RaftHost host) {
     return Future.succeededFuture();
+  }
+
+  /** Returns the host attributes from which a backup takes its {@link ClusterDescription}. */
+  default Map<String, String> description() {
+    return Map.of(ClusterDescription.PROGRAM, "AppGroups");
   }
 
   /** Returns why data requests cannot be served yet, or null. Called on the HTTP context. */

@@ -8,7 +8,6 @@ import io.vertxraft.console.ConsoleAction;
 import io.vertxraft.console.impl.actions.ActionExecutor;
 import io.vertxraft.console.impl.actions.ActionRuns;
 import io.vertxraft.console.impl.cluster.ClusterFrame;
-import io.vertxraft.console.impl.text.WrongParameter;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -46,18 +45,13 @@ final class ActionRoutes {
 
   /** Handles a POST for a backup. */
   void handleBackup(RoutingContext request) {
-    if (!ActionRequests.admits(request)) {
-      return;
-    }
-    requests.read(
+    BackupRoute.admit(
+        requests,
         request,
-        BackupRoute.ACTION,
         call -> {
-          if (call.dryRun()) {
-            Responses.badRequest(request, new WrongParameter("dryRun", "a backup has no dry run"));
-          } else {
-            new BackupRoute(console, request, call.parameters(), call.who()).respond();
-          }
+          AuditedRequest audit =
+              new AuditedRequest(console, BackupRoute.ACTION, call.parameters(), call.who());
+          new BackupRoute(console.node(), request, call.parameters(), audit).respond();
         });
   }
 

@@ -21,8 +21,7 @@ public final class AuditedRequest {
     this(console::audit, action, parameters, who);
   }
 
-  private AuditedRequest(
-      Consumer<AuditLog.Entry> log, String action, JsonObject parameters, String who) {
+  AuditedRequest(Consumer<AuditLog.Entry> log, String action, JsonObject parameters, String who) {
     this.log = log;
     this.action = action;
     this.parameters = parameters;

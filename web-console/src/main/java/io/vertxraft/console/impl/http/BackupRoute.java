@@ -8,9 +8,12 @@ import io.vertx.ext.web.RoutingContext;
 import io.vertxraft.Backup;
 import io.vertxraft.Consistency;
 import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.RaftNode;
+import io.vertxraft.console.impl.actions.ActionRuns;
 import io.vertxraft.console.impl.text.Words;
 import io.vertxraft.console.impl.text.WrongParameter;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Answers one authorized request for a backup, and audits it. Confined to the request's context.
@@ -19,16 +22,34 @@ final class BackupRoute {
   static final String ACTION = "backup";
   private static final String LOCAL = "local";
 
-  private final ConsoleImpl console;
+  private final RaftNode node;
   private final RoutingContext request;
   private final JsonObject parameters;
   private final AuditedRequest audit;
 
-  BackupRoute(ConsoleImpl console, RoutingContext request, JsonObject parameters, String who) {
-    this.console = console;
+  BackupRoute(RaftNode node, RoutingContext request, JsonObject parameters, AuditedRequest audit) {
+    this.node = node;
     this.request = request;
     this.parameters = parameters;
-    this.audit = new AuditedRequest(console, ACTION, parameters, who);
+    this.audit = audit;
+  }
+
+  /** Passes a request for a backup on if it is well-formed and authorized. */
+  static void admit(
+      ActionRequests requests, RoutingContext request, Consumer<ActionRuns.Call> next) {
+    if (ActionRequests.admits(request)) {
+      requests.read(
+          request,
+          ACTION,
+          call -> {
+            if (call.dryRun()) {
+              Responses.badRequest(
+                  request, new WrongParameter("dryRun", "a backup has no dry run"));
+            } else {
+              next.accept(call);
+            }
+          });
+    }
   }
 
   void respond() {
@@ -39,9 +60,7 @@ final class BackupRoute {
           new WrongParameter(LOCAL, "the only parameter of a backup is local: true or false"));
       return;
     }
-    console
-        .node()
-        .backup(local ? Consistency.LOCAL : Consistency.LINEARIZABLE)
+    node.backup(local ? Consistency.LOCAL : Consistency.LINEARIZABLE)
         .onSuccess(this::send)
         .onFailure(this::refuse);
   }

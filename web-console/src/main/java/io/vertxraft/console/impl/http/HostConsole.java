@@ -189,7 +189,8 @@ public final class HostConsole implements RaftConsole {
 
   /** Audits a denied request for an existing action. Thread-safe. */
   void denied(RoutingContext request, String action, String why) {
-    if (setup.hasActions() && actions.names().contains(action)) {
+    if (setup.hasActions()
+        && (actions.names().contains(action) || action.equals(BackupRoute.ACTION))) {
       String who = setup.security().caller(request).toString();
       audit(new AuditLog.Entry(who, action, new JsonObject(), "", "DENIED", why, 0));
     }
@@ -206,6 +207,9 @@ public final class HostConsole implements RaftConsole {
         JsonArray.of("capabilities", "groups", "nodes", "health", "outages", "safe-to-stop");
     if (setup.hasActions()) {
       endpoints.add("actions").add("runs").add("audit");
+    }
+    if (setup.backups()) {
+      endpoints.add("backup");
     }
     JsonObject all =
         new JsonObject()

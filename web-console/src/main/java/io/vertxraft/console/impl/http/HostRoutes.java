@@ -56,6 +56,16 @@ final class HostRoutes {
       router.post(API + "actions/:name").handler(this::act);
       router.route(API + "actions/:name").handler(request -> Pages.notAllowed(request, "POST"));
     }
+    if (setup.backups()) {
+      HostBackupRoutes backups = new HostBackupRoutes(console);
+      get(API + "backup/contents", request -> ok(request, backups::contents));
+      router
+          .post(API + "backup")
+          .handler(
+              request ->
+                  BackupRoute.admit(requests, request, call -> backups.group(request, call)));
+      router.route(API + "backup").handler(request -> Pages.notAllowed(request, "POST"));
+    }
     router.route(GroupsRoutes.GROUPS + "*").handler(this::group);
     router.route().handler(Pages::mountOrNotFound);
   }

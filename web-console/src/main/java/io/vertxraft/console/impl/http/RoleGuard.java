@@ -1,5 +1,6 @@
 package io.vertxraft.console.impl.http;
 
+import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerResponse;
@@ -52,17 +53,18 @@ final class RoleGuard {
     if (access == null) {
       return;
     }
-    router
-        .post(API + "actions/:name")
-        .handler(
-            request -> {
-              Caller caller = access.identify(request.request());
-              if (caller.role() != null && !caller.has(AccessRole.ADMIN)) {
-                String why = Denial.of(request.request(), caller, AccessRole.ADMIN).message();
-                denials.record(request, request.pathParam("name"), why);
-              }
-              request.next();
-            });
+    Handler<RoutingContext> auditDenial =
+        request -> {
+          Caller caller = access.identify(request.request());
+          if (caller.role() != null && !caller.has(AccessRole.ADMIN)) {
+            String why = Denial.of(request.request(), caller, AccessRole.ADMIN).message();
+            denials.record(
+                request, request.pathParams().getOrDefault("name", BackupRoute.ACTION), why);
+          }
+          request.next();
+        };
+    router.post(API + "actions/:name").handler(auditDenial);
+    router.route(API + "backup*").handler(auditDenial);
     protectList(router, access);
     router
         .route(API + "*")

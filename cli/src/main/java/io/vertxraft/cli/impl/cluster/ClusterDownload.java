@@ -1,0 +1,140 @@
+package io.vertxraft.cli.impl.cluster;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.cli.impl.ExitCodes;
+import io.vertxraft.cli.impl.http.ConsoleClient;
+import io.vertxraft.cli.impl.http.ConsoleException;
+import io.vertxraft.cli.impl.http.HttpExchange;
+import io.vertxraft.cli.impl.output.PlainText;
+import io.vertxraft.cli.impl.output.Progress;
+import io.vertxraft.impl.backup.ClusterDescription;
+import io.vertxraft.impl.json.JsonLists;
+import io.vertxraft.leveldb.ClusterArchive;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Base64;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Downloads all groups of a cluster of hosts into one archive, one at a time. */
+final class ClusterDownload {
+  /** How long a group may be unavailable, as during an election or a move. */
+  private static final int PATIENCE_SECONDS = 20;
+
+  private static final long RETRY_MS = 500;
+  private static final String CONTENTS = "backup/contents";
+  private static final String GROUP_IDS = "groupIds";
+  private static final String IDENTITY = "clusterIdentity";
+
+  private final ConsoleClient named;
+  private final boolean local;
+  private final Progress progress;
+  private final JsonObject contents;
+  private ConsoleClient console;
+  private int done;
+  private long bytes;
+
+  /** Lists the groups; fails if the cluster cannot tell that the list is complete. */
+  ClusterDownload(ConsoleClient named, boolean local, Progress progress) {
+    this.named = named;
+    this.local = local;
+    this.progress = progress;
+    this.console = named.answering();
+    this.contents = console.get(CONTENTS, Map.of()).put("local", local);
+  }
+
+  ClusterArchive.Summary writeTo(OutputStream out) throws IOException {
+    ClusterDescription cluster = ClusterDescription.fromJson(contents);
+    ClusterArchive.Writer archive = new ClusterArchive.Writer(out, cluster);
+    progress.begin(
+        format("backing up %d groups of cluster %s", cluster.groups(), cluster.clusterId()));
+    for (String groupId : JsonLists.strings(contents.getJsonArray(GROUP_IDS))) {
+      try (HttpExchange response = open(groupId)) {
+        if (response != null) {
+          archive.add(
+              groupId,
+              overrides(response),
+              new Download(
+                  console,
+                  response.body(),
+                  (chunk, offset, count) -> {
+                    bytes += count;
+                    progress.update(
+                        () ->
+                            format(
+                                "%d of %d groups, %s",
+                                done, cluster.groups(), PlainText.bytes(bytes)));
+                  }));
+        }
+      }
+      done++;
+    }
+    return archive.finish();
+  }
+
+  private JsonObject overrides(HttpExchange response) {
+    String header = response.header(ClusterDescription.OVERRIDES_HEADER);
+    if (header == null) {
+      throw new ConsoleException(
+          ExitCodes.REFUSED,
+          format(
+              "the response of %s lacks the header %s: let the proxy forward it",
+              console.address(), ClusterDescription.OVERRIDES_HEADER));
+    }
+    return new JsonObject(Buffer.buffer(Base64.getDecoder().decode(header)));
+  }
+
+  /** Starts the download of a group, or returns null if it has been destroyed since the listing. */
+  private HttpExchange open(String groupId) {
+    JsonObject request =
+        JsonObject.of("group", groupId, "local", local, IDENTITY, contents.getString(IDENTITY));
+    long beganNanos = System.nanoTime();
+    while (true) {
+      try {
+        return console.backup(request, Download.SILENCE_SECONDS);
+      } catch (ConsoleException e) {
+        if (!e.isRetriable()) {
+          throw incomplete(groupId, e, "");
+        }
+        console = named.answering();
+        if (isDestroyed(groupId)) {
+          return null;
+        }
+        if (ConsoleClient.secondsSince(beganNanos)
+            >= Math.min(PATIENCE_SECONDS, console.timeoutSeconds())) {
+          throw incomplete(
+              groupId,
+              e,
+              ": name the consoles of all nodes in --url, and start the group's replicas, or destroy it if it is lost");
+        }
+        progress.update(() -> "waiting for group " + groupId);
+        ConsoleClient.pause(RETRY_MS);
+      }
+    }
+  }
+
+  /** Only a complete list of the same cluster proves that a group no longer exists. */
+  private boolean isDestroyed(String groupId) {
+    try {
+      JsonObject now = console.get(CONTENTS, Map.of());
+      return Stream.of("clusterId", IDENTITY)
+              .allMatch(key -> contents.getString(key).equals(now.getString(key)))
+          && !now.getJsonArray(GROUP_IDS).contains(groupId);
+    } catch (ConsoleException e) {
+      return false;
+    }
+  }
+
+  private static ConsoleException incomplete(
+      String groupId, ConsoleException cause, String remedy) {
+    return new ConsoleException(
+        cause.exitCode(),
+        format(
+            "there is no backup, because group '%s' cannot be read%s. Cause: %s",
+            PlainText.text(groupId), remedy, cause.getMessage()),
+        cause);
+  }
+}

@@ -1,0 +1,46 @@
+package io.vertxraft.runtime.host.registry;
+
+import io.vertx.core.Future;
+import io.vertxraft.runtime.NodeRuntime;
+import io.vertxraft.runtime.host.link.Roster;
+import io.vertxraft.runtime.host.replica.HostParts;
+import io.vertxraft.runtime.host.replica.Replica;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Lists the groups in this host's replica of the registry. Thread-safe. */
+public final class RegisteredGroups {
+  private RegisteredGroups() {}
+
+  /**
+   * Returns the ids of the live groups, linearizably.
+   *
+   * @return fails without a local replica, without a quorum, and while the registry is being built
+   */
+  public static Future<List<String>> ids(HostParts parts) {
+    Replica own = parts.replicas().get(Roster.REGISTRY);
+    NodeRuntime node = own == null ? null : own.node();
+    if (node == null) {
+      return Future.failedFuture(parts.nodeId() + " runs no replica of the registry");
+    }
+    // Resolving a log position waits until a ReadIndex is applied.
+    return node.resolve(1, 1)
+        .compose(
+            current -> {
+              RegistryState state = (RegistryState) node.stateMachine();
+              return state.roster().isComplete() && own.identity() == parts.roster().registry()
+                  ? Future.succeededFuture(live(state.table()))
+                  : Future.failedFuture("the registry is being built");
+            });
+  }
+
+  private static List<String> live(GroupTable table) {
+    List<String> ids = new ArrayList<>();
+    table.rows().forEachRemaining(row -> ids.add(row.getString("group")));
+    ids.removeIf(
+        id ->
+            table.occupants(id).stream()
+                .noneMatch(group -> group.phase() == Registration.Phase.LIVE));
+    return ids;
+  }
+}

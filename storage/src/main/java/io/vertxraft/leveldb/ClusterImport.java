@@ -1,0 +1,183 @@
+package io.vertxraft.leveldb;
+
+import static io.vertxraft.impl.text.Text.format;
+import static io.vertxraft.leveldb.SnapshotImport.await;
+
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.impl.backup.HostDirectory;
+import io.vertxraft.leveldb.impl.directory.FreeSpace;
+import io.vertxraft.leveldb.impl.directory.IdentityFile;
+import io.vertxraft.leveldb.impl.directory.RestoreNote;
+import io.vertxraft.protocol.MembershipEntry;
+import io.vertxraft.spi.GroupCatalog;
+import io.vertxraft.spi.SnapshotManifest;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+
+/**
+ * Initializes one host of a new cluster from a {@link ClusterArchive}. Internal: only {@code
+ * raftctl} may use this class.
+ *
+ * <p>The replicas are dealt to the nodes in turn, so every node computes the same placement. Each
+ * group then starts as after a {@link SnapshotImport}.
+ */
+public final class ClusterImport {
+  /**
+   * The new host.
+   *
+   * @param nodes the ids of all hosts
+   * @param replicas the number of replicas of each group; 0 for as many as it had voters, and at
+   *     most one per node
+   */
+  public record Target(String clusterId, String nodeId, Set<String> nodes, int replicas) {}
+
+  /**
+   * A finished import.
+   *
+   * @param held the number of groups that have a replica on this host
+   */
+  public record Result(ClusterArchive.Summary backup, int held) {}
+
+  private static final int VOTERS_MAX = 9;
+
+  private final Target target;
+  private final List<String> nodes;
+  private final LevelDbStorage storage;
+  private SnapshotImport.Unpacking unpacking;
+  private int dealt;
+  private int replicasMax;
+  private int held;
+
+  private ClusterImport(Target target, LevelDbStorage storage) {
+    this.target = target;
+    this.nodes = target.nodes().stream().sorted().toList();
+    this.storage = storage;
+  }
+
+  /**
+   * Imports this host's share of an archive, and verifies all of it. Blocks, and fails like {@link
+   * SnapshotImport#run}.
+   *
+   * @param content the bytes of the archive
+   */
+  public static Result run(
+      Path archive, InputStream content, Path directory, Target target, StorageEngine engine)
+      throws IOException {
+    if (!target.nodes().contains(target.nodeId())) {
+      throw new IllegalArgumentException(
+          format("node '%s' is not one of the members %s", target.nodeId(), target.nodes()));
+    }
+    int limit = Math.min(VOTERS_MAX, target.nodes().size());
+    if (target.replicas() < 0 || target.replicas() > limit) {
+      throw new IllegalArgumentException(
+          format(
+              "a group cannot have %d replicas on %d nodes: choose 1 to %d",
+              target.replicas(), target.nodes().size(), limit));
+    }
+    Path home = directory.toAbsolutePath().normalize();
+    SnapshotImport.requireEmpty(home);
+    return SnapshotImport.stage(
+        home,
+        Files.size(archive),
+        FreeSpace.ofFileSystem(),
+        building -> {
+          LevelDbStorage storage =
+              LevelDbStorage.create(
+                  new LevelDbOptions().setDirectory(building.toString()).setEngine(engine));
+          try {
+            return new ClusterImport(target, storage).fill(content, archive.toString(), building);
+          } finally {
+            await(storage.close());
+          }
+        });
+  }
+
+  private Result fill(InputStream content, String name, Path building) throws IOException {
+    GroupCatalog catalog =
+        await(storage.catalog(target.clusterId(), target.nodeId(), Runnable::run));
+    await(catalog.putHostRecord(HostDirectory.restoredHost()));
+    ClusterArchive.Summary backup =
+        ClusterArchive.read(
+            content,
+            name,
+            overrides -> {
+              finishGroup();
+              unpacking =
+                  new SnapshotImport.Unpacking(
+                      storage, target.nodeId(), exported -> create(exported, overrides));
+              return unpacking;
+            });
+    finishGroup();
+    new RestoreNote(backup.cluster(), replicasMax).write(building);
+    return new Result(backup, held);
+  }
+
+  private void finishGroup() throws IOException {
+    if (unpacking != null && unpacking.finish() != null) {
+      held++;
+    }
+  }
+
+  /** Places a group, and returns the manifest of its new local replica, or null if it gets none. */
+  private SnapshotManifest create(SnapshotManifest exported, JsonObject overrides)
+      throws IOException {
+    int count =
+        target.replicas() > 0 ? target.replicas() : Math.min(nodes.size(), voterCount(exported));
+    replicasMax = Math.max(replicasMax, count);
+    Set<String> voters = new TreeSet<>();
+    while (voters.size() < count) {
+      voters.add(nodes.get(dealt++ % nodes.size()));
+    }
+    if (!voters.contains(target.nodeId())) {
+      return null;
+    }
+    SnapshotManifest manifest = successor(exported, voters);
+    byte[] record = HostDirectory.restoredReplica(voters, overrides).toBuffer().getBytes();
+    long incarnation = MembershipEntry.Member.imported(manifest.lastIndex(), IdentityFile.draw());
+    await(
+        storage.change(
+            null,
+            Runnable::run,
+            opened -> opened.groups().create(manifest.groupId(), record, incarnation)));
+    return manifest;
+  }
+
+  /**
+   * Counts the target roles, because a move or a lost disk changes the present ones for a while.
+   */
+  private static int voterCount(SnapshotManifest exported) {
+    long wished =
+        exported.membership().members().stream()
+            .filter(member -> member.wish() == MembershipEntry.Seat.VOTER)
+            .count();
+    return wished > 0 ? (int) wished : Math.max(1, exported.configuration().voters().size());
+  }
+
+  /**
+   * The voters take part in the gap, so replicas that disagree on them never count for each other.
+   */
+  private SnapshotManifest successor(SnapshotManifest exported, Set<String> voters) {
+    String placed = target.clusterId() + "/" + String.join(",", voters);
+    String name = UUID.nameUUIDFromBytes(placed.getBytes(StandardCharsets.UTF_8)).toString();
+    SnapshotManifest next = exported.restoredAs(name, exported.groupId(), voters);
+    return new SnapshotManifest(
+        target.clusterId(),
+        next.groupId(),
+        next.lastIndex(),
+        next.lastTerm(),
+        next.term(),
+        next.configuration(),
+        next.sessions(),
+        next.savedAtMs(),
+        next.files(),
+        next.membership(),
+        next.skippedIndexes());
+  }
+}

@@ -1,0 +1,124 @@
+package io.vertxraft.leveldb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.spi.GroupCatalog;
+import io.vertxraft.spi.StorageException;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The golden archive has the two shards of a key-value store. */
+class ClusterArchiveTest {
+  @TempDir Path home;
+
+  private static byte[] golden() throws IOException {
+    try (InputStream in = ClusterArchiveTest.class.getResourceAsStream("/golden/cluster-1.zip")) {
+      return in.readAllBytes();
+    }
+  }
+
+  private static ClusterArchive.Summary verify(byte[] archive) throws IOException {
+    return ClusterArchive.verify(new ByteArrayInputStream(archive), "backup");
+  }
+
+  /** Repacks the golden archive; an edit returns null to drop an entry. */
+  private static byte[] edited(BiFunction<String, byte[], byte[]> edit) throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (ZipInputStream in = new ZipInputStream(new ByteArrayInputStream(golden()));
+        ZipOutputStream out = new ZipOutputStream(bytes)) {
+      for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
+        byte[] content = edit.apply(entry.getName(), in.readAllBytes());
+        if (content != null) {
+          out.putNextEntry(new ZipEntry(entry.getName()));
+          out.write(content);
+        }
+      }
+    }
+    return bytes.toByteArray();
+  }
+
+  private ClusterImport.Result restore(byte[] archive, String node, String... nodes)
+      throws IOException {
+    return ClusterImport.run(
+        Files.write(home.resolve("backup.zip"), archive),
+        new ByteArrayInputStream(archive),
+        home.resolve(node),
+        new ClusterImport.Target("new", node, Set.of(nodes), 2),
+        StorageEngine.AUTO);
+  }
+
+  private long startIndex(String node) throws IOException {
+    try (StorageInspector storage = StorageInspector.open(home.resolve(node))) {
+      return storage.groups().get(0).firstIndex();
+    }
+  }
+
+  @Test
+  void version_1_is_read_and_a_later_one_is_not_called_corrupt() throws IOException {
+    ClusterArchive.Summary backup = verify(golden());
+    assertThat(backup.groupIds()).containsExactly("shard-0-of-2", "shard-1-of-2");
+    assertThat(backup.cluster().program()).isEqualTo("raft-kv");
+    assertThat(backup.cluster().shards()).isEqualTo(2);
+
+    byte[] later = edited((name, content) -> JsonObject.of("version", 2).toBuffer().getBytes());
+    assertThatThrownBy(() -> verify(later)).hasMessageContaining("has format version 2");
+  }
+
+  @Test
+  void a_truncated_archive_is_corrupt() throws IOException {
+    byte[] whole = golden();
+    for (int length = whole.length - 1; length >= 0; length -= 7) {
+      byte[] part = Arrays.copyOf(whole, length);
+      assertThatThrownBy(() -> verify(part))
+          .isInstanceOfSatisfying(
+              StorageException.class,
+              e -> assertThat(e.kind()).isEqualTo(StorageException.Kind.CORRUPT));
+    }
+  }
+
+  @Test
+  void an_archive_that_lacks_a_group_restores_nothing() throws IOException {
+    byte[] part = edited((name, content) -> name.contains("shard-1") ? null : content);
+
+    assertThatThrownBy(() -> restore(part, "a", "a", "b"))
+        .hasMessageContaining("a group is missing");
+    assertThat(home.resolve("a")).isEmptyDirectory();
+  }
+
+  @Test
+  void only_replicas_with_the_same_voters_are_the_same_import() throws IOException {
+    restore(golden(), "a", "a", "b");
+    restore(golden(), "b", "b", "a");
+    restore(golden(), "c", "a", "c");
+
+    assertThat(startIndex("a")).isEqualTo(startIndex("b")).isNotEqualTo(startIndex("c"));
+  }
+
+  @Test
+  void a_node_without_replicas_is_marked_as_restored() throws IOException {
+    assertThat(restore(golden(), "e", "a", "b", "c", "d", "e").held()).isZero();
+
+    LevelDbStorage storage =
+        LevelDbStorage.create(new LevelDbOptions().setDirectory(home.resolve("e").toString()));
+    GroupCatalog catalog = storage.catalog("new", "e", Runnable::run).await();
+    storage.close().await();
+    assertThat(catalog.hostRecord())
+        .asString(StandardCharsets.UTF_8)
+        .isEqualTo("{\"version\":1,\"registry\":{\"restored\":true}}");
+  }
+}
