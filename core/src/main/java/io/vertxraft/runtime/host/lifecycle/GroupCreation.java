@@ -148,6 +148,12 @@ final class GroupCreation {
     if (calls.isClosed()) {
       throw LifecycleErrors.closed(parts.nodeId());
     }
+    return parts.cluster().isRestored() && !parts.roster().exists()
+        ? unlessFound(request, () -> dispatch(request))
+        : dispatch(request);
+  }
+
+  private Future<Void> dispatch(Request request) {
     return founding
         .hasRegistry()
         .compose(

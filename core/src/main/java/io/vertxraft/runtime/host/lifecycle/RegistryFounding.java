@@ -9,6 +9,7 @@ import io.vertxraft.Member;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.impl.json.JsonLists;
 import io.vertxraft.logging.Logs;
+import io.vertxraft.runtime.context.GuardedCalls;
 import io.vertxraft.runtime.host.link.KnownCluster;
 import io.vertxraft.runtime.host.link.Roster;
 import io.vertxraft.runtime.host.liveness.PeerHost;
@@ -100,16 +101,7 @@ final class RegistryFounding {
     this.calls = calls;
     this.registry = registry;
     this.launch = launch;
-    parts
-        .calls()
-        .handle(
-            SURVEY,
-            (from, request) ->
-                parts
-                    .cluster()
-                    .adoptFrom(request)
-                    .compose(stored -> registry.removeFormerRegistry())
-                    .map(removed -> answer()));
+    parts.calls().handle(SURVEY, (from, request) -> accept(request));
     parts
         .calls()
         .handle(
@@ -129,6 +121,18 @@ final class RegistryFounding {
     return !parts.roster().exists()
         && !parts.cluster().isRestored()
         && parts.replicas().hasHistory();
+  }
+
+  /** Never fails with the exception by which an earlier release refuses the request. */
+  private Future<JsonObject> accept(JsonObject request) {
+    return GuardedCalls.guarded(() -> parts.cluster().adoptFrom(request))
+        .compose(stored -> registry.removeFormerRegistry())
+        .map(removed -> answer())
+        .recover(
+            cause ->
+                Future.failedFuture(
+                    LifecycleErrors.rejected(
+                        Rejected.Reason.NODE_UNAVAILABLE, String.valueOf(cause.getMessage()))));
   }
 
   private JsonObject answer() {

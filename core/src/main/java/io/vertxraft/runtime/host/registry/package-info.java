@@ -31,8 +31,9 @@
  *       release, and only such proof lets a host create groups without a registry.
  *   <li><b>Limits.</b> Nodes that are declared lost, or were decommissioned, are not waited for. If
  *       they return with a group whose id has been reused, both groups are registered and raise an
- *       alarm. Empty nodes that list only each other cannot be told from a new cluster. Identities
- *       of destroyed groups are kept, like tombstones.
+ *       alarm. Empty nodes that list only each other cannot be told from a new cluster. A node that
+ *       only emptied nodes knew is not waited for either. Identities of destroyed groups are kept,
+ *       like tombstones.
  * </ul>
  */
 package io.vertxraft.runtime.host.registry;

@@ -1,0 +1,54 @@
+package io.vertxraft.runtime.host.registry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.Command;
+import io.vertxraft.runtime.host.link.Roster;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The golden log has every operation, including delayed and conflicting ones. */
+class RegistryFormatTest {
+  private static List<String> golden(String name) throws IOException {
+    try (InputStream in = RegistryFormatTest.class.getResourceAsStream(name)) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
+    }
+  }
+
+  private static List<String> encode(Roster roster, GroupTable table) {
+    List<String> lines =
+        new ArrayList<>(List.of(JsonObject.of("version", 1, "roster", roster.toJson()).encode()));
+    table.rows().forEachRemaining(row -> lines.add(row.encode()));
+    return lines;
+  }
+
+  @Test
+  void theGoldenLogGivesTheGoldenSnapshot() throws IOException {
+    RegistryState state = new RegistryState();
+    long index = 0;
+    for (String entry : golden("log-1.jsonl")) {
+      assertThat(state.apply(List.of(Command.of(++index, Buffer.buffer(entry)))).succeeded())
+          .isTrue();
+    }
+
+    assertThat(encode(state.roster(), state.table())).isEqualTo(golden("snapshot-1.jsonl"));
+  }
+
+  @Test
+  void theGoldenSnapshotLoadsWithItsIndexes() throws IOException {
+    List<String> lines = golden("snapshot-1.jsonl");
+    GroupTable table = new GroupTable();
+    lines.stream().skip(1).map(JsonObject::new).forEach(table::load);
+
+    assertThat(encode(Roster.fromJson(new JsonObject(lines.get(0)).getJsonObject("roster")), table))
+        .isEqualTo(lines);
+    assertThat(table.duplicates()).containsExactly("double");
+    assertThat(table.ending()).containsExactly("made");
+  }
+}
