@@ -3,9 +3,12 @@ package io.vertxraft.testkit.cli;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.testkit.impl.host.HostMark;
+import io.vertxraft.testkit.impl.host.HostPlan;
 import io.vertxraft.testkit.impl.host.HostSimulation;
 import io.vertxraft.testkit.impl.host.HostSimulation.Result;
 import io.vertxraft.testkit.impl.host.HostSizing;
+import io.vertxraft.testkit.run.Shrinker;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -30,6 +33,7 @@ final class HostCommands {
   private long seeds;
   private long virtualMs;
   private int failures;
+  private Result firstFailure;
 
   HostCommands(SimulatorOptions options, PrintStream out) {
     this.options = options;
@@ -42,7 +46,13 @@ final class HostCommands {
     return ExitCode.OK;
   }
 
-  int simulate() throws InterruptedException {
+  int simulate() throws IOException, InterruptedException {
+    if (options.plan() != null) {
+      HostPlan plan = PlanFiles.read(options.plan(), HostPlan::fromJson);
+      add(run(plan));
+      conclude(plan);
+      return failures == 0 ? ExitCode.OK : EXIT_VIOLATION;
+    }
     long start = System.nanoTime();
     AtomicLong next = new AtomicLong(options.firstSeed());
     Callable<Void> worker = () -> work(next);
@@ -55,6 +65,13 @@ final class HostCommands {
       throw new IllegalStateException(e.getCause().getMessage(), e.getCause());
     } finally {
       pool.shutdownNow();
+    }
+    if (firstFailure != null || options.isSingle()) {
+      conclude(
+          HostPlan.draw(
+              firstFailure == null ? options.firstSeed() : firstFailure.seed(),
+              options.groups(),
+              options.timeMs()));
     }
     List<HostMark> missed = new ArrayList<>(List.of(HostMark.values()));
     missed.removeAll(marks.keySet());
@@ -79,6 +96,31 @@ final class HostCommands {
     return failures == 0 && !incomplete ? ExitCode.OK : EXIT_VIOLATION;
   }
 
+  private static Result run(HostPlan plan) {
+    return HostSimulation.run(plan, hosts -> {});
+  }
+
+  /** Shrinks and saves a plan, if that is requested. */
+  private void conclude(HostPlan plan) throws IOException {
+    HostPlan smallest = plan;
+    if (firstFailure != null && options.shrink()) {
+      AtomicLong runs = new AtomicLong();
+      smallest =
+          plan.shrink(
+              fewer ->
+                  runs.incrementAndGet() <= Shrinker.RUNS_MAX
+                      && run(fewer).violates(firstFailure.violation().oracleId()));
+      out.println(
+          format("shrunk from %d steps to %d", plan.steps().size(), smallest.steps().size()));
+      Result result = run(smallest);
+      result.journal().forEach(out::println);
+      out.println("  " + result.violation().getMessage());
+    }
+    if (options.savePlan() != null) {
+      PlanFiles.save(smallest.toJson(), options.savePlan(), out);
+    }
+  }
+
   private Void work(AtomicLong next) {
     long seed;
     while ((seed = next.getAndIncrement()) <= options.lastSeed() && !isDone()) {
@@ -97,27 +139,30 @@ final class HostCommands {
   }
 
   private synchronized void add(Result result) {
+    boolean isSingle = options.isSingle() || options.plan() != null;
     seeds++;
     virtualMs += result.virtualMs();
     result.marks().forEach((mark, count) -> marks.merge(mark, count, Long::sum));
-    if (options.isSingle()) {
+    if (isSingle) {
       result.journal().forEach(out::println);
     }
-    if (options.isSingle() || result.violation() != null) {
+    if (isSingle || result.violation() != null) {
       out.println(result);
     }
     if (result.violation() != null) {
-      failures++;
+      firstFailure = failures++ == 0 ? result : firstFailure;
       out.println("  " + result.violation().getMessage());
-      if (options.isSingle() && result.violation().getCause() != null) {
+      if (isSingle && result.violation().getCause() != null) {
         result.violation().getCause().printStackTrace(out);
       }
       out.println(
-          format(
-              "reproduce with: --hosts --groups %d --seed %d%s",
-              options.groups(),
-              result.seed(),
-              options.timeMs() == 0 ? "" : " --time " + options.timeMs() + "ms"));
+          options.plan() != null
+              ? "reproduce with: --plan " + options.plan()
+              : format(
+                  "reproduce with: --hosts --groups %d --seed %d%s",
+                  options.groups(),
+                  result.seed(),
+                  options.timeMs() == 0 ? "" : " --time " + options.timeMs() + "ms"));
     }
   }
 }

@@ -1,7 +1,5 @@
 package io.vertxraft.testkit.cli;
 
-import io.vertx.core.json.DecodeException;
-import io.vertx.core.json.JsonObject;
 import io.vertxraft.testkit.run.Recording;
 import io.vertxraft.testkit.run.Shrinker;
 import io.vertxraft.testkit.run.Simulation;
@@ -13,8 +11,6 @@ import io.vertxraft.testkit.run.SimulationResult;
 import java.io.Console;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
@@ -92,7 +88,9 @@ public final class SimulatorMain {
   }
 
   private int run() throws IOException, InterruptedException {
-    if (options.hosts()) {
+    if (options.hosts()
+        || (options.plan() != null
+            && PlanFiles.read(options.plan(), json -> json.containsKey("hostPlan")))) {
       return new HostCommands(options, out).simulate();
     }
     if (options.sizingNodes() > 0) {
@@ -111,7 +109,7 @@ public final class SimulatorMain {
       return TraceCommands.check(options.checkTrace(), out);
     }
     if (options.plan() != null) {
-      return detail(readPlan(options.plan()));
+      return detail(PlanFiles.read(options.plan(), SimulationPlan::fromJson));
     }
     if (options.isSingle()) {
       return detail(planOf(options.firstSeed()));
@@ -205,7 +203,7 @@ public final class SimulatorMain {
     }
     if (result.ok()) {
       if (options.savePlan() != null) {
-        savePlan(plan);
+        PlanFiles.save(plan.toJson(), options.savePlan(), out);
       }
       return ExitCode.OK;
     }
@@ -241,25 +239,7 @@ public final class SimulatorMain {
         options.profile(),
         options.timeMs() == 0 ? "" : " --time " + options.timeMs() + "ms");
     if (options.savePlan() != null) {
-      savePlan(smallest);
-    }
-  }
-
-  private void savePlan(SimulationPlan plan) throws IOException {
-    try {
-      Files.writeString(
-          options.savePlan(), plan.toJson().encodePrettily() + System.lineSeparator());
-    } catch (IOException e) {
-      throw new IOException("cannot write the plan: " + e, e);
-    }
-    out.println("plan written to " + options.savePlan());
-  }
-
-  private static SimulationPlan readPlan(Path file) throws IOException {
-    try {
-      return SimulationPlan.fromJson(new JsonObject(Files.readString(file)));
-    } catch (IOException | DecodeException | ClassCastException e) {
-      throw new IOException("cannot read the plan " + file + ": " + e, e);
+      PlanFiles.save(smallest.toJson(), options.savePlan(), out);
     }
   }
 }

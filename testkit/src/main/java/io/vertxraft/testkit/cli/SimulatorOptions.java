@@ -278,6 +278,9 @@ final class SimulatorOptions {
             ? List.of(
                 "--hosts",
                 "--groups",
+                "--plan",
+                "--save-plan",
+                "--shrink",
                 "--seeds",
                 "--seed",
                 "--time",

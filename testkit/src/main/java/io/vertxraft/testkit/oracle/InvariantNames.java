@@ -33,6 +33,7 @@ final class InvariantNames {
       case "I19" -> "Permanent Destruction";
       case "I20" -> "Safe Deletion";
       case "I21" -> "Unique Incarnation";
+      case "I30" -> "Unique Group";
       case "I22" -> "Successor Group";
       case "I23" -> "Command Admission";
       case "I24" -> "No False Conflict";

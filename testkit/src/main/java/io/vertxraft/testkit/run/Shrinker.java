@@ -1,6 +1,7 @@
 package io.vertxraft.testkit.run;
 
 import io.vertxraft.consensus.Choice;
+import io.vertxraft.testkit.impl.shrink.DeltaDebugging;
 import io.vertxraft.testkit.run.SimulationPlan.Ending;
 import io.vertxraft.testkit.run.SimulationPlan.Links;
 import io.vertxraft.testkit.run.SimulationPlan.Load;
@@ -61,7 +62,7 @@ public final class Shrinker {
         // Events after the violation are irrelevant.
         attempt(p -> p.withMs(Math.min(p.ms(), best.virtualMs() + 1)));
       }
-      fewerFaults();
+      DeltaDebugging.reduce(best.plan().faults(), fewer -> attempt(p -> p.withFaults(fewer)));
       fewerChoices();
       simplerWorld();
     } while (size(best.plan()) < before && runs < runsMax);
@@ -90,32 +91,6 @@ public final class Shrinker {
     }
     best = result;
     return true;
-  }
-
-  private void fewerFaults() {
-    int chunk = Math.max(1, best.plan().faults().size() / 2);
-    while (chunk >= 1 && runs < runsMax) {
-      boolean removed = false;
-      int from = 0;
-      while (from < best.plan().faults().size() && runs < runsMax) {
-        if (attempt(without(from, chunk))) {
-          removed = true;
-        } else {
-          from += chunk;
-        }
-      }
-      if (!removed || chunk > best.plan().faults().size()) {
-        chunk /= 2;
-      }
-    }
-  }
-
-  private static UnaryOperator<SimulationPlan> without(int from, int count) {
-    return plan -> {
-      List<Fault> left = new ArrayList<>(plan.faults());
-      left.subList(from, Math.min(left.size(), from + count)).clear();
-      return plan.withFaults(left);
-    };
   }
 
   private void fewerChoices() {

@@ -55,6 +55,17 @@ class SimulatorMainTest {
   }
 
   @Test
+  void aSavedPlanOfHostsGivesTheSameRun(@TempDir Path folder) throws InterruptedException {
+    String file = folder.resolve("hosts.json").toString();
+    assertThat(run("--hosts", "--groups", "2", "--seed", "3", "--time", "5s", "--save-plan", file))
+        .isZero();
+    assertThat(run("--plan", file)).isZero();
+
+    List<String> verdicts = output().lines().filter(line -> line.startsWith("seed 3: ok")).toList();
+    assertThat(verdicts).hasSize(2).containsOnly(verdicts.get(0));
+  }
+
+  @Test
   void aSizingRunPrintsIdleTrafficAndFailoverTimes() throws InterruptedException {
     assertThat(run("--sizing", "3x6")).isZero();
 

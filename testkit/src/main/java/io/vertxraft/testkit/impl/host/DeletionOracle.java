@@ -9,6 +9,7 @@ import io.vertxraft.testkit.sim.SimDisk;
 import io.vertxraft.testkit.sim.SimLoop;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -22,6 +23,9 @@ final class DeletionOracle {
 
   /** A deleted replica's incarnation never returns. */
   static final String INCARNATION = "I21";
+
+  /** One id never has two live groups. */
+  static final String UNIQUE_GROUP = "I30";
 
   private record Key(String nodeId, String groupId, long incarnation) {}
 
@@ -52,6 +56,20 @@ final class DeletionOracle {
               "%s runs group %s with the incarnation %016x of a replica that it has deleted",
               host.nodeId(), groupId, incarnation),
           null);
+    }
+  }
+
+  /** The first replica of a group has started. */
+  void begun(GroupHistory group, List<SimHost> hosts) {
+    for (SimHost host : hosts) {
+      GroupHistory other = groupOf(host, group.groupId());
+      if (other != null
+          && other != group
+          && other.destroyedAt() == 0
+          && !group.groupId().equals(Roster.REGISTRY)) {
+        throw oracles.violation(
+            UNIQUE_GROUP, format("%s has started while %s holds %s", group, host.nodeId(), other));
+      }
     }
   }
 

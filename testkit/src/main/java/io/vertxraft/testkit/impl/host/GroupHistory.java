@@ -26,6 +26,7 @@ import io.vertxraft.testkit.oracle.ReplicaEquality;
 import io.vertxraft.testkit.oracle.SnapshotContent;
 import io.vertxraft.testkit.oracle.StateMachineSafety;
 import io.vertxraft.testkit.sim.SimLoop;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,9 @@ final class GroupHistory {
   private MembershipEntry membership = MembershipEntry.UNKNOWN;
   private long destroyedAt;
   private long scanned;
+
+  /** The log index of each applied command, by the hash of its payload. */
+  private final Map<Long, Long> applied = new HashMap<>();
 
   GroupHistory(
       SimLoop loop, String groupId, long identity, List<String> nodeIds, Configuration initial) {
@@ -94,6 +98,20 @@ final class GroupHistory {
   long destroyedAt() {
     scan();
     return destroyedAt;
+  }
+
+  /** Records a forced destruction, which has no entry. */
+  void discard() {
+    destroyedAt = destroyedAt() == 0 ? Long.MAX_VALUE : destroyedAt;
+  }
+
+  void applied(long payloadHash, long index) {
+    applied.putIfAbsent(payloadHash, index);
+  }
+
+  /** Returns where a command was applied, or -1. */
+  long indexOf(long payloadHash) {
+    return applied.getOrDefault(payloadHash, -1L);
   }
 
   private void scan() {

@@ -15,7 +15,7 @@ import java.util.Map;
 final class HostClients {
   private final HostRun run;
   private final SimHosts hosts;
-  private final SimRandom random;
+  private final CallHistory history;
 
   /** The reply with the highest index that a client has received from each group. */
   private final Map<GroupHistory, Long> acknowledged = new HashMap<>();
@@ -23,25 +23,23 @@ final class HostClients {
   HostClients(HostRun run) {
     this.run = run;
     this.hosts = run.hosts;
-    this.random = hosts.loop().random("host clients");
+    this.history = new CallHistory(hosts);
   }
 
-  /** Starts the bursts. They are rare enough for most groups to be quiescent most of the time. */
-  void start() {
-    run.repeat(
-        random, random.between(run.electionTimeoutMs / 8, run.electionTimeoutMs), this::burst);
+  void requireLinearizable() {
+    history.check();
   }
 
-  private void burst() {
+  void burst(SimRandom random) {
     String groupId = HostRun.pick(random, run.groupIds);
     long calls = random.chance(0.5) ? 1 : random.between(2, 30);
     long spanMs = random.between(1, 4 * run.electionTimeoutMs);
     for (int i = 0; i < calls; i++) {
-      run.later(random.below(spanMs), () -> call(groupId));
+      run.later(random.below(spanMs), () -> call(groupId, random));
     }
   }
 
-  private void call(String groupId) {
+  private void call(String groupId, SimRandom random) {
     SimHost host = run.anyHost(random);
     if (host == null) {
       return;
@@ -62,6 +60,7 @@ final class HostClients {
     return host.api()
         .group(groupId)
         .apply(command)
+        .onComplete(history.begin(groupId, command))
         .onFailure(cause -> run.requireExpected("a write to " + groupId, cause))
         .onSuccess(
             bytes -> {
@@ -83,6 +82,7 @@ final class HostClients {
     host.api()
         .group(groupId)
         .read(consistency, Buffer.buffer("?"))
+        .onComplete(history.begin(groupId, null))
         .onFailure(cause -> run.requireExpected("a read of " + groupId, cause))
         .onSuccess(
             bytes -> {

@@ -10,6 +10,7 @@ import io.vertxraft.testkit.sim.SimRandom;
 import io.vertxraft.testkit.sim.StorageCallMoment;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -18,25 +19,25 @@ final class HostFaults {
   private final HostRun run;
   private final SimHosts hosts;
   private final SimNetwork network;
-  private final SimRandom random;
-  private final double disturbance;
+
+  /** The random numbers of the current step. */
+  private SimRandom random;
 
   /** The processes that are closing or whose storage may have failed, by node. */
   private final Map<String, RaftHost> doomed = new TreeMap<>();
 
-  private boolean mayWipe;
+  private int wipes;
   private SimHost wiped;
 
   /**
-   * @param mayWipe whether one node may lose its disk, which every group of three survives
+   * @param wipes how many disks may be lost
    */
-  HostFaults(HostRun run, boolean mayWipe) {
+  HostFaults(HostRun run, int wipes) {
     this.run = run;
     this.hosts = run.hosts;
     this.network = hosts.network();
     this.random = hosts.loop().random("host faults");
-    this.disturbance = random.fraction() * 0.4;
-    this.mayWipe = mayWipe;
+    this.wipes = wipes;
   }
 
   void start() {
@@ -62,14 +63,6 @@ final class HostFaults {
       host.machine().disk().latency(random.between(100_000, timeoutNanos / 100), 500_000);
       host.machine().clock().setRate(0.98 + random.fraction() * 0.04);
     }
-    run.repeat(random, random.between(1, 10) * run.electionTimeoutMs, this::strike);
-  }
-
-  /** Sometimes injects a fault into an operation that has just begun, which is soon over. */
-  void disturb() {
-    if (random.chance(disturbance)) {
-      run.later(random.exponential(run.electionTimeoutMs / 10), this::strike);
-    }
   }
 
   /** Returns the node that has lost its disk, or null. */
@@ -77,14 +70,29 @@ final class HostFaults {
     return wiped;
   }
 
-  private void strike() {
+  void strike(SimRandom step) {
+    random = step;
     SimHost host = run.anyHost(random);
     if (host == null) {
       return;
     }
-    long ms = 1 + random.exponential(3 * run.electionTimeoutMs);
-    String what = inject(host, ms);
+    long ms = 1 + random.exponential((random.chance(0.2) ? 15 : 3) * run.electionTimeoutMs);
+    String what = wipes > 1 && random.chance(0.3) ? wipeSeveral(ms) : inject(host, ms);
     run.note(format("%s: %s, %d ms", host.nodeId(), what, ms));
+  }
+
+  /** Restarts nodes with empty disks, cut off from all nodes that remember the cluster. */
+  private String wipeSeveral(long ms) {
+    Set<String> ids = new TreeSet<>();
+    for (SimHost host = run.anyHost(random);
+        host != null && wipes > 0;
+        host = run.anyHost(random)) {
+      ids.add(host.nodeId());
+      end(host, 0, 1);
+    }
+    network.partition(ids);
+    run.later(ms + 5 * run.electionTimeoutMs, network::healAll);
+    return "wipe and partition of " + ids;
   }
 
   private String inject(SimHost host, long ms) {
@@ -149,8 +157,8 @@ final class HostFaults {
               : HostMark.QUIESCENT_FOLLOWER_LOST);
     }
     run.later(random.chance(0.3) ? ms / 20 : ms, () -> restart(host));
-    if (kind == 0 && mayWipe) {
-      mayWipe = false;
+    if (kind < 2 * wipes) {
+      wipes--;
       wiped = host;
       host.wipe();
       return "wipe";
@@ -171,7 +179,7 @@ final class HostFaults {
     return "kill in a sync";
   }
 
-  private void restart(SimHost host) {
+  void restart(SimHost host) {
     host.machine().cancelStorageCrash();
     if (!host.isUp()) {
       run.note(host.nodeId() + " starts");

@@ -8,6 +8,8 @@ import io.vertxraft.DrainOptions;
 import io.vertxraft.GroupOptions;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftException.Unknown;
+import io.vertxraft.consensus.Quorum;
+import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.NodeRuntime;
 import io.vertxraft.testkit.sim.SimRandom;
 import java.util.ArrayList;
@@ -22,7 +24,10 @@ import java.util.function.Consumer;
 final class HostOperator {
   private final HostRun run;
   private final SimHosts hosts;
-  private final SimRandom random;
+
+  /** The random numbers of the current step. */
+  private SimRandom random;
+
   private final boolean singleReplicas;
 
   /** The creations whose outcome is unknown. Only an identical request completes them. */
@@ -44,22 +49,14 @@ final class HostOperator {
     this.singleReplicas = singleReplicas;
   }
 
-  /** Starts to create all groups, and then the random operations, each followed by a call. */
-  void start(Runnable afterOperation) {
-    long spreadMs = random.chance(0.5) ? 1 : 3 * run.electionTimeoutMs;
-    for (String groupId : run.groupIds) {
-      if (!groupId.equals(HostRun.MIXED_GROUP)) {
-        run.later(random.below(spreadMs), () -> withHost(host -> create(host, groupId)));
-      }
-    }
-    long meanMs = random.between(run.electionTimeoutMs / 4, 2 * run.electionTimeoutMs);
-    run.repeat(
-        random,
-        meanMs,
-        () -> {
-          withHost(this::operate);
-          afterOperation.run();
-        });
+  void create(String groupId, SimRandom step) {
+    random = step;
+    withHost(host -> create(host, groupId));
+  }
+
+  void operate(SimRandom step) {
+    random = step;
+    withHost(this::operateOn);
   }
 
   private void withHost(Consumer<SimHost> action) {
@@ -69,13 +66,19 @@ final class HostOperator {
     }
   }
 
-  private void operate(SimHost host) {
+  private void operateOn(SimHost host) {
     // A few groups get most operations, so that these overlap.
     int among = random.chance(0.6) ? 3 : run.groupIds.size();
     String groupId = run.groupIds.get((int) random.below(Math.min(among, run.groupIds.size())));
     long draw = random.below(100);
     if (groupId.equals(HostRun.MIXED_GROUP)) {
       transfer(groupId);
+    } else if (random.chance(0.2)) {
+      if (run.hasRegistry) {
+        race(groupId);
+      } else {
+        finalizeUpgrade(host);
+      }
     } else if (draw < 20 || live(groupId) == null) {
       create(host, groupId);
     } else if (draw < 35) {
@@ -89,6 +92,70 @@ final class HostOperator {
     } else {
       drain(host);
     }
+  }
+
+  private void finalizeUpgrade(SimHost host) {
+    run.note(host.nodeId() + " finalizes the upgrade", host.api().finalizeUpgrade())
+        .onSuccess(
+            done -> {
+              run.hasRegistry = true;
+              run.reached(HostMark.UPGRADE_FINALIZED);
+            });
+  }
+
+  /**
+   * Creates a group through several nodes with any options, whether or not it exists, and may
+   * destroy it meanwhile.
+   */
+  private void race(String groupId) {
+    for (int i = 0; i < 3; i++) {
+      GroupOptions options =
+          random.chance(0.5) ? founders((int) random.between(1, 3)) : new GroupOptions();
+      withHost(
+          host ->
+              run.note(describe(host, groupId, options), host.api().createGroup(groupId, options)));
+    }
+    if (random.chance(0.4)) {
+      withHost(
+          host ->
+              run.note(host.nodeId() + " destroys " + groupId, host.api().destroyGroup(groupId))
+                  .onSuccess(done -> run.reached(HostMark.CONCURRENT_CREATION_AND_DESTRUCTION)));
+    }
+  }
+
+  /** Destroys the groups whose quorum has gone with the lost disks. */
+  void discardLostGroups() {
+    for (GroupHistory group : hosts.oracles().histories()) {
+      String groupId = group.groupId();
+      List<SimReplica> left =
+          hosts.replicas(groupId).stream()
+              .filter(replica -> replica.identity() == group.identity())
+              .toList();
+      if (group.destroyedAt() == 0
+          && !groupId.equals(HostRun.MIXED_GROUP)
+          && (left.isEmpty() || left.stream().anyMatch(replica -> lacksQuorum(replica, left)))) {
+        boolean isNewest = group == live(groupId);
+        group.discard();
+        run.reached(HostMark.LOST_GROUP_DISCARDED);
+        if (isNewest) {
+          hosts.failureOf(
+              run.note("n1 discards " + groupId, hosts.api("n1").forceDestroyGroup(groupId)));
+        }
+      }
+    }
+  }
+
+  private static boolean lacksQuorum(SimReplica replica, List<SimReplica> left) {
+    MembershipEntry members = replica.core().log().memberships().inForce();
+    return !members.isKnown()
+        ? left.stream().noneMatch(other -> other.core().log().memberships().inForce().isKnown())
+        : !Quorum.reached(
+            members.configuration(),
+            id ->
+                left.stream()
+                    .anyMatch(
+                        other ->
+                            other.nodeId().equals(id) && members.counts(id, other.incarnation())));
   }
 
   /** Returns the newest group with an id that is not destroyed, or null. */
@@ -121,6 +188,11 @@ final class HostOperator {
         .onSuccess(
             done -> {
               run.reached(HostMark.GROUP_CREATED);
+              run.reachedIf(
+                  live(groupId) != null
+                      && live(groupId).membership().members().stream()
+                          .anyMatch(MembershipEntry.Member::isAbsent),
+                  HostMark.CREATED_WHILE_A_MEMBER_IS_DOWN);
               run.created.add(live(groupId));
             })
         .andThen(
@@ -163,7 +235,9 @@ final class HostOperator {
       run.reachedIf(
           hosts.hosts().stream().anyMatch(host -> !host.isUp() && host.stores(target.groupId())),
           HostMark.DESTROYED_WHILE_A_REPLICA_IS_DOWN);
-    } else if (certain) {
+    } else if (certain
+        && hosts.hosts().stream()
+            .anyMatch(host -> hosts.deletions().groupOf(host, target.groupId()) == target)) {
       throw hosts.violation(
           DeletionOracle.DESTROYED,
           "the destruction of " + target + " was acknowledged, but is not committed");
@@ -239,8 +313,8 @@ final class HostOperator {
         () -> withHost(h -> run.note(h.nodeId() + " undrains " + nodeId, h.api().undrain(nodeId))));
   }
 
-  /** Ends drains, starts stopped replicas and retries unfinished creations, on healthy nodes. */
-  void finish() {
+  /** Ends drains and starts stopped replicas, on healthy nodes. */
+  void restore() {
     for (String nodeId : HostRun.NODES) {
       SimHost host = hosts.host(nodeId);
       hosts.failureOf(host.api().undrain());
@@ -255,6 +329,10 @@ final class HostOperator {
         }
       }
     }
+  }
+
+  /** Retries unfinished creations. */
+  void finish() {
     for (int attempt = 0; attempt < 10 && !unfinished.isEmpty(); attempt++) {
       List<Future<Void>> retries =
           List.copyOf(unfinished.keySet()).stream()

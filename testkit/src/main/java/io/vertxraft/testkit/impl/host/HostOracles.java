@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Feeds the steps of all replicas to the oracles of their groups. */
@@ -32,10 +33,16 @@ final class HostOracles {
   private final List<SimReplica> unchecked = new ArrayList<>();
   private final List<Runnable> deferred = new ArrayList<>();
   private boolean enabled = true;
+  private Consumer<GroupHistory> begun = group -> {};
 
   HostOracles(SimLoop loop, List<String> nodeIds) {
     this.loop = loop;
     this.nodeIds = nodeIds;
+  }
+
+  /** Sets the check of a group whose first replica has started. */
+  void onNewGroup(Consumer<GroupHistory> check) {
+    begun = check;
   }
 
   void disable() {
@@ -90,6 +97,8 @@ final class HostOracles {
                 nodeIds,
                 replica.core().configuration());
         histories.computeIfAbsent(replica.groupId(), id -> new ArrayList<>()).add(history);
+        GroupHistory added = history;
+        afterThisStep(() -> begun.accept(added));
       }
       history.probe(replica.nodeId()).attach(replica);
     }
@@ -180,6 +189,9 @@ final class HostOracles {
       public void applied(long index, long term, long payloadHash, long stateHash) {
         report((suite, probe) -> suite.applied(probe, index, term, payloadHash, stateHash));
         ReplicaProbe probe = probe(replica.get());
+        if (probe != null) {
+          probe.group().applied(payloadHash, index);
+        }
         long destroyedAt = probe == null ? 0 : probe.group().destroyedAt();
         if (destroyedAt != 0 && index > destroyedAt) {
           loop.fail(

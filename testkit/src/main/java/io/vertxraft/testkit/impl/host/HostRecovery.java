@@ -3,6 +3,7 @@ package io.vertxraft.testkit.impl.host;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.protocol.MembershipEntry;
+import io.vertxraft.runtime.host.link.Roster;
 import io.vertxraft.testkit.sim.SimRandom;
 import java.util.List;
 import java.util.Set;
@@ -63,6 +64,38 @@ final class HostRecovery {
     hosts.network().healAll();
     hosts.startAll();
     settle("after the return of " + victim.nodeId());
+  }
+
+  /** Waits until all hosts agree on a registry that is complete and has a leader. */
+  void awaitRegistry() {
+    long deadline = hosts.nowMs() + CONVERGENCE_TIMEOUTS * run.electionTimeoutMs;
+    while (true) {
+      hosts.run(5 * run.electionTimeoutMs);
+      List<Roster> rosters =
+          HostRun.NODES.stream()
+              .map(id -> hosts.host(id).api().parts().roster())
+              .distinct()
+              .toList();
+      Roster first = rosters.get(0);
+      if (rosters.size() == 1
+          && (first.exists()
+              ? first.isComplete() && hosts.hasConverged(Roster.REGISTRY)
+              : !run.hasRegistry)) {
+        run.reachedIf(first.generation() > 1, HostMark.REGISTRY_REBUILT);
+        if (!first.duplicates().isEmpty()) {
+          throw hosts.violation(
+              DeletionOracle.UNIQUE_GROUP,
+              "the registry has several groups named " + first.duplicates());
+        }
+        return;
+      }
+      if (hosts.nowMs() >= deadline) {
+        throw hosts.violation(
+            SimHosts.PROGRESS,
+            format(
+                "the registry has not recovered: %s %s", hosts.replicas(Roster.REGISTRY), rosters));
+      }
+    }
   }
 
   private void lose(SimHost victim) {

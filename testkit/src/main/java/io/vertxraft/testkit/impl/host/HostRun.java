@@ -34,6 +34,9 @@ final class HostRun {
   final List<String> journal = new ArrayList<>();
   final Map<HostMark, Long> marks = new EnumMap<>(HostMark.class);
 
+  /** Whether the cluster is new or finalized, so that any two creations may conflict. */
+  boolean hasRegistry;
+
   /** Whether clients, operators and faults are active. */
   boolean turbulent = true;
 
@@ -52,16 +55,6 @@ final class HostRun {
   /** Returns a random running host, or null. */
   SimHost anyHost(SimRandom random) {
     return pick(random, hosts.hosts().stream().filter(SimHost::isHost).toList());
-  }
-
-  /** Runs an action at random intervals while the run is turbulent. */
-  void repeat(SimRandom random, long meanMs, Runnable action) {
-    later(
-        random.exponential(meanMs),
-        () -> {
-          action.run();
-          repeat(random, meanMs, action);
-        });
   }
 
   /** Runs an action after a time, unless the run is no longer turbulent by then. */

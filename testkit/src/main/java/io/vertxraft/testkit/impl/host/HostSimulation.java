@@ -2,6 +2,7 @@ package io.vertxraft.testkit.impl.host;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.Member;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.SnapshotOptions;
@@ -36,6 +37,11 @@ public final class HostSimulation {
       long events,
       Map<HostMark, Long> marks,
       List<String> journal) {
+    /** Returns whether the run has violated the given invariant. */
+    public boolean violates(String rule) {
+      return violation != null && violation.oracleId().equals(rule);
+    }
+
     @Override
     public String toString() {
       return format(
@@ -56,7 +62,7 @@ public final class HostSimulation {
   private HostSimulation(long seed, int groups) {
     draw = new SimRandom(seed, "host plan");
     mixed = draw.chance(0.25);
-    RaftHostOptions options = options();
+    RaftHostOptions options = options(HostPlan.electionTimeoutMs(seed));
     hosts = new SimHosts(seed, HostRun.NODES.size() + (mixed ? 1 : 0), options);
     run = new HostRun(hosts, options.getGroupDefaults().getElectionTimeoutMs(), groups);
     run.note(
@@ -71,22 +77,22 @@ public final class HostSimulation {
    * @param ms the duration of the faults; 0 derives it from the seed
    */
   public static Result run(long seed, int groups, long ms) {
-    return run(seed, groups, ms, hosts -> {});
+    return run(HostPlan.draw(seed, groups, ms), hosts -> {});
   }
 
-  /** Runs a seed, and first lets {@code observer} attach to the trace or the traffic. */
-  public static Result run(long seed, int groups, long ms, Consumer<SimHosts> observer) {
-    HostSimulation simulation = new HostSimulation(seed, groups);
+  /** Runs a plan, and first lets {@code observer} attach to the trace or the traffic. */
+  public static Result run(HostPlan plan, Consumer<SimHosts> observer) {
+    HostSimulation simulation = new HostSimulation(plan.seed(), plan.groups());
     observer.accept(simulation.hosts);
     Violation violation = null;
     try {
-      simulation.play(ms);
+      simulation.play(plan);
     } catch (Violation e) {
       violation = e;
     }
     SimLoop loop = simulation.hosts.loop();
     return new Result(
-        seed,
+        plan.seed(),
         violation,
         loop.traceHash(),
         simulation.hosts.nowMs(),
@@ -95,8 +101,7 @@ public final class HostSimulation {
         simulation.run.journal);
   }
 
-  private RaftHostOptions options() {
-    long timeoutMs = draw.between(200, 1_000);
+  private RaftHostOptions options(long timeoutMs) {
     RaftOptions group =
         new RaftOptions()
             .setElectionTimeoutMs(timeoutMs)
@@ -125,29 +130,76 @@ public final class HostSimulation {
     return draw.chance(0.3) ? options.setCampaignsMax((int) draw.between(4, 16)) : options;
   }
 
-  private void play(long ms) {
-    long faultsMs = draw.between(10, 60) * run.electionTimeoutMs;
-    boolean wipes = draw.chance(0.3);
+  private void play(HostPlan plan) {
+    run.hasRegistry = !mixed && draw.chance(0.8);
+    int wipes = draw.chance(0.4) ? (run.hasRegistry && draw.chance(0.6) ? 3 : 1) : 0;
+    HostClients clients = new HostClients(run);
+    HostOperator operator = new HostOperator(run, wipes == 0);
+    HostFaults faults = new HostFaults(run, wipes);
     if (mixed) {
       bootstrapMixedGroup();
+    } else if (!run.hasRegistry) {
+      hosts.withoutRegistry();
     }
-    hosts.startAll();
-    HostClients clients = new HostClients(run);
-    HostOperator operator = new HostOperator(run, !wipes);
-    HostFaults faults = new HostFaults(run, wipes);
+    if (run.hasRegistry && draw.chance(0.4)) {
+      startWithLateNode(faults, draw.below(plan.ms()));
+    } else {
+      hosts.startAll();
+    }
     faults.start();
-    operator.start(faults::disturb);
-    clients.start();
-    hosts.run(ms > 0 ? ms : faultsMs);
+    for (HostPlan.Step step : plan.steps()) {
+      SimRandom random = new SimRandom(plan.seed(), "host step " + step.seed());
+      run.later(
+          step.atMs(),
+          () -> {
+            switch (step.kind()) {
+              case CREATION ->
+                  operator.create(
+                      run.groupIds.get(Math.floorMod(step.seed(), plan.groups())), random);
+              case OPERATION -> operator.operate(random);
+              case FAULT -> faults.strike(random);
+              case CALLS -> clients.burst(random);
+            }
+          });
+    }
+    hosts.run(plan.ms());
+
     run.turbulent = false;
     run.note("the faults end");
     faults.heal();
+    HostRecovery recovery = new HostRecovery(run, clients);
+    recovery.awaitRegistry();
+    operator.restore();
+    if (faults.wiped() != null) {
+      hosts.run(30 * run.electionTimeoutMs);
+      operator.discardLostGroups();
+    }
     operator.finish();
-    new HostRecovery(run, clients).check();
+    recovery.check();
+    recovery.awaitRegistry();
+    clients.requireLinearizable();
     run.reachedIf(
         faults.wiped() != null && !faults.wiped().replicas().isEmpty(),
         HostMark.WIPED_NODE_REFILLED);
     hosts.finish();
+  }
+
+  /** Starts all nodes but the last, which none of them lists, and which lists only one of them. */
+  private void startWithLateNode(HostFaults faults, long delayMs) {
+    int last = HostRun.NODES.size() - 1;
+    SimHost late = hosts.hosts().get(last);
+    List<Member> nodes = late.options().getNodes();
+    for (SimHost host : hosts.hosts().subList(0, last)) {
+      host.options().setNodes(nodes.subList(0, last));
+      hosts.await(host.start());
+    }
+    late.options().setNodes(List.of(nodes.get((int) draw.below(last)), nodes.get(last)));
+    run.later(
+        delayMs,
+        () -> {
+          faults.restart(late);
+          run.reached(HostMark.NODE_JOINED_WITH_A_PARTIAL_LIST);
+        });
   }
 
   /** Bootstraps a group of plain nodes, of which two then become hosts and adopt it. */

@@ -82,6 +82,7 @@ public final class SimHosts {
     oracles = new HostOracles(world.loop(), ids);
     deletions = new DeletionOracle(oracles, world.loop());
     world.machines().forEach(m -> hosts.put(m.nodeId(), new SimHost(this, m, shared)));
+    oracles.onNewGroup(group -> deletions.begun(group, hosts()));
     world.loop().onStep(owner -> oracles.afterStep());
   }
 

@@ -1,9 +1,18 @@
 package io.vertxraft.testkit.impl.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.buffer.Buffer;
+import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.RaftException.Rejected.Reason;
+import io.vertxraft.RaftHostOptions;
 import io.vertxraft.testkit.impl.host.HostSimulation.Result;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,6 +47,40 @@ class HostSimulationTest {
   void aSeedGivesTheSameRunEveryTime() {
     assertThat(HostSimulation.run(2, 5, 0).traceHash())
         .isEqualTo(HostSimulation.run(2, 5, 0).traceHash());
+  }
+
+  @Test
+  void shrinkingKeepsOnlyTheStepsThatAFailureNeeds() {
+    HostPlan plan = HostPlan.draw(1, 5, 0);
+    List<HostPlan.Step> needed = List.of(plan.steps().get(2), plan.steps().get(17));
+
+    assertThat(plan.shrink(fewer -> fewer.steps().containsAll(needed)).steps()).isEqualTo(needed);
+  }
+
+  @Test
+  void aSecondGroupWithAnIdIsAViolation() {
+    SimHosts hosts = new SimHosts(1, 2, new RaftHostOptions()).withoutRegistry().startAll();
+    hosts.create("g", "n1");
+    hosts.host("n1").kill();
+
+    assertThatThrownBy(() -> hosts.create("g", "n2")).hasMessageContaining("Unique Group");
+  }
+
+  @Test
+  void aRejectedCommandThatTakesEffectIsNotLinearizable() {
+    SimHosts hosts = new SimHosts(1, 1, new RaftHostOptions()).startAll();
+    hosts.create("g", "n1");
+    CallHistory history = new CallHistory(hosts);
+    Buffer first = hosts.nextCommand();
+    Handler<AsyncResult<Buffer>> outcome = history.begin("g", first);
+    hosts.await(hosts.api("n1").group("g").apply(first));
+    Buffer second = hosts.nextCommand();
+    hosts.await(hosts.api("n1").group("g").apply(second).onComplete(history.begin("g", second)));
+    history.check();
+
+    outcome.handle(Future.failedFuture(new Rejected(Reason.NOT_LEADER, "no effect", null)));
+
+    assertThatThrownBy(history::check).hasMessageContaining("Linearizability");
   }
 
   @Test

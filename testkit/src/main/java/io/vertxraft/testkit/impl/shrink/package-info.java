@@ -1,0 +1,2 @@
+/** Minimizes the plans of both simulators. */
+package io.vertxraft.testkit.impl.shrink;
