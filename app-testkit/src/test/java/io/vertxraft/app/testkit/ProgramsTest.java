@@ -33,6 +33,7 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -80,6 +81,7 @@ class ProgramsTest {
   @ValueSource(
       classes = {
         SmallTable.class,
+        ImmutableConstants.class,
         SwappedLists.class,
         Draft.class,
         EarlierAlias.class,
@@ -412,6 +414,46 @@ class ProgramsTest {
     public Object step(int i) {
       return earlier.add(list);
     }
+  }
+
+  static class ImmutableConstants implements Program {
+    sealed interface Owner {
+      Owner NOBODY = new User("", List.of());
+    }
+
+    record User(String name, List<String> roles) implements Owner {
+      static final User ROOT = new User("root", List.of("all"));
+    }
+
+    User user = User.ROOT;
+    final List<Owner> owners = new ArrayList<>();
+
+    @Override
+    public Object step(int i) {
+      owners.add(i == 1 ? new User("", List.of()) : Owner.NOBODY);
+      return (user == User.ROOT) + " " + owners.stream().map(each -> each == Owner.NOBODY).toList();
+    }
+  }
+
+  @Test
+  void aMigratedConstantKeepsItsNewValue() {
+    RaftModel<ImmutableConstants> model =
+        RaftModel.json(ImmutableConstants.class, ImmutableConstants::new)
+            .write("step", Step.class, (state, step, ctx) -> state.user.name());
+    TestModel<ImmutableConstants> test = TestModel.of(model);
+    assertThat(test.apply(new Step(0))).isEqualTo("root");
+
+    test =
+        test.upgradeTo(
+            model
+                .version(1)
+                .migrate(
+                    (from, json) -> {
+                      json.getJsonObject("user").put("name", "admin");
+                      return json;
+                    }));
+
+    assertThat(test.apply(new Step(1))).isEqualTo("admin");
   }
 
   static class Sentinel implements Program {

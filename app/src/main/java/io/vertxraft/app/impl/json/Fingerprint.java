@@ -239,6 +239,11 @@ final class Fingerprint {
     }
   }
 
+  /** Returns whether an exact walk has found nothing that can change. */
+  boolean isImmutable() {
+    return mutability == 0 && cyclic == null && identified.isEmpty();
+  }
+
   Sharing sharing() {
     return sharing;
   }

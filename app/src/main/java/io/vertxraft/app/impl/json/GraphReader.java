@@ -59,6 +59,9 @@ final class GraphReader {
   /** The loader of the state's class. */
   ClassLoader loader;
 
+  /** Null unless the load yields a state that is used. */
+  Constants constants;
+
   private int openShared;
 
   GraphReader(Fingerprint fingerprint, HashOrder order) {
@@ -295,8 +298,16 @@ final class GraphReader {
     private Object read(JsonParser parser, DeserializationContext context, TypeDeserializer tags)
         throws IOException {
       Step step =
-          at ->
-              tags == null ? exact(at, context) : _delegatee.deserializeWithType(at, context, tags);
+          at -> {
+            String name = markAt(at).type();
+            Object read =
+                tags == null
+                    ? exact(at, context)
+                    : _delegatee.deserializeWithType(at, context, tags);
+            return read != null && Constants.isName(name) && of(context).constants != null
+                ? of(context).constants.restore(read, name, property)
+                : read;
+          };
       boolean marksContent =
           type.hasRawClass(AtomicReference.class) && !Mark.HOLDER.equals(markAt(parser).type());
       return inPlace(

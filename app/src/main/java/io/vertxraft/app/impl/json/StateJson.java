@@ -349,6 +349,7 @@ public final class StateJson<S> {
   private <T> T parse(ObjectReader base, Chunks json, Marks marks, GraphReader graph)
       throws IOException {
     ObjectReader reader = base.withAttribute(GraphReader.class, graph);
+    graph.constants = graph.isVerification() ? null : new Constants(shapes);
     graph.loader = type.getRawClass().getClassLoader();
     try (Marks.Input ahead = marks.hasLinks() ? input(json.copy(), marks) : null;
         Marks.Input in = input(json, marks)) {

@@ -1,0 +1,98 @@
+package io.vertxraft.app.impl.json;
+
+import com.fasterxml.jackson.databind.BeanProperty;
+import com.fasterxml.jackson.databind.util.ClassUtil;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Loads an immutable constant, such as {@code Owner.NOBODY}, as itself, because handlers compare it
+ * with {@code ==}. It is a static final field in or around its own class, its supertypes, or the
+ * class of the property. An instance serves one load.
+ */
+final class Constants {
+  private static final String PREFIX = "constant:";
+
+  private static final ClassValue<List<Field>> VISIBLE =
+      new ClassValue<>() {
+        @Override
+        protected List<Field> computeValue(Class<?> type) {
+          return Stream.concat(
+                  Stream.<Class<?>>iterate(type, outer -> outer != null, Class::getEnclosingClass),
+                  ClassUtil.findRawSuperTypes(type, null, false).stream())
+              .filter(scope -> !Containers.isOfJdk(scope))
+              .flatMap(scope -> Stream.of(scope.getDeclaredFields()))
+              .filter(
+                  field ->
+                      Modifier.isStatic(field.getModifiers())
+                          && Modifier.isFinal(field.getModifiers()))
+              .filter(
+                  field ->
+                      !Containers.isOfJdk(field.getType())
+                          && !field.getType().isEnum()
+                          && !field.getType().isArray())
+              .toList();
+        }
+      };
+
+  private final Shapes shapes;
+
+  /** The hash of each constant so far; empty if it is mutable. */
+  private final Map<Object, OptionalLong> hashes = new IdentityHashMap<>(2);
+
+  Constants(Shapes shapes) {
+    this.shapes = shapes;
+  }
+
+  /** Returns the type of a constant's mark, or null for any other value. */
+  static String nameOf(Object value, BeanProperty property) {
+    Field field = find(value, property, each -> Initializers.valueOf(each, value) == value);
+    return field == null ? null : PREFIX + field.getName();
+  }
+
+  private static Field find(Object value, BeanProperty property, Predicate<Field> test) {
+    Field own = find(value, value.getClass(), test);
+    return own != null || property == null || property.getMember() == null
+        ? own
+        : find(value, property.getMember().getDeclaringClass(), test);
+  }
+
+  private static Field find(Object value, Class<?> scope, Predicate<Field> test) {
+    for (Field field : VISIBLE.get(scope)) {
+      if (field.getType().isInstance(value) && test.test(field)) {
+        return field;
+      }
+    }
+    return null;
+  }
+
+  static boolean isName(String type) {
+    return type != null && type.startsWith(PREFIX);
+  }
+
+  /**
+   * Returns the named constant, or the loaded copy if a release or a migration has made them
+   * differ.
+   */
+  Object restore(Object copy, String name, BeanProperty property) {
+    Field field = find(copy, property, each -> name.equals(PREFIX + each.getName()));
+    Object constant = field == null ? null : Initializers.valueOf(field, copy);
+    if (constant == null || constant.getClass() != copy.getClass()) {
+      return copy;
+    }
+    OptionalLong hash = hashes.computeIfAbsent(constant, this::hashIfImmutable);
+    return hash.isPresent() && hash.equals(hashIfImmutable(copy)) ? constant : copy;
+  }
+
+  private OptionalLong hashIfImmutable(Object value) {
+    Fingerprint walk = new Fingerprint(shapes, Fingerprint.Mode.LOADED);
+    long hash = walk.of(value);
+    return walk.isImmutable() ? OptionalLong.of(hash) : OptionalLong.empty();
+  }
+}
