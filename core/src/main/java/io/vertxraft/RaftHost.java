@@ -85,8 +85,8 @@ public interface RaftHost {
    * Like {@link #forceDestroyGroup(String)}, for one of {@linkplain RaftAlarm#DUPLICATE_GROUP
    * several groups with the same id}.
    *
-   * @param nodeId a running node with a replica of the group to destroy; null if there is only one
-   *     group
+   * @param nodeId a node that has a replica of the group to destroy, or had its last one; null if
+   *     there is only one group
    */
   default Future<Void> forceDestroyGroup(String groupId, String nodeId) {
     return Future.failedFuture(

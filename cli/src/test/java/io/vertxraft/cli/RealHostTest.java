@@ -186,7 +186,9 @@ class RealHostTest {
     until(() -> replicas().equals(Map.of("n1", 1, "n2", 2, "n3", 2, "n4", 1)));
 
     succeeds("n1", "groups create d --replicas n2", "was created");
-    succeeds("n1", "groups destroy d --confirm d --force --node n2", "was destroyed");
+    assertThat(raftctl("n1", "groups destroy d --confirm d --force --node n2"))
+        .isNotEqualTo(ExitCodes.OK);
+    succeeds("n1", "groups destroy d --confirm d --force", "was destroyed");
     assertThat(hosts.get("n2").replica("d")).isNull();
     succeeds("n1", "nodes rebuild-registry", "the registry is available");
     assertThat(raftctl("n1", "nodes rebuild-registry --lost n2,n3")).isNotEqualTo(ExitCodes.OK);

@@ -223,7 +223,22 @@ final class GroupDestruction {
       throw LifecycleErrors.busy(
           format("a replica of group '%s' is waiting for its first leader", groupId));
     }
-    if (nodeId != null) {
+    if (nodeId != null) { // An emptied node may have been refilled by the group that is to be kept.
+      List<Long> lost = status == null ? List.of() : lostDuplicates(nodeId, status, found);
+      if (!lost.isEmpty()) {
+        return new TreeSet<>(lost);
+      }
+      if (!identities.isEmpty()
+          && status != null
+          && status.groups().size() == 1
+          && identities.contains(status.groups().get(0).identity())
+          && found.live().values().stream()
+              .allMatch(held -> identities.contains(held.identity()))) {
+        throw new IllegalArgumentException(
+            format(
+                "%s is named, but only one group has the id '%s': name no node to destroy that group",
+                nodeId, groupId));
+      }
       if (identities.isEmpty()) {
         throw found.byNode().containsKey(calls.node(nodeId).getNodeId())
             ? LifecycleErrors.noReplica(nodeId, groupId)
@@ -243,6 +258,31 @@ final class GroupDestruction {
       throw LifecycleErrors.duplicated(groupId);
     }
     return identities;
+  }
+
+  /**
+   * Returns the duplicates that no node holds, except perhaps the given one, which has been emptied
+   * or is down.
+   */
+  private List<Long> lostDuplicates(String nodeId, IdStatus status, Holdings found) {
+    List<Long> lost =
+        status.groups().stream()
+            .map(Registration::identity)
+            .filter(identity -> found.started(identity).isEmpty())
+            .toList();
+    if (lost.isEmpty()
+        || lost.size() == status.groups().size()
+        || parts.roster().state(nodeId) == null) {
+      return List.of();
+    }
+    List<String> silent =
+        found.unreachable().stream()
+            .filter(id -> !id.equals(nodeId) && !parts.roster().excludes(id))
+            .toList();
+    if (!silent.isEmpty()) {
+      throw calls.missing(silent);
+    }
+    return lost;
   }
 
   /** Commits the terminal entry. */

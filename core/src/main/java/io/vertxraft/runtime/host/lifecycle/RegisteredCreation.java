@@ -20,6 +20,8 @@ import io.vertxraft.runtime.host.replica.Inventory;
 import io.vertxraft.runtime.host.replica.LifecycleCalls;
 import io.vertxraft.runtime.host.replica.LifecycleErrors;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 
@@ -98,7 +100,11 @@ final class RegisteredCreation {
 
   private Future<Void> proceed(IdStatus status, Holdings found) {
     if (!status.groups().isEmpty()) {
-      return confirm(status.groups().get(0), found);
+      return confirm(
+          Collections.max(
+              status.groups(),
+              Comparator.comparingInt(group -> found.started(group.identity()).size())),
+          found);
     }
     if (status.reservedFor() != identity) {
       return found.isDeciding(status.reservedFor())

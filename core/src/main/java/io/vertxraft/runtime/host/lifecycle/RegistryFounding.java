@@ -22,9 +22,11 @@ import io.vertxraft.runtime.host.replica.LifecycleErrors;
 import io.vertxraft.runtime.host.replica.Replica;
 import java.lang.System.Logger;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Builds the registry of a new cluster, of an upgraded one, or of one that has lost it. All nodes
@@ -44,6 +46,12 @@ final class RegistryFounding {
   private static final int LEADERLESS_TIMEOUTS = 10;
 
   /**
+   * How long an empty node that knows no other listens for former peers; above the transport's
+   * default pause between reconnections.
+   */
+  private static final long LISTEN_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
+
+  /**
    * The answers of the nodes.
    *
    * @param older the nodes of releases without a registry
@@ -52,6 +60,15 @@ final class RegistryFounding {
   private record Survey(Map<String, JsonObject> answers, List<String> older, List<String> silent) {
     boolean any(String fact) {
       return answers.values().stream().anyMatch(answer -> answer.getBoolean(fact));
+    }
+
+    boolean mayHaveQuorum() {
+      List<Integer> sizes =
+          answers.values().stream()
+              .map(answer -> answer.getInteger("members"))
+              .filter(size -> size > 0)
+              .toList();
+      return !sizes.isEmpty() && 2 * sizes.size() > Collections.min(sizes);
     }
 
     boolean showsEarlierRelease() {
@@ -84,6 +101,8 @@ final class RegistryFounding {
   private final LifecycleCalls calls;
   private final Registry registry;
   private final GroupLaunch launch;
+  private final long startedAt;
+  private boolean hasWarned;
   private Future<?> building = Future.succeededFuture();
   private Future<Survey> sharedSurvey = Future.succeededFuture();
 
@@ -101,6 +120,7 @@ final class RegistryFounding {
     this.calls = calls;
     this.registry = registry;
     this.launch = launch;
+    this.startedAt = parts.scheduler().nanoTime();
     parts.calls().handle(SURVEY, (from, request) -> accept(request));
     parts
         .calls()
@@ -142,7 +162,7 @@ final class RegistryFounding {
         .put("nodes", new JsonArray(parts.nodes().all().stream().map(Roster::address).toList()))
         .put("earlier", awaitsFinalization())
         .put("leaving", parts.liveness().isDecommissioning())
-        .put("member", own != null)
+        .put("members", own == null ? 0 : Math.max(1, own.view().configuration().members().size()))
         .put(
             "leads",
             own != null
@@ -164,6 +184,10 @@ final class RegistryFounding {
           if (parts.roster().exists() || awaitsFinalization()) {
             return Future.succeededFuture(parts.roster().exists());
           }
+          if (parts.liveness().peers().isEmpty()
+              && parts.scheduler().nanoTime() - startedAt < LISTEN_NANOS) {
+            return Future.succeededFuture();
+          }
           if (sharedSurvey.isComplete()) {
             sharedSurvey = survey(List.of());
           }
@@ -175,7 +199,7 @@ final class RegistryFounding {
                 if (calls.hasWaitedForNode(since)) {
                   found.requireAll();
                 }
-                if (parts.scheduler().nanoTime() - since >= calls.patienceNanos()) {
+                if (parts.scheduler().nanoTime() - since >= LISTEN_NANOS + calls.patienceNanos()) {
                   throw LifecycleErrors.rebuilding();
                 }
                 askForCheck();
@@ -189,6 +213,17 @@ final class RegistryFounding {
    * been contacted yet.
    */
   void tick() {
+    if (!hasWarned
+        && parts.options().getNodes().size() == 1
+        && !parts.liveness().peers().isEmpty()) {
+      hasWarned = true;
+      LOG.log(
+          Logger.Level.WARNING,
+          () ->
+              format(
+                  "host '%s' lists only itself in nodes, so with an empty disk it could found a second cluster: add the other nodes",
+                  parts.nodeId()));
+    }
     boolean isDue =
         parts.roster().exists()
             ? registry.isInDoubt()
@@ -236,7 +271,7 @@ final class RegistryFounding {
     }
     suspectUntil = now;
     return now - suspectSince
-        >= (found.any("member") && parts.roster().version() >= Roster.ACCEPTED
+        >= (found.mayHaveQuorum() && parts.roster().version() >= Roster.ACCEPTED
                 ? LEADERLESS_TIMEOUTS
                 : 2)
             * timeout;

@@ -21,7 +21,7 @@ import java.util.TreeMap;
  *     change in the registry's log
  * @param nodes all nodes by id, including those that have left
  * @param awaited the nodes whose catalogues the registry still lacks
- * @param purges the number of groups that were destroyed without their quorum
+ * @param purges the number of groups that were destroyed or replaced without their quorum
  * @param duplicates the first ids that have more than one group
  */
 public record Roster(

@@ -2,14 +2,17 @@ package io.vertxraft.runtime.host.registry;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.runtime.host.link.Roster;
 import io.vertxraft.runtime.host.registry.Registration.Phase;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.LocalReplicas;
 import io.vertxraft.runtime.host.replica.Replica;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -24,6 +27,9 @@ final class CatalogReport {
 
   /** The registry that has had this process's whole catalogue. */
   private long enrolledIn;
+
+  /** The identities of local replicas that a forced recovery has left behind. */
+  private final Set<Long> replaced = new HashSet<>();
 
   private boolean isBusy;
 
@@ -58,7 +64,10 @@ final class CatalogReport {
             : Stream.empty();
     Stream<Supplier<Future<?>>> held =
         parts.replicas().all().values().stream()
-            .filter(replica -> !replica.isPrepared() && replica.reported() != digest(replica))
+            .filter(
+                replica ->
+                    !replica.isPrepared()
+                        && (replica.reported() != digest(replica) || maySurvive(replica)))
             .map(replica -> () -> report(replica));
     Iterator<Supplier<Future<?>>> reports = Stream.concat(ended, held).iterator();
     Future.<Void>future(sent -> send(reports, sent))
@@ -90,6 +99,12 @@ final class CatalogReport {
         + replica.view().committed().ancestry().epoch();
   }
 
+  private boolean maySurvive(Replica replica) {
+    return replica.view().ready()
+        && replica.node() != null
+        && replaced.contains(replica.identity());
+  }
+
   private Future<IdStatus> report(Replica replica) {
     long digest = digest(replica);
     long identity = replica.identity();
@@ -100,14 +115,28 @@ final class CatalogReport {
             .filter(other -> other != 0 && other != identity)
             .distinct()
             .toList();
-    return client
-        .advance(
-            replica.groupId(),
-            new Registration(identity, Phase.LIVE, replica.record().charter()),
-            former)
+    // A quorum read shows that the leadership is not left over from before the recovery.
+    Future<Phase> phase =
+        maySurvive(replica)
+            ? CallerFutures.completeOn(parts.scheduler(), replica.node().resolve(1, 1))
+                .map(Phase.SURVIVING)
+                .otherwise(Phase.LIVE)
+            : Future.succeededFuture(Phase.LIVE);
+    return phase
+        .compose(
+            known ->
+                client.advance(
+                    replica.groupId(),
+                    new Registration(identity, known, replica.record().charter()),
+                    former))
         .onSuccess(
             status -> {
               replica.reported(digest);
+              if (status.phase() == Phase.REPLACED) {
+                replaced.add(identity);
+              } else {
+                replaced.remove(identity);
+              }
               if (status.phase() == Phase.ENDED) {
                 replicas
                     .destroyed(replica.groupId(), identity)

@@ -17,13 +17,15 @@ public record Registration(long identity, Phase phase, GroupCharter charter) {
     ENDING,
     /** A forced recovery has made another group of it. */
     REPLACED,
+    /** It has had a quorum since, so the recovery has only copied it. */
+    SURVIVING,
     /** Its replicas are to be deleted. */
     ENDED
   }
 
   /** Returns whether the group keeps others from using its id. */
   boolean occupies() {
-    return phase == Phase.LIVE || phase == Phase.ENDING;
+    return phase != Phase.REPLACED && phase != Phase.ENDED;
   }
 
   static Registration fromJson(JsonObject json) {

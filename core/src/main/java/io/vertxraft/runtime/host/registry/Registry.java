@@ -80,7 +80,7 @@ public final class Registry {
 
   /** Returns whether this host has a sign that the registry does not work. */
   public boolean isInDoubt() {
-    return leaderless > 0 || client.failure() != null || !parts.roster().isComplete();
+    return leaderless > 0 || client.isRetrying() || !parts.roster().isComplete();
   }
 
   /** Returns why the registry has been unavailable for a while, or null. */

@@ -46,6 +46,7 @@ public final class RegistryClient {
   private final ArrayDeque<Pending> waiting = new ArrayDeque<>();
   private boolean isBusy;
   private Throwable failure;
+  private boolean isRetrying;
 
   /** The registry's members as of its last answer. */
   private List<String> members = List.of();
@@ -59,6 +60,11 @@ public final class RegistryClient {
   /** Returns why the last request has failed, or null if it has succeeded. */
   public Throwable failure() {
     return failure;
+  }
+
+  /** Returns whether the last attempt of a request has failed. */
+  public boolean isRetrying() {
+    return isRetrying;
   }
 
   /** Reserves an id for a creation, unless it is occupied or reserved. */
@@ -282,6 +288,7 @@ public final class RegistryClient {
               if (request.getLong("registry") != parts.roster().registry()) {
                 return Future.failedFuture(LifecycleErrors.rebuilding());
               }
+              isRetrying = done.failed();
               if (done.failed()) {
                 router.forget(Roster.REGISTRY);
               }

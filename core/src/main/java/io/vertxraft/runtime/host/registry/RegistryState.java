@@ -104,8 +104,14 @@ public final class RegistryState implements StateMachine {
           create(groupId, GroupCharter.fromJson(op.getJsonObject("charter")), op.getLong("ticket"));
       case RELEASE -> table.release(groupId, op.getLong("identity"));
       case ADVANCE, PURGE -> {
-        int purged =
-            kind == Operation.PURGE && table.isNews(groupId, Registration.fromJson(op)) ? 1 : 0;
+        // The replicas of such a group do not know what has happened to it.
+        long purged =
+            facts(op).stream()
+                .filter(
+                    fact ->
+                        (kind == Operation.PURGE || fact.phase() == Phase.REPLACED)
+                            && table.isNews(groupId, fact))
+                .count();
         facts(op).forEach(fact -> table.advance(groupId, fact));
         publish(roster.nodes(), roster.awaited(), roster.purges() + purged);
       }

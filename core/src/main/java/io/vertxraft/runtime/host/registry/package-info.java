@@ -32,8 +32,10 @@
  *   <li><b>Limits.</b> Nodes that are declared lost, or were decommissioned, are not waited for. If
  *       they return with a group whose id has been reused, both groups are registered and raise an
  *       alarm. Empty nodes that list only each other cannot be told from a new cluster. A node that
- *       only emptied nodes knew is not waited for either. Identities of destroyed groups are kept,
- *       like tombstones.
+ *       only emptied nodes knew is not waited for either. A rebuild forgets a forced destruction
+ *       that no replica has learned of. A forced recovery passes the id to the new group; the
+ *       former one is registered again once it has a quorum. Identities of destroyed groups are
+ *       kept, like tombstones.
  * </ul>
  */
 package io.vertxraft.runtime.host.registry;

@@ -5,6 +5,7 @@ import static io.vertxraft.testkit.impl.host.LifecycleFixture.assertRejected;
 import static io.vertxraft.testkit.impl.host.LifecycleFixture.forceRecovery;
 import static io.vertxraft.testkit.impl.host.LifecycleFixture.holders;
 import static io.vertxraft.testkit.impl.host.LifecycleFixture.incarnation;
+import static io.vertxraft.testkit.impl.host.LifecycleFixture.on;
 import static io.vertxraft.testkit.impl.host.LifecycleFixture.requireGone;
 import static io.vertxraft.testkit.impl.host.LifecycleFixture.requireOn;
 import static io.vertxraft.testkit.impl.host.LifecycleFixture.start;
@@ -14,6 +15,7 @@ import io.vertx.core.Future;
 import io.vertxraft.Member;
 import io.vertxraft.MembershipChange;
 import io.vertxraft.NodeState;
+import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftException.Rejected.Reason;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.runtime.context.ReplicaView;
@@ -164,5 +166,35 @@ class LostQuorumTest {
     assertN2KeepsItsReplica();
     assertThat(added.isComplete()).isFalse();
     assertThat(hosts.write("n3", "g").count()).isEqualTo(3);
+  }
+
+  @Test
+  void aGroupThatSurvivesItsForcedRecoveryIsADuplicateAndCanBeKept() {
+    recoverOn("n1");
+    hosts.run(15_000);
+    assertThat(RegistryTest.alarms(hosts, "n4")).contains(RaftAlarm.DUPLICATE_GROUP);
+
+    hosts.await(hosts.api("n4").forceDestroyGroup("g", "n1"));
+
+    requireOn(hosts, "g", "n1", "n2", "n3");
+    hosts.await(hosts.api("n4").createGroup("g", on()));
+    assertThat(hosts.write("n4", "g").count()).isEqualTo(2);
+    assertThat(RegistryTest.alarms(hosts, "n4")).isEmpty();
+  }
+
+  @Test
+  void aDuplicateThatHasLostItsLastReplicaCanBeRemoved() {
+    recoverOn("n1");
+    hosts.run(15_000);
+    hosts.host("n1").wipe();
+    hosts.run(5_000);
+    hosts.await(hosts.api("n4").createGroup("g", on()));
+    assertRejected(
+        hosts, hosts.api("n4").forceDestroyGroup("g", "n4"), Reason.NODE_UNAVAILABLE, "n1");
+
+    hosts.await(hosts.api("n4").forceDestroyGroup("g", "n1"));
+
+    assertThat(RegistryTest.alarms(hosts, "n4")).doesNotContain(RaftAlarm.DUPLICATE_GROUP);
+    assertThat(hosts.write("n4", "g").count()).isEqualTo(2);
   }
 }

@@ -13,6 +13,7 @@ import static io.vertxraft.testkit.impl.host.RegistryTest.kill;
 import static io.vertxraft.testkit.impl.host.RegistryTest.roster;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.core.Future;
 import io.vertxraft.GroupFilter;
 import io.vertxraft.GroupState;
 import io.vertxraft.RaftAlarm;
@@ -55,7 +56,7 @@ class RegistryFoundingTest {
     hosts.host("n1").machine().disk().latency(40_000_000, 0);
     hosts.startAll().create("g", "n1");
 
-    assertThat(hosts.nowMs()).isLessThan(3_000);
+    assertThat(hosts.nowMs()).isLessThan(4_500);
   }
 
   @Test
@@ -69,6 +70,34 @@ class RegistryFoundingTest {
     hosts.network().healAll();
 
     requireOn(hosts, "g", "n1", "n2", "n3");
+  }
+
+  @Test
+  void aWipedNodeThatListsOnlyItselfListensBeforeItCreatesAGroup() {
+    SimHosts hosts = new SimHosts(2, 3, new RaftHostOptions());
+    hosts.host("n1").options().getNodes().subList(1, 3).clear();
+    start(hosts).create("g", "n1", "n2", "n3");
+    hosts.write("n2", "g");
+    hosts.host("n1").wipe();
+    hosts.network().isolate("n1");
+    Future<Void> repeated = hosts.startAll().api("n1").createGroup("g", on());
+    hosts.run(1_000);
+    hosts.network().healAll();
+
+    hosts.await(repeated);
+    assertThat(hosts.write("n2", "g").count()).isEqualTo(2);
+    requireOn(hosts, "g", "n1", "n2", "n3");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  void aCreationOutlastsTheRebuildOfAWipedRegistry(int size) {
+    SimHosts hosts = started(size, size);
+    hosts.hosts().subList(0, size - 1).forEach(SimHost::wipe);
+
+    hosts.startAll().create("g", "n1");
+
+    assertThat(roster(hosts, "n1").generation()).isEqualTo(2);
   }
 
   @Test
