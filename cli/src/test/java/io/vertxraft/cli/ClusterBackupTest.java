@@ -249,6 +249,27 @@ class ClusterBackupTest {
   }
 
   @Test
+  void a_cluster_with_an_unrestored_node_does_not_pass_for_the_whole() {
+    succeeds(backup("n3"), "all 3 groups");
+    String nodes = "a1,a2,a3";
+    start("a1", nodes);
+    for (String id : List.of("a2", "a3")) {
+      succeeds(restore(id, nodes), "initialized");
+      start(id, nodes);
+    }
+    Await.until(() -> host("a1").replica("all") != null);
+
+    Await.untilAsserted(
+        "a refusal",
+        () ->
+            assertThatThrownBy(() -> host("a1").createGroup("lonely", new GroupOptions()).await())
+                .hasMessageContainingAll("restore is incomplete", "a1"));
+
+    eventually(() -> host("a2").rebuildRegistry(List.of()));
+    eventually(() -> host("a1").createGroup("lonely", new GroupOptions()));
+  }
+
+  @Test
   void a_backup_that_may_lack_a_group_fails() throws IOException {
     backupFails("n1,n2", " --timeout 2", "group 'lonely' cannot be read");
     loseDisk("n3", "n1,n2,n3");

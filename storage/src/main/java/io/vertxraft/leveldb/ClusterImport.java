@@ -50,6 +50,10 @@ public final class ClusterImport {
   private final Target target;
   private final List<String> nodes;
   private final LevelDbStorage storage;
+
+  /** The voters of the groups, each set joined by commas. */
+  private final Set<String> placements = new TreeSet<>();
+
   private SnapshotImport.Unpacking unpacking;
   private int dealt;
   private int replicasMax;
@@ -102,7 +106,7 @@ public final class ClusterImport {
   private Result fill(InputStream content, String name, Path building) throws IOException {
     GroupCatalog catalog =
         await(storage.catalog(target.clusterId(), target.nodeId(), Runnable::run));
-    await(catalog.putHostRecord(HostDirectory.restoredHost()));
+
     ClusterArchive.Summary backup =
         ClusterArchive.read(
             content,
@@ -115,6 +119,7 @@ public final class ClusterImport {
               return unpacking;
             });
     finishGroup();
+    await(catalog.putHostRecord(HostDirectory.restoredHost(placements)));
     new RestoreNote(backup.cluster(), replicasMax).write(building);
     return new Result(backup, held);
   }
@@ -135,6 +140,7 @@ public final class ClusterImport {
     while (voters.size() < count) {
       voters.add(nodes.get(dealt++ % nodes.size()));
     }
+    placements.add(String.join(",", voters));
     if (!voters.contains(target.nodeId())) {
       return null;
     }

@@ -15,8 +15,13 @@ public final class HostDirectory {
   }
 
   /** Returns the host record with which restored hosts build a new registry. */
-  public static byte[] restoredHost() {
-    return JsonObject.of("version", 1, "registry", JsonObject.of("restored", true))
+  public static byte[] restoredHost(Collection<String> placements) {
+    return JsonObject.of(
+            "version",
+            1,
+            "registry",
+            JsonObject.of(
+                "restored", true, "placements", new JsonArray(placements.stream().toList())))
         .toBuffer()
         .getBytes();
   }

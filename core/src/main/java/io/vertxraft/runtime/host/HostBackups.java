@@ -17,7 +17,7 @@ import java.util.TreeSet;
 
 /** Determines what a backup of a host's cluster must contain. Thread-safe. */
 public final class HostBackups {
-  private final RaftHost host;
+  private final HostRuntime host;
   private final HostParts parts;
 
   /**
@@ -30,7 +30,7 @@ public final class HostBackups {
       throw new UnsupportedOperationException(
           "a backup of a cluster needs the host that RaftHost.create has returned: give that to the console");
     }
-    this.host = host;
+    this.host = runtime;
     this.parts = runtime.parts();
     if (parts == null) {
       throw new Rejected(
@@ -109,12 +109,12 @@ public final class HostBackups {
               host.nodeId()),
           null);
     }
-    if (!roster.duplicates().isEmpty()) {
+    if (!host.duplicates().isEmpty()) {
       throw new Rejected(
           Rejected.Reason.GROUP_EXISTS,
           format(
               "the ids %s have more than one group, of which a backup could hold only one: destroy the others first",
-              roster.duplicates()),
+              host.duplicates()),
           null);
     }
   }

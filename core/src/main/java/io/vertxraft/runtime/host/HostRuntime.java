@@ -109,6 +109,11 @@ public final class HostRuntime implements RaftHost {
     return host == null ? null : host.parts();
   }
 
+  /** Returns the ids that had several groups in the last listing of a started host. */
+  List<String> duplicates() {
+    return running.operations().duplicates();
+  }
+
   /** Completes when the host is closed. */
   public Future<Void> closed() {
     return closed.future();

@@ -108,7 +108,7 @@ final class ClusterDownload {
           throw incomplete(
               groupId,
               e,
-              ": name the consoles of all nodes in --url, and start the group's replicas, or destroy it if it is lost");
+              ": name the consoles of all nodes in --url, and start the group's replicas; if its quorum is lost, first recover it with 'raftctl storage force-members'");
         }
         progress.update(() -> "waiting for group " + groupId);
         ConsoleClient.pause(RETRY_MS);

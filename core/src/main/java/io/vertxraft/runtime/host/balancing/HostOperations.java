@@ -25,6 +25,7 @@ import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.routing.GroupRouter;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -178,5 +179,10 @@ public final class HostOperations {
 
   public Future<Void> cancelRebalance() {
     return operations.cancel(Kind.REBALANCE, parts.nodeId());
+  }
+
+  /** See {@link GroupCensus#duplicates}. */
+  public List<String> duplicates() {
+    return census.duplicates();
   }
 }

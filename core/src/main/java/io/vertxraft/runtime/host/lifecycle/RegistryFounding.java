@@ -27,6 +27,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Builds the registry of a new cluster, of an upgraded one, or of one that has lost it. All nodes
@@ -79,6 +81,22 @@ final class RegistryFounding {
       return answers.values().stream()
           .map(answer -> Roster.fromJson(answer.getJsonObject(KnownCluster.ROSTER)))
           .toList();
+    }
+
+    /** Returns why some groups of a backup are on no node, or null. */
+    String missingRestore() {
+      Predicate<String> isRestored =
+          id -> answers.containsKey(id) && !answers.get(id).getJsonArray("placements").isEmpty();
+      return answers.values().stream()
+          .flatMap(answer -> JsonLists.strings(answer.getJsonArray("placements")).stream())
+          .filter(nodes -> Stream.of(nodes.split(",")).noneMatch(isRestored))
+          .findFirst()
+          .map(
+              nodes ->
+                  format(
+                      "the restore is incomplete, because some groups belong only on %s, where no restored directory runs: restore the backup there, or rebuild the registry to give those groups up",
+                      nodes))
+          .orElse(null);
     }
 
     void requireAll() {
@@ -160,6 +178,7 @@ final class RegistryFounding {
     return new JsonObject()
         .put(KnownCluster.ROSTER, parts.roster().toJson())
         .put("nodes", new JsonArray(parts.nodes().all().stream().map(Roster::address).toList()))
+        .put("placements", new JsonArray(parts.cluster().placements()))
         .put("earlier", awaitsFinalization())
         .put("leaving", parts.liveness().isDecommissioning())
         .put("members", own == null ? 0 : Math.max(1, own.view().configuration().members().size()))
@@ -198,6 +217,7 @@ final class RegistryFounding {
                 }
                 if (calls.hasWaitedForNode(since)) {
                   found.requireAll();
+                  requireRestore(found);
                 }
                 if (parts.scheduler().nanoTime() - since >= LISTEN_NANOS + calls.patienceNanos()) {
                   throw LifecycleErrors.rebuilding();
@@ -256,9 +276,18 @@ final class RegistryFounding {
     }
   }
 
+  private void requireRestore(Survey found) {
+    String missing = found.missingRestore();
+    registry.obstacle(missing);
+    if (missing != null) {
+      throw LifecycleErrors.rejected(Rejected.Reason.NODE_UNAVAILABLE, missing);
+    }
+  }
+
   private boolean isDue(Survey found) {
     found.requireAll();
     if (!parts.roster().exists()) {
+      requireRestore(found);
       return !found.showsEarlierRelease() || finalizesItself();
     }
     long now = parts.scheduler().nanoTime();

@@ -5,6 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.impl.json.JsonLists;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,8 +14,11 @@ public final class KnownCluster {
   /** The field of a message that holds a roster. */
   public static final String ROSTER = "roster";
 
+  private static final String RESTORED = "restored";
+
   private final HostRecord stored;
-  private final boolean isRestored;
+  private final List<String> placements;
+  private boolean isRestored;
   private final List<Runnable> listeners = new ArrayList<>();
   private volatile Roster roster;
   private Future<Void> durable = Future.succeededFuture();
@@ -23,7 +27,8 @@ public final class KnownCluster {
     JsonObject section = stored.get(HostRecord.REGISTRY);
     this.stored = stored;
     this.roster = Roster.fromJson(section.getJsonObject(ROSTER));
-    this.isRestored = section.getBoolean("restored", false);
+    this.isRestored = section.getBoolean(RESTORED, false);
+    this.placements = JsonLists.strings(section.getJsonArray("placements"));
   }
 
   /** Thread-safe. */
@@ -36,17 +41,32 @@ public final class KnownCluster {
     return isRestored;
   }
 
+  /**
+   * Returns the sets of nodes on which a restore has put groups; empty unless it has made this
+   * directory.
+   */
+  public List<String> placements() {
+    return placements;
+  }
+
   public void onChange(Runnable listener) {
     listeners.add(listener);
   }
 
   /** Names the registry in a request, so that no node stores a replica without knowing of it. */
   public JsonObject stamp(JsonObject request) {
-    return roster.exists() ? request.put(ROSTER, roster.stamp().toJson()) : request;
+    if (roster.exists()) {
+      return request.put(ROSTER, roster.stamp().toJson());
+    }
+    return isRestored ? request.put(RESTORED, true) : request;
   }
 
   /** Adopts the roster of a message, if it has one. */
   public Future<Void> adoptFrom(JsonObject message) {
+    if (!roster.exists() && !isRestored && message.getBoolean(RESTORED, false)) {
+      isRestored = true;
+      store();
+    }
     return adopt(Roster.fromJson(message.getJsonObject(ROSTER)));
   }
 
@@ -74,11 +94,20 @@ public final class KnownCluster {
               other.version() == Roster.STAMP ? roster.nodes() : other.nodes());
     }
     if (isNewer || durable.failed()) {
-      durable = stored.put(HostRecord.REGISTRY, JsonObject.of(ROSTER, roster.toJson()));
+      store();
     }
     if (isNewer) {
       listeners.forEach(Runnable::run);
     }
     return durable;
+  }
+
+  private void store() {
+    durable =
+        stored.put(
+            HostRecord.REGISTRY,
+            roster.exists()
+                ? JsonObject.of(ROSTER, roster.toJson())
+                : JsonObject.of(RESTORED, true));
   }
 }

@@ -41,7 +41,7 @@ public final class GroupCensus {
   private final Map<String, GroupInfo> merged = new TreeMap<>();
   private final Set<String> changed = new TreeSet<>();
   private Set<String> mergedFrom = Set.of();
-  private List<String> duplicates = List.of();
+  private volatile List<String> duplicates = List.of();
   private long usedAt;
   private int inFlight;
 
@@ -93,20 +93,22 @@ public final class GroupCensus {
       answered.values().forEach(mirror -> changed.addAll(mirror.rows().keySet()));
     }
     changed.addAll(duplicates);
-    duplicates = parts.roster().duplicates();
-    changed.addAll(duplicates);
+    Set<String> found = new TreeSet<>(parts.roster().duplicates());
+    changed.addAll(found);
     for (String groupId : changed) {
       Map<String, ReplicaRow> rows = new LinkedHashMap<>();
       answered.forEach(
           (node, mirror) -> rows.compute(node, (key, none) -> mirror.rows().get(groupId)));
+      if (GroupMerge.hasRivals(rows)) {
+        found.add(groupId);
+      }
       merged.compute(
           groupId,
           (key, old) ->
-              rows.isEmpty()
-                  ? null
-                  : GroupMerge.of(rows, mergedFrom, duplicates.contains(groupId)));
+              rows.isEmpty() ? null : GroupMerge.of(rows, mergedFrom, found.contains(groupId)));
     }
     changed.clear();
+    duplicates = List.copyOf(found);
     List<String> unreachable =
         parts.nodes().all().stream()
             .map(Member::getNodeId)
@@ -123,5 +125,10 @@ public final class GroupCensus {
       changed.clear();
       mergedFrom = Set.of();
     }
+  }
+
+  /** Returns the ids that had several groups in the last listing. Thread-safe. */
+  public List<String> duplicates() {
+    return duplicates;
   }
 }

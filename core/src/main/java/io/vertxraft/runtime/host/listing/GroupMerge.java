@@ -30,7 +30,7 @@ final class GroupMerge {
    *
    * @param rows at least one row, by node
    * @param answered the nodes that were heard; those without a row have no replica
-   * @param isDuplicate whether the registry has several groups with this id
+   * @param isDuplicate whether several groups have this id
    */
   static GroupInfo of(Map<String, ReplicaRow> rows, Set<String> answered, boolean isDuplicate) {
     // An id can be reused while a replica of its former group is still stopped.
@@ -47,10 +47,7 @@ final class GroupMerge {
             .orElseThrow()
             .info();
     String leaderId = best.leaderId();
-    if (isDuplicate
-        || rows.values().stream()
-            .anyMatch(
-                row -> row.leads() && row.identity() != 0 && led != 0 && row.identity() != led)) {
+    if (isDuplicate) {
       return with(best, GroupState.FAILED, leaderId, duplicates(rows));
     }
     if (leaderId != null
@@ -87,6 +84,19 @@ final class GroupMerge {
       }
     }
     return best;
+  }
+
+  /**
+   * Returns whether groups of different identities have leaders, which shows a duplicate without
+   * the registry.
+   */
+  static boolean hasRivals(Map<String, ReplicaRow> rows) {
+    return rows.values().stream()
+            .filter(row -> row.leads() && row.identity() != 0)
+            .map(ReplicaRow::identity)
+            .distinct()
+            .count()
+        > 1;
   }
 
   private static String duplicates(Map<String, ReplicaRow> rows) {

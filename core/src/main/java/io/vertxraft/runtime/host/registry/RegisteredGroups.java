@@ -40,7 +40,7 @@ public final class RegisteredGroups {
     ids.removeIf(
         id ->
             table.occupants(id).stream()
-                .noneMatch(group -> group.phase() == Registration.Phase.LIVE));
+                .allMatch(group -> group.phase() == Registration.Phase.ENDING));
     return ids;
   }
 }

@@ -53,6 +53,8 @@ public final class Registry {
   /** The consecutive ticks in which the local replica has had no leader. */
   private int leaderless;
 
+  private String obstacle;
+
   public Registry(
       HostParts parts, LifecycleCalls calls, LocalReplicas replicas, GroupRouter router) {
     this.parts = parts;
@@ -85,7 +87,15 @@ public final class Registry {
 
   /** Returns why the registry has been unavailable for a while, or null. */
   public String trouble() {
+    if (!parts.roster().exists()) {
+      return obstacle;
+    }
     return client.failure() == null ? null : client.failure().getMessage();
+  }
+
+  /** Notes why the first registry cannot be built, or null. */
+  public void obstacle(String why) {
+    obstacle = why;
   }
 
   /** On the leader, visits the groups whose destruction is unfinished, with their identities. */

@@ -128,6 +128,9 @@ public final class HostScenarios {
         .traffic()
         .drop(
             sent -> {
+              if (!G.equals(sent.groupId())) {
+                return false;
+              }
               addressed[0] |= sent.message() instanceof Heartbeat && sent.to().equals(nodeId);
               return !addressed[0] && sent.message() != null && sent.from().equals(nodeId);
             });
@@ -322,7 +325,7 @@ public final class HostScenarios {
 
   /** All initial members lose power once the last of them has stored the group. */
   private static void creationSurvivesRestarts() {
-    SimHosts hosts = hosts(3).startAll();
+    SimHosts hosts = hosts(3).withoutRegistry().startAll();
     hosts.api("n2").createGroup(G, new GroupOptions().setReplicas("n1", "n2", "n3"));
     hosts.require(
         () -> hosts.hosts().stream().allMatch(host -> host.stores(G)),

@@ -20,6 +20,7 @@ import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftException.Rejected.Reason;
 import io.vertxraft.RaftHost;
 import io.vertxraft.RaftHostOptions;
+import io.vertxraft.runtime.host.HostBackups;
 import io.vertxraft.runtime.host.link.Roster;
 import java.util.List;
 import java.util.Set;
@@ -134,6 +135,8 @@ class RegistryFoundingTest {
     hosts.create("g", "n2");
     hosts.startAll().run(3_000);
     RaftHost api = hosts.api("n3");
+    assertThat(hosts.failureOf(new HostBackups(hosts.api("n1")).groupIds()))
+        .hasMessageContaining("more than one group");
     assertRejected(hosts, api.destroyGroup("g"), Reason.GROUP_EXISTS, "choose");
 
     hosts.await(api.finalizeUpgrade());
