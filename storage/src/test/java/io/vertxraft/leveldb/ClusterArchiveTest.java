@@ -119,6 +119,7 @@ class ClusterArchiveTest {
     storage.close().await();
     assertThat(catalog.hostRecord())
         .asString(StandardCharsets.UTF_8)
-        .isEqualTo("{\"version\":1,\"registry\":{\"restored\":true}}");
+        .isEqualTo(
+            "{\"version\":1,\"registry\":{\"restored\":true,\"placements\":[\"a,b\",\"c,d\"]}}");
   }
 }

@@ -6,7 +6,6 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -44,7 +43,7 @@ final class Constants {
   private final Shapes shapes;
 
   /** The hash of each constant so far; empty if it is mutable. */
-  private final Map<Object, OptionalLong> hashes = new IdentityHashMap<>(2);
+  private final IdentityHashMap<Object, OptionalLong> hashes = new IdentityHashMap<>(2);
 
   Constants(Shapes shapes) {
     this.shapes = shapes;

@@ -22,7 +22,10 @@ import java.util.function.Consumer;
  */
 public final class HostSizing {
   private static final int REPLICAS = 3;
-  private static final long IDLE_MS = 2_000;
+
+  /** A whole period of the node list, which accompanies every fiftieth ping. */
+  private static final long IDLE_MS = 5_000;
+
   private static final long LIMIT_MS = 600_000;
 
   /**
