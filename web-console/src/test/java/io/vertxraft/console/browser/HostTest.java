@@ -69,7 +69,7 @@ class HostTest {
     assertThat(visitor.at("#action-confirm")).isDisabled();
     keys.type("1");
     assertThat(visitor.at("#action-confirm")).isEnabled();
-    List.of("Tab", "Tab", "Enter").forEach(keys::press);
+    List.of("Tab", "Tab", "Tab", "Tab", "Enter").forEach(keys::press);
     assertThat(visitor.at("#action-outcome")).containsText("group g04001 was destroyed");
     keys.press("Escape");
     assertThat(visitor.at("#host-place")).hasText("1 to 50 of 9,999");

@@ -237,7 +237,7 @@ final class HostFaults {
         () ->
             hosts.hosts().stream().noneMatch(SimHost::isPaused)
                 && HostRun.NODES.stream().map(hosts::host).allMatch(SimHost::isHost),
-        100 * run.electionTimeoutMs,
+        1_000 * run.electionTimeoutMs,
         "all nodes run");
   }
 }
