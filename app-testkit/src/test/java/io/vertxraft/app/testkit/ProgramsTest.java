@@ -33,6 +33,7 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -193,7 +194,9 @@ class ProgramsTest {
     @Override
     public Object step(int i) {
       all.add(1L).add(0.1f).add((short) 1).add(new BigDecimal("1.50")).add(new byte[1]).addNull();
-      return root + " " + all.valueStream().map(Object::getClass).toList();
+      return root
+          + " "
+          + StreamSupport.stream(all.spliterator(), false).map(Object::getClass).toList();
     }
   }
 
