@@ -7,11 +7,14 @@ import java.util.List;
 
 /** What offline tools know about the catalogue of a host, whose records are otherwise opaque. */
 public final class HostDirectory {
+  /** The id of the registry's group. */
+  public static final String REGISTRY = "_vertx-raft-registry";
+
   private HostDirectory() {}
 
   /** Returns whether a group is the cluster's registry, which holds no data of the application. */
   public static boolean isRegistry(String groupId) {
-    return "_vertx-raft-registry".equals(groupId);
+    return REGISTRY.equals(groupId);
   }
 
   /** Returns the host record with which restored hosts build a new registry. */

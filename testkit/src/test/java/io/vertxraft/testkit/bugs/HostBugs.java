@@ -172,7 +172,7 @@ final class HostBugs {
             runtime(
                 "host.replica.LocalReplicas",
                 "run.node().control().markDestroyed();",
-                "run.node().control().markDestroyed(); run.stateMachine().destroy();")),
+                "run.node().control().markDestroyed(); run.node().stateMachine().destroy();")),
         bug(
             "Q13",
             "deletion-on-append",

@@ -181,28 +181,23 @@ final class GroupDestruction {
             status ->
                 inventory
                     .take(groupId, 0, node -> false)
-                    .compose(
-                        found -> {
-                          Set<Long> doomed = doomed(groupId, nodeId, status, found);
-                          if (doomed.isEmpty()) {
-                            return absent(
-                                groupId,
-                                found.hasDestroyed() || (status != null && status.wasUsed()));
-                          }
-                          List<Future<Void>> purges =
-                              status == null
-                                  ? List.of()
-                                  : doomed.stream()
-                                      .map(identity -> registry.purge(groupId, identity))
-                                      .toList();
-                          return Future.all(purges)
-                              .compose(
-                                  purged ->
-                                      notifyReplicas(
-                                          groupId,
-                                          found.replicas(held -> doomed.contains(held.identity()))),
-                                  cause -> undecided(groupId, cause));
-                        }));
+                    .compose(found -> purge(groupId, nodeId, status, found)));
+  }
+
+  private Future<Void> purge(String groupId, String nodeId, IdStatus status, Holdings found) {
+    Set<Long> doomed = doomed(groupId, nodeId, status, found);
+    if (doomed.isEmpty()) {
+      return absent(groupId, found.hasDestroyed() || (status != null && status.wasUsed()));
+    }
+    List<Future<Void>> purges =
+        status == null
+            ? List.of()
+            : doomed.stream().map(identity -> registry.purge(groupId, identity)).toList();
+    return Future.all(purges)
+        .compose(
+            purged ->
+                notifyReplicas(groupId, found.replicas(held -> doomed.contains(held.identity()))),
+            cause -> undecided(groupId, cause));
   }
 
   /**

@@ -3,6 +3,7 @@ package io.vertxraft.runtime.host.link;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
+import io.vertxraft.impl.backup.HostDirectory;
 import io.vertxraft.impl.json.JsonLists;
 import io.vertxraft.protocol.MembershipEntry;
 import java.util.Collections;
@@ -34,7 +35,7 @@ public record Roster(
     long purges,
     List<String> duplicates) {
   /** The id of the registry's group, which applications cannot use. */
-  public static final String REGISTRY = "_vertx-raft-registry";
+  public static final String REGISTRY = HostDirectory.REGISTRY;
 
   /** The version of a roster that only names its registry. */
   public static final long STAMP = 0;

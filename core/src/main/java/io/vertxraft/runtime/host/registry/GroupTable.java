@@ -40,6 +40,13 @@ final class GroupTable {
     return ending;
   }
 
+  /** Returns the ids that have a group whose destruction is not decided. */
+  List<String> live() {
+    return groups.keySet().stream()
+        .filter(id -> occupants(id).stream().anyMatch(group -> group.phase() != Phase.ENDING))
+        .toList();
+  }
+
   List<String> duplicates() {
     return duplicates.stream().limit(DUPLICATES_NAMED_MAX).toList();
   }

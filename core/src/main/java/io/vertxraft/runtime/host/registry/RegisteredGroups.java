@@ -5,7 +5,6 @@ import io.vertxraft.runtime.NodeRuntime;
 import io.vertxraft.runtime.host.link.Roster;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.Replica;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Lists the groups in this host's replica of the registry. Thread-safe. */
@@ -29,18 +28,8 @@ public final class RegisteredGroups {
             current -> {
               RegistryState state = (RegistryState) node.stateMachine();
               return state.roster().isComplete() && own.identity() == parts.roster().registry()
-                  ? Future.succeededFuture(live(state.table()))
+                  ? Future.succeededFuture(state.table().live())
                   : Future.failedFuture("the registry is being built");
             });
-  }
-
-  private static List<String> live(GroupTable table) {
-    List<String> ids = new ArrayList<>();
-    table.rows().forEachRemaining(row -> ids.add(row.getString("group")));
-    ids.removeIf(
-        id ->
-            table.occupants(id).stream()
-                .allMatch(group -> group.phase() == Registration.Phase.ENDING));
-    return ids;
   }
 }

@@ -61,7 +61,7 @@ public final class Registry {
     this.calls = calls;
     this.replicas = replicas;
     this.client = new RegistryClient(parts, calls, router);
-    this.server = new RegistryServer(parts, calls, replicas);
+    this.server = new RegistryServer(parts, calls);
     this.report = new CatalogReport(parts, replicas, client);
     parts.calls().handle(KIND, (from, request) -> parts.cluster().adoptFrom(request).mapEmpty());
     parts.cluster().onChange(() -> parts.scheduler().execute(this::follow));

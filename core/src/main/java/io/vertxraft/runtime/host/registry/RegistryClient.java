@@ -317,7 +317,7 @@ public final class RegistryClient {
   }
 
   /** Returns the refusal of a change that needs the registry. */
-  public Rejected unavailable(String cause) {
+  private Rejected unavailable(String cause) {
     String fullDisks = parts.conditions().fullDisks(id -> true);
     List<String> down =
         parts.liveness().peers().stream()

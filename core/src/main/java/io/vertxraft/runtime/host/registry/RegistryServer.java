@@ -12,7 +12,6 @@ import io.vertxraft.runtime.host.link.Roster;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.LifecycleCalls;
 import io.vertxraft.runtime.host.replica.LifecycleErrors;
-import io.vertxraft.runtime.host.replica.LocalReplicas;
 import io.vertxraft.runtime.host.replica.Replica;
 import java.util.List;
 import java.util.stream.Stream;
@@ -24,12 +23,11 @@ import java.util.stream.Stream;
 final class RegistryServer {
   private final HostParts parts;
   private final LifecycleCalls calls;
-  private final LocalReplicas replicas;
 
-  RegistryServer(HostParts parts, LifecycleCalls calls, LocalReplicas replicas) {
+  RegistryServer(HostParts parts, LifecycleCalls calls) {
     this.parts = parts;
     this.calls = calls;
-    this.replicas = replicas;
+
     parts.calls().handle(RegistryClient.KIND, (from, request) -> serve(request));
   }
 
@@ -43,7 +41,7 @@ final class RegistryServer {
 
   /** Returns the state of {@link #replica()}. */
   RegistryState state() {
-    return (RegistryState) replicas.stateMachine(Roster.REGISTRY);
+    return (RegistryState) replica().node().stateMachine();
   }
 
   private Future<JsonObject> serve(JsonObject request) {

@@ -104,15 +104,17 @@ public final class RegistryState implements StateMachine {
           create(groupId, GroupCharter.fromJson(op.getJsonObject("charter")), op.getLong("ticket"));
       case RELEASE -> table.release(groupId, op.getLong("identity"));
       case ADVANCE, PURGE -> {
+        List<Registration> facts = facts(op);
+
         // The replicas of such a group do not know what has happened to it.
         long purged =
-            facts(op).stream()
+            facts.stream()
                 .filter(
                     fact ->
                         (kind == Operation.PURGE || fact.phase() == Phase.REPLACED)
                             && table.isNews(groupId, fact))
                 .count();
-        facts(op).forEach(fact -> table.advance(groupId, fact));
+        facts.forEach(fact -> table.advance(groupId, fact));
         publish(roster.nodes(), roster.awaited(), roster.purges() + purged);
       }
     }

@@ -8,6 +8,7 @@ import io.vertxraft.GroupOptions;
 import io.vertxraft.Member;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.protocol.MembershipEntry;
+import io.vertxraft.runtime.host.link.Roster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -39,11 +40,7 @@ public record GroupCharter(
     List<MembershipEntry.Member> founders = new ArrayList<>();
     for (Object each : json.getJsonArray("voters")) {
       JsonObject founder = (JsonObject) each;
-      founders.add(
-          voter(
-              Member.parse(founder.getString("member"))
-                  .withPriority(founder.getInteger("priority")),
-              founder.getLong("incarnation")));
+      founders.add(voter(Roster.address(founder), founder.getLong("incarnation")));
     }
     return new GroupCharter(json.getLong("identity"), founders, json.getJsonObject("overrides"));
   }
@@ -51,11 +48,7 @@ public record GroupCharter(
   public JsonObject toJson() {
     JsonArray array = new JsonArray();
     for (MembershipEntry.Member founder : founders) {
-      array.add(
-          new JsonObject()
-              .put("member", founder.id() + "=" + founder.address())
-              .put("priority", founder.priority())
-              .put("incarnation", founder.incarnation()));
+      array.add(Roster.address(node(founder)).put("incarnation", founder.incarnation()));
     }
     return new JsonObject()
         .put("identity", identity)
@@ -103,7 +96,7 @@ public record GroupCharter(
   }
 
   /** Returns whether a request repeats this creation. Any request fits an adopted group. */
-  public boolean isRepeatedBy(GroupOptions request) {
+  private boolean isRepeatedBy(GroupOptions request) {
     if (founders.isEmpty()) {
       return true;
     }

@@ -41,7 +41,7 @@ import java.util.function.Supplier;
  */
 public final class LocalReplicas {
   /** The node of a replica, with what the replica's deletion needs. */
-  private record Run(NodeRuntime node, StateMachine stateMachine, RaftOptions options) {}
+  private record Run(NodeRuntime node, RaftOptions options) {}
 
   private static final Logger LOG = Logs.of(LocalReplicas.class);
 
@@ -99,11 +99,6 @@ public final class LocalReplicas {
   /** Returns whether the table shows every replica that may be on the disk. */
   public boolean mirrorsCatalog() {
     return storing == 0 && founding == 0 && parts.catalog().stalledNanos() != Long.MAX_VALUE;
-  }
-
-  /** Returns the state machine of a replica that has a node. */
-  public StateMachine stateMachine(String groupId) {
-    return runs.get(groupId).stateMachine();
   }
 
   // --- storing and running ----------------------------------------------------------------------
@@ -227,7 +222,7 @@ public final class LocalReplicas {
                     : new ReplicaStorage(shared, record),
                 fate(groupId, record),
                 replica::view);
-    runs.put(groupId, new Run(node, stateMachine, options));
+    runs.put(groupId, new Run(node, options));
     replica.view(replica.view().ended(NodeState.STARTING, null));
     replica.node(node);
     return node;
@@ -439,7 +434,7 @@ public final class LocalReplicas {
     if (calls.isClosed()) {
       return Future.failedFuture(LifecycleErrors.closed(parts.nodeId()));
     }
-    StateMachine stateMachine = run == null ? newStateMachine(groupId) : run.stateMachine();
+    StateMachine stateMachine = run == null ? newStateMachine(groupId) : run.node().stateMachine();
     RaftOptions options =
         run == null
             ? options(groupId, ReplicaRecord.ADOPTED)
