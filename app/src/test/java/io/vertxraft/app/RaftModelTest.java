@@ -91,7 +91,7 @@ class RaftModelTest {
     assertThatThrownBy(() -> RaftModel.json(Grid.class, () -> new Grid(Map.of())))
         .hasMessageContainingAll("Grid.cells", "cannot be written as text");
     assertThatThrownBy(
-            () -> RaftModel.json(Untyped.class, () -> new Untyped(Map.of("a", new Add(1)))))
+            () -> RaftModel.json(Untyped.class, () -> new Untyped(Map.of("a", new int[] {1}))))
         .hasMessageContainingAll("Untyped.values[*]", "declare its exact type");
     assertThatThrownBy(() -> RaftModel.json(Maybe.class, () -> new Maybe(Optional.empty())))
         .hasMessageContainingAll("Maybe.name", "use null");

@@ -537,11 +537,8 @@ class ObjectGraphTest {
   }
 
   @Test
-  void aRecordInATreeIsRefusedWithItsRemedy() {
-    assertThatThrownBy(() -> loaded(state -> state.settings.put("note", new Note("a"))))
-        .hasMessageContaining("JsonObject.mapFrom");
-    assertThat(
-            loaded(state -> state.settings.put("note", JsonObject.mapFrom(new Note("a")))).settings)
-        .hasSize(1);
+  void aRecordInATreeKeepsItsClass() {
+    assertThat(loaded(state -> state.settings.put("note", new Note("a"))).settings.getMap())
+        .containsEntry("note", new Note("a"));
   }
 }

@@ -13,11 +13,14 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.Write;
 import java.math.BigDecimal;
+import java.nio.ByteBuffer;
 import java.time.DayOfWeek;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -82,6 +85,9 @@ class ProgramsTest {
   @ValueSource(
       classes = {
         SmallTable.class,
+        Sentinel.class,
+        ViewsOfArrays.class,
+        UntypedRecords.class,
         ImmutableConstants.class,
         SwappedLists.class,
         Draft.class,
@@ -109,7 +115,6 @@ class ProgramsTest {
         Arguments.of(UntypedKey.class, "declare its exact type"),
         Arguments.of(DerivedBothWays.class, "Node.count is computed"),
         Arguments.of(DetachedView.class, "a transient view"),
-        Arguments.of(Sentinel.class, "loaded copy"),
         Arguments.of(ConcurrentTie.class, "ConcurrentTie.map"),
         Arguments.of(ConcreteTie.class, "ConcreteTie.map"),
         Arguments.of(Adder.class, "use a long"));
@@ -493,6 +498,40 @@ class ProgramsTest {
     @Override
     public Object step(int i) {
       return sum;
+    }
+  }
+
+  static class ViewsOfArrays implements Program {
+    final String[] names = {"a", "b"};
+    final List<String> list = Arrays.asList(names);
+    final byte[] bytes = new byte[8];
+    final ByteBuffer buffer = ByteBuffer.wrap(bytes);
+    final byte[] header = new byte[4];
+    final transient ByteBuffer fields = ByteBuffer.wrap(header);
+
+    @Override
+    public Object step(int i) {
+      names[i % 2] = "x" + i;
+      buffer.put((byte) (i + 1));
+      header[i] = 1;
+      return list + Arrays.toString(bytes) + fields.getInt(0);
+    }
+  }
+
+  static class UntypedRecords implements Program {
+    record Note(long at, List<String> lines) {}
+
+    JsonObject notes = new JsonObject();
+    Object last;
+
+    @Override
+    public Object step(int i) {
+      if (last instanceof Note note) {
+        note.lines().add("seen");
+      }
+      last = new Note(i, new ArrayList<>());
+      notes.put("n" + i, last);
+      return notes.getMap();
     }
   }
 }

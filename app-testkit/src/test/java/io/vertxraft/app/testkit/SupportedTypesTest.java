@@ -201,7 +201,7 @@ class SupportedTypesTest {
 
   @Test
   void anUntypedValueOfAnotherClassIsRefused() {
-    for (Object value : List.of(new RandomTypes.Id("a"), Optional.empty(), Map.of(1, 2))) {
+    for (Object value : List.of(new int[] {1}, Optional.empty(), Map.of(1, 2))) {
       model.state().byName.put("a", value);
       assertThatThrownBy(model::restart, "%s", value).hasMessageContaining("State.byName");
     }

@@ -6,14 +6,13 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Loads an immutable constant, such as {@code Owner.NOBODY}, as itself, because handlers compare it
- * with {@code ==}. It is a static final field in or around its own class, its supertypes, or the
- * class of the property. An instance serves one load.
+ * Loads a constant, such as {@code Owner.NOBODY}, as itself, because handlers compare it with
+ * {@code ==}. It is a static final field in or around its own class, its supertypes, or the class
+ * of the property. An instance serves one load.
  */
 final class Constants {
   private static final String PREFIX = "constant:";
@@ -42,8 +41,8 @@ final class Constants {
 
   private final Shapes shapes;
 
-  /** The hash of each constant so far; empty if it is mutable. */
-  private final IdentityHashMap<Object, OptionalLong> hashes = new IdentityHashMap<>(2);
+  /** The hash of each constant so far. */
+  private final IdentityHashMap<Object, Long> hashes = new IdentityHashMap<>(2);
 
   Constants(Shapes shapes) {
     this.shapes = shapes;
@@ -85,13 +84,10 @@ final class Constants {
     if (constant == null || constant.getClass() != copy.getClass()) {
       return copy;
     }
-    OptionalLong hash = hashes.computeIfAbsent(constant, this::hashIfImmutable);
-    return hash.isPresent() && hash.equals(hashIfImmutable(copy)) ? constant : copy;
+    return hashes.computeIfAbsent(constant, this::hashOf) == hashOf(copy) ? constant : copy;
   }
 
-  private OptionalLong hashIfImmutable(Object value) {
-    Fingerprint walk = new Fingerprint(shapes, Fingerprint.Mode.LOADED);
-    long hash = walk.of(value);
-    return walk.isImmutable() ? OptionalLong.of(hash) : OptionalLong.empty();
+  private long hashOf(Object value) {
+    return new Fingerprint(shapes, Fingerprint.Mode.LOADED).of(value);
   }
 }

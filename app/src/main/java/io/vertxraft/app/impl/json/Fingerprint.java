@@ -239,11 +239,6 @@ final class Fingerprint {
     }
   }
 
-  /** Returns whether an exact walk has found nothing that can change. */
-  boolean isImmutable() {
-    return mutability == 0 && cyclic == null && identified.isEmpty();
-  }
-
   Sharing sharing() {
     return sharing;
   }

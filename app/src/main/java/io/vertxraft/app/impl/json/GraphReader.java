@@ -347,7 +347,12 @@ final class GraphReader {
               return new Object();
             });
       }
-      Class<?> saved = ValueTypes.classOf(markAt(parser).type(), type);
+      String name = markAt(parser).type();
+      Class<?> record = name == null ? null : ValueTypes.recordOf(name, of(context).loader);
+      if (record != null) {
+        return context.readValue(parser, record);
+      }
+      Class<?> saved = ValueTypes.classOf(name, type);
       if (parser.isExpectedStartObjectToken()) {
         Map<String, Object> map = (Map<String, Object>) context.readValue(parser, OBJECT);
         return saved == JsonObject.class ? new JsonObject(map) : map;

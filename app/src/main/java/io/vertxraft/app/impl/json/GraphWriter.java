@@ -96,6 +96,7 @@ final class GraphWriter {
     } else {
       type =
           shared != null && shared.type != null ? shared.type : ValueTypes.nameOf(value, declared);
+      marks.writer.sharing.needsMarks |= value instanceof Record && declared.isJavaLangObject();
       type = type == null ? Constants.nameOf(value, property) : type;
     }
     return type == null && tableBits == 0 && shared == null

@@ -88,7 +88,10 @@ final class StateContainers extends BeanDeserializerModifier {
     for (BeanPropertyDefinition definition : bean.findProperties()) {
       Field field = Initializers.containerField(definition);
       SettableBeanProperty property = builder.findProperty(definition.getFullName());
-      if (field != null && property instanceof FieldProperty) {
+      if (property instanceof FieldProperty
+          && ArrayViews.includes(definition.getField().getAnnotated(), bean.getBeanClass())) {
+        builder.addOrReplaceProperty(new ArrayViews(property), true);
+      } else if (field != null && property instanceof FieldProperty) {
         builder.addOrReplaceProperty(new Initialized(property, field, bean.getBeanClass()), true);
       } else if (property instanceof MethodProperty && builder.getBuildMethod() == null) {
         builder.addOrReplaceProperty(new Links.Setter(property), true);

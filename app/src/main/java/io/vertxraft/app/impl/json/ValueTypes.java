@@ -83,6 +83,7 @@ public final class ValueTypes {
           BigInteger.class,
           JsonObject.class,
           JsonArray.class);
+  private static final String RECORD = "record:";
   private static final String ENUM = "enum:";
 
   /**
@@ -260,6 +261,9 @@ public final class ValueTypes {
     if (value instanceof JsonNode node && (node.isNumber() || node.isBinary())) {
       return nameOf(JsonNodes.contentOf(node), UNTYPED);
     }
+    if (value instanceof Record && declared.isJavaLangObject()) {
+      return RECORD + value.getClass().getName();
+    }
     if (value.getClass() == Object.class) {
       return LOCK;
     }
@@ -309,6 +313,19 @@ public final class ValueTypes {
           .orElse(read);
     } catch (ClassNotFoundException renamed) {
       return read;
+    }
+  }
+
+  /** Returns the record class of a name; null if it names none, or a release has removed it. */
+  static Class<?> recordOf(String name, ClassLoader loader) {
+    if (!name.startsWith(RECORD)) {
+      return null;
+    }
+    try {
+      Class<?> type = Class.forName(name.substring(RECORD.length()), false, loader);
+      return type.isRecord() ? type : null;
+    } catch (ClassNotFoundException removed) {
+      return null;
     }
   }
 
