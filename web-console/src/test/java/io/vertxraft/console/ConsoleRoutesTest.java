@@ -13,8 +13,8 @@ import io.vertxraft.RaftEventType;
 import io.vertxraft.RaftRole;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.console.impl.http.Assets;
-import io.vertxraft.console.impl.http.RequestGuard;
 import io.vertxraft.examples.harness.Await;
+import io.vertxraft.impl.net.Hosts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -323,10 +323,11 @@ class ConsoleRoutesTest {
 
   @Test
   void overOtherAddressesAnyHostIsAnsweredUnlessNamesAreGiven() {
-    assertThat(new RequestGuard(List.of()).isAllowed("any.example", false)).isTrue();
-    assertThat(new RequestGuard(List.of("one.example")).isAllowed("any.example", false)).isFalse();
-    assertThat(new RequestGuard(List.of("one.example")).isAllowed("one.example", false)).isTrue();
-    assertThat(new RequestGuard(List.of("one.example")).isAllowed("localhost", false)).isFalse();
+    SocketAddress local = SocketAddress.inetSocketAddress(80, "192.0.2.1");
+    assertThat(Hosts.isAllowed("any.example", List.of(), local)).isTrue();
+    assertThat(Hosts.isAllowed("any.example", List.of("one.example"), local)).isFalse();
+    assertThat(Hosts.isAllowed("one.example", List.of("one.example"), local)).isTrue();
+    assertThat(Hosts.isAllowed("localhost", List.of("one.example"), local)).isFalse();
   }
 
   @Test

@@ -1,7 +1,9 @@
 package io.vertxraft.impl.net;
 
+import io.vertx.core.net.SocketAddress;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** Classifies hosts as they are written in options and requests. Does no DNS lookup. */
@@ -15,6 +17,18 @@ public final class Hosts {
   public static boolean isLoopback(String host) {
     InetAddress literal = literal(host);
     return literal == null ? "localhost".equalsIgnoreCase(host) : literal.isLoopbackAddress();
+  }
+
+  /**
+   * Returns whether a request may name a host, which prevents DNS rebinding. Loopback names are
+   * accepted over loopback. Elsewhere, an empty list accepts every name.
+   *
+   * @param local the address on which the request arrived, or null
+   */
+  public static boolean isAllowed(String host, List<String> allowedHosts, SocketAddress local) {
+    boolean overLoopback = local != null && local.isInetSocket() && isLoopback(local.hostAddress());
+    return (overLoopback ? isLoopback(host) : allowedHosts.isEmpty())
+        || allowedHosts.stream().anyMatch(host::equalsIgnoreCase);
   }
 
   /** Returns whether a host is the address that stands for all interfaces. */

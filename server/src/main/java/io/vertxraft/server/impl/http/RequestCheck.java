@@ -4,9 +4,7 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.net.HostAndPort;
-import io.vertx.core.net.SocketAddress;
 import io.vertxraft.impl.net.Hosts;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -18,7 +16,7 @@ import java.util.Set;
 final class RequestCheck {
   private static final Set<String> PROBES = Set.of("/health", "/health/live", "/metrics");
 
-  private final Set<String> allowedHosts = new HashSet<>();
+  private final List<String> allowedHosts;
   private final boolean probesTakeAnyHost;
 
   /**
@@ -30,7 +28,7 @@ final class RequestCheck {
    */
   RequestCheck(List<String> allowedHosts, boolean probesTakeAnyHost) {
     this.probesTakeAnyHost = probesTakeAnyHost;
-    allowedHosts.forEach(host -> this.allowedHosts.add(host.toLowerCase(Locale.ROOT)));
+    this.allowedHosts = List.copyOf(allowedHosts);
   }
 
   /**
@@ -56,7 +54,8 @@ final class RequestCheck {
       return Refusal.end(
           String.format(Locale.ROOT, "Host is given %d times; expected once", hosts.size()));
     }
-    boolean hasHost = hosts.size() == 1 && !hosts.get(0).isBlank();
+    // HTTP/2 has :authority in place of the header.
+    boolean hasHost = hosts.isEmpty() ? request.authority() != null : !hosts.get(0).isBlank();
     if (!hasHost && request.version() != HttpVersion.HTTP_1_0) {
       return Refusal.end("Host is missing: HTTP/1.1 requires it");
     }
@@ -90,12 +89,8 @@ final class RequestCheck {
               Locale.ROOT, "Host is '%s'; expected host:port", request.getHeader("Host")));
     }
     String host = authority.host().toLowerCase(Locale.ROOT);
-    boolean overLoopback = isLoopback(request.connection().localAddress());
-    boolean allowed =
-        allowedHosts.contains(host)
-            || (overLoopback ? Hosts.isLoopback(host) : allowedHosts.isEmpty());
     // Probes and scrapers address a pod by its IP, and DNS rebinding needs a name.
-    return allowed
+    return Hosts.isAllowed(host, allowedHosts, request.connection().localAddress())
             || (PROBES.contains(request.path())
                 && (probesTakeAnyHost || Hosts.literal(host) != null))
         ? null
@@ -103,9 +98,5 @@ final class RequestCheck {
             403,
             String.format(
                 Locale.ROOT, "host '%s' is not allowed here; add it to --allowed-hosts", host));
-  }
-
-  private static boolean isLoopback(SocketAddress local) {
-    return local != null && local.isInetSocket() && Hosts.isLoopback(local.hostAddress());
   }
 }
