@@ -24,6 +24,7 @@ import io.vertxraft.server.impl.config.ServerOptions;
 import io.vertxraft.server.impl.http.Backend;
 import io.vertxraft.server.impl.http.HostBackend;
 import io.vertxraft.server.impl.http.HostedGroups;
+import io.vertxraft.server.impl.http.HttpBudget;
 import io.vertxraft.server.impl.http.MemberBackend;
 import io.vertxraft.server.impl.http.OperationsPort;
 import io.vertxraft.server.impl.member.MemberAssembly;
@@ -63,6 +64,7 @@ public final class RaftServer {
     this.application = application;
     RaftOptions raft = new RaftOptions(options.raft()).validate();
     transportOptions(options).validate();
+    registry.config().meterFilter(HttpBudget.methodLabels());
     // Registry names are global to the process.
     MicrometerMetricsOptions metrics =
         new MicrometerMetricsOptions()

@@ -3,6 +3,7 @@ package io.vertxraft.server.impl.http;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.config.MeterFilter;
 import io.netty.channel.Channel;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -10,6 +11,7 @@ import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.SocketAddress;
 import io.vertxraft.logging.Logs;
@@ -31,11 +33,23 @@ import java.util.function.UnaryOperator;
  * alarm is raised and slow clients are disconnected. Confined to the HTTP context.
  */
 public final class HttpBudget {
-  /** How far a client may fall behind the minimum rate. This is also the idle timeout. */
+  /** How long a connection stays open between requests. */
+  public static final int IDLE_SECONDS_DEFAULT = 60;
+
+  /** How far a client may fall behind the minimum rate. */
   static final int BEHIND_SECONDS_MAX = 60;
 
   /** The same for a transfer while an alarm is raised. */
   static final int OVERLOADED_BEHIND_SECONDS_MAX = 10;
+
+  /** Fits a query with two keys of 1 KiB whose every byte is percent-encoded. */
+  private static final int REQUEST_LINE_BYTES_MAX = 8 * 1024;
+
+  /** The size of a socket read. Each smaller chunk would be a buffer and a call of its own. */
+  private static final int BODY_CHUNK_BYTES_MAX = 64 * 1024;
+
+  private static final Set<String> METHODS =
+      Set.of("GET", "HEAD", "POST", "PUT", "DELETE", "CONNECT", "OPTIONS", "TRACE", "PATCH");
 
   private static final int HEAP_DIVISOR = 8;
   private static final int FILES_DIVISOR = 2;
@@ -56,6 +70,7 @@ public final class HttpBudget {
   private final Set<ClientConnection> readers = new LinkedHashSet<>();
 
   private UnaryOperator<String> wording = UnaryOperator.identity();
+  private long idleSeconds = IDLE_SECONDS_DEFAULT;
   private Vertx vertx;
   private HttpServer server;
   private Acceptor acceptor;
@@ -80,11 +95,17 @@ public final class HttpBudget {
   /**
    * Creates a budget in which responses may take an eighth of the heap's size.
    *
+   * @param idleSeconds how long a connection stays open between requests
    * @param wording adapts the names of options in an alarm
    * @param whenWarningsChange called on the HTTP context after {@link #warnings()} has changed
    */
-  HttpBudget(int connectionsMax, UnaryOperator<String> wording, Runnable whenWarningsChange) {
+  HttpBudget(
+      int connectionsMax,
+      long idleSeconds,
+      UnaryOperator<String> wording,
+      Runnable whenWarningsChange) {
     this(connectionsMax, Runtime.getRuntime().maxMemory() / HEAP_DIVISOR, whenWarningsChange);
+    this.idleSeconds = idleSeconds;
     this.wording = wording;
   }
 
@@ -93,6 +114,19 @@ public final class HttpBudget {
     this.whenWarningsChange = whenWarningsChange;
     this.limit = new ConnectionLimit<>(this::connectionsMax, connectionAlarm);
     responses.max = responseBytesMax;
+  }
+
+  /** Returns the options for a server under a budget, which does not cover HTTP/2 yet. */
+  static HttpServerOptions serverOptions(boolean cleartextHttp2) {
+    return new HttpServerOptions()
+        .setMaxInitialLineLength(REQUEST_LINE_BYTES_MAX)
+        .setMaxChunkSize(BODY_CHUNK_BYTES_MAX)
+        .setHttp2ClearTextEnabled(false);
+  }
+
+  /** Gives all unknown HTTP methods one label, so that callers cannot add series without limit. */
+  public static MeterFilter methodLabels() {
+    return MeterFilter.replaceTagValues("method", name -> METHODS.contains(name) ? name : "OTHER");
   }
 
   private int connectionsMax() {
@@ -295,7 +329,8 @@ public final class HttpBudget {
   void tick() {
     for (ClientConnection client : limit.all()) {
       long behind = client.tick();
-      if (client.secondsSurelyBehind() >= BEHIND_SECONDS_MAX
+      boolean idle = client.phase() == ConnectionLimit.Phase.IDLE;
+      if (client.secondsSurelyBehind() >= (idle ? idleSeconds : BEHIND_SECONDS_MAX)
           || (behind >= OVERLOADED_BEHIND_SECONDS_MAX && sheds(client))) {
         client.abort();
       }

@@ -30,12 +30,6 @@ import java.util.function.UnaryOperator;
 
 /** Serves the requests of the {@link OperationsPort}. */
 public final class HttpVerticle extends VerticleBase {
-  /** Fits a query with two keys of 1 KiB whose every byte is percent-encoded. */
-  private static final int REQUEST_LINE_BYTES_MAX = 8 * 1024;
-
-  /** The size of a socket read. Each smaller chunk would be a buffer and a call of its own. */
-  private static final int BODY_CHUNK_BYTES_MAX = 64 * 1024;
-
   /** Requests in flight at shutdown are aborted after this time. */
   private static final long SHUTDOWN_GRACE_MS = 5_000;
 
@@ -70,7 +64,12 @@ public final class HttpVerticle extends VerticleBase {
     this.backend = backend;
     this.registry = registry;
     UnaryOperator<String> wording = OperationsPort.wording(application);
-    this.budget = new HttpBudget(options.http().connectionsMax(), wording, this::overloadChanged);
+    this.budget =
+        new HttpBudget(
+            options.http().connectionsMax(),
+            HttpBudget.IDLE_SECONDS_DEFAULT,
+            wording,
+            this::overloadChanged);
     this.responses = new Responses(backend::leaderId, wording, budget);
   }
 
@@ -147,11 +146,7 @@ public final class HttpVerticle extends VerticleBase {
   }
 
   private HttpServerOptions httpOptions() {
-    HttpServerOptions http =
-        new HttpServerOptions()
-            .setMaxInitialLineLength(REQUEST_LINE_BYTES_MAX)
-            .setMaxChunkSize(BODY_CHUNK_BYTES_MAX)
-            .setHttp2ClearTextEnabled(false);
+    HttpServerOptions http = HttpBudget.serverOptions(application.isEmbedded());
     if (security.certificate() != null) {
       security.certificate().applyTo(http);
     }
@@ -247,7 +242,7 @@ public final class HttpVerticle extends VerticleBase {
     RequestCheck check = new RequestCheck(options.http().allowedHosts(), application.isEmbedded());
     return request -> {
       if (retiring) {
-        request.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
+        Responses.askToReconnect(request);
       }
       RequestCheck.Refusal refusal = check.check(request);
       if (refusal == null) {
@@ -300,7 +295,7 @@ public final class HttpVerticle extends VerticleBase {
     }
     String refusal = refusing ? shuttingDown() : budget.refusal(request);
     if (refusal != null) {
-      request.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
+      Responses.askToReconnect(request);
       responses.problem(request, Problem.rejected(503, refusal));
     }
     return refusal == null;

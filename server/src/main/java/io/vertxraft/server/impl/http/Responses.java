@@ -5,6 +5,7 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.http.HttpVersion;
 import io.vertx.core.json.JsonObject;
 import java.util.Locale;
 import java.util.function.Supplier;
@@ -27,6 +28,15 @@ public final class Responses {
   /** Returns the budget in which data routes reserve their bodies and responses. */
   public HttpBudget budget() {
     return budget;
+  }
+
+  /** Tells the client to send no further request on this connection. */
+  static void askToReconnect(HttpServerRequest request) {
+    if (request.version() == HttpVersion.HTTP_2) {
+      request.connection().goAway(0);
+    } else {
+      request.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
+    }
   }
 
   public void json(HttpServerRequest request, int code, JsonObject body) {
