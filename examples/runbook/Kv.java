@@ -1,11 +1,8 @@
-import io.vertx.core.Future;
-import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpServer;
 import io.vertx.ext.web.Router;
+import io.vertxraft.GracefulStop;
 import io.vertxraft.app.*;
 import java.util.*;
-import java.util.concurrent.TimeUnit;
 
 /** The RaftApp of the runbook's practice group. Its argument is the port for its keys. */
 public class Kv {
@@ -35,28 +32,15 @@ public class Kv {
                     .compose(value -> app.apply(new Put(r.pathParam("key"), value.toString()))));
     routes.get("/kv/:key").respond(r -> app.read(new Get(r.pathParam("key"))));
     routes.route().failureHandler(HttpFailures::respond);
+    var server = vertx.createHttpServer().requestHandler(routes);
+    GracefulStop.install(vertx, server);
     vertx
         .deployVerticle(app)
-        .compose(
-            id ->
-                vertx.deployVerticle(
-                    new VerticleBase() {
-                      HttpServer server;
-
-                      public Future<?> start() {
-                        server = vertx.createHttpServer().requestHandler(routes);
-                        return server.listen(Integer.parseInt(args[0]), "127.0.0.1");
-                      }
-
-                      public Future<?> stop() {
-                        return server.shutdown(10, TimeUnit.SECONDS);
-                      }
-                    }))
+        .compose(id -> server.listen(Integer.parseInt(args[0]), "127.0.0.1"))
         .onFailure(
             e -> {
               e.printStackTrace();
-              Runtime.getRuntime().halt(1);
+              System.exit(1);
             });
-    Runtime.getRuntime().addShutdownHook(new Thread(() -> vertx.close().await()));
   }
 }

@@ -3,8 +3,12 @@ package io.vertxraft.logging;
 import io.vertx.core.internal.logging.Logger;
 import io.vertx.core.internal.logging.LoggerFactory;
 import java.text.MessageFormat;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.ResourceBundle;
+import java.util.logging.ConsoleHandler;
+import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.SimpleFormatter;
 
@@ -13,7 +17,30 @@ import java.util.logging.SimpleFormatter;
  * java.util.logging}.
  */
 public final class Logs {
+  private static volatile List<Handler> keptHandlers = List.of();
+
   private Logs() {}
+
+  /**
+   * Wraps a shutdown hook, whose lines would be lost because another hook resets the JDK's logging.
+   */
+  public static Runnable keepingConsole(Runnable hook) {
+    List<Handler> console =
+        Arrays.stream(java.util.logging.Logger.getLogger("").getHandlers())
+            .filter(ConsoleHandler.class::isInstance)
+            .toList();
+    return () -> {
+      keptHandlers = console;
+      hook.run();
+    };
+  }
+
+  private static synchronized void restoreConsole() {
+    java.util.logging.Logger root = java.util.logging.Logger.getLogger("");
+    if (root.getHandlers().length == 0) {
+      keptHandlers.forEach(root::addHandler);
+    }
+  }
 
   /** Returns the logger for a class. */
   public static System.Logger of(Class<?> type) {
@@ -64,6 +91,9 @@ public final class Logs {
     @Override
     public void log(Level level, ResourceBundle texts, String message, Throwable cause) {
       try {
+        if (!keptHandlers.isEmpty()) {
+          restoreConsole();
+        }
         write(level, message, cause);
       } catch (LinkageError ignored) {
         // The backend could not be initialized. Netty ends an event loop on such an error.

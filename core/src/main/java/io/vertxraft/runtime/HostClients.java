@@ -17,7 +17,8 @@ public final class HostClients {
   public static RaftHostClient create(Vertx vertx, SessionOptions options, HostChannel channel) {
     Context context = RaftNodes.eventLoop(vertx);
     HostClient client = new HostClient(new VertxScheduler(vertx, context), options, channel);
-    CloseHook.add(RaftNodes.owner(vertx, context), client::abandon, client.ended());
+    CloseHook.addClient(
+        RaftNodes.owner(vertx, context), client::close, client::abandon, client.ended());
     return client;
   }
 }

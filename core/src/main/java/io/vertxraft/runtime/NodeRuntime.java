@@ -302,7 +302,8 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
     NetworkClient client = new NetworkClient(scheduler, sessionOptions, localSender(), this::adopt);
     scheduler.execute(() -> calls.add(client));
     if (scheduler instanceof VertxScheduler) {
-      CloseHook.addToCallingVerticle(client::abandon, client.ended());
+      CloseHook.addToCallingVerticle(
+          CloseHook.finishingCalls(client::close, client::abandon, client.ended()), client.ended());
     }
     return client;
   }

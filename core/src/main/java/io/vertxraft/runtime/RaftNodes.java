@@ -25,6 +25,7 @@ import io.vertxraft.client.NetworkClient;
 import io.vertxraft.consensus.Probe;
 import io.vertxraft.impl.context.CloseHook;
 import io.vertxraft.impl.context.Contexts;
+import io.vertxraft.impl.context.StopSequence;
 import io.vertxraft.runtime.apply.ChangeFeed;
 import io.vertxraft.runtime.apply.RemoteFeeds;
 import io.vertxraft.runtime.command.CommandStreamImpl;
@@ -46,7 +47,7 @@ public final class RaftNodes {
   public static RaftClient client(Vertx vertx, SessionOptions options, ClientChannel channel) {
     Context context = eventLoop(vertx);
     NetworkClient client = new NetworkClient(new VertxScheduler(vertx, context), options, channel);
-    CloseHook.add(owner(vertx, context), client::abandon, client.ended());
+    CloseHook.addClient(owner(vertx, context), client::close, client::abandon, client.ended());
     return client;
   }
 
@@ -132,6 +133,7 @@ public final class RaftNodes {
             new VertxScheduler(vertx, context),
             Probe.NONE);
     CloseHook.add(owner(vertx, context), node::close, node.closed());
+    StopSequence.keep(owner(vertx, context), node.closed());
     return node;
   }
 }

@@ -74,7 +74,7 @@ public final class GrpcClientChannel implements ClientChannel, HostChannel {
         this.options.getTrustOptions(),
         this.options::setKeyCertOptions,
         this.options::setTrustOptions);
-    this.context = EventLoops.newContext(vertx);
+    this.context = EventLoops.newLastingContext(vertx);
     this.closed = EventLoops.promise(context);
     HttpLayer http = new HttpLayer(vertx, this.options.connections());
     RateLimitedLog log = new RateLimitedLog(Logs.of(GrpcClientChannel.class));

@@ -3,9 +3,13 @@ package io.vertxraft.app.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
+import io.vertx.core.ThreadingModel;
+import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.GracefulStop;
 import io.vertxraft.GroupOptions;
 import io.vertxraft.NodeInfo;
 import io.vertxraft.RaftException;
@@ -13,6 +17,7 @@ import io.vertxraft.RaftStatus;
 import io.vertxraft.app.AppGroups;
 import io.vertxraft.app.RaftApp;
 import io.vertxraft.app.RaftAppOptions;
+import io.vertxraft.app.RemoteApp;
 import io.vertxraft.app.testkit.Shop.Add;
 import io.vertxraft.app.testkit.Shop.Hold;
 import io.vertxraft.app.testkit.Shop.Seats;
@@ -37,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three members with real storage and ports, each on a Vert.x of its own. */
 class StartAndStopTest {
@@ -125,6 +131,52 @@ class StartAndStopTest {
     assertThat(inFlight.await()).isEqualTo(1);
     Await.until("the successor's term on the former leader", () -> lastTerm.get() > term);
     assertThat(apps.values().iterator().next().read(new Seats()).await()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aRemoteCallerFinishesItsCallsAndEndsItsSession(boolean closesVertx) {
+    shared.put("transport.serveClients", true);
+    startAll();
+    Vertx vertx = newVertx("caller");
+    RemoteApp remote = RaftApp.connect(vertx, Shop.MODEL, shared.getString("members"));
+    remote.apply(new Hold("A1", 10L * Await.TIMEOUT_MS)).await();
+    Future<Long> inFlight = remote.apply(new Add("a", 1));
+
+    (closesVertx ? vertx.close() : GracefulStop.install(vertx).setDelayMs(0).stop()).await();
+
+    assertThat(inFlight.result()).isEqualTo(1);
+    assertThat(apps.get("n1").read(new Seats()).await()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"EVENT_LOOP", "WORKER"})
+  void verticlesCanStillWriteWhileTheyStop(ThreadingModel threading) {
+    shared.put("stateMachineThreading", threading.name());
+    startAll();
+    RaftApp<Shop> app = apps.get("n1");
+    VerticleBase flushing =
+        new VerticleBase() {
+          @Override
+          public Future<?> stop() {
+            return app.apply(new Add("a", 1)).compose(first -> app.apply(new Add("a", 1)));
+          }
+        };
+    instances
+        .get("n1")
+        .deployVerticle(flushing, new DeploymentOptions().setThreadingModel(threading))
+        .await();
+    GracefulStop stop = GracefulStop.install(instances.get("n1")).setDelayMs(0);
+    assertThat(GracefulStop.install(instances.get("n1"))).isSameAs(stop);
+
+    try (Warnings warnings = new Warnings()) {
+      stop.stop().await();
+      assertThat(warnings.containing("shutdown")).isEmpty();
+    }
+
+    assertThat(stop.isStopping()).isTrue();
+    assertThat(instances.get("n1").deploymentIDs()).isEmpty();
+    assertThat(apps.get("n2").read(new Total("a")).await()).isEqualTo(2);
   }
 
   private void write(RaftApp<Shop> app) {

@@ -4,6 +4,7 @@ import io.vertx.core.Closeable;
 import io.vertx.core.Completable;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.internal.CloseFuture;
 import io.vertx.core.internal.ContextInternal;
 
@@ -16,6 +17,7 @@ import io.vertx.core.internal.ContextInternal;
  */
 public final class CloseHook implements Closeable {
   private static final Object ORDERED_STOP = new Object();
+  private static final long CALLS_WAIT_MS = 2_000;
 
   private final Runnable close;
   private final Future<?> closed;
@@ -40,6 +42,40 @@ public final class CloseHook implements Closeable {
     } else {
       close.run();
     }
+  }
+
+  /** Closes a client with a context, or in the stop sequence if that is no verticle's. */
+  public static void addClient(Context owner, Runnable close, Runnable abandon, Future<?> closed) {
+    add(owner, finishingCalls(close, abandon, closed), closed);
+    if (owner.deploymentID() == null) {
+      StopSequence.of(owner.owner())
+          .add(
+              StopSequence.Phase.CLIENTS,
+              () -> {
+                close.run();
+                return closed;
+              },
+              closed);
+    }
+  }
+
+  /** Returns a hook that closes a client, and aborts the calls that do not end soon. */
+  public static Runnable finishingCalls(Runnable close, Runnable abandon, Future<?> closed) {
+    return () -> {
+      close.run();
+      StopSequence.after(CALLS_WAIT_MS)
+          .onComplete(
+              late -> {
+                if (!closed.isComplete()) {
+                  abandon.run();
+                }
+              });
+    };
+  }
+
+  /** Completes when the calling verticle, or else Vert.x, has run its hooks. */
+  public static Future<Void> endOfCaller(Vertx vertx) {
+    return ((ContextInternal) vertx.getOrCreateContext()).closeFuture().future();
   }
 
   /** As {@link #add}, with the calling verticle; does nothing outside a verticle. */

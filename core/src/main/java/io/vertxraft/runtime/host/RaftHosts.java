@@ -6,6 +6,7 @@ import io.vertxraft.RaftHost;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.StateMachine;
 import io.vertxraft.impl.context.CloseHook;
+import io.vertxraft.impl.context.StopSequence;
 import io.vertxraft.runtime.RaftNodes;
 import io.vertxraft.runtime.host.link.VertxHostContexts;
 import io.vertxraft.spi.RaftStorage;
@@ -29,6 +30,7 @@ public final class RaftHosts {
     HostRuntime host = new HostRuntime(valid, stateMachines, storage, transport, contexts);
     contexts.whenLeaving(host::close);
     CloseHook.add(RaftNodes.owner(vertx, context), host::close, host.closed());
+    StopSequence.keep(RaftNodes.owner(vertx, context), host.closed());
     return host;
   }
 }

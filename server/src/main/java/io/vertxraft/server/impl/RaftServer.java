@@ -12,11 +12,13 @@ import io.vertx.micrometer.Label;
 import io.vertx.micrometer.MetricsDomain;
 import io.vertx.micrometer.MicrometerMetricsFactory;
 import io.vertx.micrometer.MicrometerMetricsOptions;
+import io.vertxraft.GracefulStop;
 import io.vertxraft.RaftHost;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.grpc.GrpcTransportOptions;
 import io.vertxraft.impl.context.Contexts;
+import io.vertxraft.impl.context.StopSequence;
 import io.vertxraft.leveldb.LevelDbOptions;
 import io.vertxraft.metrics.RaftMetricsOptions;
 import io.vertxraft.server.impl.config.Exposure;
@@ -168,8 +170,12 @@ public final class RaftServer {
    * @return completes when everything is closed; fails with the first failure
    */
   public Future<Void> stop() {
-    return member
-        .stop()
+    // The last quarter of the delay makes the remaining clients fail over.
+    long delayMs = http.port() < 0 ? 0 : options.stopDelayMs();
+    StopSequence.after(delayMs - delayMs / 4).onComplete(noticed -> http.refuse());
+    return StopSequence.of(vertx)
+        .run(delayMs, GracefulStop.DEFAULT_TIMEOUT_MS)
+        .compose(ended -> member.stop())
         .andThen(
             closed -> started.tryFail(new IllegalStateException("stopped during the startup")));
   }

@@ -1,5 +1,6 @@
 package io.vertxraft.server.impl;
 
+import io.vertxraft.logging.Logs;
 import io.vertxraft.options.OutsideOptions;
 import io.vertxraft.server.impl.cli.ArgumentFiles;
 import io.vertxraft.server.impl.cli.GivenOptions;
@@ -165,7 +166,7 @@ public final class ServerMain {
             signalled.set(true);
             stop(name, server, STOP_SECONDS_MAX + options.stopDelayMs() / 1_000, exitCode);
           };
-      Runtime.getRuntime().addShutdownHook(new Thread(stop, name + "-stop"));
+      Runtime.getRuntime().addShutdownHook(new Thread(Logs.keepingConsole(stop), name + "-stop"));
       server
           .start()
           .toCompletionStage()

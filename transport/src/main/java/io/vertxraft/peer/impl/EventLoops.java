@@ -28,6 +28,11 @@ public final class EventLoops {
     return ((VertxInternal) vertx).createEventLoopContext();
   }
 
+  /** Creates a context whose sockets stay open while Vert.x runs its close hooks. */
+  public static Context newLastingContext(Vertx vertx) {
+    return ((VertxInternal) vertx).contextBuilder().withCloseFuture(new CloseFuture()).build();
+  }
+
   /** Creates a context on the next event loop, whose sockets close with those of another. */
   public static Context newContextBeside(Context other) {
     ContextInternal owner = internal(other);

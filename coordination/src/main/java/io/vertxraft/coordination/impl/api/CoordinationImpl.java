@@ -33,6 +33,8 @@ import io.vertxraft.coordination.impl.host.LockCall;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.context.CloseHook;
 import io.vertxraft.impl.context.Contexts;
+import io.vertxraft.impl.context.StopSequence;
+import io.vertxraft.impl.context.StopSequence.Phase;
 import io.vertxraft.logging.Logs;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -56,6 +58,9 @@ public final class CoordinationImpl implements Coordination {
     this.vertx = vertx;
     this.host = host;
     this.ownsHost = ownsHost;
+    StopSequence stop = StopSequence.of(vertx);
+    stop.add(Phase.ANNOUNCE, host::announceStop, host.closed());
+    stop.add(Phase.WORK, () -> host.run(CoordinationClient::closeActivities), host.closed());
   }
 
   /** Creates and starts an instance; {@code options} is null for development mode. */
@@ -70,6 +75,7 @@ public final class CoordinationImpl implements Coordination {
       CloseHook.addToCallingVerticle(host::close, host.closed());
     } else {
       coordination.closeWithVertx();
+      StopSequence.of(vertx).add(Phase.CLIENTS, host::close, host.closed());
     }
     host.start()
         .onFailure(

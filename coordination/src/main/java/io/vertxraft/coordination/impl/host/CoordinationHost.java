@@ -276,6 +276,11 @@ public final class CoordinationHost {
     }
   }
 
+  /** Reports that the voter, if there is one, is about to stop. */
+  public Future<Void> announceStop() {
+    return run(same -> voter == null ? Future.succeededFuture() : voter.announceStop());
+  }
+
   /** Closes the client, then the voter, then the threads. Never fails. Idempotent. */
   public Future<Void> close() {
     tasks.execute(

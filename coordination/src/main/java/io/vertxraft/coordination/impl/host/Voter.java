@@ -110,4 +110,8 @@ public final class Voter {
   Future<Void> close() {
     return member.stopOrLog().andThen(closed -> started.tryFail("the voter is closed"));
   }
+
+  Future<Void> announceStop() {
+    return member.announceStop();
+  }
 }

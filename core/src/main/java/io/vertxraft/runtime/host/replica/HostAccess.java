@@ -120,7 +120,8 @@ public final class HostAccess {
   public RaftHostClient client(SessionOptions options) {
     HostClient client = open(options);
     if (scheduler instanceof VertxScheduler) {
-      CloseHook.addToCallingVerticle(client::abandon, client.ended());
+      CloseHook.addToCallingVerticle(
+          CloseHook.finishingCalls(client::close, client::abandon, client.ended()), client.ended());
     }
     return client;
   }

@@ -3,6 +3,7 @@ package io.vertxraft.examples.cluster;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
+import io.vertxraft.GracefulStop;
 import io.vertxraft.coordination.Coordination;
 import io.vertxraft.coordination.JobRun;
 import io.vertxraft.coordination.LeaderTerm;
@@ -16,7 +17,7 @@ public final class JobsNode {
   public static void main(String[] arguments) {
     LocalCluster.exitWithParent();
     Vertx vertx = Vertx.vertx();
-    Runtime.getRuntime().addShutdownHook(new Thread(() -> vertx.close().await()));
+    GracefulStop.install(vertx);
 
     Coordination coordination =
         Coordination.create(vertx, Voters.options(arguments[0], arguments[1]));

@@ -1,6 +1,7 @@
 package io.vertxraft.examples.cluster;
 
 import io.vertx.core.Vertx;
+import io.vertxraft.GracefulStop;
 import io.vertxraft.cluster.RaftClusterManager;
 import io.vertxraft.examples.harness.LocalCluster;
 
@@ -13,7 +14,7 @@ public final class ShopNode {
     LocalCluster.exitWithParent();
     RaftClusterManager manager = new RaftClusterManager(Voters.options(arguments[0], arguments[1]));
     Vertx vertx = Vertx.builder().withClusterManager(manager).buildClustered().await();
-    Runtime.getRuntime().addShutdownHook(new Thread(() -> vertx.close().await()));
+    GracefulStop.install(vertx);
 
     vertx.deployVerticle(new Shop(arguments[0], Integer.parseInt(arguments[2]))).await();
     System.out.println("is ready");

@@ -2,6 +2,7 @@ package io.vertxraft.examples.seats;
 
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.GracefulStop;
 import io.vertxraft.app.RaftApp;
 import io.vertxraft.app.RaftAppOptions;
 import io.vertxraft.examples.harness.LocalCluster;
@@ -30,7 +31,7 @@ public final class SeatsNode {
           return new TicketSender(app, term, SeatsNode::mail);
         });
     Vertx vertx = Vertx.vertx();
-    Runtime.getRuntime().addShutdownHook(new Thread(() -> vertx.close().await()));
+    GracefulStop.install(vertx);
     vertx.deployVerticle(app).await();
     vertx.deployVerticle(new SeatsApi(app, port, servers)).await();
     System.out.println("serves http://127.0.0.1:" + port + "/ and the console " + app.consoleUrl());

@@ -9,7 +9,6 @@ import io.vertxraft.RaftStatus;
 import io.vertxraft.server.impl.config.OptionKeys;
 import io.vertxraft.server.impl.config.ServerOptions;
 import io.vertxraft.server.impl.member.MemberAssembly;
-import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
 /**
@@ -23,6 +22,7 @@ public final class OperationsPort {
   private final ServerOptions options;
   private final HttpApplication application;
   private HttpSecurity security;
+  private volatile HttpVerticle verticle;
   private volatile int port = -1;
 
   /** Creates a port that has opened nothing yet. */
@@ -72,7 +72,8 @@ public final class OperationsPort {
             listening -> {
               port = http.port();
               member.advertise(RaftStatus.CONSOLE_URL, options.consoleUrl(port));
-              member.drainWith(() -> drain(http));
+              member.announced().onComplete(stopping -> http.retire());
+              verticle = http;
               return null;
             });
   }
@@ -100,20 +101,11 @@ public final class OperationsPort {
     return http.start();
   }
 
-  /** Keeps serving until load balancers have seen that this member is stopping. */
-  private Future<Void> drain(HttpVerticle http) {
-    http.retire();
-    long refusalMs = options.stopDelayMs() / 4;
-    return after(options.stopDelayMs() - refusalMs)
-        .compose(
-            noticed -> {
-              http.refuse();
-              return after(refusalMs);
-            });
-  }
-
-  private Future<Void> after(long ms) {
-    return ms == 0 ? Future.succeededFuture() : vertx.timer(ms, TimeUnit.MILLISECONDS);
+  /** Rejects data requests from now on. May be called on any thread. */
+  public void refuse() {
+    if (verticle != null && !member.isStopping()) {
+      verticle.refuse();
+    }
   }
 
   /** Returns the bound port, or -1 before it listens. May be called on any thread. */

@@ -16,6 +16,8 @@ import io.vertxraft.StateMachine;
 import io.vertxraft.grpc.GrpcTransport;
 import io.vertxraft.grpc.GrpcTransportOptions;
 import io.vertxraft.impl.context.CloseHook;
+import io.vertxraft.impl.context.StopSequence;
+import io.vertxraft.impl.context.StopSequence.Phase;
 import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.leveldb.LevelDbOptions;
 import io.vertxraft.leveldb.LevelDbStorage;
@@ -53,6 +55,7 @@ public final class MemberAssembly {
 
   private final Vertx vertx;
   private final RaftOptions options;
+  private final Promise<Void> announced = Promise.promise();
   private final Promise<Void> stopped = Promise.promise();
   private final List<String> warnings = new ArrayList<>();
   private String directory;
@@ -60,7 +63,6 @@ public final class MemberAssembly {
   private Transport transport;
   private volatile RaftNode node;
   private volatile RaftHost host;
-  private volatile Supplier<Future<Void>> drain = Future::succeededFuture;
 
   // Guarded by this.
   private final ArrayDeque<Part> parts = new ArrayDeque<>();
@@ -75,6 +77,8 @@ public final class MemberAssembly {
     this.vertx = context.owner();
     this.options = options;
     CloseHook.setOrderedStop(context, this::stop);
+    StopSequence.of(vertx).add(Phase.ANNOUNCE, this::announceStop, stopped.future());
+    StopSequence.of(vertx).add(Phase.MEMBERS, this::stop, stopped.future());
   }
 
   /** Creates LevelDB storage and the gRPC transport, which open when the member starts. */
@@ -187,15 +191,23 @@ public final class MemberAssembly {
     throw new IllegalStateException(options.getNodeId() + " was stopped while it was starting");
   }
 
-  /** Sets the step that lets clients move to other members before anything is closed. */
-  public void drainWith(Supplier<Future<Void>> step) {
-    drain = step;
+  /** Tells the other members and the health check that this member will stop. It keeps serving. */
+  public Future<Void> announceStop() {
+    if (announced.tryComplete()) {
+      advertise(Observation.STOPPING, "true");
+    }
+    return announced();
+  }
+
+  /** Completes when the stop is announced. */
+  public Future<Void> announced() {
+    return announced.future();
   }
 
   /**
-   * Announces the stop to the other members, drains the clients, and closes the parts, last first,
-   * continuing after failures. A leader transfers leadership when its node closes. A part that does
-   * not close in time is logged and abandoned. Idempotent.
+   * Announces the stop and closes the parts, last first, continuing after failures. A leader
+   * transfers leadership when its node closes. A part that does not close in time is logged and
+   * abandoned. Idempotent.
    *
    * @return bound to no context; fails with the first failure
    */
@@ -209,17 +221,12 @@ public final class MemberAssembly {
       closing = List.copyOf(parts);
       parts.clear();
     }
-    advertise(Observation.STOPPING, "true");
+    announceStop();
     Duration patience =
         PATIENCE.plusMillis(PATIENCE_ELECTION_TIMEOUTS * options.getElectionTimeoutMs());
-    drain
-        .get()
-        .onComplete(
-            drained -> {
-              ClosingSequence sequence = new ClosingSequence(options.getNodeId(), patience);
-              closing.forEach(part -> sequence.then(part.name(), part.close()));
-              sequence.closed().onComplete(stopped);
-            });
+    ClosingSequence sequence = new ClosingSequence(options.getNodeId(), patience);
+    closing.forEach(part -> sequence.then(part.name(), part.close()));
+    sequence.closed().onComplete(stopped);
     return stopped.future();
   }
 

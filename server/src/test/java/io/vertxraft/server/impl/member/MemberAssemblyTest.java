@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertxraft.Command;
 import io.vertxraft.Member;
@@ -38,17 +37,16 @@ class MemberAssemblyTest {
   }
 
   @Test
-  void the_stop_is_announced_before_the_drain_and_parts_close_last_first_after_it() {
-    Promise<Void> drained = Promise.promise();
+  void an_announcement_closes_nothing_and_parts_close_last_first() {
+
     add("first");
     member
         .warn(List.of("Exposed."))
         .startNode(batch -> Future.succeededFuture(batch.stream().map(Command::payload).toList()))
         .await();
     add("last");
-    member.drainWith(drained::future);
 
-    Future<Void> stopped = member.stop();
+    member.announceStop().await();
 
     RaftStatus status = member.node().status().await();
     assertThat(status.getState()).isEqualTo(NodeState.RUNNING);
@@ -56,8 +54,7 @@ class MemberAssemblyTest {
         .containsKey(Observation.STOPPING)
         .containsEntry(RaftStatus.WARNING, "Exposed.");
     assertThat(closed).isEmpty();
-    drained.complete();
-    stopped.await();
+    member.stop().await();
     assertThat(closed).containsExactly("last", "first");
     assertThat(member.node().status().await().getState()).isEqualTo(NodeState.STOPPED);
   }

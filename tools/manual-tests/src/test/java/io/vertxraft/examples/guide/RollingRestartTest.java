@@ -7,15 +7,19 @@ import io.vertxraft.examples.harness.Await;
 import io.vertxraft.examples.harness.FreePorts;
 import io.vertxraft.examples.harness.Launcher;
 import io.vertxraft.examples.harness.ManagedProcess;
+import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -29,9 +33,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Restarts three processes of the runbook's {@code RaftApp} with SIGTERM, under load. */
+/**
+ * Restarts three processes of the runbook's {@code RaftApp} with SIGTERM, behind a balancer that
+ * follows {@code /health}.
+ */
 @Tag("long")
-@Tag("extended")
 class RollingRestartTest {
   private static final String CLASS_PATH = System.getProperty("java.class.path");
   private static final int NO_RESPONSE = 0;
@@ -46,6 +52,7 @@ class RollingRestartTest {
   private final Map<Integer, Integer> statusByKey = new ConcurrentHashMap<>();
   private final AtomicInteger keys = new AtomicInteger();
   private final AtomicInteger acknowledged = new AtomicInteger();
+  private final Set<Integer> started = ConcurrentHashMap.newKeySet();
   private volatile boolean loadEnds;
   @TempDir private Path directory;
 
@@ -57,13 +64,15 @@ class RollingRestartTest {
 
   @Test
   @Timeout(value = 15, unit = TimeUnit.MINUTES)
-  void theStopIsAnnouncedAtOnceAndGivesNoUnknownOutcome() throws Exception {
+  void everyRequestGetsAResponse() throws Exception {
     compile();
     for (int node = 0; node < 3; node++) {
       start(node);
     }
     List<Thread> writers =
-        IntStream.range(0, 6).mapToObj(n -> new Thread(() -> write(n % 3))).toList();
+        IntStream.range(0, 6)
+            .mapToObj(n -> new Thread(() -> write(n % 3, n < 3 ? 1 : Integer.MAX_VALUE)))
+            .toList();
     writers.forEach(Thread::start);
 
     for (int node = 0; node < 3; node++) {
@@ -75,8 +84,8 @@ class RollingRestartTest {
       writer.join();
     }
 
-    assertThat(statusByKey.values()).isSubsetOf(200, 503, NO_RESPONSE);
-    // A connection may close before its request is read, but never after its write is applied.
+    assertThat(statusByKey.values()).isSubsetOf(200, 503);
+
     statusByKey.forEach(
         (key, status) ->
             assertThat(
@@ -88,6 +97,18 @@ class RollingRestartTest {
                 .isEqualTo(status == 200 ? 200 : 204));
   }
 
+  @Test
+  void aFailedStartEndsTheProcessAlthoughItExitsOnAnEventLoop() throws Exception {
+    compile();
+    try (ServerSocket taken =
+        new ServerSocket(ports.get(0), 1, InetAddress.getByName("127.0.0.1"))) {
+      launch(0);
+      assertThat(processes.get(0).awaitExit(Await.TIMEOUT))
+          .as("the exit code beside %s", taken)
+          .isEqualTo(1);
+    }
+  }
+
   private void restart(int node) throws Exception {
     for (int console : consoles) {
       Await.until("health", () -> call(console, "GET /health") == 200);
@@ -95,26 +116,32 @@ class RollingRestartTest {
     try (Socket upload = send(ports.get(node), "PUT /kv/slow", 2)) {
       awaitWrites();
       processes.get(node).terminate();
-      Await.until("the announcement", () -> call(consoles.get(node), "GET /health") != 200);
+      Await.until("the announcement", () -> call(consoles.get(node), "GET /health") == 503);
+      Await.until("the closed port", () -> call(ports.get(node), "GET /") == NO_RESPONSE);
       upload.getOutputStream().write('x');
-      assertThat(status(upload)).isIn(200, 503);
+      assertThat(status(upload)).isEqualTo(200);
     }
     processes.get(node).awaitExit(Await.TIMEOUT);
+    started.remove(node);
     awaitWrites();
     start(node);
   }
 
-  /** Lengthens the wait for requests, so that the held upload outlasts any pause. */
+  /** Lengthens the waits, so that they outlast a pause of this test. */
   private void compile() throws IOException {
     String code = Files.readString(Path.of("../../examples/runbook/Kv.java"));
-    assertThat(code).contains("shutdown(10,");
+    assertThat(code).contains("install(vertx, server)");
     Path file = directory.resolve("Kv.java");
-    Files.writeString(file, code.replace("shutdown(10,", "shutdown(3600,"));
+    Files.writeString(
+        file,
+        code.replace(
+            "install(vertx, server)",
+            "install(vertx, server).setDelayMs(3000).setTimeoutMs(600000)"));
     String[] line = {"-proc:none", "-cp", CLASS_PATH, file.toString()};
     assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, line)).isZero();
   }
 
-  private void start(int node) throws IOException {
+  private void launch(int node) throws IOException {
     String id = "n" + node;
     processes.put(
         node,
@@ -134,19 +161,33 @@ class RollingRestartTest {
                     consoles.get(node).toString()))
             .directory(directory)
             .start(Files.createTempFile(directory, id, ".log")));
-    Await.until("the port of " + id, () -> call(ports.get(node), "GET /") != NO_RESPONSE);
   }
 
-  private void write(int firstNode) {
-    int node = firstNode;
+  private void start(int node) throws IOException {
+    launch(node);
+    Await.until("the port of n" + node, () -> call(ports.get(node), "GET /") != NO_RESPONSE);
+    started.add(node);
+  }
+
+  private boolean isHealthy(int node) {
+    return started.contains(node) && call(consoles.get(node), "GET /health") == 200;
+  }
+
+  private void write(int node, int requestsPerConnection) {
     while (!loadEnds) {
-      int key = keys.incrementAndGet();
-      int status = call(ports.get(node), "PUT /kv/" + key);
-      statusByKey.put(key, status);
-      if (status == 200) {
-        acknowledged.incrementAndGet();
+      Await.until("a healthy member", () -> loadEnds || isHealthy(node));
+      try (Socket socket = connect(ports.get(node))) {
+        int left = requestsPerConnection;
+        do {
+          int key = keys.incrementAndGet();
+          request(socket, "PUT /kv/" + key, 1);
+          int status = status(socket);
+          statusByKey.put(key, status);
+          acknowledged.addAndGet(status == 200 ? 1 : 0);
+        } while (--left > 0 && !loadEnds && isHealthy(node));
+      } catch (IOException lost) {
+        statusByKey.put(keys.incrementAndGet(), NO_RESPONSE);
       }
-      node = (node + 1) % 3;
     }
   }
 
@@ -163,18 +204,38 @@ class RollingRestartTest {
     }
   }
 
-  /** Sends the head and the first byte of the body. */
   private static Socket send(int port, String request, int length) throws IOException {
-    Socket socket = new Socket(InetAddress.getByName("127.0.0.1"), port);
-    socket.setSoTimeout(Await.TIMEOUT_MS);
-    String text =
-        request + " HTTP/1.1\r\nHost: localhost\r\nContent-Length: " + length + "\r\n\r\nx";
-    socket.getOutputStream().write(text.getBytes(US_ASCII));
+    Socket socket = connect(port);
+    request(socket, request, length);
     return socket;
   }
 
+  private static Socket connect(int port) throws IOException {
+    Socket socket = new Socket(InetAddress.getByName("127.0.0.1"), port);
+    socket.setSoTimeout(Await.TIMEOUT_MS);
+    return socket;
+  }
+
+  /** Sends the head and the first byte of the body. */
+  private static void request(Socket socket, String request, int length) throws IOException {
+    String text =
+        request + " HTTP/1.1\r\nHost: localhost\r\nContent-Length: " + length + "\r\n\r\nx";
+    socket.getOutputStream().write(text.getBytes(US_ASCII));
+  }
+
+  /** Reads a whole response. */
   private static int status(Socket socket) throws IOException {
-    String start = new String(socket.getInputStream().readNBytes(12), US_ASCII);
-    return start.length() < 12 ? NO_RESPONSE : Integer.parseInt(start.substring(9));
+    BufferedReader in =
+        new BufferedReader(new InputStreamReader(socket.getInputStream(), US_ASCII));
+    String first = in.readLine();
+    long length = 0;
+    for (String line = first; line != null && !line.isEmpty(); line = in.readLine()) {
+      if (line.startsWith("content-length: ")) {
+        length = Long.parseLong(line.substring(16));
+      }
+    }
+    return first == null || in.skip(length) < length
+        ? NO_RESPONSE
+        : Integer.parseInt(first.substring(9, 12));
   }
 }

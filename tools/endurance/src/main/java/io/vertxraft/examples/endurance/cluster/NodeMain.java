@@ -10,6 +10,7 @@ import io.vertx.core.VertxBuilder;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.spi.cluster.ClusterManager;
+import io.vertxraft.GracefulStop;
 import io.vertxraft.cluster.RaftClusterManager;
 import io.vertxraft.examples.harness.PeerManager;
 import java.io.BufferedReader;
@@ -52,7 +53,7 @@ public final class NodeMain {
     }
     try {
       Vertx vertx = builder.buildClustered().await();
-      Runtime.getRuntime().addShutdownHook(new Thread(() -> vertx.close().await()));
+      GracefulStop.install(vertx);
       NodeLoad load =
           new NodeLoad(manager, Integer.parseInt(arguments[1]), Integer.parseInt(arguments[2]));
       vertx.deployVerticle(load).await();
