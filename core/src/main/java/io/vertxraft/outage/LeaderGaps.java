@@ -7,6 +7,7 @@ import io.vertxraft.RaftEventType;
 import io.vertxraft.RaftRole;
 import io.vertxraft.impl.event.EventCodes;
 import io.vertxraft.impl.quorum.VoterSets;
+import io.vertxraft.impl.text.Words;
 import io.vertxraft.outage.MajorityLoss.Loss;
 import io.vertxraft.outage.Outage.Commands;
 import io.vertxraft.outage.Outage.Kind;
@@ -294,7 +295,7 @@ final class LeaderGaps {
     String votes =
         voters.isEmpty()
             ? ""
-            : format(" with the vote%s of %s", voters.size() == 1 ? "" : "s", Phrases.list(voters));
+            : format(" with the vote%s of %s", voters.size() == 1 ? "" : "s", Words.list(voters));
     story.add(
         new OutageSentence(
             format("%s won term %d%s", next.leader(), next.term(), votes),
@@ -314,20 +315,21 @@ final class LeaderGaps {
     }
     List<String> outcomes = new ArrayList<>();
     if (waited > 0) {
-      outcomes.add(Phrases.count(waited, "command") + " waited");
+      outcomes.add(Words.count(waited, "command", "commands") + " waited");
     }
     if (unknown > 0) {
       outcomes.add(
-          (waited > 0 ? unknown : Phrases.count(unknown, "command")) + " ended as unknown");
+          (waited > 0 ? unknown : Words.count(unknown, "command", "commands"))
+              + " ended as unknown");
     }
     if (rejected > 0) {
       outcomes.add(
-          (waited + unknown > 0 ? rejected : Phrases.count(rejected, "command"))
+          (waited + unknown > 0 ? rejected : Words.count(rejected, "command", "commands"))
               + (rejected == 1 ? " was" : " were")
               + " rejected");
     }
     if (!outcomes.isEmpty()) {
-      story.add(new OutageSentence(Phrases.list(outcomes), toMs, null));
+      story.add(new OutageSentence(Words.list(outcomes), toMs, null));
     }
     return new Commands(waited, unknown, rejected);
   }

@@ -3,10 +3,10 @@ package io.vertxraft.outage;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.PauseReason;
 import io.vertxraft.RaftEvent;
+import io.vertxraft.impl.text.Words;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.List;
 import java.util.Locale;
 
 /** Formats numbers and causes for reports. */
@@ -23,38 +23,12 @@ public final class Phrases {
 
   /** Formats a duration, such as {@code 640 ms}, {@code 6.2 s}, {@code 4 min} or {@code 2 days}. */
   public static String duration(long ms) {
-    if (ms < 1_000) {
-      return Math.max(0, ms) + " ms";
-    }
-    if (ms < 10_000) {
-      return String.format(Locale.ROOT, "%.1f s", ms / 1_000.0);
-    }
-    if (ms < 120_000) {
-      return ms / 1_000 + " s";
-    }
-    if (ms < 2 * 3_600_000L) {
-      return ms / 60_000 + " min";
-    }
-    return ms < 48 * 3_600_000L ? ms / 3_600_000 + " h" : ms / 86_400_000 + " days";
+    return Words.duration(ms).replace(" d", " days");
   }
 
   /** {@code twice}, {@code 3 times}. */
   static String times(long count) {
     return count == 1 ? "once" : count == 2 ? "twice" : count + " times";
-  }
-
-  /** {@code 1 command}, {@code 12 commands}. */
-  static String count(long count, String singular) {
-    return String.format(Locale.ROOT, "%,d %s%s", count, singular, count == 1 ? "" : "s");
-  }
-
-  /** {@code n1}, {@code n1 and n2}, {@code n1, n2 and n3}. */
-  static String list(List<String> items) {
-    if (items.size() < 2) {
-      return String.join("", items);
-    }
-    int last = items.size() - 1;
-    return String.join(", ", items.subList(0, last)) + " and " + items.get(last);
   }
 
   /** Returns the clause that explains a pause, to follow its duration. */

@@ -4,8 +4,8 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import io.vertxraft.console.impl.text.Words;
 import io.vertxraft.console.impl.text.WrongParameter;
+import io.vertxraft.impl.text.Words;
 import java.util.List;
 import java.util.Locale;
 

@@ -6,12 +6,12 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.console.impl.text.Conditions;
-import io.vertxraft.console.impl.text.Words;
 import io.vertxraft.impl.quorum.MemberVerdict;
 import io.vertxraft.impl.quorum.QuorumVerdict;
 import io.vertxraft.impl.quorum.QuorumVerdict.Safety;
 import io.vertxraft.impl.quorum.QuorumVerdict.Stop;
 import io.vertxraft.impl.quorum.Tally;
+import io.vertxraft.impl.text.Words;
 import java.util.Collection;
 import java.util.List;
 

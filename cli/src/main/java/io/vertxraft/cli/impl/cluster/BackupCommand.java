@@ -8,11 +8,11 @@ import io.vertxraft.cli.impl.http.ConnectionOptions;
 import io.vertxraft.cli.impl.http.ConsoleClient;
 import io.vertxraft.cli.impl.http.ConsoleException;
 import io.vertxraft.cli.impl.http.HttpExchange;
-import io.vertxraft.cli.impl.output.PlainText;
 import io.vertxraft.cli.impl.output.Progress;
 import io.vertxraft.cli.impl.storage.BackupFile;
 import io.vertxraft.cli.impl.storage.BackupReport;
 import io.vertxraft.cli.impl.storage.BackupVerifyCommand;
+import io.vertxraft.impl.text.Words;
 import io.vertxraft.leveldb.SnapshotArchive;
 import io.vertxraft.spi.SnapshotManifest;
 import io.vertxraft.spi.StorageException;
@@ -135,7 +135,7 @@ public final class BackupCommand extends ConsoleCommand {
           out.write(chunk, offset, count);
           received += count;
           if (received >= PROGRESS_FROM_BYTES) {
-            progress.update(() -> "received " + PlainText.bytes(received));
+            progress.update(() -> "received " + Words.bytes(received));
           }
         };
     try (HttpExchange response =

@@ -9,6 +9,7 @@ import io.vertxraft.cli.impl.http.ConsoleClient;
 import io.vertxraft.cli.impl.http.ConsoleException;
 import io.vertxraft.cli.impl.http.HttpExchange;
 import io.vertxraft.cli.impl.output.PlainText;
+import io.vertxraft.impl.text.Words;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -58,7 +59,7 @@ public final class BundleCommand extends ConsoleCommand {
     out.println(
         json()
             ? new JsonObject().put("file", target.toString()).put("bytes", bytes).encodePrettily()
-            : format("wrote '%s', %s", target, PlainText.bytes(bytes)));
+            : format("wrote '%s', %s", target, Words.bytes(bytes)));
     return ExitCodes.OK;
   }
 

@@ -12,6 +12,7 @@ import io.vertxraft.cli.impl.output.PlainText;
 import io.vertxraft.cli.impl.output.Progress;
 import io.vertxraft.impl.backup.ClusterDescription;
 import io.vertxraft.impl.json.JsonLists;
+import io.vertxraft.impl.text.Words;
 import io.vertxraft.leveldb.ClusterArchive;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -65,8 +66,7 @@ final class ClusterDownload {
                     progress.update(
                         () ->
                             format(
-                                "%d of %d groups, %s",
-                                done, cluster.groups(), PlainText.bytes(bytes)));
+                                "%d of %d groups, %s", done, cluster.groups(), Words.bytes(bytes)));
                   }));
         }
       }

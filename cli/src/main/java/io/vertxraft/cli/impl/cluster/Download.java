@@ -6,6 +6,7 @@ import io.vertxraft.cli.impl.ExitCodes;
 import io.vertxraft.cli.impl.http.ConsoleClient;
 import io.vertxraft.cli.impl.http.ConsoleException;
 import io.vertxraft.cli.impl.output.PlainText;
+import io.vertxraft.impl.text.Words;
 import java.io.IOException;
 import java.io.InputStream;
 
@@ -45,7 +46,7 @@ final class Download extends InputStream {
           ExitCodes.UNREACHABLE,
           format(
               "the backup from %s failed after %s (%s): retry; the member's audit log may name the cause",
-              console.address(), PlainText.bytes(bytes), PlainText.text(e.getMessage())),
+              console.address(), Words.bytes(bytes), PlainText.text(e.getMessage())),
           e);
     }
     if (count > 0) {

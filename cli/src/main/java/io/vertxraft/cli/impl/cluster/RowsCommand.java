@@ -9,6 +9,7 @@ import io.vertxraft.cli.impl.output.PlainText;
 import io.vertxraft.cli.impl.output.StatusText;
 import io.vertxraft.cli.impl.output.Table;
 import io.vertxraft.cli.impl.output.Timestamps;
+import io.vertxraft.impl.text.Words;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
@@ -87,7 +88,7 @@ abstract class RowsCommand extends ConsoleCommand {
     }
     return switch (column.getString("type", "").toLowerCase(Locale.ROOT)) {
       case "duration" -> PlainText.duration(number);
-      case "bytes" -> PlainText.bytes(number.longValue());
+      case "bytes" -> Words.bytes(number.longValue());
       case "time" -> Timestamps.moment(number.longValue());
       default -> number;
     };

@@ -2,6 +2,7 @@ package io.vertxraft.cli.impl.output;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.impl.text.Words;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,8 +30,7 @@ public final class ProgressStream extends FilterInputStream {
     int count = super.read(into, offset, length);
     bytes += Math.max(0, count);
     if (System.nanoTime() - beganNanos >= QUIET_NANOS) {
-      progress.update(
-          () -> format("read %s of %s", PlainText.bytes(bytes), PlainText.bytes(total)));
+      progress.update(() -> format("read %s of %s", Words.bytes(bytes), Words.bytes(total)));
     }
     return count;
   }

@@ -7,6 +7,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.cli.impl.output.PlainText;
 import io.vertxraft.cli.impl.output.Timestamps;
 import io.vertxraft.impl.backup.ClusterDescription;
+import io.vertxraft.impl.text.Words;
 import io.vertxraft.leveldb.ClusterArchive;
 import io.vertxraft.leveldb.SnapshotArchive;
 import io.vertxraft.spi.SnapshotManifest;
@@ -32,7 +33,7 @@ public record BackupReport(String text, JsonObject json) {
             manifest.groupId(),
             manifest.clusterId(),
             manifest.lastIndex(),
-            PlainText.bytes(manifest.bytes()),
+            Words.bytes(manifest.bytes()),
             Timestamps.moment(manifest.savedAtMs())),
         SnapshotDirectoryCommand.json(manifest));
   }
@@ -47,7 +48,7 @@ public record BackupReport(String text, JsonObject json) {
             PlainText.text(cluster.clusterId()),
             PlainText.text(cluster.program()),
             cluster.shards() == 0 ? "" : ", " + cluster.shards() + " shards",
-            PlainText.bytes(backup.bytes()),
+            Words.bytes(backup.bytes()),
             Timestamps.moment(cluster.startedAtMs()),
             cluster.isLocal() ? ", and may lack acknowledged writes (--local)" : "");
     return new BackupReport(

@@ -21,7 +21,7 @@ import io.vertxraft.console.AccessControlOptions;
 import io.vertxraft.console.AccessRole;
 import io.vertxraft.console.Caller;
 import io.vertxraft.console.impl.access.CredentialTable.Account;
-import io.vertxraft.console.impl.text.Words;
+import io.vertxraft.impl.text.Words;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.options.TextFile;
 import java.lang.System.Logger;

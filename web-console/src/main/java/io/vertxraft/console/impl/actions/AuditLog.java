@@ -8,7 +8,7 @@ import io.vertx.core.Handler;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.console.impl.text.Secrets;
-import io.vertxraft.console.impl.text.Words;
+import io.vertxraft.impl.text.Words;
 import io.vertxraft.logging.Logs;
 import java.io.IOException;
 import java.lang.System.Logger;

@@ -21,12 +21,12 @@ import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftNode;
 import io.vertxraft.console.ActionParameter;
 import io.vertxraft.console.impl.actions.ActionRuns.Preview;
-import io.vertxraft.console.impl.text.Words;
 import io.vertxraft.impl.quorum.MemberCondition;
 import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.impl.quorum.QuorumVerdict;
 import io.vertxraft.impl.quorum.StatusPoll;
 import io.vertxraft.impl.quorum.Tally;
+import io.vertxraft.impl.text.Words;
 import java.util.Arrays;
 import java.util.List;
 

@@ -9,7 +9,7 @@ import io.vertxraft.Member;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftOptions;
-import io.vertxraft.console.impl.text.Words;
+import io.vertxraft.impl.text.Words;
 import io.vertxraft.options.OptionReader;
 import java.util.ArrayList;
 import java.util.List;

@@ -12,7 +12,7 @@ import io.vertxraft.RaftHost;
 import io.vertxraft.console.ActionParameter;
 import io.vertxraft.console.impl.actions.ActionRuns.Preview;
 import io.vertxraft.console.impl.actions.ReportingAction.Report;
-import io.vertxraft.console.impl.text.Words;
+import io.vertxraft.impl.text.Words;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;

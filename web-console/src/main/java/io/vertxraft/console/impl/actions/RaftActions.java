@@ -14,7 +14,7 @@ import io.vertxraft.console.ConsoleAction;
 import io.vertxraft.console.FollowerReport;
 import io.vertxraft.console.MemberReport;
 import io.vertxraft.console.impl.explain.StuckEntries;
-import io.vertxraft.console.impl.text.Words;
+import io.vertxraft.impl.text.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

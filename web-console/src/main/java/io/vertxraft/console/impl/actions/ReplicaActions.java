@@ -13,7 +13,7 @@ import io.vertxraft.console.ActionEffect;
 import io.vertxraft.console.ActionParameter;
 import io.vertxraft.console.ConsoleAction;
 import io.vertxraft.console.MemberReport;
-import io.vertxraft.console.impl.text.Words;
+import io.vertxraft.impl.text.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -4,8 +4,8 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.console.ClusterHealth;
 import io.vertxraft.console.MemberReport;
-import io.vertxraft.console.impl.text.Words;
 import io.vertxraft.impl.quorum.MemberCondition;
+import io.vertxraft.impl.text.Words;
 import io.vertxraft.logging.Logs;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

@@ -4,7 +4,7 @@ import io.vertx.core.Future;
 import io.vertxraft.Member;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.console.MemberReport;
-import io.vertxraft.console.impl.text.Words;
+import io.vertxraft.impl.text.Words;
 import java.util.Arrays;
 import java.util.function.Supplier;
 

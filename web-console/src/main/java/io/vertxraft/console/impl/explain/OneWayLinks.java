@@ -9,7 +9,7 @@ import io.vertxraft.console.ClusterView;
 import io.vertxraft.console.MemberReport;
 import io.vertxraft.console.Sentence;
 import io.vertxraft.console.Sentence.Severity;
-import io.vertxraft.console.impl.text.Words;
+import io.vertxraft.impl.text.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;

@@ -8,7 +8,7 @@ import io.vertxraft.SnapshotStatus;
 import io.vertxraft.console.MemberReport;
 import io.vertxraft.console.Sentence;
 import io.vertxraft.console.Sentence.Severity;
-import io.vertxraft.console.impl.text.Words;
+import io.vertxraft.impl.text.Words;
 import java.util.List;
 import java.util.Locale;
 

@@ -7,7 +7,7 @@ import io.vertxraft.GroupPage;
 import io.vertxraft.GroupState;
 import io.vertxraft.RaftHost;
 import io.vertxraft.console.ClusterHealth;
-import io.vertxraft.console.impl.text.Words;
+import io.vertxraft.impl.text.Words;
 import java.util.Arrays;
 
 /** Converts a host's listing to the JSON of the group list. */

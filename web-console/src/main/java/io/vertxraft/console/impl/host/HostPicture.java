@@ -12,7 +12,7 @@ import io.vertxraft.NodeInfo;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.console.ClusterHealth;
-import io.vertxraft.console.impl.text.Words;
+import io.vertxraft.impl.text.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.GroupState;
 import io.vertxraft.HostStatus;
 import io.vertxraft.NodeInfo;
-import io.vertxraft.console.impl.text.Words;
+import io.vertxraft.impl.text.Words;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;

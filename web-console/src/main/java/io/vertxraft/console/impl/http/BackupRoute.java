@@ -10,8 +10,8 @@ import io.vertxraft.Consistency;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftNode;
 import io.vertxraft.console.impl.actions.ActionRuns;
-import io.vertxraft.console.impl.text.Words;
 import io.vertxraft.console.impl.text.WrongParameter;
+import io.vertxraft.impl.text.Words;
 import java.util.Set;
 import java.util.function.Consumer;
 

@@ -11,8 +11,8 @@ import io.vertxraft.GroupState;
 import io.vertxraft.RaftHost;
 import io.vertxraft.console.impl.host.GroupRows;
 import io.vertxraft.console.impl.host.HostSurvey;
-import io.vertxraft.console.impl.text.Words;
 import io.vertxraft.console.impl.text.WrongParameter;
+import io.vertxraft.impl.text.Words;
 import java.util.Arrays;
 import java.util.Locale;
 

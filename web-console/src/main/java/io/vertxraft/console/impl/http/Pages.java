@@ -3,7 +3,7 @@ package io.vertxraft.console.impl.http;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.ext.web.RoutingContext;
-import io.vertxraft.console.impl.text.Words;
+import io.vertxraft.impl.text.Words;
 
 /** Handlers for the static page, its assets, and 404 and 405 responses. */
 final class Pages {

@@ -3,8 +3,8 @@ package io.vertxraft.console.impl.http;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.ext.web.RoutingContext;
-import io.vertxraft.console.impl.text.Words;
 import io.vertxraft.console.impl.text.WrongParameter;
+import io.vertxraft.impl.text.Words;
 import java.util.Arrays;
 import java.util.List;
 

@@ -5,8 +5,8 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.net.HostAndPort;
 import io.vertx.ext.web.RoutingContext;
-import io.vertxraft.console.impl.text.Words;
 import io.vertxraft.impl.net.Hosts;
+import io.vertxraft.impl.text.Words;
 import java.util.List;
 import java.util.Locale;
 

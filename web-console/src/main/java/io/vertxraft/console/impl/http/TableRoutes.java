@@ -10,8 +10,8 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import io.vertxraft.console.ConsoleAction;
 import io.vertxraft.console.ConsoleTable;
-import io.vertxraft.console.impl.text.Words;
 import io.vertxraft.console.impl.text.WrongParameter;
+import io.vertxraft.impl.text.Words;
 import java.util.List;
 
 /** The routes that serve the application's tables. */

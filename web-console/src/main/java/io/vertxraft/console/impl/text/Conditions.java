@@ -3,6 +3,7 @@ package io.vertxraft.console.impl.text;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.impl.quorum.MemberVerdict;
+import io.vertxraft.impl.text.Words;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

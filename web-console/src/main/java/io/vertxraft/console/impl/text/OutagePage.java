@@ -1,6 +1,7 @@
 package io.vertxraft.console.impl.text;
 
 import io.vertxraft.RaftEvent;
+import io.vertxraft.impl.text.Words;
 import io.vertxraft.outage.Outage;
 import io.vertxraft.outage.OutageSentence;
 import java.time.Instant;

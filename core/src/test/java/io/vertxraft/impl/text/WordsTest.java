@@ -1,4 +1,4 @@
-package io.vertxraft.console.impl.text;
+package io.vertxraft.impl.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.vertxraft.console.impl.text;
+package io.vertxraft.impl.text;
 
 import java.util.Comparator;
 import java.util.List;
