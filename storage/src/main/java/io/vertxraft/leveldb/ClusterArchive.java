@@ -6,7 +6,8 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.impl.backup.ClusterDescription;
-import io.vertxraft.leveldb.impl.snapshot.FileHash;
+import io.vertxraft.impl.bytes.Digests;
+import io.vertxraft.impl.bytes.Tee;
 import io.vertxraft.spi.SnapshotManifest;
 import io.vertxraft.spi.StorageException;
 import java.io.BufferedInputStream;
@@ -77,7 +78,7 @@ public final class ClusterArchive {
   public static ClusterDescription describe(Path file) throws IOException {
     try (BufferedInputStream in = new BufferedInputStream(Files.newInputStream(file));
         ZipInputStream zip = new ZipInputStream(in)) {
-      return begins(in) ? head(zip, file.toString(), FileHash.sha256()) : null;
+      return begins(in) ? head(zip, file.toString(), Digests.sha256()) : null;
     } catch (ZipException | EOFException | IllegalArgumentException e) {
       throw corrupt(file.toString(), e);
     }
@@ -97,7 +98,7 @@ public final class ClusterArchive {
   static Summary read(InputStream in, String name, Groups groups) throws IOException {
     ArchiveEnd end = new ArchiveEnd(in);
     try (ZipInputStream zip = new ZipInputStream(new BufferedInputStream(end, BUFFER_BYTES))) {
-      MessageDigest digest = FileHash.sha256();
+      MessageDigest digest = Digests.sha256();
       ClusterDescription cluster = head(zip, name, digest);
       List<String> ids = new ArrayList<>();
       long bytes = 0;
@@ -106,7 +107,7 @@ public final class ClusterArchive {
         String entry = next(zip);
         SnapshotManifest manifest =
             SnapshotArchive.read(
-                new Tee(zip, OutputStream.nullOutputStream()),
+                new Tee(zip, (chunk, offset, count) -> {}),
                 name + ", group " + (ids.size() + 1),
                 groups.next(overrides));
         if (!entry.equals(entryName(manifest.groupId(), "zip"))) {
@@ -199,7 +200,7 @@ public final class ClusterArchive {
   public static final class Writer {
     private final ZipOutputStream zip;
     private final ClusterDescription cluster;
-    private final MessageDigest digest = FileHash.sha256();
+    private final MessageDigest digest = Digests.sha256();
     private final List<String> ids = new ArrayList<>();
     private long bytes;
 
@@ -215,7 +216,8 @@ public final class ClusterArchive {
     public void add(String groupId, JsonObject overrides, InputStream backup) throws IOException {
       put(entryName(groupId, "json"), overrides);
       zip.putNextEntry(new ZipEntry(entryName(groupId, "zip")));
-      SnapshotManifest manifest = SnapshotArchive.verify(new Tee(backup, zip), "group " + groupId);
+      SnapshotManifest manifest =
+          SnapshotArchive.verify(new Tee(backup, zip::write), "group " + groupId);
       if (!manifest.groupId().equals(groupId)
           || !manifest.clusterId().equals(cluster.clusterId())) {
         throw new IllegalArgumentException(
@@ -242,30 +244,6 @@ public final class ClusterArchive {
       zip.finish();
       zip.flush();
       return new Summary(cluster, ids, bytes);
-    }
-  }
-
-  /** Copies what is read, and closes neither stream. */
-  private static final class Tee extends InputStream {
-    private final InputStream in;
-    private final OutputStream out;
-
-    Tee(InputStream in, OutputStream out) {
-      this.in = in;
-      this.out = out;
-    }
-
-    @Override
-    public int read() throws IOException {
-      byte[] one = new byte[1];
-      return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-    }
-
-    @Override
-    public int read(byte[] into, int offset, int length) throws IOException {
-      int count = in.read(into, offset, length);
-      out.write(into, offset, Math.max(0, count));
-      return count;
     }
   }
 }

@@ -3,6 +3,7 @@ package io.vertxraft.leveldb;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.impl.bytes.Digests;
 import io.vertxraft.leveldb.impl.directory.DataDirectory;
 import io.vertxraft.leveldb.impl.directory.DiskFiles;
 import io.vertxraft.leveldb.impl.directory.FileCalls;
@@ -163,7 +164,7 @@ public final class SnapshotArchive {
 
   private static void readFile(ZipInputStream zip, String name, SnapshotFile file, Sink sink)
       throws IOException {
-    MessageDigest digest = FileHash.sha256();
+    MessageDigest digest = Digests.sha256();
     long left = file.bytes();
     byte[] piece = new byte[(int) Math.min(PIECE_BYTES, left)];
     do {

@@ -3,7 +3,7 @@ package io.vertxraft.leveldb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertxraft.examples.harness.Await;
-import io.vertxraft.leveldb.impl.snapshot.FileHash;
+import io.vertxraft.impl.bytes.Digests;
 import io.vertxraft.spi.StorageException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -41,7 +41,7 @@ class ArchiveBombTest {
   private String archive(String name, String text) throws IOException {
     byte[] json = text.getBytes(StandardCharsets.UTF_8);
     String head =
-        "vertx-raft-snapshot 1 " + HexFormat.of().formatHex(FileHash.sha256().digest(json)) + "\n";
+        "vertx-raft-snapshot 1 " + HexFormat.of().formatHex(Digests.sha256().digest(json)) + "\n";
     Path file = directory.resolve(name);
     try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
       zip.putNextEntry(new ZipEntry("manifest"));

@@ -1,7 +1,7 @@
 package io.vertxraft.leveldb;
 
 import io.vertx.core.buffer.Buffer;
-import io.vertxraft.leveldb.impl.snapshot.FileHash;
+import io.vertxraft.impl.bytes.Digests;
 import io.vertxraft.protocol.Configuration;
 import io.vertxraft.spi.SnapshotFile;
 import io.vertxraft.spi.SnapshotManifest;
@@ -28,7 +28,7 @@ final class Exported {
   private Exported() {}
 
   private static SnapshotFile file(String name, Buffer content) {
-    byte[] sha256 = FileHash.sha256().digest(content.getBytes());
+    byte[] sha256 = Digests.sha256().digest(content.getBytes());
     return new SnapshotFile(name, content.length(), HexFormat.of().formatHex(sha256));
   }
 }

@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.impl.bytes.Digests;
 import io.vertxraft.leveldb.impl.directory.CatalogFiles;
 import io.vertxraft.leveldb.impl.engine.Engine;
 import io.vertxraft.leveldb.impl.engine.JavaEngine;
 import io.vertxraft.leveldb.impl.log.Journal;
 import io.vertxraft.leveldb.impl.log.Keys;
 import io.vertxraft.leveldb.impl.log.SegmentFiles;
-import io.vertxraft.leveldb.impl.snapshot.FileHash;
 import io.vertxraft.leveldb.impl.snapshot.SnapshotPaths;
 import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.StorageException;
@@ -304,7 +304,7 @@ class LaterFormatTest {
       throws IOException {
     Path file = snapshot.resolve(SnapshotPaths.MANIFEST);
     String json = change.apply(new JsonObject(Files.readAllLines(file).get(1))).encode();
-    String sha256 = HexFormat.of().formatHex(FileHash.sha256().digest(json.getBytes(UTF_8)));
+    String sha256 = HexFormat.of().formatHex(Digests.sha256().digest(json.getBytes(UTF_8)));
     Files.writeString(
         file, "vertx-raft-snapshot " + version + " " + sha256 + "\n" + json + (intact ? "" : " "));
   }

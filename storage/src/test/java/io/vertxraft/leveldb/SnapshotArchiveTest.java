@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.vertx.core.buffer.Buffer;
-import io.vertxraft.leveldb.impl.snapshot.FileHash;
+import io.vertxraft.impl.bytes.Digests;
 import io.vertxraft.protocol.Configuration;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.SnapshotFile;
@@ -40,7 +40,7 @@ class SnapshotArchiveTest {
 
   private static SnapshotFile file(String name, long bytes, Buffer content) {
     return new SnapshotFile(
-        name, bytes, HexFormat.of().formatHex(FileHash.sha256().digest(content.getBytes())));
+        name, bytes, HexFormat.of().formatHex(Digests.sha256().digest(content.getBytes())));
   }
 
   private static final SnapshotFile GOOD = file("state", STATE.length(), STATE);
@@ -116,7 +116,7 @@ class SnapshotArchiveTest {
   void aManifestCannotNameAPathOutsideTheSnapshot() throws Exception {
     String json = manifest(GOOD).encode().toString();
     json = json.substring(json.indexOf('\n') + 1).replace("\"state\"", "\"../state\"");
-    String sha = HexFormat.of().formatHex(FileHash.sha256().digest(Buffer.buffer(json).getBytes()));
+    String sha = HexFormat.of().formatHex(Digests.sha256().digest(Buffer.buffer(json).getBytes()));
     Buffer forged = Buffer.buffer("vertx-raft-snapshot 1 " + sha + "\n" + json);
     Map<String, Buffer> entries = new LinkedHashMap<>();
     entries.put("manifest", forged);

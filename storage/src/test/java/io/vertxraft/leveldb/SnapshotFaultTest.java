@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.impl.bytes.Digests;
 import io.vertxraft.leveldb.ModelDisk.Aftermath;
 import io.vertxraft.leveldb.ModelDisk.Fault;
-import io.vertxraft.leveldb.impl.snapshot.FileHash;
 import io.vertxraft.leveldb.impl.snapshot.GroupSnapshots;
 import io.vertxraft.leveldb.impl.snapshot.SnapshotErrors;
 import io.vertxraft.leveldb.impl.snapshot.SnapshotPaths;
@@ -90,7 +90,7 @@ class SnapshotFaultTest {
   }
 
   private static String sha256(Buffer content) {
-    MessageDigest digest = FileHash.sha256();
+    MessageDigest digest = Digests.sha256();
     return HexFormat.of().formatHex(digest.digest(content.getBytes()));
   }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.code_intelligence.jazzer.api.FuzzedDataProvider;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.vertx.core.buffer.Buffer;
-import io.vertxraft.leveldb.impl.snapshot.FileHash;
+import io.vertxraft.impl.bytes.Digests;
 import io.vertxraft.spi.SnapshotFile;
 import io.vertxraft.spi.SnapshotManifest;
 import io.vertxraft.spi.StorageException;
@@ -42,7 +42,7 @@ class SnapshotFuzzTest {
   }
 
   private static Buffer sealed(byte[] json) {
-    String sha256 = HexFormat.of().formatHex(FileHash.sha256().digest(json));
+    String sha256 = HexFormat.of().formatHex(Digests.sha256().digest(json));
     return Buffer.buffer(HEADER + sha256 + "\n").appendBytes(json);
   }
 

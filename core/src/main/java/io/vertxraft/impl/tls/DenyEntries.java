@@ -2,16 +2,14 @@ package io.vertxraft.impl.tls;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.impl.bytes.Digests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.cert.Certificate;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -82,11 +80,6 @@ public record DenyEntries(Set<String> keys, Set<String> names) {
 
   /** Returns the hash by which a list denies the key of a certificate. */
   public static String keyOf(Certificate certificate) {
-    try {
-      byte[] key = certificate.getPublicKey().getEncoded();
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(key));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java runtime has SHA-256", e);
-    }
+    return Digests.sha256Hex(certificate.getPublicKey().getEncoded());
   }
 }

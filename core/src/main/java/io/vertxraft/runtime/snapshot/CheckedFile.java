@@ -4,10 +4,10 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.VertxException;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.impl.bytes.Digests;
 import io.vertxraft.spi.SnapshotFile;
 import io.vertxraft.spi.StorageException;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
@@ -27,7 +27,7 @@ final class CheckedFile {
    * @param lastIndex the snapshot's last index
    */
   CheckedFile(SnapshotFile file, long lastIndex) {
-    this(file, lastIndex, sha256(), 0);
+    this(file, lastIndex, Digests.sha256(), 0);
   }
 
   private CheckedFile(SnapshotFile file, long lastIndex, MessageDigest digest, long offset) {
@@ -88,13 +88,5 @@ final class CheckedFile {
                 + " when the snapshot was opened: restart the member, which then uses an older"
                 + " snapshot or fetches the state from the leader",
             file.name(), lastIndex, how));
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
   }
 }

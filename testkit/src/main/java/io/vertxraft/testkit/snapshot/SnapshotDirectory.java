@@ -3,15 +3,13 @@ package io.vertxraft.testkit.snapshot;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.impl.bytes.Digests;
 import io.vertxraft.spi.SnapshotFile;
 import io.vertxraft.spi.SnapshotManifest;
 import io.vertxraft.spi.StorageException;
 import io.vertxraft.spi.StorageException.Kind;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -230,11 +228,6 @@ public final class SnapshotDirectory {
   }
 
   static SnapshotFile describe(String name, Buffer content) {
-    try {
-      byte[] digest = MessageDigest.getInstance("SHA-256").digest(content.getBytes());
-      return new SnapshotFile(name, content.length(), HexFormat.of().formatHex(digest));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
+    return new SnapshotFile(name, content.length(), Digests.sha256Hex(content.getBytes()));
   }
 }

@@ -12,6 +12,7 @@ import io.vertxraft.cli.impl.output.Progress;
 import io.vertxraft.cli.impl.storage.BackupFile;
 import io.vertxraft.cli.impl.storage.BackupReport;
 import io.vertxraft.cli.impl.storage.BackupVerifyCommand;
+import io.vertxraft.impl.bytes.Tee;
 import io.vertxraft.impl.text.Words;
 import io.vertxraft.leveldb.SnapshotArchive;
 import io.vertxraft.spi.SnapshotManifest;
@@ -130,7 +131,7 @@ public final class BackupCommand extends ConsoleCommand {
   private SnapshotManifest downloadGroup(ConsoleClient console, OutputStream out, Progress progress)
       throws IOException {
     received = 0;
-    Download.Listener copy =
+    Tee.Listener copy =
         (chunk, offset, count) -> {
           out.write(chunk, offset, count);
           received += count;

@@ -2,6 +2,7 @@ package io.vertxraft.leveldb.impl.directory;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.impl.bytes.Digests;
 import io.vertxraft.protocol.UnknownFormatException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -16,7 +17,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.zip.CRC32C;
 
 /**
  * The two copies of the {@link Catalog} on disk. Each is a sequence of frames: the first holds the
@@ -155,7 +155,7 @@ public final class CatalogFiles {
     boolean intact =
         length > 0
             && length <= content.remaining()
-            && checksum == checksum(content.array(), content.position(), length);
+            && checksum == Digests.crc32c(content.array(), content.position(), length);
     return intact ? length : -1;
   }
 
@@ -235,13 +235,7 @@ public final class CatalogFiles {
     }
     byte[] frame = buffer.toByteArray();
     int length = frame.length - FRAME_HEADER_BYTES;
-    ByteBuffer.wrap(frame).putInt(length).putInt(checksum(frame, FRAME_HEADER_BYTES, length));
+    ByteBuffer.wrap(frame).putInt(length).putInt(Digests.crc32c(frame, FRAME_HEADER_BYTES, length));
     return frame;
-  }
-
-  private static int checksum(byte[] bytes, int from, int length) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes, from, length);
-    return (int) crc.getValue();
   }
 }

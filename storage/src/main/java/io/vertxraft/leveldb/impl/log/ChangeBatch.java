@@ -1,5 +1,6 @@
 package io.vertxraft.leveldb.impl.log;
 
+import io.vertxraft.impl.bytes.Digests;
 import io.vertxraft.leveldb.impl.engine.Engine;
 import io.vertxraft.protocol.CorruptEntryException;
 import io.vertxraft.protocol.LogEntry;
@@ -55,7 +56,7 @@ public final class ChangeBatch {
     }
 
     RunPointer place(long segment, long at) {
-      int sum = entries == null ? RunPointer.checksum(value, 0, length) : checksum;
+      int sum = entries == null ? Digests.crc32c(value, 0, length) : checksum;
       return new RunPointer(segment, Math.toIntExact(at), length, sum);
     }
   }
@@ -166,7 +167,7 @@ public final class ChangeBatch {
       if (change.entries != null) {
         int from = out.putInt(change.length).position();
         RunCodec.encode(change.entries, out);
-        change.checksum = RunPointer.checksum(out.array(), from, change.length);
+        change.checksum = Digests.crc32c(out.array(), from, change.length);
       } else if (change.value != null) {
         out.putInt(change.length).put(change.value);
       }

@@ -1,5 +1,6 @@
 package io.vertxraft.leveldb.impl.log;
 
+import io.vertxraft.impl.bytes.Digests;
 import io.vertxraft.protocol.UnknownFormatException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
@@ -54,7 +55,7 @@ public record JournalSegment(
     ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES);
     header.putInt(MAGIC).putInt(VERSION).putLong(generation).putLong(number);
     header.putLong(start).putLong(durable).putLong(durableLog);
-    header.putInt(CRC_AT, headerChecksum(header.array()));
+    header.putInt(CRC_AT, Digests.crc32c(header.array(), 0, CRC_AT));
     return header.clear();
   }
 
@@ -68,7 +69,7 @@ public record JournalSegment(
       return null;
     }
     ByteBuffer header = ByteBuffer.wrap(file);
-    if (header.getInt() != MAGIC || header.getInt(CRC_AT) != headerChecksum(file)) {
+    if (header.getInt() != MAGIC || header.getInt(CRC_AT) != Digests.crc32c(file, 0, CRC_AT)) {
       return null;
     }
     int version = header.getInt();
@@ -77,12 +78,6 @@ public record JournalSegment(
     }
     return new JournalSegment(
         header.getLong(), header.getLong(), header.getLong(), header.getLong(), header.getLong());
-  }
-
-  private static int headerChecksum(byte[] header) {
-    CRC32C crc = new CRC32C();
-    crc.update(header, 0, CRC_AT);
-    return (int) crc.getValue();
   }
 
   /** Returns a checksum seeded for this segment, to be updated with the rest of a record. */

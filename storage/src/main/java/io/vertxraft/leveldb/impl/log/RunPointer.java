@@ -1,8 +1,8 @@
 package io.vertxraft.leveldb.impl.log;
 
+import io.vertxraft.impl.bytes.Digests;
 import io.vertxraft.protocol.UnknownFormatException;
 import java.nio.ByteBuffer;
-import java.util.zip.CRC32C;
 
 /**
  * The location of a long run in the {@link Journal}. The database stores the pointer instead of the
@@ -65,12 +65,6 @@ record RunPointer(long segment, int at, int length, int checksum) {
 
   /** Returns whether these bytes are the run that the pointer was created for. */
   boolean holds(byte[] run) {
-    return checksum(run, 0, run.length) == checksum;
-  }
-
-  static int checksum(byte[] bytes, int from, int length) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes, from, length);
-    return (int) crc.getValue();
+    return Digests.crc32c(run, 0, run.length) == checksum;
   }
 }

@@ -1,5 +1,6 @@
 package io.vertxraft.leveldb.impl.log;
 
+import io.vertxraft.impl.bytes.Digests;
 import io.vertxraft.leveldb.impl.directory.GroupNumbers;
 import io.vertxraft.leveldb.impl.directory.Magic;
 import io.vertxraft.leveldb.impl.directory.Presence;
@@ -18,7 +19,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.zip.CRC32C;
 
 /**
  * An independent record of each group's hard state and acknowledged log position, outside LevelDB.
@@ -162,7 +162,7 @@ public final class Watermark implements AutoCloseable {
     while (bytes.hasRemaining() && channel.read(bytes, at + bytes.position()) >= 0) {
       // A read may return fewer bytes than requested.
     }
-    if (bytes.hasRemaining() || bytes.getInt(CRC_AT) != checksum(bytes.array())) {
+    if (bytes.hasRemaining() || bytes.getInt(CRC_AT) != Digests.crc32c(bytes.array(), 0, CRC_AT)) {
       return null;
     }
     Magic.requireNotLater("a sector of the watermark", bytes.getInt(0), magic);
@@ -241,7 +241,7 @@ public final class Watermark implements AutoCloseable {
   }
 
   private void write(ByteBuffer sector, int slot, int number) throws IOException {
-    sector.putInt(CRC_AT, checksum(sector.array()));
+    sector.putInt(CRC_AT, Digests.crc32c(sector.array(), 0, CRC_AT));
     sector.clear();
     long at = position(slot, number);
     while (sector.hasRemaining()) {
@@ -280,11 +280,5 @@ public final class Watermark implements AutoCloseable {
     try (channel) {
       channel.force(true);
     }
-  }
-
-  private static int checksum(byte[] sector) {
-    CRC32C crc = new CRC32C();
-    crc.update(sector, 0, CRC_AT);
-    return (int) crc.getValue();
   }
 }

@@ -3,6 +3,7 @@ package io.vertxraft.leveldb.impl.snapshot;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.impl.bytes.Digests;
 import io.vertxraft.leveldb.impl.directory.FileCalls;
 import io.vertxraft.leveldb.impl.directory.FileCalls.Kind;
 import io.vertxraft.leveldb.impl.directory.FileCalls.OpenFile;
@@ -136,7 +137,7 @@ final class DraftFiles implements Closeable {
     createDirectory(SnapshotPaths.file(directory, name).getParent());
     Path path = SnapshotPaths.file(directory, name);
     open.add(path, files.create(path));
-    Growing file = new Growing(FileHash.sha256(), 0);
+    Growing file = new Growing(Digests.sha256(), 0);
     growing.put(name, file);
     return file;
   }

@@ -1,5 +1,6 @@
 package io.vertxraft.leveldb.impl.snapshot;
 
+import io.vertxraft.impl.bytes.Digests;
 import io.vertxraft.leveldb.impl.directory.FileCalls;
 import io.vertxraft.leveldb.impl.directory.FileCalls.OpenFile;
 import io.vertxraft.leveldb.impl.directory.FileTrees;
@@ -9,7 +10,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /** Hashes a file chunk by chunk. */
@@ -26,7 +26,7 @@ public final class FileHash implements Closeable {
   private final OpenFile open;
   private final long bytes;
   private final Sink sink;
-  private final MessageDigest digest = sha256();
+  private final MessageDigest digest = Digests.sha256();
   private final ByteBuffer piece;
   private long done;
 
@@ -79,14 +79,6 @@ public final class FileHash implements Closeable {
 
   public static String hex(MessageDigest digest) {
     return HexFormat.of().formatHex(digest.digest());
-  }
-
-  public static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
   }
 
   @Override

@@ -3,9 +3,9 @@ package io.vertxraft.console.impl.access;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.console.AccessRole;
+import io.vertxraft.impl.bytes.Digests;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -136,10 +136,6 @@ final class CredentialTable {
   }
 
   private static byte[] sha256(String token) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(token.getBytes(StandardCharsets.UTF_8));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java runtime has SHA-256", e);
-    }
+    return Digests.sha256().digest(token.getBytes(StandardCharsets.UTF_8));
   }
 }

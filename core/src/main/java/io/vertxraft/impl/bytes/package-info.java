@@ -1,0 +1,2 @@
+/** Hashes and copies bytes. Internal. */
+package io.vertxraft.impl.bytes;
