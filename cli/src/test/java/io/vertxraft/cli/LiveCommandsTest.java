@@ -269,7 +269,7 @@ class LiveCommandsTest extends LiveStory {
   void a_read_only_console_names_the_remedy() {
     console.on("api/v1/capabilities", actions(true));
     assertThat(raftctl("snapshot", "take")).isEqualTo(ExitCodes.REFUSED);
-    assertThat(err()).contains("is read-only", "the application does not call enableActions");
+    assertThat(err()).contains("is read-only", "call enableActions");
 
     console.on("api/v1/capabilities", actions(false));
     assertThat(raftctl("snapshot", "take")).isEqualTo(ExitCodes.REFUSED);

@@ -243,6 +243,15 @@ class RealConsoleTest {
   }
 
   @Test
+  void a_read_only_console_names_the_option_that_enables_actions(@TempDir Path directory) {
+    String file = directory.resolve("backup.zip").toString();
+    for (String[] command : new String[][] {{"transfer"}, {"backup", file}}) {
+      assertThat(raftctl("read-only", command)).as("%s", err).isEqualTo(ExitCodes.REFUSED);
+      assertThat(err.toString()).contains("console.actions", "--admin-actions");
+    }
+  }
+
+  @Test
   void an_operator_changes_the_mode_the_settings_and_the_leader_through_a_follower()
       throws Exception {
     String via = follower();

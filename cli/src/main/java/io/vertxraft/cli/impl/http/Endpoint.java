@@ -294,13 +294,25 @@ final class Endpoint {
               "the console at %s does not belong to a RaftHost, which this command needs",
               address));
     }
+    boolean needsGroup =
+        "groups".equals(console.getString("kind"))
+            && !HOST_ROUTES.matcher(route).matches()
+            && !(isHost && route.startsWith("backup"));
+    if (!needsGroup
+        && (route.startsWith("actions/") || route.startsWith("backup"))
+        && console.getBoolean("readOnly", true)) {
+      return ConsoleException.refused(
+          format(
+              "the console at %s is read-only: set console.actions=true (--admin-actions=true for a server), or call enableActions(authorizer) on its builder",
+              address));
+    }
     if (isHost && route.startsWith("backup")) {
       return ConsoleException.refused(
           format(
-              "the console at %s serves no backup of its cluster: turn on its admin actions and backups, or upgrade the node",
+              "the console at %s serves no backup of its cluster: call enableBackups(), or upgrade the node",
               address));
     }
-    if ("groups".equals(console.getString("kind")) && !HOST_ROUTES.matcher(route).matches()) {
+    if (needsGroup) {
       return new ConsoleException(
           ExitCodes.USAGE,
           format(
@@ -321,12 +333,6 @@ final class Endpoint {
           format(
               "has no '%s'%s: it is older than this raftctl, or its application has not enabled it",
               route, said);
-    } else if (console.getBoolean("readOnly", true)) {
-      problem =
-          format(
-              "is read-only%s: its admin actions are turned off, or the application does not call"
-                  + " enableActions(authorizer)",
-              said);
     } else {
       problem = "has no such action" + said;
     }
