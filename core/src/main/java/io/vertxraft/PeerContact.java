@@ -11,6 +11,7 @@ public class PeerContact {
   private String nodeId;
   private long heardAgeMs = -1;
   private String trouble;
+  private boolean stopped;
 
   /** Creates an empty instance. */
   public PeerContact() {}
@@ -60,6 +61,17 @@ public class PeerContact {
   /** Sets {@link #getTrouble()}. */
   public PeerContact setTrouble(String trouble) {
     this.trouble = trouble;
+    return this;
+  }
+
+  /** Returns whether the peer has announced a graceful shutdown, and is not known to run again. */
+  public boolean isStopped() {
+    return stopped;
+  }
+
+  /** Sets {@link #isStopped()}. */
+  public PeerContact setStopped(boolean stopped) {
+    this.stopped = stopped;
     return this;
   }
 

@@ -149,6 +149,7 @@ final class MessageReceiver {
 
   private void dispatchRpc(String from, Origin origin, PeerRpc message) {
     if (message instanceof IntroductionRequest request) {
+      health.peerStopped(from, false);
       handshake.answer(from, origin, request);
     } else if (message instanceof ForwardRequest request) {
       forwarded(from, origin, request);
@@ -171,6 +172,7 @@ final class MessageReceiver {
       JsonObject json = request.membersOnly() ? members() : status.get();
       peers.endpoint().send(from, new StatusReply(request.requestId(), json.toBuffer().getBytes()));
     } else if (message instanceof StatusReply reply && reply.requestId() == FAREWELL) {
+      health.peerStopped(from, true);
       long now = parts.scheduler().nanoTime();
       parts.host().step(raft -> raft.leadership().leaves(from, now));
     } else if (message instanceof SnapshotRequest request) {

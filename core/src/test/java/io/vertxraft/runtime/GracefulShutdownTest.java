@@ -6,8 +6,11 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Consistency;
+import io.vertxraft.PeerContact;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftException.Unknown;
+import io.vertxraft.RaftStatus;
+import io.vertxraft.protocol.IntroductionRequest;
 import io.vertxraft.spi.ClientRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +43,33 @@ class GracefulShutdownTest {
     assertThat(results.stream().filter(Future::failed).map(Future::cause))
         .allMatch(Rejected.class::isInstance);
     assertThat(results.stream().filter(Future::succeeded).count()).isGreaterThan(500);
+  }
+
+  @Test
+  void peersReportAShutdownUntilTheMemberStartsAgain() {
+    MemberGroup group = new MemberGroup();
+    for (String id : List.of("n2", "n3")) {
+      Future<Void> closed = group.nodes.get(id).close();
+      group.advance(id.equals("n2") ? 200 : 60_000);
+      assertThat(closed.succeeded()).isTrue();
+      assertThat(stoppedPeers(group)).containsExactly(id);
+      group.start(id);
+      if (id.equals("n2")) {
+        // The fixture's storage has no incarnation, so its members send no handshake.
+        group.fixtures.get("n1").receiver.receive(id, new IntroductionRequest(1, true, 0, false));
+      }
+      group.advance(500);
+      assertThat(stoppedPeers(group)).isEmpty();
+    }
+  }
+
+  private static List<String> stoppedPeers(MemberGroup group) {
+    Future<RaftStatus> status = group.nodes.get("n1").status();
+    group.advance(10);
+    return status.result().getContacts().stream()
+        .filter(PeerContact::isStopped)
+        .map(PeerContact::getNodeId)
+        .toList();
   }
 
   @Test

@@ -123,17 +123,22 @@ record MemberJudge(
   }
 
   private Finding absent(Observation member) {
-    List<String> errors =
+    List<PeerContact> contacts =
         observations.stream()
             .filter(other -> other.fresh() && other.status().getState() != NodeState.STOPPED)
             .sorted(Comparator.comparing(other -> !other.leads()))
             .flatMap(other -> other.status().getContacts().stream())
             .filter(contact -> member.nodeId().equals(contact.getNodeId()))
-            .map(PeerContact::getTrouble)
-            .filter(Objects::nonNull)
             .toList();
+    List<String> errors =
+        contacts.stream().map(PeerContact::getTrouble).filter(Objects::nonNull).toList();
     if (errors.stream().anyMatch(EventCodes::isConnectionRefused)) {
       return new Finding(MemberCondition.DOWN, "connection refused");
+    }
+    // A relay accepts connections for a stopped member. One reporter may have missed its restart.
+    List<PeerContact> heard = contacts.stream().filter(c -> c.getHeardAgeMs() >= 0).toList();
+    if (!heard.isEmpty() && heard.stream().allMatch(PeerContact::isStopped)) {
+      return new Finding(MemberCondition.DOWN, "graceful shutdown");
     }
     return new Finding(
         silenceMs(member) < 0 ? MemberCondition.NEVER_CONNECTED : MemberCondition.UNREACHABLE,

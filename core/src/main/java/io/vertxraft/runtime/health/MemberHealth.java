@@ -104,6 +104,11 @@ public final class MemberHealth {
     monitor.heard(from, origin);
   }
 
+  /** Records that a peer has announced its shutdown, or its start. */
+  public void peerStopped(String peer, boolean stopped) {
+    monitor.peerStopped(peer, stopped);
+  }
+
   /** Records a vote before the consensus core counts it. Votes after the win are ignored. */
   public void voteReceived(String from, VoteReply reply) {
     if (reply.granted() && reply.term() == core.term() && core.roleKind() == RoleKind.CANDIDATE) {

@@ -197,6 +197,11 @@ final class MemberMonitor {
     contacts.heard(from, origin, scheduler.nanoTime());
   }
 
+  void peerStopped(String peer, boolean stopped) {
+    // A graceful shutdown takes at most three election timeouts.
+    contacts.stopped(peer, stopped, scheduler.nanoTime() + 4 * electionTimeoutNanos());
+  }
+
   /** Checks once more before the timers stop, or accounts for the time without messages. */
   void quiescent(boolean isQuiescent) {
     long now = scheduler.nanoTime();

@@ -24,6 +24,11 @@ final class PeerContacts {
     /** The incarnations seen in the peer's messages. */
     private Speakers speakers = Speakers.NONE;
 
+    /** Whether the peer has announced its shutdown, and when that ends at the latest. */
+    private boolean stopped;
+
+    private long stoppedBy;
+
     private boolean troubled;
     private long troubledSince;
   }
@@ -57,8 +62,18 @@ final class PeerContacts {
     }
     if (contact != null) {
       contact.made = true;
+      contact.stopped &= now - contact.stoppedBy < 0;
       contact.heardAt = now;
       contact.speakers = contact.speakers.heard(origin.incarnation(), now);
+    }
+  }
+
+  /** Records a shutdown or a start. A message after {@code by} counts as a start too. */
+  void stopped(String member, boolean stopped, long by) {
+    Contact contact = contacts.get(member);
+    if (contact != null) {
+      contact.stopped = stopped;
+      contact.stoppedBy = by;
     }
   }
 
@@ -136,6 +151,7 @@ final class PeerContacts {
             new PeerContact()
                 .setNodeId(id)
                 .setTrouble(trouble(id))
+                .setStopped(contacts.containsKey(id) && contacts.get(id).stopped)
                 .setHeardAgeMs(heardAgeMs(id, now)));
       }
     }

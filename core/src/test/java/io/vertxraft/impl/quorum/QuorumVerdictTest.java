@@ -337,4 +337,22 @@ class QuorumVerdictTest {
     }
     return status;
   }
+
+  @ParameterizedTest
+  @CsvSource({"true, 5, DOWN", "false, -1, DOWN", "false, 5, UNREACHABLE"})
+  void aMemberBehindARelayIsDownIfAllThatHeardItSawItStop(
+      boolean stopped, long heardAgeMs, MemberCondition expected) {
+    List<Observation> reports = List.of(reportOnN3(true, 9), reportOnN3(stopped, heardAgeMs));
+    MemberJudge judge = new MemberJudge(reports.get(0), reports, 1, follower -> MemberCondition.UP);
+
+    assertThat(judge.judge(new Observation("n3", null, 5, false, 5), true, null).condition())
+        .isEqualTo(expected);
+  }
+
+  private static Observation reportOnN3(boolean stopped, long heardAgeMs) {
+    PeerContact contact =
+        new PeerContact().setNodeId("n3").setStopped(stopped).setHeardAgeMs(heardAgeMs);
+    return Observation.of(
+        new RaftStatus().setState(NodeState.RUNNING).setContacts(List.of(contact)));
+  }
 }

@@ -275,6 +275,7 @@ public final class ClusterSampler {
         events.hear(member.nodeId(), member.status().getRecentEvents(), beganMs);
       }
     }
+    frame.view().own().map(MemberReport::status).ifPresent(own -> events.hearStops(own, beganMs));
     List<Handler<ClusterFrame>> served = List.copyOf(waiting);
     waiting.clear();
     served.forEach(handler -> handler.handle(frame));

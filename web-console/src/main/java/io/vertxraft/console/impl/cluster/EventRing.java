@@ -2,15 +2,19 @@ package io.vertxraft.console.impl.cluster;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.PeerContact;
 import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftEventType;
+import io.vertxraft.RaftStatus;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The latest events of the node and its peers, numbered from 1 in arrival order. Bounded in count
@@ -33,6 +37,9 @@ public final class EventRing {
 
   /** The number of the latest known event of each peer. */
   private final Map<String, Long> heard = new HashMap<>();
+
+  /** The peers whose current shutdown has an event. */
+  private final Set<String> stopped = new HashSet<>();
 
   public EventRing(int eventsMax) {
     this.eventsMax = eventsMax;
@@ -58,8 +65,12 @@ public final class EventRing {
         known = json.getLong("number");
         try {
           RaftEvent event = new RaftEvent(json);
-          if (event.getTimeMs() >= sinceMs) {
+          boolean isKnown = event.getType() == RaftEventType.STOPPED && stopped.contains(nodeId);
+          if (event.getTimeMs() >= sinceMs && !isKnown) {
             keep(event);
+          }
+          if (event.getType() == RaftEventType.STARTED) {
+            stopped.remove(nodeId);
           }
         } catch (IllegalArgumentException e) {
           // An event type of a newer release.
@@ -67,6 +78,23 @@ public final class EventRing {
       }
     }
     heard.put(nodeId, known);
+  }
+
+  /** Adds an event for each peer that has shut down, because it can no longer report that. */
+  void hearStops(RaftStatus own, long sinceMs) {
+    for (PeerContact peer : own.getContacts()) {
+      long timeMs = own.getTimeMs() - peer.getHeardAgeMs();
+      if (peer.isStopped() && timeMs >= sinceMs && stopped.add(peer.getNodeId())) {
+        keep(
+            new RaftEvent()
+                .setType(RaftEventType.STOPPED)
+                .setGroupId(own.getGroupId())
+                .setNodeId(peer.getNodeId())
+                .setTerm(own.getTerm())
+                .setTimeMs(timeMs)
+                .setCause("graceful shutdown"));
+      }
+    }
   }
 
   private void keep(RaftEvent event) {

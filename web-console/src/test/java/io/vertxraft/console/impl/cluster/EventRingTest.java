@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.PeerContact;
 import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftEventType;
+import io.vertxraft.RaftStatus;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class EventRingTest {
@@ -52,5 +55,25 @@ class EventRingTest {
         .setType(RaftEventType.LEADER_CHANGED)
         .setLeaderId(leaderId)
         .setTimeMs(timeMs);
+  }
+
+  @Test
+  void eachShutdownOfAPeerIsListedOnce() {
+    EventRing events = new EventRing(10);
+    PeerContact peer = new PeerContact().setNodeId("n2").setHeardAgeMs(5).setStopped(true);
+    RaftStatus own = new RaftStatus().setTimeMs(100).setContacts(List.of(peer));
+    events.hearStops(own, 0);
+    events.hearStops(own, 0);
+    events.hear(
+        "n2",
+        JsonArray.of(
+            new RaftEvent().setType(RaftEventType.STOPPED).setNumber(1).toJson(),
+            new RaftEvent().setType(RaftEventType.STARTED).setNumber(2).toJson()),
+        0);
+    events.hearStops(own, 0);
+
+    assertThat(events.since(0))
+        .extracting(event -> ((JsonObject) event).getString("type"))
+        .containsExactly("STOPPED", "STARTED", "STOPPED");
   }
 }
