@@ -26,12 +26,12 @@ class ArchiveBombTest {
   @Test
   void hostileManifestsAreRefused() throws Exception {
     Process child =
-        ChildJvm.start(
-            List.of("-Xmx64m"),
-            Verifier.class,
-            archive("huge", " ".repeat(60_000_000)),
-            archive("wide", "{\"files\":[" + "{},".repeat(1_500_000) + "{}]}"),
-            archive("deep", "{\"files\":" + "[".repeat(10_000)));
+        TestLog.jvm(Verifier.class, List.of("-Xmx64m"))
+            .arguments(
+                archive("huge", " ".repeat(60_000_000)),
+                archive("wide", "{\"files\":[" + "{},".repeat(1_500_000) + "{}]}"),
+                archive("deep", "{\"files\":" + "[".repeat(10_000)))
+            .startUnmanaged();
     String output = new String(child.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(child.waitFor(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS)).isTrue();
     assertThat(output)

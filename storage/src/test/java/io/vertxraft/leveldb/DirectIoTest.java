@@ -33,11 +33,10 @@ class DirectIoTest {
   /** Returns the output of the writer, including the classes that it has loaded. */
   private String write(boolean directIo) throws Exception {
     Process writer =
-        ChildJvm.start(
-            List.of("--limit-modules=java.base,java.logging", "-Xlog:class+load"),
-            Writer.class,
-            directory.toString(),
-            Boolean.toString(directIo));
+        TestLog.jvm(
+                Writer.class, List.of("--limit-modules=java.base,java.logging", "-Xlog:class+load"))
+            .arguments(directory.toString(), Boolean.toString(directIo))
+            .startUnmanaged();
     String output = new String(writer.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(writer.waitFor(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS)).isTrue();
     return String.join(

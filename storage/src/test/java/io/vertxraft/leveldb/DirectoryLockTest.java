@@ -3,6 +3,7 @@ package io.vertxraft.leveldb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertxraft.spi.GroupStorage;
+import java.io.File;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
@@ -42,7 +43,8 @@ class DirectoryLockTest {
   }
 
   private String probeInAnotherProcess() throws Exception {
-    Process process = ChildJvm.start(LockProbe.class, directory.toString());
+    Process process =
+        TestLog.jvm(LockProbe.class, List.of()).arguments(directory.toString()).startUnmanaged();
     String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     process.waitFor();
     return said.strip();
@@ -51,8 +53,8 @@ class DirectoryLockTest {
   @Test
   void anotherClassLoaderOfThisProcessIsRefusedToo() throws Exception {
     List<URL> urls = new ArrayList<>();
-    for (Path entry : ChildJvm.classPathEntries()) {
-      urls.add(entry.toUri().toURL());
+    for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+      urls.add(Path.of(entry).toUri().toURL());
     }
     try (URLClassLoader loader =
         new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {

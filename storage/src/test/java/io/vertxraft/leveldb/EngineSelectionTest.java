@@ -18,6 +18,7 @@ import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 import java.util.logging.StreamHandler;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -110,7 +111,7 @@ class EngineSelectionTest {
     // The loader selects the library by these properties.
     List<String> other = List.of("-Dos.arch=riscv128", "-Dsun.arch.data.model=128");
     assertFallback(
-        ChildJvm.start(other, Probe.class, directory.toString()),
+        TestLog.jvm(Probe.class, other).arguments(directory.toString()).startUnmanaged(),
         "",
         "has no build for Linux on riscv128");
   }
@@ -119,12 +120,13 @@ class EngineSelectionTest {
   @Tag("long")
   void theJavaEngineNeedsNoClassOfLeveldbjni() throws Exception {
     String without =
-        ChildJvm.classPathEntries().stream()
-            .map(Path::toString)
+        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
             .filter(entry -> !entry.contains("leveldbjni-all"))
             .collect(Collectors.joining(File.pathSeparator));
     assertFallback(
-        ChildJvm.start(List.of("-cp", without), Probe.class, directory.toString()),
+        TestLog.jvm(Probe.class, List.of("-cp", without))
+            .arguments(directory.toString())
+            .startUnmanaged(),
         "add leveldbjni-all",
         "not on the class path");
   }
@@ -136,7 +138,10 @@ class EngineSelectionTest {
     Map<String, String> utf8 = Map.of("LC_ALL", "C.UTF-8");
     try {
       assertFallback(
-          ChildJvm.start(utf8, Probe.class, directory.toString(), Integer.toString(0x1F680)),
+          TestLog.jvm(Probe.class, List.of())
+              .environment(utf8)
+              .arguments(directory.toString(), Integer.toString(0x1F680))
+              .startUnmanaged(),
           "use a path of ASCII characters",
           "cannot encode the path");
     } finally {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,7 +24,8 @@ class FileLimitTest {
     assumeTrue(System.getProperty("os.name").equals("Linux"), "limits are set as on Linux");
     Shell.assumeWorks("prlimit", "--version");
     Path data = directory.resolve("data");
-    Process writer = ChildJvm.start(FewFilesWriter.class, data.toString());
+    Process writer =
+        TestLog.jvm(FewFilesWriter.class, List.of()).arguments(data.toString()).startUnmanaged();
     long last = 0;
     try (BufferedReader lines = writer.inputReader()) {
       last = acknowledged(lines, BEFORE);

@@ -59,7 +59,12 @@ class KilledHostTest {
     Random random = new Random(1);
     Map<String, String> steps = new HashMap<>();
     for (int round = 0; round < ROUNDS; round++) {
-      follow(ChildJvm.start(KilledHostTest.class, home.toString(), "r" + round), random, steps);
+      follow(
+          TestLog.jvm(KilledHostTest.class, List.of())
+              .arguments(home.toString(), "r" + round)
+              .startUnmanaged(),
+          random,
+          steps);
       try (TestHost host = TestHost.start(home)) {
         List<String> buried = host.catalog().tombstones().stream().map(Tombstone::groupId).toList();
         for (Map.Entry<String, String> step : steps.entrySet()) {

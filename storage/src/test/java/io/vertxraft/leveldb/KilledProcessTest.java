@@ -3,6 +3,7 @@ package io.vertxraft.leveldb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,9 @@ class KilledProcessTest {
       // Fresh directories too: the longer the log, the fewer kills hit the copying of a batch.
       Path place = directory.resolve("d" + round / 3);
       Process writer =
-          ChildJvm.start(KilledWriter.class, place.toString(), Long.toString(seed + round));
+          TestLog.jvm(KilledWriter.class, List.of())
+              .arguments(place.toString(), Long.toString(seed + round))
+              .startUnmanaged();
       AcknowledgedWrites writes = new AcknowledgedWrites();
       // Through the handle: destroying the Process would close its output, too.
       writes.follow(

@@ -6,6 +6,7 @@ import io.vertxraft.spi.GroupStorage;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -32,14 +33,15 @@ class RootFailingDiskTest {
     Path segment = data.resolve("db/journal/segment-1");
 
     Process start =
-        ChildJvm.start(
-            Map.of(
-                "LD_PRELOAD",
-                library.toString(),
-                "BAD_INODE",
-                Files.getAttribute(segment, "unix:ino").toString()),
-            OpenedLog.class,
-            data.toString());
+        TestLog.jvm(OpenedLog.class, List.of())
+            .environment(
+                Map.of(
+                    "LD_PRELOAD",
+                    library.toString(),
+                    "BAD_INODE",
+                    Files.getAttribute(segment, "unix:ino").toString()))
+            .arguments(data.toString())
+            .startUnmanaged();
     String found = new String(start.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
     assertThat(found).as("health, last entry, and the one written behind it").startsWith("DAMAGED");
@@ -59,11 +61,11 @@ class RootFailingDiskTest {
     Path data = directory.resolve("data-" + call);
     Path fault = directory.resolve("fault-" + call);
     Process writer =
-        ChildJvm.start(
-            Map.of("LD_PRELOAD", library.toString(), "FAULT_" + call, fault.toString()),
-            KilledWriter.class,
-            data.toString(),
-            "1");
+        TestLog.jvm(KilledWriter.class, List.of())
+            .environment(
+                Map.of("LD_PRELOAD", library.toString(), "FAULT_" + call, fault.toString()))
+            .arguments(data.toString(), "1")
+            .startUnmanaged();
     AcknowledgedWrites writes = new AcknowledgedWrites();
     writes.follow(writer, 30, process -> Files.createFile(fault));
     assertThat(writes.failures())

@@ -69,11 +69,9 @@ class RootFullDiskTest {
     }
     Path data = disk.resolve("data");
     Process writer =
-        ChildJvm.start(
-            List.of("-XX:ErrorFile=" + directory.resolve("hs_err")),
-            FillingWriter.class,
-            data.toString(),
-            directory.resolve("native").toString());
+        TestLog.jvm(FillingWriter.class, List.of("-XX:ErrorFile=" + directory.resolve("hs_err")))
+            .arguments(data.toString(), directory.resolve("native").toString())
+            .startUnmanaged();
     long lastBefore = 0;
     long lastAfter = 0;
     try (BufferedReader lines = writer.inputReader()) {
@@ -151,10 +149,11 @@ class RootFullDiskTest {
   @Test
   void theJavaEngineTakesOverIfEveryDirectoryIsMountedNoexec() throws Exception {
     EngineSelectionTest.assertFallback(
-        ChildJvm.start(
-            List.of("-Djava.io.tmpdir=" + disk, "-Duser.home=" + disk),
-            EngineSelectionTest.Probe.class,
-            disk.toString()),
+        TestLog.jvm(
+                EngineSelectionTest.Probe.class,
+                List.of("-Djava.io.tmpdir=" + disk, "-Duser.home=" + disk))
+            .arguments(disk.toString())
+            .startUnmanaged(),
         "not mounted noexec",
         "does not load");
   }
@@ -166,12 +165,10 @@ class RootFullDiskTest {
     Path data = disk.resolve("data");
     Path crash = directory.resolve("hs_err");
     Process writer =
-        ChildJvm.start(
-            List.of("-XX:ErrorFile=" + crash, "-XX:-CreateCoredumpOnCrash"),
-            SteadyWriter.class,
-            data.toString(),
-            directory.resolve("native").toString(),
-            engine.name());
+        TestLog.jvm(
+                SteadyWriter.class, List.of("-XX:ErrorFile=" + crash, "-XX:-CreateCoredumpOnCrash"))
+            .arguments(data.toString(), directory.resolve("native").toString(), engine.name())
+            .startUnmanaged();
     AtomicLong acknowledged = new AtomicLong();
     CompletableFuture<Void> output =
         CompletableFuture.runAsync(

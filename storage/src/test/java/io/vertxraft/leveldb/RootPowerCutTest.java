@@ -6,6 +6,7 @@ import io.vertxraft.leveldb.impl.directory.NativeLibrary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
@@ -63,17 +64,17 @@ class RootPowerCutTest {
         Path data = mountPoint.resolve("data");
         Path kill = directory.resolve("kill-" + round);
         Process first =
-            ChildJvm.start(
-                Map.of("LD_PRELOAD", library.toString(), "KILL_fdatasync", kill.toString()),
-                KilledWriter.class,
-                data.toString(),
-                Long.toString(seed + round),
-                SMALL_WRITES);
+            TestLog.jvm(KilledWriter.class, List.of())
+                .environment(
+                    Map.of("LD_PRELOAD", library.toString(), "KILL_fdatasync", kill.toString()))
+                .arguments(data.toString(), Long.toString(seed + round), SMALL_WRITES)
+                .startUnmanaged();
         new AcknowledgedWrites()
             .follow(first, 20 + random.nextInt(200), process -> Files.createFile(kill));
         Process second =
-            ChildJvm.start(
-                KilledWriter.class, data.toString(), Long.toString(seed - round), SMALL_WRITES);
+            TestLog.jvm(KilledWriter.class, List.of())
+                .arguments(data.toString(), Long.toString(seed - round), SMALL_WRITES)
+                .startUnmanaged();
         writes.follow(second, 8, process -> cutPower(process, image, cut));
       } finally {
         unmount(mountPoint, device);
@@ -120,8 +121,9 @@ class RootPowerCutTest {
     AcknowledgedWrites writes = new AcknowledgedWrites();
     try {
       Process writer =
-          ChildJvm.start(
-              KilledWriter.class, mountPoint.resolve("data").toString(), Long.toString(seed));
+          TestLog.jvm(KilledWriter.class, List.of())
+              .arguments(mountPoint.resolve("data").toString(), Long.toString(seed))
+              .startUnmanaged();
       writes.follow(writer, acknowledgements, process -> cutPower(process, image, cut));
     } finally {
       unmount(mountPoint, device);

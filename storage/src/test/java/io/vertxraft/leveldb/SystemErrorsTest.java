@@ -10,6 +10,7 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -69,8 +70,9 @@ class SystemErrorsTest {
     Path german = directory.resolve("de_DE.UTF-8");
     Shell.assumeWorks("localedef", "-i", "de_DE", "-f", "UTF-8", german.toString());
     Process probe =
-        ChildJvm.start(
-            Map.of("LOCPATH", directory.toString(), "LC_ALL", "de_DE.UTF-8"), Probe.class);
+        TestLog.jvm(Probe.class, List.of())
+            .environment(Map.of("LOCPATH", directory.toString(), "LC_ALL", "de_DE.UTF-8"))
+            .startUnmanaged();
     String said = new String(probe.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(said.lines())
         .containsExactly("bad sector: true", "full: true", "DISK_FULL", "German: true");

@@ -2,6 +2,7 @@ package io.vertxraft.leveldb;
 
 import io.vertx.core.Future;
 import io.vertxraft.examples.harness.Await;
+import io.vertxraft.examples.harness.Launcher;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.LogEntry;
@@ -96,5 +97,17 @@ final class TestLog {
         });
     held.await();
     return release;
+  }
+
+  /** Describes a JVM that runs a class of the tests with the selected engine. */
+  static Launcher jvm(Class<?> main, List<String> jvmOptions) {
+    Launcher java =
+        Launcher.jdkTool("java")
+            .arguments(Launcher.LIGHT_JVM)
+            .arguments("-cp", System.getProperty("java.class.path"));
+    if (System.getProperty(ENGINE_PROPERTY) != null) {
+      java.arguments("-D" + ENGINE_PROPERTY + "=" + ENGINE);
+    }
+    return java.arguments(jvmOptions).arguments(main.getName());
   }
 }

@@ -18,10 +18,10 @@ import io.vertx.core.net.NetServer;
 import io.vertxraft.Member;
 import io.vertxraft.examples.harness.Await;
 import io.vertxraft.examples.harness.FreePorts;
+import io.vertxraft.examples.harness.TcpProxy;
 import io.vertxraft.grpc.ServingMember.Served;
 import io.vertxraft.peer.Certificates;
 import io.vertxraft.peer.Handshake;
-import io.vertxraft.peer.Proxy;
 import io.vertxraft.peer.TestNode;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
@@ -131,22 +131,24 @@ class ClientFailoverTest {
   }
 
   @Test
-  void aSeedBehindAProxyIsPreferredAndReconnectedAlthoughNoListedAddressIsReachable() {
+  void aSeedBehindAProxyIsPreferredAndReconnectedAlthoughNoListedAddressIsReachable()
+      throws Exception {
     ServingMember n1 = member("n1");
     int port = FreePorts.next();
-    Proxy proxy = new Proxy(vertx, port, n1.address.port());
-    GrpcClientChannel channel = channel(new Member("n1", HOST, port));
-    roundTrip(channel, null, n1);
-    channel.updateMembers(GROUP, List.of(silent("n1"), silent("n2")));
-    roundTrip(channel, "n1", n1);
-    assertThat(silentConnections).hasValue(0);
-    roundTrip(channel, "n2", n1);
+    try (TcpProxy proxy = new TcpProxy(port, n1.address.port()).start()) {
+      GrpcClientChannel channel = channel(new Member("n1", HOST, port));
+      roundTrip(channel, null, n1);
+      channel.updateMembers(GROUP, List.of(silent("n1"), silent("n2")));
+      roundTrip(channel, "n1", n1);
+      assertThat(silentConnections).hasValue(0);
+      roundTrip(channel, "n2", n1);
 
-    Future<ClientReply> lost = channel.send(null, command("lost"), LONG_MS);
-    n1.next();
-    proxy.cutNewest();
-    unknown(lost);
-    roundTrip(channel, "n2", n1);
+      Future<ClientReply> lost = channel.send(null, command("lost"), LONG_MS);
+      n1.next();
+      proxy.cutNewest();
+      unknown(lost);
+      roundTrip(channel, "n2", n1);
+    }
   }
 
   @Test

@@ -19,8 +19,8 @@ import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftException.Unknown;
 import io.vertxraft.examples.harness.Await;
 import io.vertxraft.examples.harness.FreePorts;
+import io.vertxraft.examples.harness.TcpProxy;
 import io.vertxraft.grpc.ServingMember.Served;
-import io.vertxraft.peer.Proxy;
 import io.vertxraft.peer.TestNode;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientReply.Outcome;
@@ -211,20 +211,21 @@ class GrpcClientChannelTest {
   }
 
   @Test
-  void aCallWhoseConnectionIsCutMayHaveBeenDeliveredAndTheNextOneGoesThrough() {
+  void aCallWhoseConnectionIsCutMayHaveBeenDeliveredAndTheNextOneGoesThrough() throws Exception {
     ServingMember n1 = member("n1");
     int port = FreePorts.next();
-    Proxy proxy = new Proxy(vertx, port, n1.address.port());
-    GrpcClientChannel channel = channel(new Member("n1", HOST, port));
-    Future<ClientReply> sent = channel.send(null, command("put"), LONG_MS);
-    n1.next();
-    proxy.cutNewest();
-    assertThat(unknown(sent))
-        .hasMessageContaining("the connection to member 'n1' was lost")
-        .extracting(Unknown::reason)
-        .isEqualTo(Unknown.Reason.FORWARD_LOST);
+    try (TcpProxy proxy = new TcpProxy(port, n1.address.port()).start()) {
+      GrpcClientChannel channel = channel(new Member("n1", HOST, port));
+      Future<ClientReply> sent = channel.send(null, command("put"), LONG_MS);
+      n1.next();
+      proxy.cutNewest();
+      assertThat(unknown(sent))
+          .hasMessageContaining("the connection to member 'n1' was lost")
+          .extracting(Unknown::reason)
+          .isEqualTo(Unknown.Reason.FORWARD_LOST);
 
-    n1.awaitRoundTrip(channel);
+      n1.awaitRoundTrip(channel);
+    }
   }
 
   @Test

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertxraft.examples.harness.Await;
+import io.vertxraft.examples.harness.TcpProxy;
 import io.vertxraft.peer.PeerStatus;
-import io.vertxraft.peer.Proxy;
 import io.vertxraft.peer.TestNode;
 import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.AppendEntriesReply;
@@ -18,6 +18,7 @@ import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.SnapshotReply;
 import io.vertxraft.spi.PeerAddress;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,17 +31,26 @@ class SnapshotDownloadTest {
   private static final int WINDOW = 4;
 
   private Vertx vertx;
-  private Proxy cable;
+  private TcpProxy cable;
+  private volatile Semaphore newestReplies;
   private TestNode a;
   private SnapshotDownload download;
 
   @BeforeEach
-  void start() {
+  void start() throws Exception {
     vertx = Vertx.vertx();
     PeerAddress n1 = address("n1");
     PeerAddress n2 = address("n2");
     PeerAddress front = address("n2");
-    cable = new Proxy(vertx, front.port(), n2.port());
+    cable =
+        new TcpProxy(front.port(), n2.port())
+            .gates(
+                connection -> {
+                  Semaphore replies = new Semaphore(Integer.MAX_VALUE);
+                  newestReplies = replies;
+                  return (toTarget, data) -> replies.acquire(toTarget ? 0 : 1);
+                })
+            .start();
     GrpcTransport b = GrpcTransport.create(vertx);
     SnapshotSource.join(vertx, b, "n2", FILE_BYTES, PIECE_BYTES, n1, n2);
     a = TestNode.join(vertx, GrpcTransport.create(vertx), "c", "g", "n1", n1, front);
@@ -52,6 +62,7 @@ class SnapshotDownloadTest {
   @AfterEach
   void stop() {
     get(vertx.close());
+    cable.close();
   }
 
   @Test
@@ -61,12 +72,12 @@ class SnapshotDownloadTest {
     while (download.pieces() < PIECES / 4) {
       roundTrips(round++);
     }
-    cable.freezeNewest();
+    int permits = newestReplies.drainPermits();
     for (int i = 0; i < 100; i++) {
       roundTrips(round++);
     }
     assertThat(download.pieces()).as("stuck").isLessThan(PIECES);
-    cable.thawNewest();
+    newestReplies.release(permits);
     receiveUntil(PIECES);
 
     get(whole);

@@ -5,14 +5,18 @@ import static io.vertxraft.peer.TestNode.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Vertx;
+import io.vertxraft.examples.harness.TcpProxy;
 import io.vertxraft.peer.Certificates;
-import io.vertxraft.peer.Proxy;
 import io.vertxraft.peer.TestNode;
 import io.vertxraft.protocol.VoteReply;
 import io.vertxraft.protocol.VoteRequest;
 import io.vertxraft.spi.PeerAddress;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -23,6 +27,7 @@ class UpgradingTest {
       new GrpcTransportOptions().setPlainSockets(false);
 
   private Vertx vertx;
+  private TcpProxy proxy;
   private final PeerAddress n1 = address("n1");
   private final PeerAddress n2 = address("n2");
 
@@ -40,11 +45,14 @@ class UpgradingTest {
   @AfterEach
   void stop() {
     get(vertx.close());
+    if (proxy != null) {
+      proxy.close();
+    }
   }
 
   @Test
-  void membersThatSupportPlainSocketsUseNothingElse() {
-    proxy(true);
+  void membersThatSupportPlainSocketsUseNothingElse() throws IOException {
+    proxy((toTarget, data) -> {});
     assertMeet(new GrpcTransportOptions(), new GrpcTransportOptions());
     assertThat(openings).allMatch(opening -> opening.startsWith("GET /vertx-raft HTTP/1.1\r\n"));
   }
@@ -72,15 +80,18 @@ class UpgradingTest {
   }
 
   @Test
-  void membersConnectThroughAProxyThatSupportsOnlyHttp2() {
-    proxy(false);
+  void membersConnectThroughAProxyThatSupportsOnlyHttp2() throws IOException {
+    proxy(
+        (toTarget, data) -> {
+          throw new IOException("only HTTP/2");
+        });
     assertMeet(new GrpcTransportOptions(), new GrpcTransportOptions());
     assertThat(openings).anyMatch(opening -> opening.startsWith("PRI * HTTP/2"));
   }
 
   @Test
-  void aProxyThatNeverAnswersUpgradesLetsMembersMeetAnyway() {
-    proxy(true).ignore(opening -> opening.startsWith("GET "));
+  void aProxyThatNeverAnswersUpgradesLetsMembersMeetAnyway() throws IOException {
+    proxy((toTarget, data) -> new CountDownLatch(1).await());
     assertMeet(new GrpcTransportOptions().setConnectTimeoutMs(1_000), new GrpcTransportOptions());
     assertThat(openings).anyMatch(opening -> opening.startsWith("PRI * HTTP/2"));
   }
@@ -99,16 +110,24 @@ class UpgradingTest {
     assertThat(a.next(VoteReply.class)).isEqualTo(new VoteReply(3, true));
   }
 
-  /** Passes everything on, or nothing that begins as HTTP/1.1 does. */
-  private Proxy proxy(boolean letsUpgradesPass) {
+  /** Starts a proxy in which connections that begin with HTTP/1.1 must pass a gate. */
+  private void proxy(TcpProxy.Gate upgrades) throws IOException {
     seen = address("n2");
-    return new Proxy(
-        vertx,
-        seen.port(),
-        n2.port(),
-        opening -> {
-          openings.add(opening);
-          return letsUpgradesPass || !opening.startsWith("GET ");
-        });
+    proxy =
+        new TcpProxy(seen.port(), n2.port())
+            .gates(
+                connection -> {
+                  AtomicBoolean isNew = new AtomicBoolean(true);
+                  return (toTarget, data) -> {
+                    if (toTarget && data.length > 0 && isNew.getAndSet(false)) {
+                      String opening = new String(data, StandardCharsets.ISO_8859_1);
+                      openings.add(opening);
+                      if (opening.startsWith("GET ")) {
+                        upgrades.pass(true, data);
+                      }
+                    }
+                  };
+                })
+            .start();
   }
 }

@@ -5,7 +5,9 @@ import static io.vertxraft.peer.TestNode.address;
 import static io.vertxraft.peer.TestNode.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.examples.harness.FreePorts;
+import io.vertxraft.examples.harness.TcpProxy;
 import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.EntryType;
@@ -24,8 +26,9 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
@@ -136,42 +139,53 @@ public abstract class PeerTrafficContract extends ContractTest {
   @Test
   void aBrokenConnectionIsNoSignOfAnEnd() throws Exception {
     int frontPort = FreePorts.next();
-    Proxy proxy = new Proxy(vertx, frontPort, n2.port());
-    PeerAddress front = new PeerAddress("n2", HOST, frontPort);
-    TestNode a =
-        TestNode.join(
-            vertx, transport(o -> o.setReconnectDelayMinMs(1)), "c", "g", "n1", n1, front);
-    TestNode b =
-        TestNode.join(vertx, transport(o -> o.setBindPort(n2.port())), "c", "g", "n2", n1, front);
-    for (int i = 0; i < 5; i++) {
+    try (TcpProxy proxy = new TcpProxy(frontPort, n2.port()).start()) {
+      PeerAddress front = new PeerAddress("n2", HOST, frontPort);
+      TestNode a =
+          TestNode.join(
+              vertx, transport(o -> o.setReconnectDelayMinMs(1)), "c", "g", "n1", n1, front);
+      TestNode b =
+          TestNode.join(vertx, transport(o -> o.setBindPort(n2.port())), "c", "g", "n2", n1, front);
+      for (int i = 0; i < 5; i++) {
+        a.awaitStreams(b, "n2");
+        proxy.cutNewest();
+      }
       a.awaitStreams(b, "n2");
-      proxy.cutNewest();
+      assertThat(a.gone).isEmpty();
     }
-    a.awaitStreams(b, "n2");
-    assertThat(a.gone).isEmpty();
   }
 
   @Test
   void aPeerThatFallsSilentIsAbandonedAndReachedAgain() throws Exception {
     int frontPort = FreePorts.next();
-    Proxy proxy = new Proxy(vertx, frontPort, n2.port());
-    // All that anybody knows of it, itself included.
-    PeerAddress front = new PeerAddress("n2", HOST, frontPort);
-    Consumer<PeerTransportOptions<?>> impatient = o -> o.setPeerIdleTimeoutMs(600);
-    TestNode a = TestNode.join(vertx, transport(impatient), "c", "g", "n1", n1, front);
-    TestNode b =
-        TestNode.join(vertx, transport(o -> o.setBindPort(n2.port())), "c", "g", "n2", n1, front);
-    a.reach(b, "n2", new StatusRequest(1));
-    a.reach(b, "n2", append(1, 1));
+    List<Semaphore> gates = new CopyOnWriteArrayList<>();
+    try (TcpProxy proxy =
+        new TcpProxy(frontPort, n2.port())
+            .gates(
+                connection -> {
+                  Semaphore gate = new Semaphore(Integer.MAX_VALUE);
+                  gates.add(gate);
+                  return (toTarget, data) -> gate.acquire();
+                })
+            .start()) {
+      // All that anybody knows of it, itself included.
+      PeerAddress front = new PeerAddress("n2", HOST, proxy.port());
+      Consumer<PeerTransportOptions<?>> impatient = o -> o.setPeerIdleTimeoutMs(600);
+      TestNode a = TestNode.join(vertx, transport(impatient), "c", "g", "n1", n1, front);
+      TestNode b =
+          TestNode.join(vertx, transport(o -> o.setBindPort(n2.port())), "c", "g", "n2", n1, front);
+      a.reach(b, "n2", new StatusRequest(1));
+      a.reach(b, "n2", append(1, 1));
 
-    CountDownLatch again = proxy.freeze();
-    assertThat(again.await(TestNode.WAIT_SECONDS, TimeUnit.SECONDS))
-        .as("both streams connect anew")
-        .isTrue();
-    a.reach(b, "n2", new StatusRequest(2));
-    a.reach(b, "n2", append(2, 2));
-    assertThat(a.lastingStreams())
-        .allMatch(peer -> peer.lastError().contains("peerIdleTimeoutMs 600"));
+      int frozen = gates.size();
+      gates.forEach(Semaphore::drainPermits);
+      // Both streams connect again.
+      Await.until(() -> gates.size() >= frozen + 2);
+      a.reach(b, "n2", new StatusRequest(2));
+      a.reach(b, "n2", append(2, 2));
+      assertThat(a.lastingStreams())
+          .allMatch(peer -> peer.lastError().contains("peerIdleTimeoutMs 600"));
+    }
   }
 
   @Test

@@ -117,6 +117,14 @@ public final class Launcher {
   }
 
   /**
+   * Like {@link #startPiped}, but errors go to this process's, and the caller manages the child.
+   */
+  public Process startUnmanaged() throws IOException {
+    builder.redirectInput(Redirect.PIPE).redirectOutput(Redirect.PIPE).redirectErrorStream(false);
+    return builder.redirectError(Redirect.INHERIT).start();
+  }
+
+  /**
    * Runs the command to its end.
    *
    * @throws IOException if it cannot start, or exceeds the timeout and is killed

@@ -43,6 +43,7 @@ public final class TcpProxy implements AutoCloseable {
   private long bytesPerSecondMax = Long.MAX_VALUE;
   private Function<Connection, Gate> gates = connection -> (toTarget, data) -> {};
   private volatile boolean cut;
+  private volatile Connection newest;
 
   /** Decides when the traffic of one connection passes. Each direction has its own thread. */
   @FunctionalInterface
@@ -122,6 +123,11 @@ public final class TcpProxy implements AutoCloseable {
     connections.forEach(Connection::close);
   }
 
+  /** Closes the connection that was accepted last. */
+  public void cutNewest() {
+    newest.close();
+  }
+
   /** Ends a {@link #cut}. */
   public void heal() {
     cut = false;
@@ -139,6 +145,7 @@ public final class TcpProxy implements AutoCloseable {
       Connection connection = new Connection(listener.accept());
       // Added first, so that a concurrent cut cannot miss it.
       connections.add(connection);
+      newest = connection;
       if (cut) {
         connection.close();
       } else {
