@@ -60,11 +60,6 @@ public final class Words {
     return text == null ? "" : text.replaceAll("\\p{Cntrl}+", " ");
   }
 
-  /** Returns {@code host:port}, with an IPv6 host in brackets. */
-  public static String address(String host, int port) {
-    return (host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host) + ":" + port;
-  }
-
   /** Shortens a long id in the middle, because ids usually differ at their start or end. */
   public static String shortId(String id) {
     int half = ID_CHARS_MAX / 2;

@@ -87,7 +87,7 @@ public final class MemberIdentity {
   }
 
   /** Returns whether only a leader sends this type of message. */
-  static boolean isOfLeader(Message message) {
+  public static boolean isOfLeader(Message message) {
     return message instanceof Heartbeat
         || message instanceof AppendEntries
         || message instanceof InstallSnapshot;

@@ -9,7 +9,6 @@ import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.SilenceTimer;
 import io.vertxraft.spi.SnapshotDraft;
 import io.vertxraft.spi.SnapshotManifest;
-import io.vertxraft.spi.StorageException;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -146,7 +145,7 @@ final class DownloadWriter {
   private void published(AsyncResult<SnapshotManifest> done) {
     if (done.failed()) {
       catalog.notPublished(manifest.lastIndex());
-      if (!over && isCorrupt(done.cause())) {
+      if (!over && SnapshotCatalog.isCorrupt(done.cause())) {
         // The corrupt chunk cannot be identified, so everything has to be fetched again.
         GuardedCalls.guarded(draft::discard);
         draft = null;
@@ -158,10 +157,6 @@ final class DownloadWriter {
       end();
       listener.published(done.result());
     }
-  }
-
-  private static boolean isCorrupt(Throwable cause) {
-    return cause instanceof StorageException e && e.kind() == StorageException.Kind.CORRUPT;
   }
 
   /** Closes the draft and keeps its data, without notifying the listener. Idempotent. */

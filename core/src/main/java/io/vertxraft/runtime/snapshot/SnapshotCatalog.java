@@ -119,10 +119,10 @@ final class SnapshotCatalog {
     return GuardedCalls.guarded(() -> storage.open(lastIndex))
         .compose(
             StoredSnapshot::close,
-            cause -> isDamage(cause) ? lookAfter(delete(lastIndex)) : Future.succeededFuture());
+            cause -> isCorrupt(cause) ? lookAfter(delete(lastIndex)) : Future.succeededFuture());
   }
 
-  private static boolean isDamage(Throwable cause) {
+  static boolean isCorrupt(Throwable cause) {
     return cause instanceof StorageException e && e.kind() == StorageException.Kind.CORRUPT;
   }
 

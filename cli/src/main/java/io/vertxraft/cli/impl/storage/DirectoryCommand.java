@@ -71,16 +71,21 @@ abstract class DirectoryCommand implements Callable<Integer> {
     try {
       return execute(directory, out);
     } catch (StorageException e) {
-      if (e.kind() != Kind.CORRUPT) {
-        throw e;
-      }
-      out.println(
-          json
-              ? new JsonObject().put("healthy", false).put("failure", e.getMessage()).encode()
-              : "CORRUPT  " + e.getMessage());
-      return ExitCodes.UNHEALTHY;
+      return reportCorruption(e, json, out);
     } finally {
       out.flush();
     }
+  }
+
+  /** Prints corruption as a finding, and returns the exit code. Rethrows any other failure. */
+  static int reportCorruption(StorageException e, boolean json, PrintWriter out) {
+    if (e.kind() != Kind.CORRUPT) {
+      throw e;
+    }
+    out.println(
+        json
+            ? new JsonObject().put("healthy", false).put("failure", e.getMessage()).encode()
+            : "CORRUPT  " + e.getMessage());
+    return ExitCodes.UNHEALTHY;
   }
 }

@@ -2,7 +2,6 @@ package io.vertxraft.cli.impl.storage;
 
 import static io.vertxraft.impl.text.Text.format;
 
-import io.vertx.core.json.JsonObject;
 import io.vertxraft.cli.impl.ExitCodes;
 import io.vertxraft.leveldb.SnapshotArchive;
 import io.vertxraft.leveldb.SnapshotImport;
@@ -10,7 +9,6 @@ import io.vertxraft.leveldb.StorageEngine;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.SnapshotManifest;
 import io.vertxraft.spi.StorageException;
-import io.vertxraft.spi.StorageException.Kind;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -172,14 +170,7 @@ public class SnapshotImportCommand implements Callable<Integer> {
           spec.commandLine().getErr());
       return ExitCodes.OK;
     } catch (StorageException e) {
-      if (e.kind() != Kind.CORRUPT) {
-        throw e;
-      }
-      out.println(
-          json
-              ? new JsonObject().put("healthy", false).put("failure", e.getMessage()).encode()
-              : "CORRUPT  " + e.getMessage());
-      return ExitCodes.UNHEALTHY;
+      return DirectoryCommand.reportCorruption(e, json, out);
     } finally {
       out.flush();
     }

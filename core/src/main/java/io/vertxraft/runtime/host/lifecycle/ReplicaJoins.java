@@ -4,9 +4,6 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
 import io.vertxraft.consensus.NodeLiveness;
-import io.vertxraft.protocol.AppendEntries;
-import io.vertxraft.protocol.Heartbeat;
-import io.vertxraft.protocol.InstallSnapshot;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
@@ -20,6 +17,7 @@ import io.vertxraft.runtime.host.replica.LifecycleErrors;
 import io.vertxraft.runtime.host.replica.LocalReplicas;
 import io.vertxraft.runtime.host.replica.Replica;
 import io.vertxraft.runtime.host.replica.ReplicaRecord;
+import io.vertxraft.runtime.identity.MemberIdentity;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -80,7 +78,7 @@ final class ReplicaJoins {
     }
     if (parts.replicas().isDestroyed(groupId, identity)) {
       answer(from, GroupDestruction.DESTROYED, groupId, identity);
-    } else if (replica == null && isOfLeader(message)) {
+    } else if (replica == null && MemberIdentity.isOfLeader(message)) {
       hostsFor(from).forEach(host -> answer(host, UNKNOWN, groupId, identity));
     } else if (replica != null
         && (replica.isPrepared() || (replica.isStopped() && replica.identity() != identity))
@@ -99,12 +97,6 @@ final class ReplicaJoins {
   private boolean runsNoHost(String nodeId) {
     return !nodeId.equals(parts.nodeId())
         && parts.liveness().state(nodeId) == NodeLiveness.State.NO_HOST;
-  }
-
-  private static boolean isOfLeader(Message message) {
-    return message instanceof Heartbeat
-        || message instanceof AppendEntries
-        || message instanceof InstallSnapshot;
   }
 
   private void answer(String to, String kind, String groupId, long identity) {

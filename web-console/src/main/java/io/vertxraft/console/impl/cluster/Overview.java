@@ -20,6 +20,7 @@ import io.vertxraft.console.impl.text.Conditions;
 import io.vertxraft.impl.quorum.MemberVerdict;
 import io.vertxraft.impl.quorum.QuorumVerdict;
 import io.vertxraft.impl.text.Words;
+import io.vertxraft.options.OptionText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -128,7 +129,8 @@ record Overview(ClusterView view, QuorumVerdict verdict, Explanation explanation
     return new JsonObject()
         .put("nodeId", member.nodeId())
         .put(
-            "address", report.host().isEmpty() ? null : Words.address(report.host(), report.port()))
+            "address",
+            report.host().isEmpty() ? null : OptionText.address(report.host(), report.port()))
         .put("consoleUrl", consoles.getOrDefault(member.nodeId(), advertised))
         .put("condition", member.condition().name())
         .put("conditionText", Conditions.label(member))

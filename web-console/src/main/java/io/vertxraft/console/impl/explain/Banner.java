@@ -15,6 +15,7 @@ import io.vertxraft.impl.quorum.QuorumVerdict;
 import io.vertxraft.impl.quorum.QuorumVerdict.State;
 import io.vertxraft.impl.quorum.Tally;
 import io.vertxraft.impl.text.Words;
+import io.vertxraft.options.OptionText;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -199,7 +200,7 @@ public final class Banner {
   private String place(String nodeId) {
     return view.member(nodeId)
         .filter(member -> !member.host().isEmpty())
-        .map(member -> nodeId + " at " + Words.address(member.host(), member.port()))
+        .map(member -> nodeId + " at " + OptionText.address(member.host(), member.port()))
         .orElse(nodeId);
   }
 

@@ -13,6 +13,7 @@ import io.vertxraft.impl.quorum.MemberCondition;
 import io.vertxraft.impl.quorum.MemberVerdict;
 import io.vertxraft.impl.quorum.QuorumVerdict;
 import io.vertxraft.impl.text.Words;
+import io.vertxraft.options.OptionText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -126,7 +127,7 @@ public final class PendingChange {
       String address =
           status.getMembers().stream()
               .filter(member -> member.getNodeId().equals(blocker.nodeId()))
-              .map(member -> " at " + Words.address(member.getHost(), member.getPort()))
+              .map(member -> " at " + OptionText.address(member.getHost(), member.getPort()))
               .findFirst()
               .orElse("");
       return blocker.condition() == MemberCondition.DOWN && awaited().size() == 1

@@ -1,11 +1,11 @@
 package io.vertxraft.console.impl.http;
 
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.impl.bytes.Digests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -96,17 +96,13 @@ public final class Assets {
   private final Buffer page;
 
   private Assets() {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      for (String name : NAMES) {
-        byte[] body = read("assets/" + name);
-        digest.update(body);
-        files.put(name, new Asset(contentType(name), Buffer.buffer(body)));
-      }
-      hash = HexFormat.of().formatHex(digest.digest(), 0, 8);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("this Java runtime lacks SHA-256", e);
+    MessageDigest digest = Digests.sha256();
+    for (String name : NAMES) {
+      byte[] body = read("assets/" + name);
+      digest.update(body);
+      files.put(name, new Asset(contentType(name), Buffer.buffer(body)));
     }
+    hash = HexFormat.of().formatHex(digest.digest(), 0, 8);
     String html = Buffer.buffer(read("index.html")).toString();
     page =
         Buffer.buffer(
