@@ -33,7 +33,7 @@ public final class Responses {
   /** Tells the client to send no further request on this connection. */
   static void askToReconnect(HttpServerRequest request) {
     if (request.version() == HttpVersion.HTTP_2) {
-      request.connection().goAway(0);
+      request.connection().shutdown();
     } else {
       request.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
     }
