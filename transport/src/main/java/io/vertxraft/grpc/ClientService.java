@@ -20,11 +20,16 @@ import io.vertxraft.peer.Reasons;
 import io.vertxraft.peer.TransportCounters;
 import io.vertxraft.peer.TransportParts;
 import io.vertxraft.peer.impl.Acceptor;
+import io.vertxraft.peer.impl.Budget;
+import io.vertxraft.peer.impl.Caller;
 import io.vertxraft.peer.impl.PendingConnections;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
 import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.HostReceiver;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
@@ -34,6 +39,7 @@ import java.util.function.Supplier;
  */
 final class ClientService {
   private static final int FILES_DIVISOR = 4;
+  private static final int HEAP_DIVISOR = 4;
 
   private final Context context;
   private final GroupIdentity self;
@@ -42,15 +48,32 @@ final class ClientService {
   private final TransportCounters counters;
   private final RateLimitedLog log;
   private final PendingConnections pending;
-  private final ClientBudget budget;
-  private int streams;
+  private final Set<Caller> streams = new LinkedHashSet<>();
+
+  /** The incomplete or unread calls and the unsent replies of all streams. */
+  private final Budget budget;
+
+  private final long bytesMax;
 
   ClientService(
       Context context, InboundStreams port, GrpcTransportOptions options, TransportParts parts) {
     this.context = context;
     this.self = port.self();
     this.pending = port.pending();
-    this.budget = new ClientBudget(ClientBudget.bytesMax(options), parts.log());
+    long oneStream =
+        options.getClientLimits().getBytesInFlightMax()
+            + 2 * ((long) options.getMessageBytesMax() + options.getStreamWindowBytes());
+    this.bytesMax = Math.max(oneStream, Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
+    // The last quarter is for calls and for the replies to writes, which cannot be rejected.
+    this.budget =
+        new Budget(
+            pending.overload(),
+            "gRPC client buffers",
+            "bytes",
+            "raise -Xmx",
+            () -> bytesMax / 4 * 3,
+            () -> streams.stream().filter(stream -> stream.held() > 0));
+    pending.overload().everySecond(this::tick);
     this.options = options;
     this.groups = parts.groups();
     this.counters = parts.counters();
@@ -71,17 +94,17 @@ final class ClientService {
         ClientMethod.SERVER,
         request -> {
           int streamsMax = options.getClientLimits().getStreamsMax();
-          if (streams < Acceptor.withinFileLimit(streamsMax, FILES_DIVISOR)) {
+          if (streams.size() < Acceptor.withinFileLimit(streamsMax, FILES_DIVISOR)) {
             open(arriving.get(), request);
           } else {
             refuse.accept(
                 request,
                 new Handshake.Refusal(
                     Handshake.Status.RESOURCE_EXHAUSTED,
-                    streams < streamsMax
+                    streams.size() < streamsMax
                         ? format(
                             "too many client streams (%d) for the limit on open files; raise it (ulimit -n)",
-                            streams)
+                            streams.size())
                         : format(
                             "too many client streams (clientLimits.streamsMax=%d)", streamsMax)));
           }
@@ -89,7 +112,6 @@ final class ClientService {
   }
 
   private void open(HttpServerRequest below, GrpcServerRequest<Buffer, Buffer> request) {
-    streams++;
     Handshake.putResponse(request.response().headers(), self);
     request
         .response()
@@ -97,17 +119,27 @@ final class ClientService {
         .set(Handshake.MESSAGE_BYTES_MAX, Integer.toString(options.getMessageBytesMax()))
         .set(ClientMethod.KIND_MAX, Integer.toString(ClientCodec.KIND_MAX));
     Runnable ended = pending.opened(below.remoteAddress(), below.localAddress());
-    Runnable whenOver =
-        () -> {
-          streams--;
-          ended.run();
-        };
     Channel channel = pending.acceptor().channel(below.remoteAddress(), below.localAddress());
-    new ServedStream(context, this, options, below, request, whenOver).open(channel);
+    ServedStream stream = new ServedStream(context, this, options, below, request, channel);
+    streams.add(stream);
+    stream.open(
+        () -> {
+          streams.remove(stream);
+          ended.run();
+        });
   }
 
-  ClientBudget budget() {
+  private void tick() {
+    List.copyOf(streams).forEach(Caller::tick);
+    budget.tick(stream -> true);
+  }
+
+  Budget budget() {
     return budget;
+  }
+
+  long bytesMax() {
+    return bytesMax;
   }
 
   /** Serves a call. Never throws, and the future never fails. It completes on any thread. */
@@ -157,6 +189,10 @@ final class ClientService {
         0,
         0,
         Buffer.buffer());
+  }
+
+  void closing(String host, String reason) {
+    log.warn("closed client", () -> format("closed a client stream of %s: %s", host, reason));
   }
 
   /** Counts and logs a malformed or unsupported call. */

@@ -20,9 +20,7 @@ import io.vertxraft.peer.ProtocolException;
 import io.vertxraft.peer.StreamKind;
 import io.vertxraft.peer.TransportParts;
 import io.vertxraft.peer.WireProtocol;
-import io.vertxraft.peer.impl.Acceptor;
 import io.vertxraft.peer.impl.EventLoops;
-import io.vertxraft.peer.impl.MethodLabels;
 import io.vertxraft.socket.UpgradedSockets;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -97,21 +95,11 @@ final class PeerServer implements WireProtocol.Listening {
         });
     context.exceptionHandler(streams::unexpected);
     server.exceptionHandler(streams::badConnection);
-    Acceptor acceptor = streams.pending().acceptor();
-    server.connectionHandler(
-        connection -> {
-          // Otherwise Vert.x logs the errors that a stopping peer causes.
-          connection.exceptionHandler(streams::badConnection);
-          MethodLabels.connected(
-              acceptor.channel(connection.remoteAddress(), connection.localAddress()));
-        });
+    // Otherwise Vert.x logs the errors that a stopping peer causes.
+    server.connectionHandler(connection -> connection.exceptionHandler(streams::badConnection));
     return OwnPort.address(context.owner(), host, port)
         .compose(server::listen)
-        .compose(
-            bound ->
-                options.isTls()
-                    ? acceptor.attach(bound)
-                    : acceptor.attach(bound, MethodLabels::accepted));
+        .compose(streams.pending().acceptor()::attach);
   }
 
   @Override

@@ -4,7 +4,6 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
@@ -17,7 +16,8 @@ import io.vertxraft.grpc.proto.ClientCall;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.peer.Handshake;
 import io.vertxraft.peer.ProtocolException;
-import io.vertxraft.peer.impl.Acceptor;
+import io.vertxraft.peer.impl.Budget;
+import io.vertxraft.peer.impl.Caller;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientReply.Outcome;
 import io.vertxraft.spi.ClientRequest;
@@ -32,14 +32,11 @@ import java.util.concurrent.RejectedExecutionException;
  * applies backpressure. A call is in flight until its reply is written, so a client that does not
  * read its replies is throttled too. Confined to the server's context.
  */
-final class ServedStream {
+final class ServedStream extends Caller {
   private static final Logger LOGGER = Logs.of(ServedStream.class);
 
   /** The flag and the length that precede a gRPC message. */
   private static final int PREFIX_BYTES = 5;
-
-  /** Replies up to this size are sent even if the budget of all clients is short. */
-  private static final int SMALL_REPLY_BYTES = 16 * 1024;
 
   private final Context context;
   private final ClientService service;
@@ -52,15 +49,12 @@ final class ServedStream {
   private final HttpServerRequest below;
   private final GrpcServerRequest<Buffer, Buffer> request;
   private final GrpcServerResponse<Buffer, Buffer> response;
-  private final Runnable whenOver;
 
   /** Calls that arrived after the limit was reached. */
   private final Queue<GrpcMessage> backlog = new ArrayDeque<>();
 
-  private final ClientBudget.Share share;
-
-  /** Null if the transport has no access to it. */
-  private Channel channel;
+  private Runnable whenOver;
+  private long receivedBytes;
 
   /** The received bytes that have been parsed as calls. */
   private long parsedBytes;
@@ -90,7 +84,7 @@ final class ServedStream {
    *
    * @param below the underlying HTTP request, which is paused directly: the gRPC stream would first
    *     buffer 16 more calls of any size
-   * @param whenOver called once, when the stream has ended
+   * @param channel reveals incomplete calls and sent bytes; may be null
    */
   ServedStream(
       Context context,
@@ -98,7 +92,8 @@ final class ServedStream {
       GrpcTransportOptions options,
       HttpServerRequest below,
       GrpcServerRequest<Buffer, Buffer> request,
-      Runnable whenOver) {
+      Channel channel) {
+    super(below.remoteAddress().hostAddress(), channel);
     this.context = context;
     this.service = service;
     this.limits = options.getClientLimits();
@@ -110,13 +105,11 @@ final class ServedStream {
     this.below = below;
     this.request = request;
     this.response = request.response();
-    this.whenOver = whenOver;
-    this.share = service.budget().new Share(below.remoteAddress().hostAddress(), this::abort);
   }
 
-  /** Starts to serve. The channel, which may be null, reveals the arrival of incomplete calls. */
-  void open(Channel connection) {
-    channel = connection;
+  /** Starts to serve, and calls {@code ended} once when the stream has ended. */
+  void open(Runnable ended) {
+    whenOver = ended;
     if (channel != null) {
       channel.pipeline().addFirst(new Arrivals());
     }
@@ -140,7 +133,7 @@ final class ServedStream {
     response.writeHead();
   }
 
-  private final class Arrivals extends ChannelInboundHandlerAdapter {
+  private final class Arrivals extends Writes {
     @Override
     public void channelReadComplete(ChannelHandlerContext handler) {
       handler.fireChannelReadComplete();
@@ -154,15 +147,30 @@ final class ServedStream {
   /** Updates this stream's share of the budget, which may end the stream. */
   private void account() {
     long unparsed = error == null ? Math.max(0, below.bytesRead() - parsedBytes) : 0;
-    share.hold(over ? 0 : unparsed + unsentBytes);
+    moved(below.bytesRead() - receivedBytes);
+    receivedBytes = below.bytesRead();
+    hold(service.budget(), over ? 0 : unparsed + unsentBytes);
+    if (held() == 0) {
+      restart();
+    } else {
+      service.budget().trim(service.bytesMax());
+    }
   }
 
-  private void abort() {
+  @Override
+  public Phase phase() {
+    boolean waitsForClient = unsentBytes > 0 || (held() > 0 && !paused);
+    return waitsForClient ? Phase.TRANSFER : Phase.WAITING;
+  }
+
+  @Override
+  public void abort(String reason) {
+    service.closing(host(), reason);
     end();
     if (channel == null) {
       below.connection().close();
     } else {
-      Acceptor.abort(channel);
+      super.abort(reason);
     }
   }
 
@@ -201,9 +209,6 @@ final class ServedStream {
     parsedBytes += PREFIX_BYTES + bytes;
     if (bytes == 0) {
       return;
-    }
-    if (unsentBytes == 0) {
-      share.progressed();
     }
     ClientCall call;
     try {
@@ -262,17 +267,18 @@ final class ServedStream {
     return new ClientReply(Outcome.REJECTED, "OVERLOADED", message, null, 0, 0, Buffer.buffer());
   }
 
-  /** Rejects a large result that would queue behind others, so that the client reads it again. */
+  private static boolean changesNothing(ClientCall call) {
+    return call.getKind() == ClientCall.Kind.READ
+        || call.getKind() == ClientCall.Kind.FEED
+        || isWatch(call);
+  }
+
+  /** Rejects a large result that does not fit beside the others, so that those are finished. */
   private ClientReply affordable(ClientCall call, ClientReply reply) {
-    int bytes = reply.body().length();
-    return call.getKind() != ClientCall.Kind.READ
-            || bytes <= SMALL_REPLY_BYTES
-            || unsentBytes == 0
-            || service.budget().hasSpare(bytes)
+    int bytes = Math.min(reply.body().length(), answerBytesMax);
+    return !changesNothing(call) || bytes <= Budget.SMALL_BYTES || service.budget().admits(bytes)
         ? reply
-        : overloaded(
-            format(
-                "%d bytes of replies to this client are unsent; retry with backoff", unsentBytes));
+        : overloaded(format("no room for a reply of %d bytes; retry with backoff", bytes));
   }
 
   /** The answer counts like any other until it is written. */
@@ -296,10 +302,7 @@ final class ServedStream {
     if (encoded.length() <= answerBytesMax) {
       return encoded;
     }
-    boolean changesNothing =
-        call.getKind() == ClientCall.Kind.READ
-            || call.getKind() == ClientCall.Kind.FEED
-            || isWatch(call);
+    boolean changesNothing = changesNothing(call);
     String message =
         format(
             "the answer of %d bytes is larger than messageBytesMax %d",
@@ -326,6 +329,8 @@ final class ServedStream {
     }
     Buffer encoded = bounded(call, affordable(call, reply));
     unsentBytes += encoded.length();
+    // Without a channel, the progress of a reply cannot be seen.
+    moved(channel == null ? encoded.length() : 0);
     bytesInFlight += encoded.length();
     try {
       response
@@ -335,7 +340,6 @@ final class ServedStream {
                 callsInFlight--;
                 bytesInFlight -= callBytes + (long) encoded.length();
                 unsentBytes -= encoded.length();
-                share.progressed();
                 readOn();
                 account();
                 endIfAnswered();
@@ -392,7 +396,7 @@ final class ServedStream {
     if (!over) {
       over = true;
       backlog.clear();
-      share.hold(0);
+      hold(service.budget(), 0);
       whenOver.run();
     }
   }

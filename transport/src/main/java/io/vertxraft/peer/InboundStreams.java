@@ -6,6 +6,7 @@ import io.vertx.core.Context;
 import io.vertx.core.MultiMap;
 import io.vertx.core.net.SocketAddress;
 import io.vertxraft.logging.Logs;
+import io.vertxraft.peer.impl.Overload;
 import io.vertxraft.peer.impl.PendingConnections;
 import io.vertxraft.protocol.IntroductionReply;
 import io.vertxraft.protocol.IntroductionRequest;
@@ -75,13 +76,13 @@ public final class InboundStreams {
     volatile Inbound current;
   }
 
-  InboundStreams(Context context, GroupIdentity self, TransportParts parts, Peers peers) {
+  InboundStreams(
+      Context context, GroupIdentity self, TransportParts parts, Peers peers, Overload overload) {
     this.peers = peers;
     this.context = context;
     this.self = self;
     this.parts = parts;
-    this.pending =
-        new PendingConnections(context, text -> parts.log().warn("pending connections", text));
+    this.pending = new PendingConnections(context, overload);
     this.snapshotBandwidth =
         Bandwidth.of(
             parts.options().getSnapshotBytesPerSecondMax(),

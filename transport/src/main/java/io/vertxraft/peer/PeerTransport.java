@@ -14,6 +14,7 @@ import io.vertxraft.impl.context.SharedResource;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.options.OwnHost;
 import io.vertxraft.peer.impl.EventLoops;
+import io.vertxraft.peer.impl.Overload;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.spi.EntryLimit;
@@ -54,6 +55,7 @@ public abstract class PeerTransport implements Transport {
   private final WireProtocol protocol;
   private final GroupRegistry groups;
   private final Peers peers;
+  private final Overload overload;
   private final InboundBudget inboundBudget;
   private final Promise<Void> closed = Promise.promise();
   private final SharedResource ownership;
@@ -97,6 +99,8 @@ public abstract class PeerTransport implements Transport {
     this.groups = parts.groups();
     this.peers = new Peers(this.protocol, parts);
     this.inboundBudget = new InboundBudget(parts.options().getInboundBytesMax());
+    this.overload = new Overload((level, line) -> parts.log().say(level, () -> line));
+    closed.future().onComplete(done -> overload.stop());
     this.vertx.addCloseHook(closeHook);
     this.ownership = SharedResource.ofCaller(() -> !groups.isEmpty(), this::close, closed.future());
   }
@@ -276,7 +280,7 @@ public abstract class PeerTransport implements Transport {
     if (listening == null) {
       PeerTransportOptions<?> options = parts.options();
       int port = options.getBindPort() == 0 ? self.port() : options.getBindPort();
-      InboundStreams streams = new InboundStreams(home(), identity, parts, peers);
+      InboundStreams streams = new InboundStreams(home(), identity, parts, peers, overload);
       WireProtocol.Listening fresh = protocol.listening(home(), streams);
       listening =
           watchCertificates()
@@ -292,6 +296,7 @@ public abstract class PeerTransport implements Transport {
                       fresh
                           .listen(host, port)
                           .recover(e -> home().failedFuture(cannotListen(self, host, port, e))))
+              .onSuccess(up -> home().runOnContext(v -> overload.start(vertx)))
               .map(new Port(fresh, streams));
     }
     return listening;
@@ -369,6 +374,11 @@ public abstract class PeerTransport implements Transport {
   /** Returns the state of each outgoing stream, sorted by peer id and kind. */
   public final List<PeerStatus> peers() {
     return peers.status();
+  }
+
+  /** Returns the alarms of the port. For the members of this library; not API. */
+  public final Overload overload() {
+    return overload;
   }
 
   /** Returns the current counters. */

@@ -9,6 +9,7 @@ import io.vertx.core.VertxOptions;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.json.JsonObject;
@@ -42,21 +43,22 @@ class VertxMetricsTest {
     vertx.close().await();
   }
 
-  private void send(int port, HttpVersion version, boolean upgrades) {
+  private int send(int port, HttpVersion version, boolean upgrades) {
     HttpClient client =
         vertx.createHttpClient(
             new HttpClientOptions().setProtocolVersion(version).setHttp2ClearTextUpgrade(upgrades));
-    for (String method : new String[] {"BREW", "PRIME"}) {
-      client
-          .request(HttpMethod.valueOf(method), port, "127.0.0.1", "/")
-          .compose(HttpClientRequest::send)
-          .await();
-    }
+    HttpClientResponse response =
+        client
+            .request(HttpMethod.GET, port, "127.0.0.1", "/health/live")
+            .compose(HttpClientRequest::send)
+            .await();
+    assertThat(response.version()).isEqualTo(version);
     client.close().await();
+    return response.statusCode();
   }
 
   @Test
-  void unknownMethodsShareOneLabelAndPortsHaveTheirPlainAddress(@TempDir Path data) {
+  void portsAnswerEveryProtocolAndHaveTheirPlainAddress(@TempDir Path data) {
     int peers = FreePorts.next();
     int console = FreePorts.next();
     JsonObject config =
@@ -71,13 +73,13 @@ class VertxMetricsTest {
             console);
     vertx.deployVerticle(new RaftApp<>(Shop.MODEL, new RaftAppOptions(config))).await();
 
-    send(console, HttpVersion.HTTP_1_1, false);
-    send(peers, HttpVersion.HTTP_1_1, false);
+    assertThat(send(console, HttpVersion.HTTP_1_1, false)).isEqualTo(200);
+    assertThat(send(console, HttpVersion.HTTP_2, false)).isEqualTo(200);
+    assertThat(send(console, HttpVersion.HTTP_2, true)).isEqualTo(200);
     send(peers, HttpVersion.HTTP_2, false);
-    send(peers, HttpVersion.HTTP_2, true);
 
     assertThat(registry.find("vertx.http.server.active.requests").meters())
         .extracting(meter -> meter.getId().getTag("method") + " " + meter.getId().getTag("local"))
-        .containsOnly("OTHER 127.0.0.1:" + peers, "OTHER 127.0.0.1:" + console);
+        .containsOnly("GET 127.0.0.1:" + peers, "GET 127.0.0.1:" + console);
   }
 }

@@ -3,7 +3,6 @@ package io.vertxraft.peer.impl;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
@@ -45,6 +44,7 @@ public final class Acceptor {
   private static final long RETRY_MS = 250;
 
   private final ContextInternal context;
+  private final Overload overload;
   private final Consumer<Channel> accepted;
   private final Map<Ends, Channel> channels = new HashMap<>();
 
@@ -55,7 +55,8 @@ public final class Acceptor {
    *
    * @param accepted receives each connection on the context's event loop, before it is read
    */
-  public Acceptor(Context context, Consumer<Channel> accepted) {
+  public Acceptor(Context context, Overload overload, Consumer<Channel> accepted) {
+    this.overload = overload;
     this.context = (ContextInternal) context;
     this.accepted = accepted;
   }
@@ -75,25 +76,22 @@ public final class Acceptor {
    * Starts to report the connections of an {@code HttpServer} or {@code NetServer} that listens.
    */
   public Future<Void> attach(Object server) {
-    return attach(server, channel -> {});
-  }
-
-  /** Like {@link #attach(Object)}, and passes this server's connections to {@code prepare}. */
-  public Future<Void> attach(Object server, Consumer<Channel> prepare) {
     String trouble = "this version of Vert.x is not supported";
     try {
       ServerChannel listener = listenerOf(server);
       if (listener != null) {
         Promise<Void> attached = context.promise();
-        listener.pipeline().addFirst(new Listener(prepare));
+        listener.pipeline().addFirst(new Listener());
         // The handler takes effect in a task of that event loop.
         listener.eventLoop().execute(attached::complete);
         return attached.future();
       }
     } catch (InaccessibleObjectException | ReflectiveOperationException e) {
-      trouble = "open Vert.x with --add-opens, or put it on the class path: " + e.getMessage();
+      LOG.log(Level.DEBUG, "cannot find the listening socket", e);
+      trouble = "open Vert.x with --add-opens, or put it on the class path";
     }
-    LOG.log(Level.INFO, "silent and slow connections are not fully limited: " + trouble);
+    overload.raise(
+        "acceptor", "Silent and slow connections are not fully limited: " + trouble + ".");
     return context.succeededFuture();
   }
 
@@ -141,12 +139,6 @@ public final class Acceptor {
     return ((InetSocketAddress) channel.remoteAddress()).getAddress().getHostAddress();
   }
 
-  /** Closes a connection without a flush, which never ends if the other side does not read. */
-  public static void abort(Channel channel) {
-    ChannelHandlerContext first = channel.pipeline().firstContext();
-    ChannelFuture unused = first == null ? channel.close() : first.close();
-  }
-
   private void report(Channel channel) {
     // Servers that share a port get their connections on other event loops.
     if (context.nettyEventLoop().inEventLoop()
@@ -167,12 +159,7 @@ public final class Acceptor {
   /** Runs on the thread that accepts. */
   private final class Listener extends ChannelInboundHandlerAdapter {
     private final AtomicInteger uncounted = new AtomicInteger();
-    private final Consumer<Channel> prepare;
     private boolean failing;
-
-    Listener(Consumer<Channel> prepare) {
-      this.prepare = prepare;
-    }
 
     @Override
     public void channelRead(ChannelHandlerContext listener, Object message) {
@@ -189,7 +176,6 @@ public final class Acceptor {
                   if (uncounted.decrementAndGet() == 0) {
                     listener.channel().config().setAutoRead(true);
                   }
-                  prepare.accept(channel);
                   report(channel);
                 }
               });

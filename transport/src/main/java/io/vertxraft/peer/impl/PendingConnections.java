@@ -1,17 +1,12 @@
 package io.vertxraft.peer.impl;
 
-import static io.vertxraft.impl.text.Text.format;
-
 import io.netty.channel.Channel;
 import io.vertx.core.Context;
 import io.vertx.core.net.SocketAddress;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /**
  * Limits the connections to the peer port that carry no accepted stream, such as those before or in
@@ -25,17 +20,32 @@ public final class PendingConnections {
   private static final int FILES_DIVISOR = 8;
 
   private final Acceptor acceptor;
-  private final Consumer<Supplier<String>> warn;
+  private final Overload overload;
+  private final Budget budget;
 
   /** Oldest first. */
-  private final Set<Channel> pending = new LinkedHashSet<>();
+  private final Map<Channel, Caller> pending = new LinkedHashMap<>();
 
   private final Map<Channel, Integer> streams = new HashMap<>();
 
-  /** Creates a limit that reports each closed connection to {@code warn}. */
-  public PendingConnections(Context context, Consumer<Supplier<String>> warn) {
-    this.acceptor = new Acceptor(context, this::accepted);
-    this.warn = warn;
+  /** Creates the limit of a port. */
+  public PendingConnections(Context context, Overload overload) {
+    this.overload = overload;
+    acceptor = new Acceptor(context, overload, this::accepted);
+    budget =
+        new Budget(
+            overload,
+            "Peer connections that have opened no stream",
+            "slots",
+            "restrict access to the port",
+            () -> Acceptor.withinFileLimit(MAX, FILES_DIVISOR),
+            () -> pending.values().stream());
+    overload.everySecond(() -> budget.tick(caller -> false));
+  }
+
+  /** Returns the alarms of the port. */
+  public Overload overload() {
+    return overload;
   }
 
   /** Returns the acceptor, to which every server of the port is attached. */
@@ -48,26 +58,23 @@ public final class PendingConnections {
         .closeFuture()
         .addListener(
             closed -> {
-              pending.remove(channel);
+              remove(channel);
               streams.remove(channel);
             });
     add(channel);
   }
 
   private void add(Channel channel) {
-    pending.add(channel);
-    int limit = Acceptor.withinFileLimit(MAX, FILES_DIVISOR);
-    while (pending.size() > limit) {
-      Channel oldest = pending.iterator().next();
-      pending.remove(oldest);
-      warn.accept(
-          () ->
-              format(
-                  "more than %d connections to the peer port have opened no stream: closing the"
-                      + " oldest, from %s. Check that host, or restrict access to the port",
-                  limit, Acceptor.host(oldest)));
-      Acceptor.abort(oldest);
+    while (!budget.admits(1)) {
+      Caller oldest = pending.values().iterator().next();
+      remove(oldest.channel);
+      oldest.abort("it has opened no stream");
     }
+    budget.add(pending.put(channel, new Caller(Acceptor.host(channel), channel)) == null ? 1 : 0);
+  }
+
+  private void remove(Channel channel) {
+    budget.add(pending.remove(channel) == null ? 0 : -1);
   }
 
   /**
@@ -80,7 +87,7 @@ public final class PendingConnections {
     if (channel == null) {
       return () -> {};
     }
-    pending.remove(channel);
+    remove(channel);
     streams.merge(channel, 1, Integer::sum);
     AtomicBoolean ended = new AtomicBoolean();
     return () -> {

@@ -13,6 +13,7 @@ import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.PoolOptions;
+import io.vertxraft.RaftStatus;
 import io.vertxraft.examples.harness.Await;
 import io.vertxraft.examples.harness.Launcher;
 import io.vertxraft.grpc.proto.ClientCall;
@@ -30,7 +31,6 @@ import org.junit.jupiter.api.Test;
 
 /** A server with the documented heap and a limit on open files. */
 @Tag("long")
-@Tag("extended")
 class OverloadIT extends ProcessStory {
   private static final Path PRLIMIT = Path.of("/usr/bin/prlimit");
   private static final int MIB = 1 << 20;
@@ -111,18 +111,21 @@ class OverloadIT extends ProcessStory {
   }
 
   @Test
+  @Tag("extended")
   void a_burst_of_slow_readers_is_shed() throws Exception {
     serve();
     burstOfSlowReaders();
   }
 
   @Test
+  @Tag("extended")
   void a_burst_of_slow_readers_of_a_shard_is_shed() throws Exception {
     serve("--shards", "2", "--replicas", "1");
     burstOfSlowReaders();
   }
 
   @Test
+  @Tag("extended")
   void silent_connections_leave_descriptors_free_and_a_shortage_passes() throws Exception {
     serve();
     limitFiles(16);
@@ -154,12 +157,10 @@ class OverloadIT extends ProcessStory {
     Await.until(written::isComplete);
   }
 
-  @Test
-  void grpc_clients_that_do_not_read_or_complete_their_calls_are_shed() throws Exception {
-    serve();
+  private static Buffer reads(int count) {
     Buffer reads = Buffer.buffer();
     Buffer query = KvCodec.encode(new KvQuery.Get(KvKey.of("large")));
-    for (int id = 1; id <= 100; id++) {
+    for (int id = 1; id <= count; id++) {
       byte[] call =
           ClientCall.newBuilder()
               .setClusterId("c")
@@ -173,15 +174,38 @@ class OverloadIT extends ProcessStory {
               .toByteArray();
       reads.appendByte((byte) 0).appendInt(call.length).appendBytes(call);
     }
-    stream(reads);
-    stream(reads);
+    return reads;
+  }
+
+  @Test
+  void large_reads_that_do_not_fit_are_rejected_and_displace_none() throws Exception {
+    serve();
+    for (int i = 0; i < 30; i++) {
+      stream(reads(1));
+    }
+
+    server.awaitOutput("gRPC client buffers are overloaded");
+    assertServes();
+    Await.value(
+        "the warning",
+        () -> status("n1").getAttributes().get(RaftStatus.WARNING),
+        text -> text != null && text.contains("gRPC client buffers"));
+    assertThat(server.output()).doesNotContain("had transferred least");
+  }
+
+  @Test
+  @Tag("extended")
+  void grpc_clients_that_do_not_read_or_complete_their_calls_are_shed() throws Exception {
+    serve();
+    stream(reads(100));
+    stream(reads(100));
     Buffer incomplete =
         Buffer.buffer().appendByte((byte) 0).appendInt(7 * MIB).appendBytes(new byte[6 * MIB]);
     for (int i = 0; i < 40; i++) {
       stream(incomplete);
     }
 
-    server.awaitOutput("closing the slowest connection");
+    server.awaitOutput("closed a client stream");
     assertServes();
   }
 }

@@ -1,78 +1,63 @@
 package io.vertxraft.server.impl.http;
 
-import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelProgressiveFuture;
-import io.netty.channel.ChannelProgressiveFutureListener;
-import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpRequestDecoder;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.util.ReferenceCountUtil;
 import io.vertx.core.Context;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
-import io.vertxraft.peer.impl.Acceptor;
-import io.vertxraft.peer.impl.MethodLabels;
-import io.vertxraft.server.impl.http.ConnectionLimit.Phase;
-import java.util.function.ObjLongConsumer;
+import io.vertx.core.http.HttpVersion;
+import io.vertxraft.peer.impl.Caller;
+import java.util.HashMap;
+import java.util.Map;
 
-/**
- * Measures the unsent bytes and the speed of one HTTP/1 connection. Confined to the HTTP context.
- */
-final class ClientConnection implements ConnectionLimit.Slot {
-  /** A client that transfers less falls behind. */
-  static final int BYTES_PER_SECOND_MIN = 4 * 1024;
-
-  /** The kernel takes up to this much at once, and reports nothing until a large part is sent. */
-  private static final int KERNEL_BYTES_MAX = 4 * 1024 * 1024;
-
+/** Measures the requests and unsent bytes of one HTTP connection. Confined to the HTTP context. */
+final class ClientConnection extends Caller {
   /** Vert.x queues every request of one socket read, which can be thousands. */
   static final int PIPELINED_MAX = 128;
 
-  private final String host;
-  private final ObjLongConsumer<ClientConnection> unsentChanged;
+  /** What an HTTP/2 response that obeys flow control is taken to hold. */
+  private static final int QUEUED_BYTES = 64 * 1024;
 
-  /** Null if the {@link Acceptor} has not reported it; then only requests are measured. */
-  private final Channel channel;
+  private final HttpBudget budget;
+
+  /** The latest request of HTTP/1 or the open ones of HTTP/2, with the bytes counted of each. */
+  private final Map<HttpServerRequest, Long> requests = new HashMap<>();
 
   /** Null until the TLS handshake is complete. */
   private HttpConnection connection;
 
-  private HttpServerRequest request;
   private Runnable whenWritable;
   private int pipelined;
   private long unsentBytes;
-  private long countedRequestBytes;
-  private long sentBytes;
-  private long missingBytes;
-  private long seconds;
+  private long idleSeconds;
+  private boolean http2;
+  private boolean closed;
 
-  /** Like {@link #missingBytes}, but negative while the kernel may still hold bytes to send. */
-  private long balanceBytes;
+  ClientConnection(String host, Channel channel, HttpBudget budget) {
+    super(host, channel);
+    this.budget = budget;
+    watch();
+  }
 
-  /**
-   * Starts to measure.
-   *
-   * @param unsentChanged receives each change in the number of unsent bytes
-   */
-  ClientConnection(String host, Channel channel, ObjLongConsumer<ClientConnection> unsentChanged) {
-    this.host = host;
-    this.channel = channel;
-    this.unsentChanged = unsentChanged;
-    if (channel != null) {
-      channel.pipeline().addFirst(new Writes());
+  /** Must be repeated, because an upgrade to HTTP/2 clears the pipeline. */
+  private void watch() {
+    if (channel != null && channel.pipeline().get(Unsent.class) == null) {
+      channel.pipeline().addFirst(new Unsent());
     }
   }
 
   void established(HttpConnection established) {
     connection = established;
-    MethodLabels.connected(channel);
     ChannelHandlerContext decoder =
         channel == null ? null : channel.pipeline().context(HttpRequestDecoder.class);
     if (decoder != null) {
@@ -85,14 +70,20 @@ final class ClientConnection implements ConnectionLimit.Slot {
    * wait in a queue of Vert.x, where it cannot be counted.
    */
   void begin(HttpServerRequest next, Handler<HttpServerRequest> handler) {
-    request = next;
-    pipelined--;
-    countedRequestBytes = 0;
-    if (unsentBytes == 0) {
-      missingBytes = 0;
-      balanceBytes = 0;
+    http2 = next.version() == HttpVersion.HTTP_2;
+    if (!http2) {
+      requests.clear();
+      pipelined--;
+    } else if (next.authority() != null) {
+      next.headers().set(HttpHeaders.HOST, next.authority().toString());
     }
-    if (channel == null || channel.isWritable()) {
+    account();
+    if (phase() != Phase.TRANSFER) {
+      restart();
+    }
+    requests.put(next, 0L);
+    idleSeconds = 0;
+    if (http2 || channel == null || channel.isWritable()) {
       handler.handle(next);
       return;
     }
@@ -101,77 +92,87 @@ final class ClientConnection implements ConnectionLimit.Slot {
     whenWritable = () -> context.runOnContext(v -> handler.handle(next.resume()));
   }
 
-  @Override
-  public String host() {
-    return host;
-  }
-
   boolean isSending() {
-    return request != null && !request.isEnded();
-  }
-
-  boolean isReading() {
-    return unsentBytes > 0;
+    return requests.keySet().stream().anyMatch(request -> !request.isEnded());
   }
 
   @Override
   public Phase phase() {
-    if (isSending() || isReading()) {
+    if (held() > 0 || isSending()) {
       return Phase.TRANSFER;
     }
-    HttpServerResponse response = request == null ? null : request.response();
-    return response == null || response.ended() || response.closed() ? Phase.IDLE : Phase.WAITING;
-  }
-
-  /** Counts a second, and returns how many seconds the client is behind the minimum rate. */
-  long tick() {
-    long requestBytes = request == null ? 0 : request.bytesRead();
-    long moved = sentBytes + requestBytes - countedRequestBytes;
-    countedRequestBytes = requestBytes;
-    sentBytes = 0;
-    missingBytes =
-        phase() == Phase.WAITING ? 0 : Math.max(0, missingBytes + BYTES_PER_SECOND_MIN - moved);
-    balanceBytes =
-        isReading()
-            ? Math.max(-KERNEL_BYTES_MAX, balanceBytes + BYTES_PER_SECOND_MIN - moved)
-            : missingBytes;
-    seconds++;
-    return missingBytes / BYTES_PER_SECOND_MIN;
-  }
-
-  /** Like the result of {@link #tick}, but allows for the bytes that may be in the kernel. */
-  long secondsSurelyBehind() {
-    return balanceBytes / BYTES_PER_SECOND_MIN;
+    return requests.keySet().stream().allMatch(r -> r.response().ended() || r.response().closed())
+        ? Phase.IDLE
+        : Phase.WAITING;
   }
 
   @Override
-  public long seconds() {
-    return seconds;
+  public void tick() {
+    watch();
+    requests.forEach((request, counted) -> moved(request.bytesRead() - counted));
+    requests.replaceAll((request, counted) -> request.bytesRead());
+    account();
+    super.tick();
+    idleSeconds = phase() == Phase.IDLE ? idleSeconds + 1 : 0;
+  }
+
+  long idleSeconds() {
+    return idleSeconds;
+  }
+
+  /** The flow control of HTTP/2 holds responses back before they reach the socket. */
+  private void account() {
+    long queued = 0;
+    if (http2) {
+      requests.keySet().removeIf(request -> request.response().closed());
+      for (HttpServerRequest request : requests.keySet()) {
+        HttpServerResponse response = request.response();
+        queued +=
+            response.ended()
+                ? response.bytesWritten()
+                : response.writeQueueFull() ? QUEUED_BYTES : 0;
+      }
+    }
+    hold(budget.responses, closed ? 0 : Math.max(queued, unsentBytes));
+  }
+
+  /** Returns the bytes of a closed connection to the budget. */
+  void release() {
+    closed = true;
+    account();
   }
 
   @Override
-  public void abort() {
+  public void abort(String reason) {
+    boolean interrupts = !closed && connection != null && phase() != Phase.IDLE;
+    release();
+    if (interrupts) {
+      budget.closing(host(), reason);
+    }
     if (channel == null) {
       connection.close();
-    } else {
-      Acceptor.abort(channel);
+      return;
     }
+    if (interrupts) {
+      // Tells the routes why, for their audit entries.
+      String text = "the member closed the connection: " + reason;
+      connection.exceptionHandler(logged -> {});
+      channel.pipeline().fireExceptionCaught(new Http2Exception(Http2Error.CANCEL, text));
+    }
+    super.abort(reason);
   }
 
-  private void addUnsent(long bytes) {
-    unsentBytes += bytes;
-    unsentChanged.accept(this, bytes);
-  }
-
-  /** Sees the bytes for the socket, after encryption. */
-  private final class Writes extends ChannelDuplexHandler {
+  private final class Unsent extends Writes {
     @Override
-    public void write(ChannelHandlerContext handler, Object message, ChannelPromise promise) {
-      int bytes = message instanceof ByteBuf buffer ? buffer.readableBytes() : 0;
-      addUnsent(bytes);
-      var unused =
-          handler.write(
-              message, handler.newProgressivePromise().addListener(new Write(bytes, promise)));
+    protected void unsentChanged(int bytes) {
+      unsentBytes += bytes;
+      account();
+    }
+
+    @Override
+    public void flush(ChannelHandlerContext handler) {
+      handler.flush();
+      budget.trim();
     }
 
     @Override
@@ -180,34 +181,6 @@ final class ClientConnection implements ConnectionLimit.Slot {
       if (whenWritable != null && channel.isWritable()) {
         whenWritable.run();
         whenWritable = null;
-      }
-    }
-  }
-
-  /** One buffer, whose memory is held until its last byte is sent. */
-  private final class Write implements ChannelProgressiveFutureListener {
-    private final int bytes;
-    private final ChannelPromise promise;
-    private long counted;
-
-    Write(int bytes, ChannelPromise promise) {
-      this.bytes = bytes;
-      this.promise = promise;
-    }
-
-    @Override
-    public void operationProgressed(ChannelProgressiveFuture write, long progress, long total) {
-      sentBytes += progress - counted;
-      counted = progress;
-    }
-
-    @Override
-    public void operationComplete(ChannelProgressiveFuture write) {
-      addUnsent(-bytes);
-      if (write.isSuccess()) {
-        promise.trySuccess();
-      } else {
-        promise.tryFailure(write.cause());
       }
     }
   }
@@ -221,7 +194,7 @@ final class ClientConnection implements ConnectionLimit.Slot {
       }
       if (pipelined > PIPELINED_MAX) {
         ReferenceCountUtil.release(message);
-        abort();
+        abort("the client pipelined more than " + PIPELINED_MAX + " requests");
       } else {
         handler.fireChannelRead(message);
       }

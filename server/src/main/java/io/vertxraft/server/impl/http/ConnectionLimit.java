@@ -1,17 +1,17 @@
 package io.vertxraft.server.impl.http;
 
-import static io.vertxraft.impl.text.Text.format;
-
 import io.vertxraft.console.RaftConsoleOptions;
+import io.vertxraft.peer.impl.Budget;
+import io.vertxraft.peer.impl.Caller;
+import io.vertxraft.peer.impl.Caller.Phase;
+import io.vertxraft.peer.impl.Overload;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  *
  * @param <C> the type of the connections
  */
-public final class ConnectionLimit<C extends ConnectionLimit.Slot> {
+public final class ConnectionLimit<C extends Caller> {
   /** Extra connections that serve no data requests: one per console viewer, plus a margin. */
   public static final int RESERVED = RaftConsoleOptions.DEFAULT_CLIENTS_MAX + 16;
 
@@ -31,30 +31,8 @@ public final class ConnectionLimit<C extends ConnectionLimit.Slot> {
   /** A connection that is silent for longer is closed before an idle one. */
   static final int HANDSHAKE_SECONDS = 3;
 
-  /** The state of a connection. */
-  enum Phase {
-    /** Without a request or unsent bytes. */
-    IDLE,
-    /** The client is sending a request or reading a response. */
-    TRANSFER,
-    /** The client waits for the server. */
-    WAITING
-  }
-
-  /** One connection. */
-  interface Slot {
-    String host();
-
-    Phase phase();
-
-    /** Returns how long it has been open. */
-    long seconds();
-
-    void abort();
-  }
-
   private final IntSupplier max;
-  private final Overload overload;
+  final Budget budget;
 
   /** Connections that have not sent a request yet, oldest first. */
   private final Set<C> silent = new LinkedHashSet<>();
@@ -63,25 +41,33 @@ public final class ConnectionLimit<C extends ConnectionLimit.Slot> {
   private final Set<C> used = new LinkedHashSet<>();
 
   /** Those whose latest request is an admitted data request. */
-  private final Set<C> data = new HashSet<>();
+  private final Set<Caller> data = new HashSet<>();
 
   ConnectionLimit(IntSupplier max, Overload overload) {
     this.max = max;
-    this.overload = overload;
+    this.budget =
+        new Budget(
+            overload,
+            "HTTP connections",
+            "slots",
+            "raise --http-connections-max and ulimit -n",
+            max::getAsInt,
+            () -> all().stream());
   }
 
   /** Registers a new connection. This may close others. */
   void arrived(C connection) {
     int limit = max.getAsInt();
     silent.add(connection);
+    budget.add(1);
     if (size() > limit + RESERVED) {
       // Silent connections may be a burst of handshakes, as after a failover.
       first(silent, other -> other.seconds() >= HANDSHAKE_SECONDS)
           .or(() -> first(used, other -> other.phase() == Phase.IDLE))
           .or(() -> first(silent, other -> silent.size() > NEWCOMERS))
-          .or(() -> first(used, other -> other.phase() == Phase.TRANSFER))
+          .or(() -> first(used, other -> other.secondsBehind() > 0))
           .or(() -> first(silent, other -> !other.equals(connection)))
-          .or(() -> first(used, other -> !data.contains(other)))
+          .or(() -> used.stream().filter(other -> !data.contains(other)).max(Caller.SLOWEST_LAST))
           .ifPresent(this::evict);
     }
   }
@@ -91,19 +77,13 @@ public final class ConnectionLimit<C extends ConnectionLimit.Slot> {
   }
 
   private void evict(C connection) {
-    shed();
+    budget.evict(connection);
     left(connection);
-    connection.abort();
   }
 
-  /** Counts a rejected request or a closed connection. */
-  void shed() {
-    overload.shed(
-        () ->
-            format(
-                "%d are open, most from %s, and the limit is %d; closing idle and slow ones. Check"
-                    + " that client, or raise --http-connections-max and ulimit -n",
-                size(), busiest(connection -> true), max.getAsInt()));
+  /** Counts a second. Only data requests lack slots, so other transfers may be slow. */
+  void tick() {
+    budget.tick(data::contains);
   }
 
   /** Registers the start of a request. */
@@ -121,7 +101,7 @@ public final class ConnectionLimit<C extends ConnectionLimit.Slot> {
       data.removeIf(other -> other.phase() == Phase.IDLE);
     }
     if (data.size() >= limit) {
-      shed();
+      budget.shed();
       return false;
     }
     if (used.contains(connection)) {
@@ -132,8 +112,7 @@ public final class ConnectionLimit<C extends ConnectionLimit.Slot> {
 
   /** Unregisters a closed connection. */
   void left(C connection) {
-    silent.remove(connection);
-    used.remove(connection);
+    budget.add(silent.remove(connection) || used.remove(connection) ? -1 : 0);
     data.remove(connection);
   }
 
@@ -143,17 +122,5 @@ public final class ConnectionLimit<C extends ConnectionLimit.Slot> {
 
   List<C> all() {
     return Stream.concat(silent.stream(), used.stream()).toList();
-  }
-
-  /** Returns the address with the most matching connections. */
-  String busiest(Predicate<C> counted) {
-    return all().stream()
-        .filter(counted)
-        .collect(Collectors.groupingBy(Slot::host, Collectors.counting()))
-        .entrySet()
-        .stream()
-        .max(Map.Entry.comparingByValue())
-        .map(Map.Entry::getKey)
-        .orElse("an unknown address");
   }
 }

@@ -2,6 +2,8 @@ package io.vertxraft.server.impl.http;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.config.MeterFilter;
 import io.netty.channel.Channel;
@@ -9,26 +11,28 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.Http2Settings;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.SocketAddress;
 import io.vertxraft.logging.Logs;
+import io.vertxraft.peer.RateLimitedLog;
 import io.vertxraft.peer.impl.Acceptor;
+import io.vertxraft.peer.impl.Budget;
+import io.vertxraft.peer.impl.Overload;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
 /**
- * Limits what the clients of an HTTP/1 server hold, from {@code accept} to the last byte of a
+ * Limits what the clients of an HTTP server hold, from {@code accept} to the last byte of a
  * response: connections, request bodies and unsent responses. While one of these is exhausted, an
  * alarm is raised and slow clients are disconnected. Confined to the HTTP context.
  */
@@ -38,9 +42,6 @@ public final class HttpBudget {
 
   /** How far a client may fall behind the minimum rate. */
   static final int BEHIND_SECONDS_MAX = 60;
-
-  /** The same for a transfer while an alarm is raised. */
-  static final int OVERLOADED_BEHIND_SECONDS_MAX = 10;
 
   /** Fits a query with two keys of 1 KiB whose every byte is percent-encoded. */
   private static final int REQUEST_LINE_BYTES_MAX = 8 * 1024;
@@ -53,44 +54,25 @@ public final class HttpBudget {
 
   private static final int HEAP_DIVISOR = 8;
   private static final int FILES_DIVISOR = 2;
-  private static final long TICK_MS = 1_000;
+  private static final int HTTP2_STREAMS_MAX = 32;
   private static final Logger LOG = Logs.of(HttpBudget.class);
 
   private final int connectionsMax;
-  private final Runnable whenWarningsChange;
-  private final Overload connectionAlarm = new Overload("connections", this::log);
-  private final ConnectionLimit<ClientConnection> limit;
-  private final Bytes uploads = new Bytes("uploads");
-  private final Bytes responses = new Bytes("responses");
-  private final List<Overload> alarms = List.of(connectionAlarm, uploads.alarm, responses.alarm);
+  private final long responseBytesMax;
+  private final Overload overload = new Overload(this::log);
+  private final RateLimitedLog closings = new RateLimitedLog(LOG);
+  private final ConnectionLimit<ClientConnection> limit =
+      new ConnectionLimit<>(this::connectionsMax, overload);
+  private final Budget uploads;
+  final Budget responses;
   private final Map<Channel, ClientConnection> handshaking = new HashMap<>();
   private final Map<HttpConnection, ClientConnection> established = new HashMap<>();
-
-  /** The connections with unsent bytes, in the order of their last completed write. */
-  private final Set<ClientConnection> readers = new LinkedHashSet<>();
-
   private UnaryOperator<String> wording = UnaryOperator.identity();
   private long idleSeconds = IDLE_SECONDS_DEFAULT;
   private Vertx vertx;
   private HttpServer server;
   private Acceptor acceptor;
-  private long timer = -1;
-
-  /** A limited number of bytes. */
-  private final class Bytes {
-    private final Overload alarm;
-    private long max = Long.MAX_VALUE;
-    private long used;
-
-    Bytes(String resource) {
-      alarm = new Overload(resource, HttpBudget.this::log);
-    }
-
-    /** Each connection may exceed the limit by an equal share, so small transfers never fail. */
-    boolean fits(long more, long total) {
-      return total <= max / connectionsMax || more <= max - used;
-    }
-  }
+  private long uploadBytesMax = Long.MAX_VALUE;
 
   /**
    * Creates a budget in which responses may take an eighth of the heap's size.
@@ -111,17 +93,34 @@ public final class HttpBudget {
 
   HttpBudget(int connectionsMax, long responseBytesMax, Runnable whenWarningsChange) {
     this.connectionsMax = connectionsMax;
-    this.whenWarningsChange = whenWarningsChange;
-    this.limit = new ConnectionLimit<>(this::connectionsMax, connectionAlarm);
-    responses.max = responseBytesMax;
+    this.responseBytesMax = responseBytesMax;
+    uploads =
+        new Budget(
+            overload,
+            "HTTP uploads",
+            "bytes",
+            "raise --http-bytes-in-flight-max",
+            () -> uploadBytesMax,
+            () -> limit.all().stream().filter(ClientConnection::isSending));
+    responses =
+        new Budget(
+            overload,
+            "HTTP responses",
+            "bytes",
+            "raise -Xmx",
+            () -> responseBytesMax,
+            () -> limit.all().stream().filter(client -> client.held() > 0));
+    overload.changeHandler(whenWarningsChange);
+    overload.everySecond(this::tick);
   }
 
-  /** Returns the options for a server under a budget, which does not cover HTTP/2 yet. */
+  /** Returns the options for a server. Data requests are limited per connection, so need HTTP/1. */
   static HttpServerOptions serverOptions(boolean cleartextHttp2) {
     return new HttpServerOptions()
         .setMaxInitialLineLength(REQUEST_LINE_BYTES_MAX)
         .setMaxChunkSize(BODY_CHUNK_BYTES_MAX)
-        .setHttp2ClearTextEnabled(false);
+        .setInitialSettings(new Http2Settings().setMaxConcurrentStreams(HTTP2_STREAMS_MAX))
+        .setHttp2ClearTextEnabled(cleartextHttp2);
   }
 
   /** Gives all unknown HTTP methods one label, so that callers cannot add series without limit. */
@@ -136,17 +135,33 @@ public final class HttpBudget {
 
   private void log(Level level, String line) {
     LOG.log(level, wording.apply(line));
-    whenWarningsChange.run();
+  }
+
+  void closing(String host, String reason) {
+    closings.warn(host, () -> format("closed an HTTP transfer of %s: %s", host, reason));
   }
 
   /** Registers the metrics of the alarms. */
   public void bind(MeterRegistry registry) {
-    alarms.forEach(alarm -> alarm.bind(registry));
+    bind(registry, "connections", limit.budget);
+    bind(registry, "uploads", uploads);
+    bind(registry, "responses", responses);
+  }
+
+  private static void bind(MeterRegistry registry, String resource, Budget budget) {
+    Gauge.builder("raft.http.overloaded", budget, part -> part.isExhausted() ? 1 : 0)
+        .description("1 while this part of the HTTP port's budget is exhausted")
+        .tag("resource", resource)
+        .register(registry);
+    FunctionCounter.builder("raft.http.shed", budget, Budget::shedCount)
+        .description("Requests rejected and connections closed because of overload")
+        .tag("resource", resource)
+        .register(registry);
   }
 
   /** Returns a description of each raised alarm. Thread-safe. */
   public List<String> warnings() {
-    return alarms.stream().map(Overload::warning).filter(Objects::nonNull).map(wording).toList();
+    return overload.warnings().stream().map(wording).toList();
   }
 
   /**
@@ -155,18 +170,7 @@ public final class HttpBudget {
    * @param unbound has its request handler, and no connection handler
    */
   public Future<HttpServer> listen(HttpServer unbound, SocketAddress address) {
-    return attach(unbound, address).onSuccess(listening -> scheduleTick());
-  }
-
-  /** A periodic timer would catch up after a pause, which would count against the clients. */
-  private void scheduleTick() {
-    timer =
-        vertx.setTimer(
-            TICK_MS,
-            id -> {
-              scheduleTick();
-              tick();
-            });
+    return attach(unbound, address).onSuccess(listening -> overload.start(vertx));
   }
 
   /** Starts a server, and leaves the calls of {@link #tick} to the caller. */
@@ -174,7 +178,7 @@ public final class HttpBudget {
     Context context = Vertx.currentContext();
     vertx = context.owner();
     server = unbound;
-    acceptor = new Acceptor(context, this::accepted);
+    acceptor = new Acceptor(context, overload, this::accepted);
     Handler<HttpServerRequest> handler = server.requestHandler();
     return server
         .connectionHandler(this::connected)
@@ -189,16 +193,16 @@ public final class HttpBudget {
     if (server == null) {
       return Future.succeededFuture();
     }
-    vertx.cancelTimer(timer);
-    long grace = vertx.setTimer(graceMs, id -> limit.all().forEach(ClientConnection::abort));
+    overload.stop();
+    Runnable abort = () -> limit.all().forEach(client -> client.abort("it is stopping"));
+    long grace = vertx.setTimer(graceMs, id -> abort.run());
     return server
         .shutdown(graceMs, TimeUnit.MILLISECONDS)
         .andThen(closed -> vertx.cancelTimer(grace));
   }
 
   private void accepted(Channel channel) {
-    ClientConnection client =
-        new ClientConnection(Acceptor.host(channel), channel, this::unsentChanged);
+    ClientConnection client = new ClientConnection(Acceptor.host(channel), channel, this);
     handshaking.put(channel, client);
     channel
         .closeFuture()
@@ -215,13 +219,13 @@ public final class HttpBudget {
     ClientConnection known =
         handshaking.remove(acceptor.channel(remote, connection.localAddress()));
     String host = remote == null ? "an unknown address" : remote.hostAddress();
-    ClientConnection client =
-        known == null ? new ClientConnection(host, null, this::unsentChanged) : known;
+    ClientConnection client = known == null ? new ClientConnection(host, null, this) : known;
     client.established(connection);
     established.put(connection, client);
     connection.closeHandler(
         closed -> {
           established.remove(connection);
+          client.release();
           limit.left(client);
         });
     if (known == null) {
@@ -249,7 +253,7 @@ public final class HttpBudget {
 
   /** Sets the limit for {@link #reserveUpload}; by default there is none. */
   public void limitUploads(long bytesMax) {
-    uploads.max = bytesMax;
+    uploadBytesMax = bytesMax;
   }
 
   /**
@@ -260,26 +264,21 @@ public final class HttpBudget {
    * @return false if the request must be rejected
    */
   public boolean reserveUpload(long more, long total) {
-    if (more > 0 && !uploads.fits(more, total)) {
-      shedUpload();
+    if (more > 0 && !isSmall(total, uploadBytesMax) && !uploads.admits(more)) {
       return false;
     }
-    uploads.used += more;
+    uploads.add(more);
     return true;
   }
 
   /** Returns reserved bytes. */
   public void releaseUpload(long bytes) {
-    uploads.used -= bytes;
+    uploads.add(-bytes);
   }
 
-  private void shedUpload() {
-    uploads.alarm.shed(
-        () ->
-            format(
-                "they hold %d of %d bytes, most from %s; rejecting large ones and closing slow"
-                    + " ones. Check that client, or raise --http-bytes-in-flight-max",
-                uploads.used, uploads.max, limit.busiest(ClientConnection::isSending)));
+  /** Each connection may exceed a limit by an equal share, so small transfers never fail. */
+  private boolean isSmall(long bytes, long max) {
+    return bytes <= max / connectionsMax;
   }
 
   /**
@@ -289,69 +288,29 @@ public final class HttpBudget {
    */
   public void admitResponse(long bytes) {
     // A response of any size must be possible.
-    if (!responses.fits(Math.min(bytes, responses.max / 2), bytes)) {
-      shedResponse();
+    if (!isSmall(bytes, responseBytesMax)
+        && !responses.admits(Math.min(bytes, responseBytesMax / 2))) {
       throw Problem.rejected(503, "too many bytes of responses are in flight; retry with backoff");
     }
   }
 
-  private void shedResponse() {
-    responses.alarm.shed(
-        () ->
-            format(
-                "they hold %d of %d bytes, most for %s; rejecting large reads and closing slow"
-                    + " readers. Check that client, or raise -Xmx",
-                responses.used, responses.max, limit.busiest(ClientConnection::isReading)));
-  }
-
   /** Metrics and the console are never rejected, so beyond twice the limit readers are closed. */
-  private void unsentChanged(ClientConnection client, long bytes) {
-    responses.used += bytes;
-    if (bytes < 0) {
-      readers.remove(client);
-    }
-    while (bytes > 0 && responses.used / 2 > responses.max) {
-      ClientConnection slowest =
-          readers.stream().filter(other -> !other.equals(client)).findFirst().orElse(null);
-      if (slowest == null) {
-        break;
-      }
-      shedResponse();
-      slowest.abort();
-      readers.remove(slowest);
-    }
-    if (client.isReading()) {
-      readers.add(client);
-    }
+  void trim() {
+    responses.trim(2 * responseBytesMax);
   }
 
   /** Counts a second: closes slow and idle connections, and ends alarms. */
   void tick() {
     for (ClientConnection client : limit.all()) {
-      long behind = client.tick();
-      boolean idle = client.phase() == ConnectionLimit.Phase.IDLE;
-      if (client.secondsSurelyBehind() >= (idle ? idleSeconds : BEHIND_SECONDS_MAX)
-          || (behind >= OVERLOADED_BEHIND_SECONDS_MAX && sheds(client))) {
-        client.abort();
+      client.tick();
+      long behind = client.held() > 0 ? client.secondsSurelyBehind() : client.secondsBehind();
+      if (behind >= BEHIND_SECONDS_MAX || client.idleSeconds() >= idleSeconds) {
+        client.abort(client.pace());
       }
     }
-    connectionAlarm.tick(limit.size(), connectionsMax());
-    uploads.alarm.tick(uploads.used, uploads.max);
-    responses.alarm.tick(responses.used, responses.max);
-  }
-
-  /** Counts a slow transfer as shed if it holds an exhausted part of the budget. */
-  private boolean sheds(ClientConnection client) {
-    if (client.isReading() && responses.alarm.warning() != null) {
-      shedResponse();
-    } else if (client.isSending() && uploads.alarm.warning() != null) {
-      shedUpload();
-    } else if (client.phase() == ConnectionLimit.Phase.TRANSFER
-        && connectionAlarm.warning() != null) {
-      limit.shed();
-    } else {
-      return false;
-    }
-    return true;
+    trim();
+    limit.tick();
+    uploads.tick(client -> true);
+    responses.tick(client -> true);
   }
 }

@@ -4,6 +4,7 @@ import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
 import io.vertx.ext.web.RoutingContext;
 import io.vertxraft.console.AccessControl;
 import io.vertxraft.console.AccessRole;
@@ -33,7 +34,7 @@ final class RoleCheck {
     if (denial == null) {
       return true;
     }
-    if (hasBody(request)) {
+    if (hasBody(request) && request.version() != HttpVersion.HTTP_2) {
       request.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
       vertx.setTimer(LINGER_MS, id -> request.connection().close());
     }

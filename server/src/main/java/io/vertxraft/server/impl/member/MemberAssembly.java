@@ -31,6 +31,8 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -59,6 +61,7 @@ public final class MemberAssembly {
   private final Promise<Void> stopped = Promise.promise();
   private final List<String> warnings = new ArrayList<>();
   private String directory;
+  private final Map<String, List<String>> portWarnings = new TreeMap<>();
   private RaftStorage storage;
   private Transport transport;
   private volatile RaftNode node;
@@ -86,7 +89,9 @@ public final class MemberAssembly {
     storage = LevelDbStorage.create(storageOptions);
     directory = storageOptions.getDirectory();
     add("the storage", storage::close);
-    transport = GrpcTransport.create(vertx, peers);
+    GrpcTransport grpc = GrpcTransport.create(vertx, peers);
+    grpc.overload().changeHandler(() -> publishWarnings("peers", grpc.overload().warnings()));
+    transport = grpc;
     add("the transport", transport::close);
     return this;
   }
@@ -151,8 +156,16 @@ public final class MemberAssembly {
 
   /** Shows all members the security warnings, and others that hold at the moment. */
   public void publishWarnings(List<String> current) {
-    String text = Stream.concat(warnings.stream(), current.stream()).collect(joining(" "));
-    advertise(RaftStatus.WARNING, text.isEmpty() ? null : text);
+    publishWarnings("http", current);
+  }
+
+  private void publishWarnings(String port, List<String> current) {
+    synchronized (portWarnings) {
+      portWarnings.put(port, current);
+      Stream<String> ofPorts = portWarnings.values().stream().flatMap(List::stream);
+      String text = Stream.concat(warnings.stream(), ofPorts).distinct().collect(joining(" "));
+      advertise(RaftStatus.WARNING, text.isEmpty() ? null : text);
+    }
   }
 
   /** Returns the node, or null on a host and before the start. */

@@ -2,7 +2,10 @@ package io.vertxraft.server.impl.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vertxraft.server.impl.http.ConnectionLimit.Phase;
+import io.vertxraft.peer.impl.Budget;
+import io.vertxraft.peer.impl.Caller;
+import io.vertxraft.peer.impl.Caller.Phase;
+import io.vertxraft.peer.impl.Overload;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -13,36 +16,43 @@ class ConnectionLimitTest {
 
   private final List<String> logged = new ArrayList<>();
   private final List<Integer> closed = new ArrayList<>();
-  private final Overload alarm =
-      new Overload("connections", (level, line) -> logged.add(level + " " + line));
+  private final Overload alarm = new Overload((level, line) -> logged.add(level + " " + line));
   private final ConnectionLimit<Client> limit = new ConnectionLimit<>(() -> MAX, alarm);
 
-  private record Client(int number, String host, Phase phase, List<Integer> closed)
-      implements ConnectionLimit.Slot {
+  private final class Client extends Caller {
+    private final int number;
+    private final Phase phase;
+
+    Client(int number, String host, Phase phase) {
+      super(host, null);
+      this.number = number;
+      this.phase = phase;
+    }
+
+    @Override
+    public Phase phase() {
+      return phase;
+    }
+
+    void transfers(long bytes) {
+      tick();
+      moved(bytes);
+    }
+
     /** The connections from 10.0.0.7 have been leaked long ago. */
     @Override
     public long seconds() {
-      return host.equals("10.0.0.7") ? ConnectionLimit.HANDSHAKE_SECONDS : 0;
+      return host().equals("10.0.0.7") ? ConnectionLimit.HANDSHAKE_SECONDS : 0;
     }
 
     @Override
-    public void abort() {
+    public void abort(String reason) {
       closed.add(number);
-    }
-
-    @Override
-    public boolean equals(Object other) {
-      return other instanceof Client client && client.number == number;
-    }
-
-    @Override
-    public int hashCode() {
-      return number;
     }
   }
 
   private Client arrives(int number, String host, Phase phase) {
-    Client client = new Client(number, host, phase, closed);
+    Client client = new Client(number, host, phase);
     limit.arrived(client);
     return client;
   }
@@ -54,8 +64,8 @@ class ConnectionLimitTest {
   }
 
   private void passQuietPeriod() {
-    for (int i = 0; i < Overload.QUIET_SECONDS; i++) {
-      alarm.tick(limit.size(), MAX);
+    for (int i = 0; i < Budget.QUIET_SECONDS; i++) {
+      limit.tick();
     }
   }
 
@@ -75,7 +85,7 @@ class ConnectionLimitTest {
         .startsWith(
             "WARNING HTTP connections are overloaded: "
                 + (ALL + 1)
-                + " are open, most from 10.0.0.7");
+                + " of 1000 slots are in use, most by 10.0.0.7");
 
     leaked.forEach(limit::left);
     passQuietPeriod();
@@ -110,14 +120,26 @@ class ConnectionLimitTest {
 
     assertThat(limit.admitsData(requests(MAX + 1, Phase.WAITING))).isFalse();
     assertThat(closed).isEmpty();
-    assertThat(alarm.warning()).isNotNull();
+    assertThat(alarm.warnings()).isNotEmpty();
   }
 
   @Test
-  void a_probe_replaces_an_idle_connection_then_a_transfer_and_never_a_waiting_write() {
+  void a_steady_download_outlasts_a_crowd_that_has_no_idle_connection() {
+    requests(-1, Phase.TRANSFER).transfers(Caller.BYTES_PER_SECOND_MIN + 1);
+
+    for (int i = 0; i < 2 * ALL; i++) {
+      limit.admitsData(requests(i, Phase.WAITING));
+    }
+
+    assertThat(closed).isNotEmpty().doesNotContain(-1);
+  }
+
+  @Test
+  void a_probe_replaces_an_idle_connection_then_a_slow_transfer_and_never_a_waiting_write() {
     for (int i = 0; i < ALL; i++) {
       Phase phase = i == 500 ? Phase.IDLE : i == 400 ? Phase.TRANSFER : Phase.WAITING;
       Client client = requests(i, phase);
+      client.transfers(0);
       if (i < MAX) {
         limit.admitsData(client);
       }

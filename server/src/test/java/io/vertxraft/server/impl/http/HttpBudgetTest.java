@@ -6,14 +6,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Context;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.http.HttpVersion;
 import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.SocketAddress;
 import io.vertxraft.examples.harness.Await;
+import io.vertxraft.peer.impl.Budget;
+import io.vertxraft.peer.impl.Caller;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -24,10 +34,13 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.KeyManagerFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Real connections; the test counts the seconds itself. */
 class HttpBudgetTest {
@@ -43,12 +56,13 @@ class HttpBudgetTest {
   private final MeterRegistry registry = new SimpleMeterRegistry();
   private final Queue<HttpServerRequest> requests = new ConcurrentLinkedQueue<>();
   private final List<Socket> clients = new ArrayList<>();
+  private Consumer<HttpServerRequest> onRequest = request -> {};
   private int port;
 
   private void serve(HttpServerOptions options) {
     budget.bind(registry);
-    options.setHttp2ClearTextEnabled(false).setSendBufferSize(16 * 1024);
-    HttpServer server = vertx.createHttpServer(options).requestHandler(requests::add);
+    HttpServer server =
+        vertx.createHttpServer(options).requestHandler(onRequest.andThen(requests::add)::accept);
     port =
         ask(() -> budget.attach(server, SocketAddress.inetSocketAddress(0, "127.0.0.1")))
             .await()
@@ -79,7 +93,7 @@ class HttpBudgetTest {
 
   private Socket connect(String text) throws IOException {
     if (port == 0) {
-      serve(new HttpServerOptions());
+      serve(HttpBudget.serverOptions(true).setSendBufferSize(16 * 1024));
     }
     Socket client = new Socket();
     clients.add(client);
@@ -151,8 +165,8 @@ class HttpBudgetTest {
 
     for (int second = 1; second <= HttpBudget.BEHIND_SECONDS_MAX + 1; second++) {
       if (second % 20 == 1) {
-        long bytes = ask(request::bytesRead) + 20L * ClientConnection.BYTES_PER_SECOND_MIN;
-        steady.getOutputStream().write(new byte[20 * ClientConnection.BYTES_PER_SECOND_MIN]);
+        long bytes = ask(request::bytesRead) + 20L * Caller.BYTES_PER_SECOND_MIN;
+        steady.getOutputStream().write(new byte[20 * Caller.BYTES_PER_SECOND_MIN]);
         Await.until(() -> ask(request::bytesRead) == bytes);
       }
       pass(1);
@@ -175,11 +189,11 @@ class HttpBudgetTest {
     assertThat(budget.warnings()).singleElement().asString().contains("uploads", "127.0.0.1");
     assertThat(overloaded("uploads")).isEqualTo(1);
 
-    pass(HttpBudget.OVERLOADED_BEHIND_SECONDS_MAX);
+    pass(Budget.BEHIND_SECONDS_MAX);
     assertThat(rest(slow)).isEmpty();
 
     run(() -> budget.releaseUpload(MIB));
-    pass(Overload.QUIET_SECONDS);
+    pass(Budget.QUIET_SECONDS);
     assertThat(overloaded("uploads")).isZero();
   }
 
@@ -204,7 +218,7 @@ class HttpBudgetTest {
     int piece = MIB / 4;
     for (int i = 0; i < 3; i++) {
       steady.getInputStream().skipNBytes(piece);
-      pass(HttpBudget.OVERLOADED_BEHIND_SECONDS_MAX - 1);
+      pass(2 * Budget.BEHIND_SECONDS_MAX);
     }
 
     assertThat(rest(stalled).length()).isLessThan(MIB / 2);
@@ -215,7 +229,7 @@ class HttpBudgetTest {
   void bytes_that_the_kernel_has_taken_are_a_credit_until_it_is_used_up() throws IOException {
     Socket client = stalledReader(MIB);
     client.getInputStream().skipNBytes(MIB / 2);
-    int credit = MIB / 2 / ClientConnection.BYTES_PER_SECOND_MIN;
+    int credit = MIB / 2 / Caller.BYTES_PER_SECOND_MIN;
 
     pass(credit + HttpBudget.BEHIND_SECONDS_MAX - 1);
     assertThat(client.getInputStream().readNBytes(MIB / 4)).hasSize(MIB / 4);
@@ -225,12 +239,100 @@ class HttpBudgetTest {
   }
 
   @Test
-  void responses_without_admission_displace_the_oldest_reader() throws IOException {
+  void responses_without_admission_displace_no_reader_that_has_advanced() throws IOException {
     Socket oldest = stalledReader(MIB + MIB / 2);
-    Socket newest = stalledReader(3 * MIB);
+    oldest.getInputStream().skipNBytes(MIB / 2);
+    assertThat(rest(stalledReader(3 * MIB)).length()).isLessThan(MIB);
 
-    assertThat(rest(oldest).length()).isLessThan(MIB);
-    assertThat(newest.getInputStream().readNBytes(3 * MIB)).hasSize(3 * MIB);
+    assertThat(oldest.getInputStream().readNBytes(MIB)).hasSize(MIB);
+  }
+
+  @Test
+  void a_steady_reader_is_seen_behind_a_large_kernel_buffer() throws IOException {
+    serve(HttpBudget.serverOptions(false));
+    Socket steady = stalledReader(16 * MIB);
+    assertThat(admitsResponse(MIB)).isFalse();
+
+    for (int second = 0; second < 128; second++) {
+      steady.getInputStream().skipNBytes(MIB / 128);
+      pass(1);
+    }
+
+    assertThat(steady.getInputStream().readNBytes(15 * MIB)).hasSize(15 * MIB);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"HTTP_1_1, false", "HTTP_2, false", "HTTP_2, true"})
+  void every_protocol_counts_unread_responses_and_tells_a_download_why_it_ends(
+      HttpVersion version, boolean upgrades) {
+    serve(HttpBudget.serverOptions(true).setSendBufferSize(16 * 1024));
+    HttpClient client =
+        vertx.createHttpClient(
+            new HttpClientOptions()
+                .setProtocolVersion(version)
+                .setHttp2ClearTextUpgrade(upgrades)
+                .setReceiveBufferSize(16 * 1024));
+    Supplier<Future<HttpClientResponse>> get =
+        () ->
+            client
+                .request(HttpMethod.GET, port, "127.0.0.1", "/")
+                .compose(HttpClientRequest::send)
+                .map(response -> response.exceptionHandler(closed -> {}).pause());
+    Future<HttpClientResponse> unread = ask(get);
+    HttpServerRequest first = next();
+    assertThat(first.version()).isEqualTo(version);
+    assertThat(first.getHeader("Host")).isEqualTo("127.0.0.1:" + port);
+    run(() -> first.response().end(Buffer.buffer(new byte[4 * MIB])));
+    HttpClientResponse response = unread.await();
+    pass(1);
+    assertThat(admitsResponse(MIB)).isFalse();
+    ask(() -> response.resume().end()).await();
+    pass(1);
+    assertThat(admitsResponse(MIB)).isTrue();
+
+    unread = ask(get);
+    HttpServerResponse download = next().response();
+    Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
+    run(
+        () -> {
+          download.setChunked(true).exceptionHandler(failures::add);
+          for (int i = 0; i < 64; i++) {
+            download.write(Buffer.buffer(new byte[MIB / 16]));
+          }
+        });
+    unread.await();
+    Await.until(
+        () -> {
+          pass(HttpBudget.BEHIND_SECONDS_MAX);
+          return !failures.isEmpty();
+        });
+    assertThat(failures.peek()).hasMessageContaining("behind the minimum rate");
+    client.close().await();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false", "true"})
+  void an_http2_client_that_is_asked_to_reconnect_gets_its_response(boolean upgrades) {
+    onRequest = Responses::askToReconnect;
+    serve(HttpBudget.serverOptions(true));
+    HttpClient client =
+        vertx.createHttpClient(
+            new HttpClientOptions()
+                .setProtocolVersion(HttpVersion.HTTP_2)
+                .setHttp2ClearTextUpgrade(upgrades));
+    Future<Buffer> body =
+        ask(
+            () ->
+                client
+                    .request(HttpMethod.GET, port, "127.0.0.1", "/")
+                    .compose(HttpClientRequest::send)
+                    .compose(HttpClientResponse::body));
+    HttpServerRequest request = next();
+
+    run(() -> request.response().end("last"));
+
+    assertThat(body.await()).hasToString("last");
+    client.close().await();
   }
 
   @Test
@@ -272,8 +374,12 @@ class HttpBudgetTest {
   }
 
   @Test
-  void unknown_methods_share_one_label() throws IOException {
-    connect("BREW" + GET.substring(3));
-    assertThat(next().method().name()).isEqualTo("OTHER");
+  void unknown_methods_share_one_label() {
+    registry.config().meterFilter(HttpBudget.methodLabels());
+    List.of("GET", "BREW", "PRIME").forEach(name -> registry.counter("requests", "method", name));
+
+    assertThat(registry.getMeters())
+        .extracting(meter -> meter.getId().getTag("method"))
+        .containsExactlyInAnyOrder("GET", "OTHER");
   }
 }

@@ -2,6 +2,8 @@ package io.vertxraft.examples.embed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertxraft.RaftStatus;
+import io.vertxraft.examples.harness.Await;
 import io.vertxraft.examples.harness.Launcher;
 import io.vertxraft.examples.harness.ManagedProcess;
 import io.vertxraft.testkit.FreePorts;
@@ -31,6 +33,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The README's service compiles and runs as it stands. */
 class ReadmeTest {
@@ -131,9 +135,10 @@ class ReadmeTest {
     awaitAnswer(start(members.get(0)), "9001", "/ada", "11");
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
   @Tag("long")
-  void itRunsOnTheModulePathWithTheDescriptorOfTheGuide() throws Exception {
+  void itRunsOnTheModulePathWithTheDescriptorOfTheGuide(boolean opens) throws Exception {
     List<String> jars = new ArrayList<>();
     for (String entry : CLASS_PATH.split(File.pathSeparator, -1)) {
       Path path = Path.of(entry);
@@ -148,6 +153,8 @@ class ReadmeTest {
     Files.writeString(descriptor, shown("docs/guide/app-frameworks.md", "module com.example.bank"));
     compile("package com.example.bank;\n", "-p", modulePath, descriptor.toString());
 
+    Path flags = directory.resolve("flags");
+    Files.writeString(flags, opens ? shown("docs/guide/embedding.md", "--add-opens") : "");
     String main = "com.example.bank/com.example.bank.Bank";
     Map<String, String> variables =
         variables(
@@ -156,6 +163,7 @@ class ReadmeTest {
     ManagedProcess member =
         start(
             java(
+                    "@" + flags,
                     "-p",
                     modulePath + File.pathSeparator + "classes",
                     "-m",
@@ -167,6 +175,12 @@ class ReadmeTest {
     assertThat(send("POST", at("9001") + "/ada/5")).isEqualTo("5");
     assertThat(send("GET", at("8081") + "/health")).contains("UP");
     assertThat(send("GET", at("8081") + "/metrics")).contains("raft_");
+    String state =
+        Await.value(
+            "the status",
+            () -> send("GET", at("8081") + "/raft/api/v1/state"),
+            text -> text.contains(RaftStatus.CONSOLE_URL));
+    assertThat(state.contains("not fully limited")).as(state).isEqualTo(!opens);
   }
 
   /** Packs a module of this build as its jar would be, because a directory has no module name. */

@@ -2,6 +2,7 @@ package io.vertxraft.console.impl.http;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertx.core.Promise;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
@@ -74,7 +75,10 @@ final class BackupRoute {
       audit.end("FAILED", "the client left before " + what + ", was ready");
       return;
     }
-    request.addEndHandler(ended -> backup.close());
+    // Only the request learns why its connection was closed.
+    Promise<Void> ended = Promise.promise();
+    request.addEndHandler(ended::handle);
+    ended.future().onComplete(any -> backup.close());
     response
         .setChunked(true)
         .putHeader("Content-Type", "application/zip")
@@ -88,11 +92,15 @@ final class BackupRoute {
         .onSuccess(sent -> audit.end("DONE", "sent " + what))
         .onFailure(
             cause -> {
+              String why = (ended.future().failed() ? ended.future().cause() : cause).getMessage();
               backup.close();
               // Without its last chunk, no HTTP client takes the response for complete.
               response.reset();
               audit.end(
-                  "FAILED", format("%s, was not sent completely: %s", what, cause.getMessage()));
+                  "FAILED",
+                  format(
+                      "%s, was not sent completely: %s",
+                      what, why == null ? "the connection was closed" : why));
             });
   }
 
