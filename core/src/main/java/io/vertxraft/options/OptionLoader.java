@@ -24,13 +24,13 @@ import java.util.regex.Pattern;
 
 /**
  * Merges options from JSON, files, environment variables and system properties. A later source
- * overrides an earlier one, option by option. Names may have any spelling, and a blank value counts
- * as unset.
+ * overrides an earlier one, option by option. Names may have any spelling. A blank value counts as
+ * unset, and is reported.
  *
  * <p>An unknown key in JSON or in a file is an error. A variable with the prefix takes effect, is
- * an error, or is reported as unused; an unknown or empty one that concerns security is always an
- * error. All errors are {@link IllegalArgumentException}s with the source, the problem and the
- * remedy. Not thread-safe.
+ * an error, or is reported as unused. It is always an error if it is unknown and concerns security,
+ * or is blank and leaves a protection off. All errors are {@link IllegalArgumentException}s with
+ * the source, the problem and the remedy. Not thread-safe.
  */
 public final class OptionLoader {
   /** The treatment of an unknown variable that resembles an option, or begins with a nested one. */
@@ -65,7 +65,7 @@ public final class OptionLoader {
    *
    * @param prefix the prefix of the variables: with {@code RAFT_}, {@code snapshots.entries} is
    *     {@code RAFT_SNAPSHOTS_ENTRIES}
-   * @param warnings receives a message for each unused variable, without its value
+   * @param warnings receives a message for each unused setting, without its value
    */
   public OptionLoader(
       OptionSchema schema, String prefix, Strictness strictness, Consumer<String> warnings) {
@@ -189,17 +189,11 @@ public final class OptionLoader {
       String name = key.substring(start.length());
       String text = setting.getValue();
       sources.add(where);
-      if (List.of(consumed).contains(key)) {
-        continue;
-      }
       Known known = schema.find(name, text);
       if (text.isBlank() && !mayBeBlank(known)) {
-        if (VariableNames.concernsSecurity(name)
-            || (known != null && VariableNames.concernsSecurity(known.path()))) {
-          throw new IllegalArgumentException(
-              format("%s is empty, but concerns security: set or remove it", where));
-        }
-        warnings.accept(format("%s is empty, and therefore unused: set or remove it", where));
+        blank(where, known, true);
+      } else if (List.of(consumed).contains(key)) {
+        continue;
       } else if (known == null) {
         unknown(where, name, spelling);
       } else {
@@ -218,6 +212,24 @@ public final class OptionLoader {
           .forEach(tlsVariables::add);
     }
     return this;
+  }
+
+  /**
+   * Reports a blank value of any source.
+   *
+   * @param known null if it is no option
+   * @param mayRefuse false for files and JSON, with which earlier releases started
+   */
+  void blank(String where, Known known, boolean mayRefuse) {
+    if (known == null
+        || !VariableNames.protects(known.store())
+        || given.containsKey(known.path())) {
+      warnings.accept(where + " is empty, and therefore unused: set or remove it");
+    } else if (mayRefuse) {
+      throw new IllegalArgumentException(where + VariableNames.UNPROTECTED);
+    } else {
+      warnings.accept("SECURITY: " + where + VariableNames.UNPROTECTED);
+    }
   }
 
   /** Removes what editors and secret files leave around a value, such as the CR of a line end. */
@@ -310,13 +322,8 @@ public final class OptionLoader {
 
   /** Returns the type of the store that has this property, or null. */
   private String typeOf(Known property) {
-    String implied = storeOf(property).type();
     Given typed = given.get(property.parent() + "." + TlsNames.TYPE);
-    return implied != null || typed == null ? implied : (String) typed.value();
-  }
-
-  private TlsNames.Store storeOf(Known property) {
-    return TlsNames.STORES.get(schema.find(property.parent()).name());
+    return typed == null ? null : (String) typed.value();
   }
 
   /** Vert.x ignores the properties of other types of store, such as the password of a PEM key. */
@@ -330,7 +337,7 @@ public final class OptionLoader {
               "%s sets %s, but the store has no type: set %s.type to jks or pfx",
               variable.origin(), path, known.parent()));
     }
-    if (!TlsNames.reads(storeOf(known), type, known.name())) {
+    if (!TlsNames.reads(known.parent(), type, known.name())) {
       throw new IllegalArgumentException(
           format(
               "%s sets %s, which the type %s does not use: remove it, or change the type",
@@ -412,8 +419,12 @@ public final class OptionLoader {
           value == null || (value instanceof String text && text.isBlank() && !mayBeBlank(known));
       if (known != null && isUnset) {
         requireNotCleared(name, known);
+        if (value != null) {
+          blank(parent.isEmpty() ? origin : format("%s (from %s)", name, origin), known, false);
+        }
       } else if (known != null && known.kind() == Kind.GROUP) {
-        values.putIfAbsent(known.path(), new Given(known, null, origin, entry));
+        Known group = canonical(name, known);
+        values.putIfAbsent(group.path(), new Given(group, null, origin, entry));
         putAll(name, object(name, known, value));
       } else if (value instanceof JsonObject object && schema.isParent(name)) {
         putAll(name, object);
@@ -422,8 +433,21 @@ public final class OptionLoader {
       } else if (known.kind() == Kind.MAP) {
         object(name, known, value).forEach(one -> collect(known, one.getKey(), one.getValue()));
       } else {
-        set(name, known, convert(name, known, value));
+        set(name, canonical(name, known), convert(name, known, value));
       }
+    }
+
+    /** Turns a store's Vert.x name into its option and type, so that either overrides the other. */
+    private Known canonical(String name, Known known) {
+      TlsNames.Store store = TlsNames.STORES.get(known.store());
+      if (store == null || store.type() == null) {
+        return known;
+      }
+      String path = known.path().replace(known.store(), store.option());
+      Known renamed = new Known(path, known.kind(), null, null);
+      String parent = known.kind() == Kind.TLS ? renamed.parent() : path;
+      set(name, schema.find(parent + "." + TlsNames.TYPE), store.type());
+      return renamed;
     }
 
     private void putAll(String name, JsonObject object) {
@@ -521,7 +545,7 @@ public final class OptionLoader {
       return OptionText.parts(name, value);
     }
     if (known.kind() == Kind.TLS) {
-      return TlsNames.value(name, known.path(), value);
+      return TlsNames.value(name, known, value);
     }
     if (known.isText() && value instanceof Iterable<?>) {
       throw new IllegalArgumentException(format("%s must be a string", name));

@@ -7,6 +7,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.options.OptionShape.Option;
+import java.lang.System.Logger.Level;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
@@ -269,6 +270,10 @@ public final class OptionReader {
 
     private void take(String key, Option option, Object value) {
       if (value == null || (value instanceof String text && text.isBlank())) {
+        if (value != null && VariableNames.protects(option.name())) {
+          Logs.of(OptionReader.class)
+              .log(Level.WARNING, "SECURITY: " + key + VariableNames.UNPROTECTED);
+        }
         return;
       }
       boolean isExact = key.equals(option.name());

@@ -43,6 +43,11 @@ public final class OptionSchema {
       return path.substring(0, path.lastIndexOf('.'));
     }
 
+    /** Returns the name of the store that has this property, or else the option's own name. */
+    String store() {
+      return kind == Kind.TLS ? parent().substring(parent().lastIndexOf('.') + 1) : name();
+    }
+
     boolean isList() {
       return kind == Kind.PROPERTY && option.element() != null;
     }
@@ -59,6 +64,7 @@ public final class OptionSchema {
    */
   record Derived(String flag, List<String> options, Function<List<String>, String> join) {}
 
+  private final Map<String, String> unavailable = new TreeMap<>();
   private final List<Derived> derived = new ArrayList<>();
   private final Map<String, Known> byPlainName = new TreeMap<>();
 
@@ -117,9 +123,10 @@ public final class OptionSchema {
         continue;
       }
       Kind kind = option.type() == Map.class ? Kind.MAP : Kind.PROPERTY;
+      boolean isGroup = option.isNested() || option.type() == JsonObject.class;
       add(
           namePrefix + name,
-          new Known(pathPrefix + name, option.isNested() ? Kind.GROUP : kind, type, option));
+          new Known(pathPrefix + name, isGroup ? Kind.GROUP : kind, type, option));
       if (option.isNested()) {
         learn(option.type(), pathPrefix + name + ".", namePrefix + name + ".");
       }
@@ -191,6 +198,12 @@ public final class OptionSchema {
     return this;
   }
 
+  /** Makes a value for an option, or for one below it, an error with this message. */
+  public OptionSchema unavailable(String path, String message) {
+    unavailable.put(OptionNames.plain(path), message);
+    return this;
+  }
+
   boolean isVerbatim(Known known) {
     return verbatim.contains(known.path());
   }
@@ -206,6 +219,12 @@ public final class OptionSchema {
 
   /** Like {@link #find(String)}, but a duration with a unit may lack the suffix of its name. */
   Known find(String name, Object value) {
+    unavailable.forEach(
+        (path, message) -> {
+          if (OptionNames.plain(name).startsWith(path) && !Objects.toString(value, "").isBlank()) {
+            throw new IllegalArgumentException(message);
+          }
+        });
     Known known = find(name);
     return known == null && OptionText.hasUnit(value) ? find(name + "Ms") : known;
   }

@@ -52,6 +52,8 @@ public final class OutsideOptions {
     String file = file(line, environment.getOrDefault(fileVariable, "")).strip();
     if (!file.isEmpty()) {
       options.loader.addFile(ConfiguredPath.resolve(CONFIG, file, file, options.warnings::add));
+    } else if (file(line, null) != null) {
+      options.loader.blank(CONFIG, null, false);
     }
     options.loader.addEnvironment(environment, fileVariable);
     flags.derived().forEach(options::derive);

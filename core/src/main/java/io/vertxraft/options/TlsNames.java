@@ -1,19 +1,24 @@
 package io.vertxraft.options;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.vertx.core.json.JsonArray;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The JSON names of key and trust options, which are Vert.x interfaces without setters. */
 public final class TlsNames {
   public static final String KEY_CERT = "keyCertOptions";
   public static final String TRUST = "trustOptions";
   public static final String TYPE = "type";
+  private static final String PEM_BEGIN = "-----BEGIN ";
 
   /**
    * What the name of a store stands for.
@@ -69,12 +74,12 @@ public final class TlsNames {
   }
 
   /** Returns whether a store of this type reads a property. */
-  static boolean reads(Store store, String type, String field) {
+  static boolean reads(String store, String type, String field) {
     if (field.equals(TYPE)) {
-      return store.type() == null;
+      return true;
     }
     return type.equalsIgnoreCase("pem")
-        ? field.startsWith("cert") || (isOfPem(field) && store.option().equals(KEY_CERT))
+        ? field.startsWith("cert") || (isOfPem(field) && store.endsWith(KEY_CERT))
         : !isOfPem(field) && !field.equals("provider");
   }
 
@@ -82,21 +87,37 @@ public final class TlsNames {
    * Converts the value of a property.
    *
    * @param name the name as written; if it is a plural, text may list several values
-   * @param path the canonical name
    */
-  static Object value(String name, String path, Object value) {
-    if (path.endsWith("." + TYPE)) {
-      return value.toString().strip().toLowerCase(Locale.ROOT);
-    }
-    if (!path.endsWith("Paths") && !path.endsWith("Values")) {
-      return value.toString();
-    }
-    if (value instanceof JsonArray) {
-      return value;
-    }
+  static Object value(String name, OptionSchema.Known known, Object value) {
+    String field = known.name();
     String text = value.toString();
-    boolean isPlural = OptionNames.plain(name).endsWith("s");
+    if (field.equals(TYPE)) {
+      String implied = STORES.get(known.store()).type();
+      return implied != null ? implied : text.strip().toLowerCase(Locale.ROOT);
+    }
+    if (!isOfPem(field)) {
+      return field.equals("value") ? base64(name, text) : text;
+    }
+    Stream<String> parts = Stream.of(text);
+    if (value instanceof JsonArray list) {
+      parts = list.stream().map(String::valueOf);
+    } else if (OptionNames.plain(name).endsWith("s") && !text.contains(PEM_BEGIN)) {
+      parts = Arrays.stream(text.split(",", -1)).map(String::strip);
+    }
     return new JsonArray(
-        isPlural ? Arrays.stream(text.split(",", -1)).map(String::strip).toList() : List.of(text));
+        parts.map(one -> field.endsWith("Values") ? base64(name, one) : one).toList());
+  }
+
+  /** Returns PEM text, or Base64 in either alphabet, in the form that Vert.x reads. */
+  private static String base64(String name, String text) {
+    if (text.contains(PEM_BEGIN)) {
+      return Base64.getUrlEncoder().encodeToString(text.getBytes(UTF_8));
+    }
+    if (!text.matches("[\\w\\s+/=-]*")) {
+      throw new IllegalArgumentException(
+          name
+              + " is neither PEM text nor Base64: give the file's content, or use the option for its path");
+    }
+    return text.replaceAll("\\s", "").replace('+', '-').replace('/', '_');
   }
 }

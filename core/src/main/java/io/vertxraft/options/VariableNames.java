@@ -23,6 +23,11 @@ final class VariableNames {
               + "|(use)?ssl.*|https|(api|private)?keys?|key(file|path)|ca(file|path)?|crl|crt|pem|jks|pfx|p12|pkcs\\d*"
               + "|auth[nz]?|authentic.*|authori[sz].*|deny.*|allow.*|prox(y|ies)|actions|acl");
 
+  private static final String PROTECTIONS =
+      "credentials(file)?|(http)?tls(cert|key|ca|deny)|cacert|denylistpath|allowedhosts|adminactions";
+
+  static final String UNPROTECTED = " is empty, which turns a protection off: set or remove it";
+
   private VariableNames() {}
 
   /** Returns whether a variable with this prefix was set by Kubernetes or for another program. */
@@ -33,7 +38,15 @@ final class VariableNames {
 
   /** Returns whether a name, which may be null, is about encryption or access control. */
   static boolean concernsSecurity(String name) {
-    return name != null && words(name).stream().anyMatch(SECURITY.asMatchPredicate());
+    // Scripts keep the token of a client in such a variable.
+    return name != null
+        && !name.equals("TOKEN")
+        && words(name).stream().anyMatch(SECURITY.asMatchPredicate());
+  }
+
+  /** Returns whether a connection is less protected without this option or store. */
+  static boolean protects(String name) {
+    return TlsNames.STORES.containsKey(name) || OptionNames.plain(name).matches(PROTECTIONS);
   }
 
   /** Returns the variable of an option or flag. */

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.net.PemTrustOptions;
 import io.vertx.core.net.TrustOptions;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.options.OptionLoader.Strictness;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -72,6 +74,9 @@ class OptionLoaderTest {
     "RAFT_CREDENTIALS,               '',                  refused, refused",
     "RAFT_TRUST_OPTIONS_CERT_PATH,   ' ',                 refused, refused",
     "RAFT_TRUST_OPTIONS_PATH,        hidden,              refused, refused",
+    "RAFT_TLS,                       '',                  logged,  logged",
+    "RAFT_TOKEN,                     hidden,              logged,  logged",
+    "RAFT_TRUST_OPTIONS_CERT_VALUE,  hidden.pem,          refused, refused",
     "RAFT_MEMBER,                    hidden,              refused, logged",
     "RAFT_SNAPSHOTS_COLOUR,          hidden,              refused, logged",
     "RAFT_TLS,                       hidden,              refused, refused",
@@ -143,6 +148,37 @@ class OptionLoaderTest {
     assertThat(password(loader().add(pfx().addFile(file).toJson()))).isEmpty();
     assertThat(password(pfx())).isNull();
     assertThat(warnings).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"pemTrustOptions, RAFT_TRUST_OPTIONS", "trustOptions, RAFT_PEM_TRUST_OPTIONS"})
+  void eachNameOfAStoreOverridesTheOther(String key, String variable) {
+    OptionLoader loader = loader().add(JsonObject.of(key, json("{'certPaths': ['old']}")));
+
+    assertThat(loader.addEnvironment(Map.of(variable + "_CERT_PATH", "new")).toJson())
+        .isEqualTo(json("{'trustOptions': {'type': 'pem', 'certPaths': ['new']}}"));
+  }
+
+  @Test
+  void aCertificateValueIsPemTextOrBase64() {
+    String pem = "O=a, CN=???\n-----BEGIN CERTIFICATE-----\nAQID\n-----END CERTIFICATE-----";
+    for (String text : List.of(pem, Base64.getMimeEncoder().encodeToString(pem.getBytes(UTF_8)))) {
+      JsonObject json =
+          loader().addEnvironment(Map.of("RAFT_TRUST_OPTIONS_CERT_VALUES", text)).toJson();
+
+      assertThat(new PemTrustOptions(json.getJsonObject("trustOptions")).getCertValues())
+          .singleElement()
+          .hasToString(pem);
+    }
+  }
+
+  @Test
+  void anEmptyVariableLeavesTheProtectionOfAFileOn() {
+    OptionLoader loader = loader().add(json("{'credentials': 'a'}"));
+
+    assertThat(loader.addEnvironment(Map.of("RAFT_CREDENTIALS", "")).toJson())
+        .isEqualTo(json("{'credentials': 'a'}"));
+    assertThat(warnings).singleElement().asString().contains("RAFT_CREDENTIALS is empty");
   }
 
   @Test
