@@ -42,6 +42,12 @@
       <optional>true</optional>
     </dependency>
     <dependency>
+      <!-- For the operations port of an embedded voter. -->
+      <groupId>io.vertxraft</groupId>
+      <artifactId>vertx-raft</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>org.pcollections</groupId>
       <artifactId>pcollections</artifactId>
     </dependency>

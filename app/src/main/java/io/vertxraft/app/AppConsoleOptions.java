@@ -4,14 +4,15 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.app.impl.member.AppConsole;
 import io.vertxraft.console.RaftConsoleOptions;
-import io.vertxraft.console.impl.access.TrustedProxies;
 import io.vertxraft.options.NumericOption;
 import io.vertxraft.options.OptionReader;
 import io.vertxraft.options.OptionTable;
 import io.vertxraft.options.OptionText;
 import io.vertxraft.server.impl.config.HttpOptions;
-import io.vertxraft.server.impl.config.ServerOptions;
+import io.vertxraft.server.impl.config.MemberKind;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -41,6 +42,9 @@ public class AppConsoleOptions {
 
   @NumericOption(min = 1, max = 1_000_000)
   private int connectionsMax = HttpOptions.DEFAULT_CONNECTIONS_MAX;
+
+  @NumericOption(min = 1_000, max = 86_400_000)
+  private long idleTimeoutMs = HttpOptions.DEFAULT_IDLE_TIMEOUT_MS;
 
   private boolean actions;
   private boolean showPayloads;
@@ -76,6 +80,7 @@ public class AppConsoleOptions {
     proxyUserHeader = json.getString("proxyUserHeader");
     url = json.getString("url");
     connectionsMax = json.getInteger("connectionsMax", connectionsMax);
+    idleTimeoutMs = json.getLong("idleTimeoutMs", idleTimeoutMs);
     actions = json.getBoolean("actions", actions);
     showPayloads = json.getBoolean("showPayloads", showPayloads);
     page = new RaftConsoleOptions(json.getJsonObject("page", new JsonObject()));
@@ -95,6 +100,7 @@ public class AppConsoleOptions {
             .put("proxyUserHeader", proxyUserHeader)
             .put("url", url)
             .put("connectionsMax", connectionsMax)
+            .put("idleTimeoutMs", idleTimeoutMs)
             .put("actions", actions)
             .put("showPayloads", showPayloads)
             .put("page", page.toJson());
@@ -114,28 +120,7 @@ public class AppConsoleOptions {
       throw new IllegalArgumentException(
           format("console.host is '%s'; expected a host name or an IP address", host));
     }
-    if ((tlsCert == null) != (tlsKey == null)) {
-      throw new IllegalArgumentException(
-          format(
-              "console.%s is missing: HTTPS needs both tlsCert and tlsKey",
-              tlsCert == null ? "tlsCert" : "tlsKey"));
-    }
-    if (clientCa != null && (tlsCert == null || credentials == null)) {
-      throw new IllegalArgumentException(
-          "console.clientCa needs console.tlsCert, and console.credentials for the roles of the"
-              + " certificates: set them, or remove it");
-    }
-    TrustedProxies.validate("console.trustedProxies", trustedProxies);
-    if (proxyUserHeader != null) {
-      TrustedProxies.validateUserHeader("console.proxyUserHeader", proxyUserHeader);
-      if (trustedProxies.isEmpty()) {
-        throw new IllegalArgumentException(
-            "console.proxyUserHeader needs console.trustedProxies: set both or neither");
-      }
-    }
-    if (url != null) {
-      ServerOptions.consoleUrl("console.url", url);
-    }
+    AppConsole.http(this, MemberKind.APPLICATION, Path::of).validate();
     return this;
   }
 
@@ -255,6 +240,17 @@ public class AppConsoleOptions {
   /** Sets {@link #getConnectionsMax()}. */
   public AppConsoleOptions setConnectionsMax(int connectionsMax) {
     this.connectionsMax = connectionsMax;
+    return this;
+  }
+
+  /** Returns how long an idle connection stays open. Keep it above the load balancer's. */
+  public long getIdleTimeoutMs() {
+    return idleTimeoutMs;
+  }
+
+  /** Sets {@link #getIdleTimeoutMs()}. */
+  public AppConsoleOptions setIdleTimeoutMs(long idleTimeoutMs) {
+    this.idleTimeoutMs = idleTimeoutMs;
     return this;
   }
 

@@ -108,7 +108,7 @@ class RaftAppOptionsTest {
           {'node-id': 'n2'}                     | appears twice
           {'console': true}                     | console is 'true': give a port
           {'console': 70000}                    | 70000
-          {'console': {'tlsCert': 'c'}}         | console.tlsKey is missing
+          {'console': {'tlsCert': 'c'}}         | console.tlsCert needs console.tlsKey
           {'transport': 5}                      | transport must be an object
           {'storage': {'directory': 'x'}}       | use the option data
           {'data': ['a']}                       | data must be a string

@@ -12,6 +12,7 @@ import io.vertxraft.RaftOptions;
 import io.vertxraft.coordination.impl.client.CoordinationClient;
 import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.host.Voter;
+import io.vertxraft.coordination.impl.host.VoterConsole;
 import io.vertxraft.grpc.GrpcClientChannelOptions;
 import io.vertxraft.grpc.GrpcTransportOptions;
 import io.vertxraft.leveldb.LevelDbOptions;
@@ -90,6 +91,7 @@ public class CoordinationOptions {
 
   private String voterId;
   private String directory;
+  private JsonObject console;
   private List<String> serializableClasses = new ArrayList<>();
   private RaftOptions raft = new RaftOptions();
   private GrpcTransportOptions transport = new GrpcTransportOptions();
@@ -112,6 +114,7 @@ public class CoordinationOptions {
     leaveTimeoutMs = other.leaveTimeoutMs;
     voterId = other.voterId;
     directory = other.directory;
+    console = other.console == null ? null : other.console.copy();
     serializableClasses = new ArrayList<>(other.serializableClasses);
     raft = new RaftOptions(other.raft);
     transport = new GrpcTransportOptions(other.transport);
@@ -144,6 +147,7 @@ public class CoordinationOptions {
     leaveTimeoutMs = json.getLong("leaveTimeoutMs", leaveTimeoutMs);
     voterId = json.getString("voterId", voterId);
     directory = json.getString("directory", directory);
+    console = json.getJsonObject("console");
     raft = new RaftOptions(json.getJsonObject("raft", new JsonObject()));
     transport = new GrpcTransportOptions(json.getJsonObject("transport", new JsonObject()));
     storage = new LevelDbOptions(json.getJsonObject("storage", new JsonObject()));
@@ -214,6 +218,9 @@ public class CoordinationOptions {
         warn(format("%s sets %s, which coordination overrides: remove it", origin, name));
       }
     }
+    if (options.console != null && options.voterId == null) {
+      warn("console is unused, because this process hosts no voter: remove it, or set nodeId");
+    }
     return options;
   }
 
@@ -236,7 +243,7 @@ public class CoordinationOptions {
 
   private static OptionLoader loader(Consumer<String> warnings) {
     OptionSchema schema =
-        OptionSchema.of(CoordinationOptions.class, "raft")
+        VoterConsole.addTo(OptionSchema.of(CoordinationOptions.class, "raft"))
             .alias("nodeId", "voterId")
             .alias("data", "directory")
             .verbatim("clusterName");
@@ -250,6 +257,7 @@ public class CoordinationOptions {
   /** Returns the JSON form, including the passwords of key stores. */
   public JsonObject toJson() {
     return toJsonWithoutNested()
+        .put("console", console == null ? null : console.copy())
         .put("raft", raft.toJson())
         .put("transport", transport.toJson())
         .put("storage", storage.toJson())
@@ -353,6 +361,9 @@ public class CoordinationOptions {
     Voter.raftOptions(this).validate();
     Voter.transportOptions(transport, raft).validate();
     Voter.storageOptions(this).validate();
+    if (console != null) {
+      VoterConsole.validate(console);
+    }
   }
 
   /** Adds one of the {@linkplain #getMembers() members}. */
@@ -487,6 +498,20 @@ public class CoordinationOptions {
   /** Sets {@link #getDirectory()}. */
   public CoordinationOptions setDirectory(String directory) {
     this.directory = directory;
+    return this;
+  }
+
+  /**
+   * Returns the voter's operations port in the JSON form of {@code AppConsoleOptions}, or null for
+   * none. It needs the optional dependency {@code io.vertxraft:vertx-raft}.
+   */
+  public JsonObject getConsole() {
+    return console;
+  }
+
+  /** Sets {@link #getConsole()}. */
+  public CoordinationOptions setConsole(JsonObject console) {
+    this.console = console;
     return this;
   }
 

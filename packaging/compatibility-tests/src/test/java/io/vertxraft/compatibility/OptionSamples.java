@@ -69,7 +69,7 @@ final class OptionSamples {
       Object[] constants = type.getEnumConstants();
       return constants[constants[0] == current ? 1 : 0];
     } else if (type == JsonObject.class) {
-      return JsonObject.of("watchesMax", 3);
+      return JsonObject.of(name.equals("console") ? "port" : "watchesMax", 3);
     } else if (type == Member.class) {
       return new Member("other", "other", 7100);
     } else if (type == Consistency.class) {

@@ -21,7 +21,6 @@ import io.vertxraft.impl.context.Contexts;
 import io.vertxraft.impl.context.StopSequence;
 import io.vertxraft.leveldb.LevelDbOptions;
 import io.vertxraft.metrics.RaftMetricsOptions;
-import io.vertxraft.server.impl.config.Exposure;
 import io.vertxraft.server.impl.config.ServerOptions;
 import io.vertxraft.server.impl.http.Backend;
 import io.vertxraft.server.impl.http.HostBackend;
@@ -88,7 +87,7 @@ public final class RaftServer {
             .build();
     this.context = Contexts.newEventLoop(vertx);
     this.member = new MemberAssembly(context, raft);
-    this.http = new OperationsPort(context, member, options, application);
+    this.http = new OperationsPort(context, member, options.http(), application);
     member.add("Vert.x", () -> vertx.close().andThen(closed -> registry.close()));
   }
 
@@ -124,7 +123,7 @@ public final class RaftServer {
         new LevelDbOptions(options.library().storage())
             .setDirectory(options.dataDirectory().toString())
             .setEngine(options.storageEngine());
-    member.warn(Exposure.warnings(options)).open(storage, transportOptions(options));
+    member.open(storage, transportOptions(options));
     return http.loadFiles()
         .compose(loaded -> vertx.executeBlocking(this::prepareDirectory))
         .compose(prepared -> startMember())

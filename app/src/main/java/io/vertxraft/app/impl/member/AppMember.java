@@ -2,13 +2,13 @@ package io.vertxraft.app.impl.member;
 
 import static io.vertxraft.impl.text.Text.format;
 
-import io.micrometer.prometheusmetrics.PrometheusConfig;
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
 import io.vertx.micrometer.backends.BackendRegistries;
 import io.vertxraft.Member;
 import io.vertxraft.RaftHost;
@@ -19,9 +19,11 @@ import io.vertxraft.app.AppClient;
 import io.vertxraft.app.RaftApp;
 import io.vertxraft.app.RaftAppOptions;
 import io.vertxraft.app.impl.client.ModelClient;
+import io.vertxraft.app.impl.model.Frame;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.ModelStateMachine;
 import io.vertxraft.app.impl.model.Worker;
+import io.vertxraft.console.RaftConsoleBuilder;
 import io.vertxraft.impl.memory.InMemoryNetwork;
 import io.vertxraft.leveldb.LevelDbOptions;
 import io.vertxraft.leveldb.LevelDbStorage;
@@ -29,19 +31,15 @@ import io.vertxraft.logging.Logs;
 import io.vertxraft.metrics.RaftMetrics;
 import io.vertxraft.metrics.RaftMetricsOptions;
 import io.vertxraft.options.ConfiguredPath;
-import io.vertxraft.server.impl.config.Exposure;
-import io.vertxraft.server.impl.config.OptionKeys;
+import io.vertxraft.server.impl.config.MemberKind;
 import io.vertxraft.server.impl.http.Backend;
 import io.vertxraft.server.impl.http.HostBackend;
 import io.vertxraft.server.impl.http.MemberBackend;
-import io.vertxraft.server.impl.http.OperationsPort;
 import io.vertxraft.server.impl.member.MemberAssembly;
 import io.vertxraft.spi.RaftStorage;
 import io.vertxraft.spi.Transport;
 import java.lang.System.Logger;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -92,7 +90,7 @@ public final class AppMember {
                   LevelDbStorage.create(new LevelDbOptions().setDirectory(directory));
               member.add("the storage", storage::close);
               member.use(storage, new InMemoryNetwork().transport());
-              return startNode(null);
+              return startNode();
             });
   }
 
@@ -108,10 +106,10 @@ public final class AppMember {
     }
     configure(given);
     if (storage == null) {
-      return open().compose(this::startNode);
+      return open().compose(opened -> startNode());
     }
     member.use(storage, transport);
-    return startNode(null);
+    return startNode();
   }
 
   /** Starts a host whose groups all run the model. */
@@ -122,9 +120,8 @@ public final class AppMember {
     HostedModels models = new HostedModels(vertx, model);
     return open()
         .compose(
-            data ->
+            opened ->
                 serve(
-                    data,
                     () -> member.startHost(limits, models),
                     () ->
                         new HostBackend(host(), models::apply, never -> {}, options.getMetrics())))
@@ -141,28 +138,20 @@ public final class AppMember {
     member = new MemberAssembly(context, given.getRaft());
   }
 
-  /** Opens the configured storage and transport, and returns the data directory. */
-  private Future<Path> open() {
+  /** Opens the configured storage and transport. */
+  private Future<?> open() {
     return vertx
         .executeBlocking(
             () -> ConfiguredPath.resolve("data", options.getData(), "", none -> {}), false)
         .map(
-            data -> {
-              warn(Exposure.ofPeerPort(options.getRaft(), options.getTransport()));
-              member.open(
-                  new LevelDbOptions(options.getStorage()).setDirectory(data.toString()),
-                  options.getTransport());
-              return data;
-            });
+            data ->
+                member.open(
+                    new LevelDbOptions(options.getStorage()).setDirectory(data.toString()),
+                    options.getTransport()));
   }
 
-  private void warn(List<String> exposures) {
-    member.warn(OptionKeys.inPlaceOfFlags(exposures));
-  }
-
-  private Future<Void> startNode(Path data) {
+  private Future<Void> startNode() {
     return serve(
-            data,
             () -> member.startNode(new ModelStateMachine<>(model, openWorker())),
             () -> new MemberBackend(node(), options.getMetrics()))
         .compose(
@@ -174,34 +163,31 @@ public final class AppMember {
   }
 
   /** Starts the node or host, and around it the operations port if one is configured. */
-  private Future<Void> serve(Path data, Supplier<Future<Void>> start, Supplier<Backend> backend) {
+  private Future<Void> serve(Supplier<Future<Void>> start, Supplier<Backend> backend) {
     if (options.getConsole() == null) {
       return start.get();
     }
-    return vertx
-        .executeBlocking(() -> AppConsole.of(vertx, options, data), false)
-        .compose(
-            console -> {
-              warn(Exposure.ofHttpPort(console.server().http(), false));
-              OperationsPort port = new OperationsPort(context, member, console.server(), console);
-              return port.loadFiles()
-                  .compose(loaded -> start.get())
-                  .compose(started -> listen(port, console, backend.get()));
-            });
+    return new AppConsole(member, options.getConsole(), MemberKind.APPLICATION, this::showPayloads)
+        .serve(context, start, backend)
+        .andThen(url -> consoleUrl = url.result())
+        .mapEmpty();
   }
 
-  private Future<Void> listen(OperationsPort port, AppConsole console, Backend backend) {
-    PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    member.add("the metrics", () -> Future.<Void>succeededFuture().andThen(v -> registry.close()));
-    return port.listen(backend, registry)
-        .recover(cause -> Future.failedFuture(console.explain(cause)))
-        .onSuccess(
-            listening -> {
-              consoleUrl = console.localUrl(port.port());
-              LOG.log(
-                  Logger.Level.INFO,
-                  format("the console of %s is at %s", options.getRaft().getNodeId(), consoleUrl));
-            });
+  private void showPayloads(RaftConsoleBuilder console) {
+    if (options.getConsole().isShowPayloads()) {
+      console.showPayloads(AppMember::describe);
+    }
+  }
+
+  private static Object describe(Buffer command) {
+    Frame frame = Frame.parse(command);
+    Object content;
+    try {
+      content = frame.payload().toJsonValue();
+    } catch (RuntimeException notJson) {
+      content = format("%d bytes", frame.payload().length());
+    }
+    return new JsonObject().put(frame.tag(), content);
   }
 
   /** Finishes the calls in flight and ends the sessions. Without a quorum they expire instead. */

@@ -7,10 +7,10 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.app.AppConsoleOptions;
-import io.vertxraft.app.RaftAppOptions;
 import io.vertxraft.grpc.GrpcTransportOptions;
 import io.vertxraft.server.impl.config.Exposure;
-import io.vertxraft.server.impl.config.OptionKeys;
+import io.vertxraft.server.impl.config.MemberKind;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,10 +23,9 @@ class ConsoleExposureTest {
     return new AppConsoleOptions().setHost(host);
   }
 
-  /** Names no certificate, because locating one needs Vert.x. */
   private static List<String> warnings(AppConsoleOptions console) {
-    AppConsole port = AppConsole.of(null, new RaftAppOptions().setConsole(console), null);
-    return OptionKeys.inPlaceOfFlags(Exposure.ofHttpPort(port.server().http(), false));
+    return Exposure.check(
+        null, null, null, AppConsole.http(console, MemberKind.APPLICATION, Path::of));
   }
 
   @ParameterizedTest
@@ -41,7 +40,7 @@ class ConsoleExposureTest {
     assertThat(warnings(on(host)).toString())
         .contains("read the console", "Set console.credentials and console.tlsCert.");
     assertThatThrownBy(() -> warnings(on(host).setActions(true)))
-        .hasMessageContaining("anyone could remove members");
+        .hasMessageContainingAll("remove members", "console.actions=false");
     assertThat(warnings(on(host).setActions(true).setCredentials("file")).toString())
         .contains("has no TLS", "Set console.tlsCert and console.tlsKey.");
   }
@@ -50,7 +49,7 @@ class ConsoleExposureTest {
   void aPeerPortInPlainTextWarnsWithTheKeysOfItsOptions() {
     RaftOptions raft = new RaftOptions().setNodeId("n1").addMember(Member.parse("n1=192.0.2.1:1"));
 
-    assertThat(OptionKeys.inPlaceOfFlags(Exposure.ofPeerPort(raft, new GrpcTransportOptions())))
+    assertThat(Exposure.check(null, raft, new GrpcTransportOptions(), null))
         .singleElement()
         .asString()
         .endsWith("transport.keyCertOptions.keyPath and transport.trustOptions.certPath.");

@@ -15,9 +15,8 @@ import io.vertxraft.grpc.GrpcClientChannelOptions;
 import io.vertxraft.grpc.GrpcTransportOptions;
 import io.vertxraft.impl.context.Contexts;
 import io.vertxraft.leveldb.LevelDbOptions;
-import io.vertxraft.server.impl.config.Exposure;
-import io.vertxraft.server.impl.config.OptionKeys;
 import io.vertxraft.server.impl.member.MemberAssembly;
+import java.util.function.Supplier;
 
 /** A voter inside an application's process, and the options that every voter needs. */
 public final class Voter {
@@ -35,17 +34,17 @@ public final class Voter {
     member.add("the voter's threads", vertx::close);
     context.runOnContext(
         ignored ->
-            Callers.guarded(() -> start(options, raft))
+            Callers.guarded(() -> start(context, options, raft))
                 .map(done -> member.node())
                 .onComplete(started::tryComplete, started::tryFail));
   }
 
-  private Future<Void> start(CoordinationOptions options, RaftOptions raft) {
-    GrpcTransportOptions peers = transportOptions(options.getTransport(), raft);
-    return member
-        .warn(OptionKeys.inPlaceOfFlags(Exposure.ofPeerPort(raft.validate(), peers)))
-        .open(storageOptions(options), peers)
-        .startNode(stateMachine(raft));
+  private Future<Void> start(Context context, CoordinationOptions options, RaftOptions raft) {
+    member.open(storageOptions(options), transportOptions(options.getTransport(), raft));
+    Supplier<Future<Void>> start = () -> member.startNode(stateMachine(raft));
+    return options.getConsole() == null
+        ? start.get()
+        : VoterConsole.serve(context, member, options.getConsole(), start);
   }
 
   /** Creates the state machine for one life of a voter. */

@@ -55,7 +55,7 @@ final class Secrets {
   }
 
   static void assertProtected(ServerOptions options) {
-    assertThat(Exposure.warnings(options)).isEmpty();
+    assertThat(Exposure.check(options)).isEmpty();
     assertThat(options.peers().getKeyCertOptions()).isNotNull();
     assertThat(options.http().tls()).isNotNull();
     assertThat(options.http().access().getCredentialsFile()).isNotNull();

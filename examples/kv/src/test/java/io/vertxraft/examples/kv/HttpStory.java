@@ -12,7 +12,6 @@ import io.vertxraft.RaftStatus;
 import io.vertxraft.examples.harness.Await;
 import io.vertxraft.examples.kv.Http.Answer;
 import io.vertxraft.server.impl.config.HttpOptions;
-import io.vertxraft.server.impl.config.ServerOptions;
 import io.vertxraft.server.impl.http.HttpSecurity;
 import io.vertxraft.server.impl.http.HttpVerticle;
 import io.vertxraft.server.impl.http.MemberBackend;
@@ -58,15 +57,14 @@ abstract class HttpStory {
             0,
             false,
             List.of("shop.example"));
-    ServerOptions open = options.shared();
-    ServerOptions shared =
-        new ServerOptions(
-            raft, directory, open.storageEngine(), open.peers(), adjusted(open.http()), 0, 1);
+    HttpOptions port = adjusted(options.shared().http());
     verticle =
         new HttpVerticle(
-            shared,
+            port,
+            raft.getNodeId(),
+            directory.resolve("audit.jsonl"),
             options.application(),
-            await(HttpSecurity.open(vertx, shared.http())),
+            await(HttpSecurity.open(vertx, port)),
             new MemberBackend(node),
             new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
     verticle.overloadHandler(

@@ -25,10 +25,12 @@ class KvAccessTest extends HttpStory {
                 .map(role -> role + " " + role + " token:0123456789abcdef-" + role)
                 .toList());
     return new HttpOptions(
+        open.kind(),
         open.host(),
         open.port(),
         open.connectionsMax(),
-        open.allowedHosts(),
+        open.idleTimeoutMs(),
+        open.page(),
         null,
         new AccessControlOptions().setCredentialsFile(file.toString()),
         false,

@@ -5,16 +5,11 @@ import static io.vertxraft.server.impl.cli.TextFlags.add;
 import static io.vertxraft.server.impl.cli.TextFlags.addPath;
 
 import io.vertxraft.console.AccessControlOptions;
-import io.vertxraft.console.impl.access.TrustedProxies;
-import io.vertxraft.impl.tls.Pem;
+import io.vertxraft.console.RaftConsoleOptions;
 import io.vertxraft.options.OptionText;
 import io.vertxraft.server.impl.config.HttpOptions;
-import io.vertxraft.server.impl.config.ServerOptions;
-import java.io.IOException;
+import io.vertxraft.server.impl.config.MemberKind;
 import java.nio.file.Path;
-import java.security.PublicKey;
-import java.security.cert.Certificate;
-import java.util.Collections;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -96,35 +91,22 @@ final class HttpArguments {
    * @throws IllegalArgumentException naming the option, its value and the remedy
    */
   static HttpOptions parse(HostAndPort address, GivenOptions given) {
-    requireWith(given, CERT, KEY);
-    requireWith(given, KEY, CERT);
-    requireWith(given, CLIENT_CA, CERT);
-    requireWith(given, CLIENT_CA, CREDENTIALS);
-    requireWith(given, USER_HEADER, PROXIES);
     return new HttpOptions(
+        MemberKind.SERVER,
         address.host(),
         address.port(),
         (int) Setting.HTTP_CONNECTIONS_MAX.flag().valueIn(given),
-        allowedHosts(given.text(ALLOWED_HOSTS, "")),
-        given.has(CERT)
-            ? new HttpOptions.Tls(file(given, CERT), file(given, KEY), file(given, CLIENT_CA))
-            : null,
+        Setting.HTTP_IDLE_TIMEOUT_MS.flag().valueIn(given),
+        new RaftConsoleOptions(given.outside().included("console.page"))
+            .setAllowedHosts(allowedHosts(given.text(ALLOWED_HOSTS, ""))),
+        HttpOptions.Tls.of(file(given, CERT), file(given, KEY), file(given, CLIENT_CA)),
         access(given),
         Setting.ADMIN_ACTIONS.flag().valueIn(given) == 1,
-        consoleUrl(given));
+        stripped(given, CONSOLE_URL));
   }
 
-  private static String consoleUrl(GivenOptions given) {
-    return given.has(CONSOLE_URL)
-        ? ServerOptions.consoleUrl(CONSOLE_URL, given.text(CONSOLE_URL, "").strip())
-        : null;
-  }
-
-  private static void requireWith(GivenOptions given, String option, String needed) {
-    if (given.has(option) && !given.has(needed)) {
-      throw new IllegalArgumentException(
-          format("%s needs %s: set both or neither", option, needed));
-    }
+  private static String stripped(GivenOptions given, String option) {
+    return given.has(option) ? given.text(option, "").strip() : null;
   }
 
   private static Path file(GivenOptions given, String option) {
@@ -132,14 +114,10 @@ final class HttpArguments {
   }
 
   private static AccessControlOptions access(GivenOptions given) {
-    List<String> proxies = OptionText.list(given.text(PROXIES, ""));
-    TrustedProxies.validate(PROXIES, proxies);
-    AccessControlOptions access = new AccessControlOptions().setTrustedProxies(proxies);
-    if (given.has(USER_HEADER)) {
-      String header = given.text(USER_HEADER, "").strip();
-      TrustedProxies.validateUserHeader(USER_HEADER, header);
-      access.setProxyUserHeader(header);
-    }
+    AccessControlOptions access =
+        new AccessControlOptions()
+            .setTrustedProxies(OptionText.list(given.text(PROXIES, "")))
+            .setProxyUserHeader(stripped(given, USER_HEADER));
     if (given.has(CREDENTIALS)) {
       access.setCredentialsFile(
           given.readableFile(CREDENTIALS, "'--help security' describes its lines").toString());
@@ -156,43 +134,5 @@ final class HttpArguments {
       }
     }
     return hosts;
-  }
-
-  /**
-   * Checks that clients of the peer port, which knows no roles, cannot bypass the credentials.
-   *
-   * @throws IllegalArgumentException with the remedy
-   */
-  static void requireNoBypass(ServerOptions options, GivenOptions given) {
-    if (!given.has(CREDENTIALS) || !options.peers().isServeClients()) {
-      return;
-    }
-    if (!options.peers().isTls() || options.peers().isTlsOptional()) {
-      throw new IllegalArgumentException(
-          "--serve-clients without TLS would let anyone bypass --credentials through the peer port:"
-              + " set --tls-cert, --tls-key and --tls-ca without --tls-optional, or --serve-clients=false");
-    }
-    if (given.has(CLIENT_CA) && !given.has(PeerArguments.TLS_CA)) {
-      throw new IllegalArgumentException(
-          "--serve-clients needs another CA than --http-client-ca, and only a PEM file can be"
-              + " compared with it: set --tls-ca instead of the trust store");
-    }
-    if (given.has(CLIENT_CA)
-        && !Collections.disjoint(keys(given, CLIENT_CA), keys(given, PeerArguments.TLS_CA))) {
-      throw new IllegalArgumentException(
-          "--http-client-ca and --tls-ca contain the same CA, so --serve-clients would let every"
-              + " HTTP client certificate change all data through the peer port: issue those"
-              + " certificates from another CA");
-    }
-  }
-
-  private static List<PublicKey> keys(GivenOptions given, String option) {
-    Path file = given.path(option);
-    try {
-      return Pem.read(file).certificates().stream().map(Certificate::getPublicKey).toList();
-    } catch (IOException | IllegalArgumentException e) {
-      throw new IllegalArgumentException(
-          format("%s is '%s'; expected PEM certificates: %s", option, file, e.getMessage()), e);
-    }
   }
 }

@@ -62,7 +62,6 @@ final class LibraryNames {
   static ServerOptions.Library parse(OutsideOptions outside) {
     return new ServerOptions.Library(
         new LevelDbOptions(outside.included("storage")),
-        new RaftConsoleOptions(outside.included("console.page")),
         new RaftMetricsOptions(outside.included("metrics")),
         new RaftHostOptions(outside.included("multiRaft")));
   }

@@ -9,6 +9,7 @@ import io.vertx.core.net.PemTrustOptions;
 import io.vertxraft.Member;
 import io.vertxraft.grpc.GrpcTransportOptions;
 import io.vertxraft.options.OptionText;
+import io.vertxraft.options.TlsNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -84,8 +85,15 @@ final class PeerArguments {
    */
   static GrpcTransportOptions parse(GivenOptions given) {
     JsonObject transport = given.outside().included("transport");
-    // The paths of PEM files are names of flags, so only their type is left here.
-    boolean wantsPem = transport.getMap().values().removeIf(JsonObject.of("type", "pem")::equals);
+    // The paths of PEM files are names of flags, so at most their type is left here.
+    boolean wantsPem = false;
+    for (String store : List.of(TlsNames.KEY_CERT, TlsNames.TRUST)) {
+      if (transport.getValue(store) instanceof JsonObject rest
+          && (rest.isEmpty() || rest.equals(JsonObject.of("type", "pem")))) {
+        transport.remove(store);
+        wantsPem = true;
+      }
+    }
     GrpcTransportOptions options = new GrpcTransportOptions(transport);
     applyTls(given, options, wantsPem);
     String typed = given.text(BIND, "").strip();

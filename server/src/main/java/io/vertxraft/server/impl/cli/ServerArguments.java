@@ -10,6 +10,7 @@ import io.vertxraft.grpc.GrpcTransportOptions;
 import io.vertxraft.leveldb.StorageEngine;
 import io.vertxraft.options.OptionSchema;
 import io.vertxraft.options.OutsideOptions;
+import io.vertxraft.server.impl.config.Exposure;
 import io.vertxraft.server.impl.config.ServerOptions;
 import io.vertxraft.spi.GroupIdentity;
 import java.nio.file.Path;
@@ -229,7 +230,8 @@ public final class ServerArguments {
     A application = program.configure(options, given);
     LibraryNames.requireKept(given.outside(), "raft", raftBefore, raft.toJson());
     LibraryNames.requireKept(given.outside(), "transport", peersBefore, peers.toJson());
-    HttpArguments.requireNoBypass(options, given);
+    // The check of the assembly, in advance: invalid options have an exit code of their own.
+    Exposure.check(options);
     return new Configured<>(options, application);
   }
 

@@ -88,6 +88,12 @@ public enum Setting {
           HttpOptions.DEFAULT_CONNECTIONS_MAX,
           1,
           1_000_000)),
+  HTTP_IDLE_TIMEOUT_MS(
+      server(
+          "Time after which an idle HTTP connection is closed. Keep it above the load balancer's.",
+          HttpOptions.DEFAULT_IDLE_TIMEOUT_MS,
+          1_000,
+          86_400_000)),
   STOP_DELAY_MS(
       server(
           "Time to keep serving clients after SIGTERM, while /health returns 503, so that load"

@@ -5,9 +5,7 @@ import static java.util.Map.entry;
 
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.options.OptionText;
-import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /** The keys that the servers' flags have in an application, which has no command line. */
 public final class OptionKeys {
@@ -36,23 +34,11 @@ public final class OptionKeys {
           entry("--proxy-user-header", "console.proxyUserHeader"),
           entry("--console-url", "console.url"),
           entry("--http-connections-max", "console.connectionsMax"),
+          entry("--http-idle-timeout-ms", "console.idleTimeoutMs"),
           entry("--admin-actions", "console.actions"),
           entry("--allowed-hosts", "console.page.allowedHosts"));
 
-  private static final Pattern FLAG = Pattern.compile("--[a-z][a-z-]*");
-
   private OptionKeys() {}
-
-  /** Replaces each flag in a message by the key of its option. */
-  public static String inPlaceOfFlags(String message) {
-    return FLAG.matcher(message)
-        .replaceAll(flag -> BY_FLAG.getOrDefault(flag.group(), flag.group()));
-  }
-
-  /** Replaces the flags in each message. */
-  public static List<String> inPlaceOfFlags(List<String> messages) {
-    return messages.stream().map(OptionKeys::inPlaceOfFlags).toList();
-  }
 
   /** Expands the short forms of {@code console}: {@code port} and {@code host:port}. */
   public static JsonObject expandConsole(String text) {

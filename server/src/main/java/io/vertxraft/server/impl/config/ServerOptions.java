@@ -1,13 +1,9 @@
 package io.vertxraft.server.impl.config;
 
-import static io.vertxraft.impl.text.Text.format;
-
 import io.vertxraft.Member;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftOptions;
-import io.vertxraft.console.RaftConsoleOptions;
 import io.vertxraft.grpc.GrpcTransportOptions;
-import io.vertxraft.impl.net.Hosts;
 import io.vertxraft.leveldb.LevelDbOptions;
 import io.vertxraft.leveldb.StorageEngine;
 import io.vertxraft.metrics.RaftMetricsOptions;
@@ -15,11 +11,10 @@ import io.vertxraft.spi.PeerResolver;
 import java.nio.file.Path;
 
 /**
- * The configuration of a member with an HTTP port.
+ * The configuration of a standalone server.
  *
  * @param raft the member and its limits
- * @param dataDirectory the data directory, which is permanently bound to this member; null if an
- *     application supplies the storage
+ * @param dataDirectory the data directory, which is permanently bound to this member
  * @param storageEngine the LevelDB implementation
  * @param peers the peer port
  * @param http the HTTP port
@@ -40,10 +35,7 @@ public record ServerOptions(
 
   /** Options of the libraries. The other components override their counterparts here. */
   public record Library(
-      LevelDbOptions storage,
-      RaftConsoleOptions page,
-      RaftMetricsOptions metrics,
-      RaftHostOptions multiRaft) {}
+      LevelDbOptions storage, RaftMetricsOptions metrics, RaftHostOptions multiRaft) {}
 
   /** Default of the command line for {@link #stopDelayMs()}: {@value}. */
   public static final long DEFAULT_STOP_DELAY_MS = 1_000;
@@ -68,11 +60,7 @@ public record ServerOptions(
         http,
         stopDelayMs,
         startTimeoutSeconds,
-        new Library(
-            new LevelDbOptions(),
-            new RaftConsoleOptions(),
-            new RaftMetricsOptions(),
-            new RaftHostOptions()));
+        new Library(new LevelDbOptions(), new RaftMetricsOptions(), new RaftHostOptions()));
   }
 
   /** Returns this member with its advertised peer address. */
@@ -101,32 +89,5 @@ public record ServerOptions(
 
   static String peerBindHost(RaftOptions raft, GrpcTransportOptions peers) {
     return peers.getBindHost() == null ? self(raft).getHost() : peers.getBindHost();
-  }
-
-  /** Returns the URL of this member's console, given the port on which HTTP listens. */
-  public String consoleUrl(int httpPort) {
-    if (http.consoleUrl() != null) {
-      return http.consoleUrl();
-    }
-    return http.url(Hosts.isWildcard(http.host()) ? self().getHost() : http.host(), httpPort)
-        + "/raft/";
-  }
-
-  /**
-   * Returns a configured console URL with a trailing slash.
-   *
-   * @throws IllegalArgumentException naming the option and its value
-   */
-  public static String consoleUrl(String option, String url) {
-    if (!url.matches("https?://[^\\s@?#]{1,200}")) {
-      throw new IllegalArgumentException(
-          format("%s is '%s'; expected a URL such as https://n1.example/raft/", option, url));
-    }
-    return url.endsWith("/") ? url : url + "/";
-  }
-
-  /** Returns the file of the console's audit log, or null to keep that in memory. */
-  public Path auditFile() {
-    return dataDirectory == null ? null : dataDirectory.resolve("audit.jsonl");
   }
 }

@@ -1,2 +1,2 @@
-/** The validated configuration of a standalone server. */
+/** The validated configuration of a member. */
 package io.vertxraft.server.impl.config;

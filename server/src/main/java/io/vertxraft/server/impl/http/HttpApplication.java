@@ -31,12 +31,23 @@ public interface HttpApplication {
     return reads ? AccessRole.READ : AccessRole.WRITE;
   }
 
-  /**
-   * Returns whether the member runs inside a user's application. Its port then shares the member's
-   * context, redirects {@code /} to the console, answers probes under any host name, and names
-   * option keys instead of flags.
-   */
-  default boolean isEmbedded() {
+  /** Returns whether the port runs on the member's context, not in a verticle of its own. */
+  default boolean sharesMemberContext() {
+    return false;
+  }
+
+  /** Returns whether {@code /} redirects to the console. */
+  default boolean redirectsToConsole() {
+    return false;
+  }
+
+  /** Returns whether health checks and metrics are answered under any host name. */
+  default boolean probesTakeAnyHost() {
+    return false;
+  }
+
+  /** Returns whether the port also speaks HTTP/2 without TLS. */
+  default boolean acceptsCleartextHttp2() {
     return false;
   }
 

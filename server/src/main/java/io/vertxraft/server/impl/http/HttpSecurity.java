@@ -20,7 +20,8 @@ public final class HttpSecurity {
 
   /** Loads the files and starts watching them. A failure names the option. */
   public static Future<HttpSecurity> open(Vertx vertx, HttpOptions options) {
-    return named("--credentials", AccessControl.create(vertx, options.access()))
+    return named(
+            options.kind().option("--credentials"), AccessControl.create(vertx, options.access()))
         .compose(
             access -> {
               if (options.tls() == null) {

@@ -17,23 +17,23 @@ import io.vertx.ext.web.RoutingContext;
 import io.vertxraft.console.AccessRole;
 import io.vertxraft.console.RaftConsole;
 import io.vertxraft.console.RaftConsoleBuilder;
-import io.vertxraft.console.RaftConsoleOptions;
 import io.vertxraft.impl.context.OwnPort;
 import io.vertxraft.metrics.impl.Exposition;
 import io.vertxraft.options.OwnHost;
 import io.vertxraft.server.impl.config.HttpOptions;
-import io.vertxraft.server.impl.config.ServerOptions;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 
 /** Serves the requests of the {@link OperationsPort}. */
 public final class HttpVerticle extends VerticleBase {
   /** Requests in flight at shutdown are aborted after this time. */
   private static final long SHUTDOWN_GRACE_MS = 5_000;
 
-  private final ServerOptions options;
+  private final HttpOptions options;
+  private final String nodeId;
+  private final Path auditFile;
   private final HttpApplication application;
   private final String dataPath;
   private final HttpSecurity security;
@@ -52,7 +52,9 @@ public final class HttpVerticle extends VerticleBase {
 
   /** Creates a verticle for a started node or host. It does not close {@code security}. */
   public HttpVerticle(
-      ServerOptions options,
+      HttpOptions options,
+      String nodeId,
+      Path auditFile,
       HttpApplication application,
       HttpSecurity security,
       Backend backend,
@@ -61,16 +63,18 @@ public final class HttpVerticle extends VerticleBase {
     this.dataPath = application.paths().stream().findFirst().orElse(null);
     this.security = security;
     this.options = options;
+    this.nodeId = nodeId;
+    this.auditFile = auditFile;
     this.backend = backend;
     this.registry = registry;
-    UnaryOperator<String> wording = OperationsPort.wording(application);
+    String limit = "--http-connections-max";
     this.budget =
         new HttpBudget(
-            options.http().connectionsMax(),
-            HttpBudget.IDLE_SECONDS_DEFAULT,
-            wording,
+            options.connectionsMax(),
+            (options.idleTimeoutMs() + 999) / 1_000,
+            alarm -> alarm.replace(limit, options.kind().option(limit)),
             this::overloadChanged);
-    this.responses = new Responses(backend::leaderId, wording, budget);
+    this.responses = new Responses(backend::leaderId, budget);
   }
 
   /** Returns the bound port. */
@@ -80,7 +84,6 @@ public final class HttpVerticle extends VerticleBase {
 
   @Override
   public Future<?> start() {
-    HttpOptions http = options.http();
     blocking = new BlockingWork(vertx);
     roles = new RoleCheck(vertx, security.access());
     server =
@@ -91,10 +94,10 @@ public final class HttpVerticle extends VerticleBase {
     budget.bind(registry);
     return backend
         .start(vertx, registry)
-        .compose(started -> blocking.run(() -> OwnHost.listenable(http.host())))
-        .compose(host -> OwnPort.address(vertx, host, http.port()))
+        .compose(started -> blocking.run(() -> OwnHost.listenable(options.host())))
+        .compose(host -> OwnPort.address(vertx, host, options.port()))
         .compose(address -> budget.listen(server, address))
-        .recover(cause -> Future.failedFuture(new ListenException(http.address(), cause)))
+        .recover(cause -> Future.failedFuture(new ListenException(options.address(), cause)))
         .compose(
             listening ->
                 security.certificate() == null
@@ -124,7 +127,7 @@ public final class HttpVerticle extends VerticleBase {
   }
 
   private String shuttingDown() {
-    return options.raft().getNodeId() + " is shutting down: use another member";
+    return nodeId + " is shutting down: use another member";
   }
 
   /** Rejects data requests from now on, so that the remaining clients fail over. */
@@ -146,7 +149,7 @@ public final class HttpVerticle extends VerticleBase {
   }
 
   private HttpServerOptions httpOptions() {
-    HttpServerOptions http = HttpBudget.serverOptions(application.isEmbedded());
+    HttpServerOptions http = HttpBudget.serverOptions(application.acceptsCleartextHttp2());
     if (security.certificate() != null) {
       security.certificate().applyTo(http);
     }
@@ -155,8 +158,7 @@ public final class HttpVerticle extends VerticleBase {
 
   /** Data requests have their own router, so that no spelling of a path can skip the role check. */
   private Handler<HttpServerRequest> routes() {
-    HttpServices services =
-        backend.services(vertx, registry, responses, options.http().adminActions());
+    HttpServices services = backend.services(vertx, registry, responses, options.adminActions());
     Router data = Router.router(vertx);
     application.addRoutes(data, services);
     addFallbacks(data);
@@ -185,14 +187,15 @@ public final class HttpVerticle extends VerticleBase {
     readOnly(router, "/metrics", roles.require(AccessRole.MONITOR, this::scrape));
     console = console(services);
     SnapshotRoute route = new SnapshotRoute(vertx, backend, responses, console);
+    String actions = options.kind().option("--admin-actions");
     Handler<RoutingContext> snapshot =
         services.adminActions()
             ? route
-            : context -> reject(context, 403, "admin actions are turned off by --admin-actions");
+            : context -> reject(context, 403, "admin actions are turned off by " + actions);
     router.post(SnapshotRoute.PATH).handler(route::auditDenial);
     router.route(SnapshotRoute.PATH).handler(roles.require(AccessRole.ADMIN, snapshot));
     router.route("/raft/*").subRouter(console.router());
-    if (application.isEmbedded()) {
+    if (application.redirectsToConsole()) {
       readOnly(router, "/", request -> request.redirect("raft/"));
     }
     addFallbacks(router);
@@ -201,14 +204,9 @@ public final class HttpVerticle extends VerticleBase {
 
   private RaftConsole console(HttpServices services) {
     RaftConsoleBuilder builder =
-        backend
-            .console(vertx)
-            .options(
-                new RaftConsoleOptions(options.library().page())
-                    .setAllowedHosts(options.http().allowedHosts()))
-            .accessControl(security.access());
-    if (options.auditFile() != null) {
-      builder.auditFile(options.auditFile());
+        backend.console(vertx).options(options.page()).accessControl(security.access());
+    if (auditFile != null) {
+      builder.auditFile(auditFile);
     }
     if (security.certificate() != null) {
       builder.securityWarnings(security.certificate()::warnings);
@@ -239,7 +237,11 @@ public final class HttpVerticle extends VerticleBase {
   }
 
   private Handler<HttpServerRequest> checked(Handler<HttpServerRequest> next) {
-    RequestCheck check = new RequestCheck(options.http().allowedHosts(), application.isEmbedded());
+    RequestCheck check =
+        new RequestCheck(
+            options.kind().option("--allowed-hosts"),
+            options.page().getAllowedHosts(),
+            application.probesTakeAnyHost());
     return request -> {
       if (retiring) {
         Responses.askToReconnect(request);

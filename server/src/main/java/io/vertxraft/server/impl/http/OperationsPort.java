@@ -5,11 +5,11 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertxraft.Member;
 import io.vertxraft.RaftStatus;
-import io.vertxraft.server.impl.config.OptionKeys;
+import io.vertxraft.server.impl.config.HttpOptions;
 import io.vertxraft.server.impl.config.ServerOptions;
 import io.vertxraft.server.impl.member.MemberAssembly;
-import java.util.function.UnaryOperator;
 
 /**
  * The HTTP port of a member, with the console, the health checks, the metrics and the routes of its
@@ -19,7 +19,7 @@ public final class OperationsPort {
   private final Context context;
   private final Vertx vertx;
   private final MemberAssembly member;
-  private final ServerOptions options;
+  private final HttpOptions options;
   private final HttpApplication application;
   private HttpSecurity security;
   private volatile HttpVerticle verticle;
@@ -27,16 +27,13 @@ public final class OperationsPort {
 
   /** Creates a port that has opened nothing yet. */
   public OperationsPort(
-      Context context, MemberAssembly member, ServerOptions options, HttpApplication application) {
+      Context context, MemberAssembly member, HttpOptions options, HttpApplication application) {
     this.context = context;
     this.vertx = context.owner();
     this.member = member;
     this.options = options;
     this.application = application;
-  }
-
-  static UnaryOperator<String> wording(HttpApplication application) {
-    return application.isEmbedded() ? OptionKeys::inPlaceOfFlags : UnaryOperator.identity();
+    member.declare(options);
   }
 
   /**
@@ -44,11 +41,7 @@ public final class OperationsPort {
    * joins its group with an invalid file.
    */
   public Future<Void> loadFiles() {
-    return HttpSecurity.open(vertx, options.http())
-        .recover(
-            cause ->
-                Future.failedFuture(
-                    new IllegalArgumentException(wording(application).apply(cause.getMessage()))))
+    return HttpSecurity.open(vertx, options)
         .map(
             opened -> {
               security = opened;
@@ -65,13 +58,22 @@ public final class OperationsPort {
    * @return fails with {@link ListenException} if the address cannot be bound
    */
   public Future<Void> listen(Backend backend, PrometheusMeterRegistry registry) {
-    HttpVerticle http = new HttpVerticle(options, application, security, backend, registry);
+    Member self = ServerOptions.self(member.options());
+    HttpVerticle http =
+        new HttpVerticle(
+            options,
+            self.getNodeId(),
+            member.auditFile(),
+            application,
+            security,
+            backend,
+            registry);
     http.overloadHandler(member::publishWarnings);
-    return (application.isEmbedded() ? startInline(http) : deploy(http))
+    return (application.sharesMemberContext() ? startInline(http) : deploy(http))
         .map(
             listening -> {
               port = http.port();
-              member.advertise(RaftStatus.CONSOLE_URL, options.consoleUrl(port));
+              member.advertise(RaftStatus.CONSOLE_URL, options.advertisedUrl(self.getHost(), port));
               member.announced().onComplete(stopping -> http.retire());
               verticle = http;
               return null;

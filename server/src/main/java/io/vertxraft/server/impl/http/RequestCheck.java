@@ -17,16 +17,19 @@ final class RequestCheck {
   private static final Set<String> PROBES = Set.of("/health", "/health/live", "/metrics");
 
   private final List<String> allowedHosts;
+  private final String option;
   private final boolean probesTakeAnyHost;
 
   /**
    * Creates a check.
    *
+   * @param option the name of the option that lists the hosts
    * @param allowedHosts accepted {@code Host} values; if empty, any name is accepted except over
    *     loopback
    * @param probesTakeAnyHost whether health checks and metrics are exempt
    */
-  RequestCheck(List<String> allowedHosts, boolean probesTakeAnyHost) {
+  RequestCheck(String option, List<String> allowedHosts, boolean probesTakeAnyHost) {
+    this.option = option;
     this.probesTakeAnyHost = probesTakeAnyHost;
     this.allowedHosts = List.copyOf(allowedHosts);
   }
@@ -97,6 +100,6 @@ final class RequestCheck {
         : Refusal.of(
             403,
             String.format(
-                Locale.ROOT, "host '%s' is not allowed here; add it to --allowed-hosts", host));
+                Locale.ROOT, "host '%s' is not allowed here; add it to %s", host, option));
   }
 }

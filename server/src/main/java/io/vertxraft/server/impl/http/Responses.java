@@ -9,18 +9,15 @@ import io.vertx.core.http.HttpVersion;
 import io.vertx.core.json.JsonObject;
 import java.util.Locale;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 
 /** Writes responses, unless the client has disconnected. */
 public final class Responses {
   private static final String RETRY_AFTER_SECONDS = "1";
 
   private final Supplier<String> leaderId;
-  private final UnaryOperator<String> wording;
   private final HttpBudget budget;
 
-  Responses(Supplier<String> leaderId, UnaryOperator<String> wording, HttpBudget budget) {
-    this.wording = wording;
+  Responses(Supplier<String> leaderId, HttpBudget budget) {
     this.leaderId = leaderId;
     this.budget = budget;
   }
@@ -56,8 +53,7 @@ public final class Responses {
     if (problem.status() == 503) {
       response.putHeader(HttpHeaders.RETRY_AFTER, RETRY_AFTER_SECONDS);
     }
-    JsonObject body = problem.toJson(leaderId.get());
-    json(request, problem.status(), body.put("error", wording.apply(body.getString("error"))));
+    json(request, problem.status(), problem.toJson(leaderId.get()));
   }
 
   public void methodNotAllowed(HttpServerRequest request, String allowed) {

@@ -22,11 +22,14 @@ import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.leveldb.LevelDbOptions;
 import io.vertxraft.leveldb.LevelDbStorage;
 import io.vertxraft.logging.Logs;
+import io.vertxraft.server.impl.config.Exposure;
+import io.vertxraft.server.impl.config.HttpOptions;
 import io.vertxraft.server.impl.config.ServerOptions;
 import io.vertxraft.spi.RaftStorage;
 import io.vertxraft.spi.Transport;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -62,6 +65,8 @@ public final class MemberAssembly {
   private final List<String> warnings = new ArrayList<>();
   private String directory;
   private final Map<String, List<String>> portWarnings = new TreeMap<>();
+  private GrpcTransportOptions peers;
+  private HttpOptions http;
   private RaftStorage storage;
   private Transport transport;
   private volatile RaftNode node;
@@ -92,6 +97,7 @@ public final class MemberAssembly {
     GrpcTransport grpc = GrpcTransport.create(vertx, peers);
     grpc.overload().changeHandler(() -> publishWarnings("peers", grpc.overload().warnings()));
     transport = grpc;
+    this.peers = peers;
     add("the transport", transport::close);
     return this;
   }
@@ -103,11 +109,19 @@ public final class MemberAssembly {
     return this;
   }
 
-  /** Logs security warnings, and shows them to all members once this one starts. */
-  public MemberAssembly warn(List<String> exposures) {
-    exposures.forEach(warning -> LOG.log(Level.WARNING, "SECURITY: {0}", warning));
-    warnings.addAll(exposures);
-    return this;
+  /** Declares the operations port, so that the start checks it together with the peer port. */
+  public void declare(HttpOptions port) {
+    http = port;
+  }
+
+  /** Returns the options of the member. */
+  public RaftOptions options() {
+    return options;
+  }
+
+  /** Returns the file of the console's audit log, or null without a data directory. */
+  public Path auditFile() {
+    return directory == null ? null : Path.of(directory, "audit.jsonl");
   }
 
   /** Starts the member of one group; completes when it runs, possibly before there is a leader. */
@@ -150,8 +164,18 @@ public final class MemberAssembly {
 
   private Future<Void> start(Supplier<Future<Void>> start, Supplier<Future<Void>> close) {
     add("the node", close);
-    publishWarnings(List.of());
-    return start.get();
+    if (peers == null && http == null) {
+      return start.get();
+    }
+    return vertx
+        .executeBlocking(() -> Exposure.check(vertx, options, peers, http), false)
+        .compose(
+            exposures -> {
+              exposures.forEach(warning -> LOG.log(Level.WARNING, "SECURITY: {0}", warning));
+              warnings.addAll(exposures);
+              publishWarnings(List.of());
+              return start.get();
+            });
   }
 
   /** Shows all members the security warnings, and others that hold at the moment. */

@@ -27,7 +27,7 @@ class ExposureTest {
   }
 
   private List<String> warnings(String flags) throws IOException {
-    return Exposure.warnings(parse(flags).options());
+    return Exposure.check(parse(flags).options());
   }
 
   @ParameterizedTest

@@ -25,7 +25,7 @@ class RequestCheckTest {
   @ParameterizedTest
   @CsvSource({"HTTP_1_1, false", "HTTP_2, false", "HTTP_2, true"})
   void everyProtocolAcceptsTheSameHosts(HttpVersion version, boolean upgrade) {
-    RequestCheck check = new RequestCheck(List.of("Console.example"), false);
+    RequestCheck check = new RequestCheck("--allowed-hosts", List.of("Console.example"), false);
     int port =
         vertx
             .createHttpServer()

@@ -41,13 +41,13 @@ class MemberAssemblyTest {
 
     add("first");
     member
-        .warn(List.of("Exposed."))
         .startNode(batch -> Future.succeededFuture(batch.stream().map(Command::payload).toList()))
         .await();
     add("last");
 
     member.announceStop().await();
 
+    member.publishWarnings(List.of("Exposed."));
     RaftStatus status = member.node().status().await();
     assertThat(status.getState()).isEqualTo(NodeState.RUNNING);
     assertThat(status.getAttributes())
