@@ -31,7 +31,9 @@ public final class CoordinationException extends VertxException {
     /** The write was sent but not answered. It is applied once or not at all. */
     OUTCOME_UNKNOWN,
     /** The client is closed. */
-    CLOSED
+    CLOSED,
+    /** The lock that a write depends on is no longer held. */
+    LOCK_LOST
   }
 
   private final Reason reason;

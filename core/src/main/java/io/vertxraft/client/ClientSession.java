@@ -305,6 +305,11 @@ public final class ClientSession implements RaftSession, BoundedCommands {
     return remainingMs;
   }
 
+  /** Stops trusting the session until the group renews it. Called on the client's context. */
+  public void suspend() {
+    life.suspend();
+  }
+
   @Override
   public SessionState state() {
     SessionState state = life.state();

@@ -105,6 +105,13 @@ final class SessionDeadline {
     }
   }
 
+  void suspend() {
+    if (proven != null && remainingMs() > 0) {
+      proven = new Sending(proven.clockEpoch(), scheduler.nanoTime() - lifeNanos);
+      check();
+    }
+  }
+
   void end() {
     proven = null;
     check();

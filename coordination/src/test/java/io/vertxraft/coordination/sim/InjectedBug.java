@@ -10,7 +10,7 @@ import java.util.List;
 enum InjectedBug {
   DEADLINE_FROM_THE_ANSWER(
       Rule.EXCLUSION,
-      10,
+      18,
       edit("client.SessionDeadline", "proven = sending;", "proven = Sending.now(scheduler);")),
 
   TIMEOUT_DECIDED_BY_THE_CLIENT(
@@ -31,12 +31,12 @@ enum InjectedBug {
 
   FULL_TABLE_EVICTS(
       Rule.SESSION,
-      5,
+      8,
       edit("coordination.impl.host.Voter", "OverflowPolicy.REJECT", "OverflowPolicy.EVICT")),
 
   NO_RESYNC_AFTER_A_SNAPSHOT(
       Rule.VIEW,
-      2,
+      22,
       edit(
           "coordination.impl.state.CoordinationStateMachine",
           "events.reset(reader.lastIndex());",
@@ -55,10 +55,18 @@ enum InjectedBug {
       3,
       edit("coordination.impl.client.Connection", "channel.updateMembers(group, members);", "")),
 
+  ROLLBACK_HIDDEN_BY_LATER_WRITES(
+      Rule.HISTORY, 1, edit("coordination.impl.client.HistoryCheck", "answer.skipped()", "false")),
+
+  TOKENS_RESTART_WITH_THE_GROUP(
+      Rule.HISTORY,
+      4,
+      edit("coordination.impl.state.Revisions", "IndexGap.counterFloor(op.wallMs())", "0")),
+
   /** The TTLs are static, so that replicas still agree after one has loaded a snapshot. */
   TTL_RESTARTS_WITH_EACH_LEADER(
       Rule.TTL,
-      1,
+      2,
       edit(
           "coordination.impl.state.DataTable",
           "final class DataTable {",
@@ -73,18 +81,18 @@ enum InjectedBug {
           "private long index; private long term = Long.MAX_VALUE;"),
       edit(
           "coordination.impl.state.CoordinationStateMachine",
-          "operations.advance(command.timeMs());",
+          "operations.advance(command.timeMs(), command.term(), command.formatVersion());",
           """
           if (command.term() > term) {
             store.image().records().forEach((key, stored) -> {
               if (stored.item() instanceof Item.Entry entry && entry.dueMs() != Item.NEVER) {
                 long dueMs = command.timeMs() + DataTable.TTLS.get(entry.revision());
-                store.put(key, new Item.Entry(entry.value(), entry.revision(), dueMs));
+                store.put(key, new Item.Entry(entry.value(), entry.revision(), dueMs, entry.sessionId()));
               }
             });
           }
           term = command.term();
-          operations.advance(command.timeMs());
+          operations.advance(command.timeMs(), command.term(), command.formatVersion());
           """)),
 
   /** Identity hashes differ between replicas, as between processes, and also between runs. */

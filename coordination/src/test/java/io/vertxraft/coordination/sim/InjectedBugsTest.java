@@ -3,6 +3,7 @@ package io.vertxraft.coordination.sim;
 import static io.vertxraft.impl.text.Text.format;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertxraft.coordination.impl.client.LostHistoryWorkload;
 import io.vertxraft.testkit.bugs.BugPlanter;
 import io.vertxraft.testkit.bugs.PlantedBug;
 import io.vertxraft.testkit.bugs.SourceEdit;
@@ -43,7 +44,9 @@ class InjectedBugsTest {
         PLANTER
             .plant(planted)
             .loader()
-            .loadClass(CoordinationWorkload.class.getName())
+            .loadClass(
+                (bug.rule == Rule.HISTORY ? LostHistoryWorkload.class : CoordinationWorkload.class)
+                    .getName())
             .getMethod("violatedRule", long.class);
     for (int i = 0; i < SEEDS; i++) {
       long seed = (bug.knownSeed - 1 + i) % SEEDS + 1;

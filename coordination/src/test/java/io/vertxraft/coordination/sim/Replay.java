@@ -56,6 +56,7 @@ final class Replay {
   private final Map<Long, Fingerprint> states = new HashMap<>();
   private CoordinationStateMachine state = new CoordinationStateMachine(Run.ELECTION_TIMEOUT_MS);
   private long index;
+  private long term;
   private long revision;
 
   Replay(Run run) {
@@ -143,8 +144,21 @@ final class Replay {
 
   private void replay(Command command) {
     LogEntry entry = codec.encode(index, command.term(), EntryType.COMMAND, new byte[0]);
+    if (command.term() != term) {
+      // A term skips revisions, which is a step of its own.
+      term = command.term();
+      step(
+          Command.wakeUp(entry)
+              .withFormatVersion(command.formatVersion())
+              .withTimeMs(page(new Query.Summary()).timeMs()),
+          null);
+    }
     while (state.wakeAtMs() <= command.timeMs()) {
-      step(Command.wakeUp(entry).withTimeMs(state.wakeAtMs()), null);
+      step(
+          Command.wakeUp(entry)
+              .withFormatVersion(command.formatVersion())
+              .withTimeMs(state.wakeAtMs()),
+          null);
     }
     if (command.isNotification()) {
       step(command, null);
@@ -154,7 +168,8 @@ final class Replay {
     for (Op op : Protocol.decode(command.payload())) {
       byte[] bytes = Protocol.encode(List.of(op)).getBytes();
       Command single = new Command(entry, bytes, 0, bytes.length, command.sessionId());
-      reply.appendBuffer(step(single.withTimeMs(command.timeMs()), op));
+      reply.appendBuffer(
+          step(single.withFormatVersion(command.formatVersion()).withTimeMs(command.timeMs()), op));
     }
     replies.put(index, reply);
   }

@@ -22,6 +22,8 @@ enum Rule {
   REPLICAS,
   /** The histories of locks and map entries are linearizable. */
   LINEARIZABILITY,
+  /** After the voters have lost data, no node keeps a grant or a stale watch, and tokens rise. */
+  HISTORY,
   /** After the last fault, all clients are served again. */
   LIVENESS
 }

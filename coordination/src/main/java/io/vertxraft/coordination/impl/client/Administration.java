@@ -1,6 +1,7 @@
 package io.vertxraft.coordination.impl.client;
 
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertxraft.Consistency;
 import io.vertxraft.RaftClient;
 import io.vertxraft.RaftCommands;
@@ -87,7 +88,46 @@ public final class Administration {
     return apply(new Op.ForgetJob(cluster, job)).map(Reply::status);
   }
 
+  /** See {@link Op.SetQuota}. */
+  public Future<Void> setQuota(String cluster, String map, long bytesMax) {
+    return apply(new Op.SetQuota(cluster, map, bytesMax)).mapEmpty();
+  }
+
+  /**
+   * Deletes the maps, counters, jobs and quotas of a cluster. Returns OK, or BUSY if it has a node.
+   */
+  public Future<Reply.Status> forgetCluster(String cluster) {
+    Promise<Reply.Status> done = Promise.promise();
+    forgetRest(new Op.ForgetCluster(cluster), done);
+    return done.future();
+  }
+
+  private void forgetRest(Op.ForgetCluster op, Promise<Reply.Status> done) {
+    apply(op)
+        .onComplete(
+            reply -> {
+              if (reply.status() == Reply.Status.QUEUED) {
+                forgetRest(op, done);
+              } else {
+                done.complete(reply.status());
+              }
+            },
+            done::fail);
+  }
+
+  /** A voter of an earlier release stops at an operation that it does not know. */
   private Future<Reply> apply(Op.Administrative op) {
+    return op.formatVersion() == 0
+        ? send(op)
+        : send(new Op.SetLimits(new Limits(0, 0)))
+            .compose(
+                unchanged ->
+                    unchanged.previous() < op.formatVersion()
+                        ? Future.failedFuture(Protocol.notFinalized())
+                        : send(op));
+  }
+
+  private Future<Reply> send(Op.Administrative op) {
     return group
         .apply(Protocol.encode(List.of(op)))
         .map(answer -> Protocol.decodeReplies(answer).get(0))

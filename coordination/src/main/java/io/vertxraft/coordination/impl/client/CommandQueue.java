@@ -42,6 +42,7 @@ final class CommandQueue {
     private final long deadlineNanos;
     private final Promise<Reply> reply = Promise.promise();
     private boolean sent;
+    private boolean askedForFormat;
 
     private Call(Op op, long deadlineNanos) {
       this.op = op;
@@ -71,12 +72,16 @@ final class CommandQueue {
   private static final class Lane {
     final ArrayDeque<List<Call>> inFlight = new ArrayDeque<>();
     CommandStream stream;
+
+    /** The call whose reply, with the format version, the waiting ones need. */
+    Call awaited;
   }
 
   private final RaftScheduler scheduler;
   private final long timeoutMs;
   private final Consumer<Throwable> broken;
   private final ArrayDeque<Call> waiting = new ArrayDeque<>();
+  private final History history;
   private Lane lane;
 
   /** The stream of the previous session, while its last outcomes may still arrive. */
@@ -87,10 +92,16 @@ final class CommandQueue {
   private CoordinationException closed;
 
   /** Creates a queue that calls {@code broken} when its session can no longer be used. */
-  CommandQueue(RaftScheduler scheduler, long timeoutMs, Consumer<Throwable> broken) {
+  CommandQueue(
+      RaftScheduler scheduler, long timeoutMs, History history, Consumer<Throwable> broken) {
+    this.history = history;
     this.scheduler = scheduler;
     this.timeoutMs = timeoutMs;
     this.broken = broken;
+  }
+
+  History history() {
+    return history;
   }
 
   Call submit(Op op) {
@@ -122,9 +133,14 @@ final class CommandQueue {
             .exceptionHandler(cause -> failed(next, cause))
             .handler(reply -> answered(next, reply));
     lane = next;
-    Call call = new Call(hello, 0);
-    waiting.addFirst(call);
-    requestFlush();
+    return sendAlone(hello);
+  }
+
+  private Future<Reply> sendAlone(Op op) {
+    Call call = new Call(op, 0);
+    lane.awaited = call;
+    lane.inFlight.add(List.of(call));
+    lane.stream.write(Protocol.encode(List.of(op)));
     return call.reply();
   }
 
@@ -153,28 +169,61 @@ final class CommandQueue {
 
   private void flush() {
     flushScheduled = false;
-    while (lane != null && !waiting.isEmpty() && lane.inFlight.size() < BATCHES_IN_FLIGHT_MAX) {
-      Out out = new Out().u8(Protocol.VERSION);
-      List<Call> batch = new ArrayList<>();
-      int values = 0;
-      while (!waiting.isEmpty()
-          && batch.size() < Protocol.BATCH_OPS_MAX
-          && values < Protocol.BATCH_VALUES_MAX
-          && out.length() < BATCH_BYTES) {
-        Call call = waiting.poll();
-        if (!call.isDone()) {
-          call.sent = true;
-          call.op.write(out);
-          values += call.op.returnsValue() ? 1 : 0;
-          batch.add(call);
-        }
-      }
-      if (!batch.isEmpty()) {
-        lane.inFlight.add(batch);
-        lane.stream.write(out.toBuffer());
+    while (lane != null
+        && lane.awaited.isDone()
+        && !waiting.isEmpty()
+        && lane.inFlight.size() < BATCHES_IN_FLIGHT_MAX) {
+      Call first = waiting.peek();
+      if (first.isDone()) {
+        waiting.poll();
+      } else if (fitsFormat(first)) {
+        sendBatch();
+      } else if (first.askedForFormat) {
+        waiting.poll().reply.fail(Protocol.notFinalized());
+      } else {
+        waiting.forEach(call -> call.askedForFormat = true);
+        // No request has the number 0, so this changes nothing.
+        sendAlone(new Op.Unlock(0));
       }
     }
     completeIdle();
+  }
+
+  private boolean fitsFormat(Call call) {
+    return call.op.formatVersion() <= history.formatVersion();
+  }
+
+  private void sendBatch() {
+    Out out = new Out().u8(Protocol.VERSION);
+    List<Call> batch = new ArrayList<>();
+    Consumer<Call> add =
+        call -> {
+          call.sent = true;
+          call.op.write(out);
+          batch.add(call);
+        };
+    Op floor = history.floor();
+    if (floor != null) {
+      add.accept(new Call(floor, 0));
+    }
+    int values = 0;
+    while (!waiting.isEmpty()
+        && fitsFormat(waiting.peek())
+        && batch.size() < Protocol.BATCH_OPS_MAX - 1
+        && values < Protocol.BATCH_VALUES_MAX
+        && out.length() < BATCH_BYTES) {
+      Call call = waiting.poll();
+      if (!call.isDone()) {
+        add.accept(call);
+        values += call.op.returnsValue() ? 1 : 0;
+      }
+    }
+    if (floor instanceof Op.Raise) {
+      // Its reply is the revision that includes this batch.
+      add.accept(new Call(new Op.Raise(0, 0), 0));
+    }
+    lane.inFlight.add(batch);
+    lane.stream.write(out.toBuffer());
   }
 
   private void answered(Lane from, Buffer answer) {
@@ -194,6 +243,7 @@ final class CommandQueue {
     for (int i = 0; i < batch.size(); i++) {
       CoordinationException refusal = replies.get(i).refusal();
       if (refusal == null) {
+        history.saw(batch.get(i).op, replies.get(i));
         batch.get(i).reply.tryComplete(replies.get(i));
       } else {
         batch.get(i).reply.tryFail(refusal);

@@ -23,11 +23,19 @@ final class Connection implements ClientChannel {
   private final RaftScheduler scheduler;
   private final ClientChannel channel;
   private final NetworkClient client;
+  private final HistoryCheck check;
+  private boolean abandoned;
   private String problem;
   private boolean foreign;
   private long foreignSinceNanos;
 
-  Connection(RaftScheduler scheduler, ClientSettings settings, ClientChannel channel) {
+  Connection(
+      RaftScheduler scheduler,
+      ClientSettings settings,
+      ClientChannel channel,
+      History history,
+      Runnable distrust) {
+    this.check = new HistoryCheck(scheduler, settings, history, this::transmit, distrust);
     this.scheduler = scheduler;
     this.channel = channel;
     this.client = new NetworkClient(scheduler, settings.forClient(), this);
@@ -39,25 +47,39 @@ final class Connection implements ClientChannel {
 
   /** Returns why the last request was not served, or null if it was. */
   String problem() {
-    return problem;
+    return check.isLost() ? HistoryCheck.LOSS : problem;
   }
 
-  /** Returns whether for this long another group has answered, and the pinned one has not. */
+  /** Returns whether the state has gone back, or only another group has answered for this long. */
   boolean isReplaced(long forMs) {
-    return foreign && scheduler.nanoTime() - foreignSinceNanos >= MILLISECONDS.toNanos(forMs);
+    return check.isLost()
+        || (foreign && scheduler.nanoTime() - foreignSinceNanos >= MILLISECONDS.toNanos(forMs));
   }
 
   /** Ends all calls and sessions locally, without waiting for the group. */
   Future<Void> abandon() {
+    abandoned = true;
     return client.abandon();
   }
 
   @Override
   public Future<ClientReply> send(String nodeId, ClientRequest request, long timeoutMs) {
+    return check.send(nodeId, request, timeoutMs);
+  }
+
+  private Future<ClientReply> transmit(String nodeId, ClientRequest request, long timeoutMs) {
     return channel
         .send(nodeId, request, timeoutMs)
         .transform(
             answer -> {
+              if (abandoned) {
+                // A late answer must not count for the next history.
+                return Future.failedFuture(
+                    new RaftException.Unknown(
+                        RaftException.Unknown.Reason.FORWARD_LOST,
+                        "the connection is closed",
+                        null));
+              }
               if (answer.failed()) {
                 problem = answer.cause().getMessage();
                 return Future.failedFuture(answer.cause());

@@ -11,6 +11,7 @@ import io.vertxraft.coordination.Coordination;
 import io.vertxraft.coordination.CoordinationException;
 import io.vertxraft.coordination.CoordinationException.Reason;
 import io.vertxraft.coordination.impl.codec.Bytes;
+import io.vertxraft.coordination.impl.codec.Event;
 import io.vertxraft.coordination.impl.codec.LockKind;
 import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Page;
@@ -70,7 +71,9 @@ public final class CoordinationClient {
     this.scheduler = scheduler;
     this.wallClock = wallClock;
     this.settings = settings;
-    this.commands = new CommandQueue(scheduler, settings.callTimeoutMs(), this::streamBroken);
+    this.commands =
+        new CommandQueue(
+            scheduler, settings.callTimeoutMs(), new History(wallClock), this::streamBroken);
     Hooks hooks = new Hooks();
     this.keeper = new SessionKeeper(scheduler, settings, channels, commands, listeners, hooks);
     this.reads = new ReadQueue(scheduler, settings.callTimeoutMs(), keeper::client);
@@ -119,7 +122,13 @@ public final class CoordinationClient {
     }
 
     @Override
+    public void event(Event event) {
+      commands.history().saw(event.revision());
+    }
+
+    @Override
     public void resync(long revision) {
+      commands.history().saw(revision);
       // After the other listeners have seen the resync.
       scheduler.execute(() -> endJoins(null));
     }
@@ -174,6 +183,11 @@ public final class CoordinationClient {
     return settings;
   }
 
+  /** Returns the group's format version as far as it is known; it may lag by a few seconds. */
+  public int formatVersion() {
+    return commands.history().formatVersion();
+  }
+
   /** Returns the id of the current session, or 0 if there is none. */
   public long sessionId() {
     return session() == null ? 0 : session().id();
@@ -207,7 +221,8 @@ public final class CoordinationClient {
   /** Reads the page at a cursor, or the first page if that is null. */
   public <T> Future<Page<T>> read(Consistency consistency, Query<T> query, Bytes cursor) {
     return (consistency.equals(Consistency.LOCAL) ? localReads : reads)
-        .read(consistency, query, cursor);
+        .read(consistency, query, cursor)
+        .onSuccess(commands.history()::saw);
   }
 
   /** Reads all pages; see {@link Page#all}. */

@@ -8,6 +8,7 @@ import io.vertxraft.Consistency;
 import io.vertxraft.RaftClient;
 import io.vertxraft.RaftException;
 import io.vertxraft.RaftSession;
+import io.vertxraft.client.ClientSession;
 import io.vertxraft.coordination.Coordination;
 import io.vertxraft.coordination.CoordinationException;
 import io.vertxraft.coordination.CoordinationException.Reason;
@@ -99,9 +100,20 @@ final class SessionKeeper {
   }
 
   void start() {
-    connection = new Connection(scheduler, settings, channels.get());
+    connection = newConnection();
     tick();
     connect();
+  }
+
+  private Connection newConnection() {
+    return new Connection(scheduler, settings, channels.get(), commands.history(), this::distrust);
+  }
+
+  private void distrust() {
+    if (session instanceof ClientSession current) {
+      current.suspend();
+      checkDeadline();
+    }
   }
 
   /** Reads the group's settings before the first session of a connection. */
@@ -292,14 +304,24 @@ final class SessionKeeper {
     LOG.log(
         System.Logger.Level.WARNING,
         format(
-            "node '%s' has lost its session and everything it held: the group was restored or"
-                + " created again, so fencing tokens repeat unless its revision was raised",
+            "node '%s' has lost its session and everything it held: the voters' data was rolled back,"
+                + " restored or deleted",
             settings.nodeName()));
     forget();
     listeners.notify(ClientListener::groupReplaced);
     connection.abandon();
-    connection = new Connection(scheduler, settings, channels.get());
-    connect();
+    commands.history().restart();
+    connection = newConnection();
+    // A group that was rolled back may still have the session, whose locks a new hello passes on.
+    long mine = ++attempt;
+    owner
+        .holdersStopped()
+        .onComplete(
+            done -> {
+              if (mine == attempt) {
+                connect();
+              }
+            });
   }
 
   /** Stops trusting the session, and closes it in the group. Waits without a limit. */

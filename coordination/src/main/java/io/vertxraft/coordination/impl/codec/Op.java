@@ -26,6 +26,19 @@ public sealed interface Op {
     return false;
   }
 
+  /** Returns the format version that the group must have. */
+  default int formatVersion() {
+    return 0;
+  }
+
+  /** An operation that format version 1 has added. */
+  sealed interface OfFormat1 extends Op {
+    @Override
+    default int formatVersion() {
+      return 1;
+    }
+  }
+
   /** An operation on shared data, which has the same meaning in any session of the cluster. */
   sealed interface Data extends Op {}
 
@@ -33,7 +46,10 @@ public sealed interface Op {
   sealed interface Administrative extends Op {}
 
   static Op read(In in) {
-    int kind = in.u8();
+    return read(in.u8(), in);
+  }
+
+  private static Op read(int kind, In in) {
     return switch (kind) {
       case 1 -> new Hello(in.text(), in.text(), in.text(), in.flag());
       case 2 ->
@@ -55,8 +71,26 @@ public sealed interface Op {
       case 16 -> new SetLimits(Limits.read(in));
       case 17 -> new BumpRevision(in.number());
       case 18 -> new ForgetJob(in.text(), in.text());
+      case 19 -> new Raise(in.number(), in.number());
+      case 20 ->
+          new Bound(
+              in.flag(),
+              in.optionalText(),
+              in.constant(LockKind.values()),
+              in.number(),
+              readMapWrite(in));
+      case 21 -> new SetQuota(in.text(), in.optionalText(), in.upTo(Long.MAX_VALUE));
+      case 22 -> new ForgetCluster(in.text());
       default -> throw in.malformed("unknown operation " + kind);
     };
+  }
+
+  private static Data readMapWrite(In in) {
+    int kind = in.u8();
+    if (kind != 7 && kind != 8) {
+      throw in.malformed("operation " + kind + " is no write to a map");
+    }
+    return (Data) read(kind, in);
   }
 
   /**
@@ -314,6 +348,73 @@ public sealed interface Op {
     @Override
     public void write(Out out) {
       out.u8(18).text(cluster).text(job);
+    }
+  }
+
+  /**
+   * Keeps the revision above those of any history that the group has lost. Replies OK with the
+   * revision.
+   *
+   * @param seen the highest revision that the node has ever seen
+   * @param wallMs the node's clock; 0 only to read the revision
+   */
+  record Raise(long seen, long wallMs) implements Administrative, OfFormat1 {
+    @Override
+    public void write(Out out) {
+      out.u8(19).number(seen).number(wallMs);
+    }
+  }
+
+  /**
+   * A {@link Put} or {@link Remove} that depends on its session, and replies like it.
+   *
+   * @param ephemeral whether the entry ends with the session
+   * @param lock null, or a lock that must be held with {@code token}; otherwise the write is
+   *     refused with LOCK_LOST
+   */
+  record Bound(boolean ephemeral, String lock, LockKind kind, long token, Data change)
+      implements Data, OfFormat1 {
+    @Override
+    public void write(Out out) {
+      change.write(out.u8(20).flag(ephemeral).optionalText(lock).constant(kind).number(token));
+    }
+
+    @Override
+    public void check() {
+      change.check();
+    }
+
+    @Override
+    public boolean returnsValue() {
+      return change.returnsValue();
+    }
+  }
+
+  /**
+   * Limits the size of a map, or of all maps and counters of a cluster if {@code map} is null. 0
+   * removes the limit. Replies OK with the revision.
+   */
+  record SetQuota(String cluster, String map, long bytesMax) implements Administrative, OfFormat1 {
+    @Override
+    public void write(Out out) {
+      out.u8(21).text(cluster).optionalText(map).number(bytesMax);
+    }
+
+    @Override
+    public void check() {
+      Protocol.checkName("clusterName", cluster);
+      Protocol.checkName("map name", map == null ? "" : map);
+    }
+  }
+
+  /**
+   * Deletes a part of a cluster's data. Replies QUEUED if more is left, OK if nothing is, and BUSY
+   * if the cluster has a node.
+   */
+  record ForgetCluster(String cluster) implements Administrative, OfFormat1 {
+    @Override
+    public void write(Out out) {
+      out.u8(22).text(cluster);
     }
   }
 }

@@ -12,15 +12,23 @@ import java.util.List;
  * The framing and the fixed limits of the protocol.
  *
  * <p>A Raft command is a batch: the format version, then each {@link Op} as its kind and its
- * fields. The reply is one {@link Reply} for each. A new kind needs a higher {@link
- * #APPLICATION_VERSION}, which {@link #validate} must return for it; the group then refuses it
- * until every voter supports it.
+ * fields. The reply is one {@link Reply} for each. A client sends an operation only once the group
+ * has reported its {@link Op#formatVersion}.
  */
 public final class Protocol {
   /** The format version of commands and queries. */
   public static final int VERSION = 1;
 
   public static final int APPLICATION_VERSION = 0;
+
+  /**
+   * The newest format version of a group. An existing group gets it when its upgrade is finalized.
+   */
+  public static final int FORMAT_VERSION = 1;
+
+  /** A read-only map from the name of each election to its {@link Views.Holder}, since format 1. */
+  public static final String LEADERS = "\0leaders";
+
   public static final int NAME_BYTES_MAX = 1024;
   public static final int KEY_BYTES_MAX = 64 * 1024;
   public static final int VALUE_BYTES_MAX = 1024 * 1024;
@@ -128,5 +136,12 @@ public final class Protocol {
 
   static CoordinationException tooLarge(String message) {
     return new CoordinationException(Reason.TOO_LARGE, message);
+  }
+
+  /** Returns the refusal of a call that needs a newer format version than the group has. */
+  public static CoordinationException notFinalized() {
+    return new CoordinationException(
+        Reason.INVALID,
+        "this call needs format version 1, but the coordination group has version 0: upgrade all voters, then run raftctl finalize-upgrade");
   }
 }

@@ -43,6 +43,9 @@ public sealed interface Query<T> {
               in.flag(),
               in.flag(),
               in.list(Feed.PREFIXES_MAX, each -> new Feed.Prefix(in.text(), in.bytes())));
+      case 12 -> new History(in.number());
+      case 13 -> new Counters(in.optionalText());
+      case 14 -> new Quotas(in.optionalText());
       default -> throw in.malformed("unknown query " + kind);
     };
   }
@@ -225,6 +228,45 @@ public sealed interface Query<T> {
         }
       }
       return false;
+    }
+  }
+
+  /** Whether the group has skipped a revision, as the only item. */
+  record History(long revision) implements Query<Views.History> {
+    @Override
+    public void write(Out out) {
+      out.u8(12).number(revision);
+    }
+
+    @Override
+    public Views.History readItem(In in) {
+      return Views.History.read(in);
+    }
+  }
+
+  /** The counters that are not 0; the cluster is optional. */
+  record Counters(String cluster) implements Query<Views.Amount> {
+    @Override
+    public void write(Out out) {
+      out.u8(13).optionalText(cluster);
+    }
+
+    @Override
+    public Views.Amount readItem(In in) {
+      return Views.Amount.read(in);
+    }
+  }
+
+  /** The limits of clusters and maps; the cluster is optional. */
+  record Quotas(String cluster) implements Query<Views.Amount> {
+    @Override
+    public void write(Out out) {
+      out.u8(14).optionalText(cluster);
+    }
+
+    @Override
+    public Views.Amount readItem(In in) {
+      return Views.Amount.read(in);
     }
   }
 }

@@ -8,7 +8,8 @@ import java.util.List;
  * The result of an {@link Op}, which documents the meaning of the fields.
  *
  * @param value a revision, token, version or count
- * @param previous the counter's value or the entry's version before the operation
+ * @param previous the counter's value or the entry's version before the operation; the group's
+ *     format version for a hello, an unlock and a change of limits
  * @param bytes the previous value of an entry, or null
  */
 public record Reply(Status status, long value, long previous, Bytes bytes) {
@@ -33,7 +34,8 @@ public record Reply(Status status, long value, long previous, Bytes bytes) {
           Reason.TOO_LARGE,
           Reason.STATE_FULL,
           Reason.TOO_MANY_WAITERS,
-          Reason.SESSION_LOST);
+          Reason.SESSION_LOST,
+          Reason.LOCK_LOST);
 
   public static Reply of(Status status, long value) {
     return new Reply(status, value, 0, null);

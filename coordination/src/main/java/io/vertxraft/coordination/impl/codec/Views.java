@@ -84,7 +84,7 @@ public final class Views {
       out.number(token).number(sinceMs).number(waiting).flag(revoking);
     }
 
-    static Holder read(In in) {
+    public static Holder read(In in) {
       return new Holder(
           in.text(),
           in.constant(LockKind.values()),
@@ -174,6 +174,28 @@ public final class Views {
     static Summary read(In in) {
       return new Summary(
           in.number(), in.number(), in.number(), in.number(), Limits.read(in), in.number());
+    }
+  }
+
+  /** The answer to {@link Query.History}. */
+  public record History(int formatVersion, boolean skipped) {
+    public void write(Out out) {
+      out.u8(formatVersion).flag(skipped);
+    }
+
+    static History read(In in) {
+      return new History(in.u8(), in.flag());
+    }
+  }
+
+  /** A counter, or a quota, whose name is null for a whole cluster. */
+  public record Amount(String cluster, String name, long value) {
+    public void write(Out out) {
+      out.text(cluster).optionalText(name).number(value);
+    }
+
+    static Amount read(In in) {
+      return new Amount(in.text(), in.optionalText(), in.number());
     }
   }
 }

@@ -18,7 +18,6 @@ import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Out;
 import io.vertxraft.coordination.impl.codec.Protocol;
 import io.vertxraft.coordination.impl.codec.Query;
-import io.vertxraft.protocol.IndexGap;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -71,8 +70,7 @@ public final class CoordinationStateMachine implements StateMachine {
     List<Buffer> replies = new ArrayList<>(batch.size());
     for (Command command : batch) {
       index = command.index();
-      store.revision = Math.max(store.revision, IndexGap.counterFloor(command.term()));
-      operations.advance(command.timeMs());
+      operations.advance(command.timeMs(), command.term(), command.formatVersion());
       if (command.isSessionEnd()) {
         operations.endSession(command.sessionId());
       }
@@ -176,6 +174,11 @@ public final class CoordinationStateMachine implements StateMachine {
   @Override
   public int applicationVersion() {
     return Protocol.APPLICATION_VERSION;
+  }
+
+  @Override
+  public int formatVersion() {
+    return Protocol.FORMAT_VERSION;
   }
 
   @Override

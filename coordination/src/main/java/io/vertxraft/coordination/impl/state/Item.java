@@ -42,9 +42,12 @@ sealed interface Item {
               in.number(),
               in.flag());
       case WAITER -> new Waiter(in.number(), in.number(), in.number());
-      case COUNTER -> new Counter(in.number());
+      case GAP -> new Gap(in.number(), in.number());
+      case GARBAGE -> new Garbage(in.number(), in.number(), in.number());
+      case COUNTER, QUOTA, GENERATION -> new Counter(in.number());
       case MAP -> new MapSize(in.number(), in.number());
-      case ENTRY -> new Entry(in.bytes(), in.number(), in.number());
+      case ENTRY, LATER_ENTRY ->
+          new Entry(in.bytes(), in.number(), in.number(), in.hasMore() ? in.number() : 0);
       case JOB ->
           new Job(in.number(), in.number(), in.number(), in.number(), in.number(), in.flag());
     };
@@ -133,10 +136,13 @@ sealed interface Item {
   }
 
   /** An entry of a map, whose version is {@code revision}. */
-  record Entry(Bytes value, long revision, long dueMs) implements Item {
+  record Entry(Bytes value, long revision, long dueMs, long sessionId) implements Item {
     @Override
     public void write(Out out) {
       out.bytes(value).number(revision).number(dueMs);
+      if (sessionId != 0) {
+        out.number(sessionId);
+      }
     }
   }
 
@@ -148,6 +154,22 @@ sealed interface Item {
     public void write(Out out) {
       out.number(sessionId).number(doneMs).number(claimedMs).number(token).number(sinceMs);
       out.flag(atMostOnce);
+    }
+  }
+
+  /** The group has never had a revision strictly between these two. */
+  record Gap(long from, long to) implements Item {
+    @Override
+    public void write(Out out) {
+      out.number(from).number(to);
+    }
+  }
+
+  /** A cleared generation of a map, whose next entries are deleted at {@code dueMs}. */
+  record Garbage(long generation, long revision, long dueMs) implements Item {
+    @Override
+    public void write(Out out) {
+      out.number(generation).number(revision).number(dueMs);
     }
   }
 }

@@ -19,7 +19,19 @@ record Key(String cluster, Table table, String name, Bytes sub) implements Compa
     COUNTER,
     MAP,
     ENTRY,
-    JOB
+    JOB,
+    /** See {@link Revisions}. This and the following tables exist since format version 1. */
+    GAP,
+    QUOTA,
+    /** See {@link Generations}. */
+    GENERATION,
+    LATER_ENTRY,
+    GARBAGE;
+
+    /** Returns whether the records belong to maps or counters. */
+    boolean isData() {
+      return this == COUNTER || this == MAP || this == ENTRY || this == LATER_ENTRY;
+    }
   }
 
   static Key of(String cluster, Table table, String name) {
@@ -28,6 +40,15 @@ record Key(String cluster, Table table, String name, Bytes sub) implements Compa
 
   static Key ofLock(String cluster, LockKind kind, String name) {
     return new Key(cluster, Table.LOCK, name, new Out().constant(kind).toBytes());
+  }
+
+  /** Returns the key of a map's quota, or of the cluster's if {@code map} is null. */
+  static Key ofQuota(String cluster, String map) {
+    return new Key(cluster, Table.QUOTA, "", new Out().optionalText(map).toBytes());
+  }
+
+  Key withSub(Bytes other) {
+    return new Key(cluster, table, name, other);
   }
 
   /** Returns the kind of a lock or a waiter. */

@@ -4,8 +4,11 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.coordination.CoordinationException;
 import io.vertxraft.coordination.CoordinationException.Reason;
+import io.vertxraft.coordination.impl.codec.Bytes;
 import io.vertxraft.coordination.impl.codec.Event;
+import io.vertxraft.coordination.impl.codec.LockKind;
 import io.vertxraft.coordination.impl.codec.Op;
+import io.vertxraft.coordination.impl.codec.Protocol;
 import io.vertxraft.coordination.impl.codec.Reply;
 import io.vertxraft.coordination.impl.codec.Reply.Status;
 import java.util.List;
@@ -44,7 +47,9 @@ final class LockTable {
     store.requireCapacity(Store.cost(key));
     Item.Waiter request = new Item.Waiter(session.id, op.request(), op.lockDelayMs());
     if (lock == null) {
-      return Reply.of(Status.GRANTED, grant(key, request, 0).revision());
+      long token = grant(key, request, 0).revision();
+      announce(key);
+      return Reply.of(Status.GRANTED, token);
     }
     store.put(key.waiter(store.nextRevision()), request);
     store.put(key, lock.with(lock.waiting() + 1, lock.revoking()));
@@ -103,6 +108,7 @@ final class LockTable {
     if (waiting == 0) {
       store.nextRevision();
       store.remove(key);
+      announce(key);
       return;
     }
     Key first = store.ceiling(key.waiter(0));
@@ -110,6 +116,7 @@ final class LockTable {
     store.remove(first);
     Item.Lock lock = grant(key, next, waiting - 1);
     events.accept(key.cluster(), new Event.Granted(store.revision, next.sessionId(), lock.grant()));
+    announce(key);
   }
 
   Reply release(Op.Release op) {
@@ -146,7 +153,33 @@ final class LockTable {
             key,
             new Item.Lock(
                 0, 0, lock.revision(), store.timeMs, lock.lockDelayMs(), lock.waiting(), false));
+        announce(key);
       }
+    }
+  }
+
+  /** Refuses a write whose grant has ended or is being revoked. */
+  void requireHeld(String cluster, Op.Bound op) {
+    Item.Lock lock = store.get(Key.ofLock(cluster, op.kind(), op.lock()), Item.Lock.class);
+    if (lock == null || lock.sessionId() == 0 || lock.revision() != op.token() || lock.revoking()) {
+      throw new CoordinationException(
+          Reason.LOCK_LOST,
+          format(
+              "%s '%s' is no longer held with token %d: acquire it again",
+              op.kind().word(), op.lock(), op.token()));
+    }
+  }
+
+  /** Publishes a change of {@link Protocol#LEADERS}, at the revision after the token. */
+  private void announce(Key key) {
+    if (store.formatVersion() > 0 && key.lockKind() == LockKind.ELECTION) {
+      events.accept(
+          key.cluster(),
+          new Event.EntryChanged(
+              store.nextRevision(),
+              Protocol.LEADERS,
+              Bytes.of(key.name()),
+              new Queries(store, 0).leader(key)));
     }
   }
 }

@@ -7,6 +7,7 @@ import io.vertxraft.coordination.CoordinationException.Reason;
 import io.vertxraft.coordination.impl.codec.Event;
 import io.vertxraft.coordination.impl.codec.Limits;
 import io.vertxraft.coordination.impl.codec.Op;
+import io.vertxraft.coordination.impl.codec.Protocol;
 import io.vertxraft.coordination.impl.codec.Reply;
 import io.vertxraft.coordination.impl.codec.Reply.Status;
 import java.util.List;
@@ -17,9 +18,7 @@ import java.util.function.BiConsumer;
  * refused, by a {@link CoordinationException}, only before it has changed anything.
  */
 final class Operations {
-  /** Leaves so many revisions that no workload can overflow them. */
-  private static final long BUMPED_REVISION_MAX = Long.MAX_VALUE / 2;
-
+  private final Revisions revisions;
   private final Store store;
   private final NodeTable nodes;
   private final LockTable locks;
@@ -29,6 +28,7 @@ final class Operations {
   /** Creates the operations; {@code events} receives each event with its cluster. */
   Operations(Store store, BiConsumer<String, Event> events) {
     this.store = store;
+    this.revisions = new Revisions(store);
     this.nodes = new NodeTable(store, events);
     this.locks = new LockTable(store, events);
     this.data = new DataTable(store, events);
@@ -36,13 +36,16 @@ final class Operations {
   }
 
   /** Expires everything that is due, each at its own time, so that wake-ups make no difference. */
-  void advance(long timeMs) {
+  void advance(long timeMs, long term, int formatVersion) {
+    revisions.enter(term, formatVersion);
     for (Store.Due due = store.nextDue();
         due != null && due.timeMs() <= timeMs;
         due = store.nextDue()) {
       store.timeMs = Math.max(store.timeMs, due.timeMs());
       if (due.key().table() == Key.Table.LOCK) {
         locks.passOn(due.key());
+      } else if (due.key().table() == Key.Table.GARBAGE) {
+        new Generations(store).sweep(due.key());
       } else {
         data.removeEntry(due.key());
       }
@@ -59,6 +62,8 @@ final class Operations {
     for (Key key : List.copyOf(session.others)) {
       if (key.table() == Key.Table.JOB) {
         jobs.endRun(key, false);
+      } else if (key.table().isData()) {
+        data.removeEntry(key);
       } else {
         store.remove(key);
       }
@@ -69,16 +74,19 @@ final class Operations {
   Reply apply(long sessionId, Op op) {
     try {
       op.check();
+      if (op.formatVersion() > store.formatVersion()) {
+        throw Protocol.notFinalized();
+      }
       if (op instanceof Op.Administrative administrative) {
         return administer(administrative);
       } else if (op instanceof Op.Hello hello) {
-        return hello(sessionId, hello);
+        return withFormat(hello(sessionId, hello));
       }
       Store.Session session = store.session(sessionId);
       if (session == null) {
         throw superseded(sessionId);
       }
-      return op instanceof Op.Data write ? write(session.cluster(), write) : own(session, op);
+      return op instanceof Op.Data write ? write(session, write, 0) : own(session, op);
     } catch (CoordinationException refusal) {
       return Reply.refused(refusal);
     }
@@ -111,7 +119,7 @@ final class Operations {
     if (op instanceof Op.Lock lock) {
       return locks.lock(session, lock);
     } else if (op instanceof Op.Unlock unlock) {
-      return locks.unlock(session, unlock.request());
+      return withFormat(locks.unlock(session, unlock.request()));
     } else if (op instanceof Op.Cancel cancel) {
       return locks.cancel(session, cancel.request());
     } else if (op instanceof Op.Register register) {
@@ -126,9 +134,19 @@ final class Operations {
     return jobs.done(session, (Op.Done) op);
   }
 
-  private Reply write(String cluster, Op.Data op) {
-    if (op instanceof Op.Put put) {
-      return data.put(cluster, put);
+  private Reply withFormat(Reply reply) {
+    return new Reply(reply.status(), reply.value(), store.formatVersion(), null);
+  }
+
+  private Reply write(Store.Session session, Op.Data op, long owner) {
+    String cluster = session.cluster();
+    if (op instanceof Op.Bound bound) {
+      if (bound.lock() != null) {
+        locks.requireHeld(cluster, bound);
+      }
+      return write(session, bound.change(), bound.ephemeral() ? session.id : 0);
+    } else if (op instanceof Op.Put put) {
+      return data.put(cluster, put, owner);
     } else if (op instanceof Op.Remove remove) {
       return data.remove(cluster, remove);
     } else if (op instanceof Op.Add add) {
@@ -140,7 +158,13 @@ final class Operations {
   }
 
   private Reply administer(Op.Administrative op) {
-    if (op instanceof Op.Release release) {
+    if (op instanceof Op.Raise raise) {
+      return revisions.raise(raise);
+    } else if (op instanceof Op.SetQuota quota) {
+      return data.setQuota(quota);
+    } else if (op instanceof Op.ForgetCluster forget) {
+      return forget(forget.cluster());
+    } else if (op instanceof Op.Release release) {
       return locks.release(release);
     } else if (op instanceof Op.ForgetJob forget) {
       return jobs.forget(forget);
@@ -150,16 +174,26 @@ final class Operations {
           new Limits(
               wanted.stateBytesMax() == 0 ? store.limits.stateBytesMax() : wanted.stateBytesMax(),
               wanted.waitersMax() == 0 ? store.limits.waitersMax() : wanted.waitersMax());
-      return Reply.of(Status.OK, store.nextRevision());
+      return withFormat(Reply.of(Status.OK, store.nextRevision()));
     }
-    long amount = ((Op.BumpRevision) op).amount();
-    long amountMax = BUMPED_REVISION_MAX - store.revision;
-    if (amount < 1 || amount > amountMax) {
-      throw new CoordinationException(
-          Reason.INVALID,
-          format("cannot raise the revision by %d; expected 1 to %d", amount, amountMax));
+    return revisions.bump(((Op.BumpRevision) op).amount());
+  }
+
+  private Reply forget(String cluster) {
+    if (store.first(cluster, Key.Table.NODE) != null) {
+      return Reply.of(Status.BUSY, 0);
     }
-    store.revision += amount;
-    return Reply.of(Status.OK, store.revision);
+    long left = Generations.SLICE_ENTRIES;
+    for (Key.Table table :
+        List.of(Key.Table.MAP, Key.Table.COUNTER, Key.Table.JOB, Key.Table.QUOTA)) {
+      for (Key key; left > 0 && (key = store.first(cluster, table)) != null; left--) {
+        if (table == Key.Table.MAP) {
+          left -= data.clear(cluster, key.name()).value();
+        } else {
+          store.remove(key);
+        }
+      }
+    }
+    return Reply.of(left > 0 ? Status.OK : Status.QUEUED, store.nextRevision());
   }
 }

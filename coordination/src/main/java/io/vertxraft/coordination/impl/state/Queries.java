@@ -3,8 +3,10 @@ package io.vertxraft.coordination.impl.state;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.coordination.impl.codec.Bytes;
 import io.vertxraft.coordination.impl.codec.In;
+import io.vertxraft.coordination.impl.codec.LockKind;
 import io.vertxraft.coordination.impl.codec.Out;
 import io.vertxraft.coordination.impl.codec.Page;
+import io.vertxraft.coordination.impl.codec.Protocol;
 import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.codec.Views;
 import java.util.Map;
@@ -36,11 +38,21 @@ final class Queries {
     Out out = new Out();
     Bytes next = null;
     if (query instanceof Query.Get get) {
-      entry(new Key(get.cluster(), Key.Table.ENTRY, get.map(), get.key()), false, out);
+      entry(
+          new Generations(store).entries(get.cluster(), get.map()).withSub(get.key()), false, out);
     } else if (query instanceof Query.Counter counter) {
-      Key key = Key.of(counter.cluster(), Key.Table.COUNTER, counter.name());
-      Item.Counter found = store.get(key, Item.Counter.class);
-      out.number(found == null ? 0 : found.value());
+      out.number(store.number(Key.of(counter.cluster(), Key.Table.COUNTER, counter.name())));
+    } else if (query instanceof Query.History history) {
+      new Views.History(store.formatVersion(), new Revisions(store).isSkipped(history.revision()))
+          .write(out);
+    } else if (query instanceof Query.Entries all && all.map().equals(Protocol.LEADERS)) {
+      // The prefix is the whole name of one election.
+      Key key = Key.ofLock(all.cluster(), LockKind.ELECTION, all.prefix().text());
+      Bytes leader = leader(key);
+      if (leader != null) {
+        new Views.Entry(all.prefix(), leader, store.get(key, Item.Lock.class).revision() + 1)
+            .write(out);
+      }
     } else if (query instanceof Query.Summary) {
       new Views.Summary(
               store.revision,
@@ -60,8 +72,14 @@ final class Queries {
 
   private Bytes list(Query<?> query, Key after, Out out) {
     if (query instanceof Query.Entries all) {
-      Range range = new Range(all.cluster(), Key.Table.ENTRY, all.map(), all.prefix());
-      return page(range, after, out, key -> entry(key, all.keysOnly(), out));
+      Key entries = new Generations(store).entries(all.cluster(), all.map());
+      Range range = new Range(all.cluster(), entries.table(), entries.name(), all.prefix());
+      // The cursor may be of an earlier generation.
+      return page(
+          range,
+          after == null ? null : entries.withSub(after.sub()),
+          out,
+          key -> entry(key, all.keysOnly(), out));
     } else if (query instanceof Query.Address address) {
       Range range = Range.of(address.cluster(), Key.Table.SUBSCRIBER, address.address());
       return page(range, after, out, key -> subscriber(key).write(out));
@@ -71,6 +89,13 @@ final class Queries {
     } else if (query instanceof Query.Holders holders) {
       Range range = Range.of(holders.cluster(), Key.Table.LOCK, holders.name());
       return page(range, after, out, key -> holder(key).write(out));
+    } else if (query instanceof Query.Counters counters) {
+      Range range = Range.of(counters.cluster(), Key.Table.COUNTER, null);
+      return page(range, after, out, key -> amount(key, key.name()).write(out));
+    } else if (query instanceof Query.Quotas quotas) {
+      Range range = Range.of(quotas.cluster(), Key.Table.QUOTA, null);
+      return page(
+          range, after, out, key -> amount(key, new In(key.sub()).optionalText()).write(out));
     } else if (query instanceof Query.Maps maps) {
       Range range = Range.of(maps.cluster(), Key.Table.MAP, maps.name());
       return page(range, after, out, key -> mapSize(key).write(out));
@@ -169,6 +194,21 @@ final class Queries {
         lock.sinceMs(),
         lock.waiting(),
         lock.revoking());
+  }
+
+  /** Returns the value of an election in {@link Protocol#LEADERS}, or null. */
+  Bytes leader(Key key) {
+    Item.Lock lock = store.get(key, Item.Lock.class);
+    if (lock == null || lock.sessionId() == 0) {
+      return null;
+    }
+    Out out = new Out();
+    holder(key).write(out);
+    return out.toBytes();
+  }
+
+  private Views.Amount amount(Key key, String name) {
+    return new Views.Amount(key.cluster(), name, store.number(key));
   }
 
   private Views.MapSize mapSize(Key key) {

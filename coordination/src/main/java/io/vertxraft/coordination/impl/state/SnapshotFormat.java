@@ -17,14 +17,15 @@ import java.util.Map;
 
 /**
  * The snapshot file: magic (u32), format version (u16), then frames, each with its length (u32).
- * The first frame has the revision, the log time, the limits and the number of records. Every other
- * frame is one record, in key order, so equal states give equal bytes.
+ * The first frame has the revision, the log time, the limits and the number of records; in version
+ * 2, which a group of format version 1 writes, also the {@link Store.Epoch}. Every other frame is
+ * one record, in key order, so equal states give equal bytes.
  */
 final class SnapshotFormat {
   static final String FILE = "coordination";
 
   private static final int MAGIC = 0x56524353;
-  private static final int VERSION = 1;
+  private static final int VERSION_MAX = 1 + Protocol.FORMAT_VERSION;
   private static final int PREAMBLE_BYTES = Integer.BYTES + Short.BYTES;
   private static final int CHUNK_BYTES = 256 * 1024;
   private static final int FRAME_BYTES_MAX = 2 * Protocol.VALUE_BYTES_MAX;
@@ -36,6 +37,7 @@ final class SnapshotFormat {
     Out header = new Out().number(image.revision()).number(image.timeMs());
     image.limits().write(header);
     header.number(image.records().size());
+    image.epoch().write(header);
     Iterator<Map.Entry<Key, Store.Stored>> records = image.records().entrySet().iterator();
     return new Iterator<>() {
       private boolean started;
@@ -50,7 +52,9 @@ final class SnapshotFormat {
         Buffer chunk = Buffer.buffer();
         if (!started) {
           started = true;
-          frame(chunk.appendInt(MAGIC).appendUnsignedShort(VERSION), header);
+          frame(
+              chunk.appendInt(MAGIC).appendUnsignedShort(1 + image.epoch().formatVersion()),
+              header);
         }
         while (records.hasNext() && chunk.length() < CHUNK_BYTES) {
           Map.Entry<Key, Store.Stored> record = records.next();
@@ -102,6 +106,7 @@ final class SnapshotFormat {
     private boolean started;
     private long records = -1;
     private Key last;
+    private int version;
 
     void accept(Buffer chunk) {
       pending.appendBuffer(chunk);
@@ -135,10 +140,12 @@ final class SnapshotFormat {
       if (pending.getInt(0) != MAGIC) {
         throw invalid("it was not written by a coordination voter");
       }
-      int version = pending.getUnsignedShort(Integer.BYTES);
-      if (version != VERSION) {
+      version = pending.getUnsignedShort(Integer.BYTES);
+      if (version < 1 || version > VERSION_MAX) {
         throw invalid(
-            format("its format version is %d, expected %d; upgrade this voter", version, VERSION));
+            format(
+                "its format version is %d, expected 1 to %d; upgrade this voter",
+                version, VERSION_MAX));
       }
     }
 
@@ -148,6 +155,9 @@ final class SnapshotFormat {
         store.timeMs = in.number();
         store.limits = Limits.read(in);
         records = in.upTo(Integer.MAX_VALUE);
+        if (version > 1) {
+          store.epoch = new Store.Epoch(version - 1, in.number(), in.flag());
+        }
       } else {
         last = shareNames(Key.read(in));
         store.put(last, Item.read(last.table(), in));

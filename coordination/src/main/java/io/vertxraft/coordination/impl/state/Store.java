@@ -22,18 +22,36 @@ final class Store {
   /** What a record costs on the heap beyond its encoding. Part of the replicated behaviour. */
   static final int RECORD_OVERHEAD_BYTES = 256;
 
+  /** Nodes, consumers, locks and jobs may always use an eighth of the limit. */
+  private static final int RESERVE_DIVISOR = 8;
+
   /** An item with its share of the checksum and the size. */
   record Stored(Item item, long hash, int bytes) {}
 
   /** An immutable copy of the state. */
-  record Image(long revision, long timeMs, Limits limits, TreePMap<Key, Stored> records) {}
+  record Image(
+      long revision, long timeMs, Limits limits, Epoch epoch, TreePMap<Key, Stored> records) {}
+
+  /**
+   * The format version and the term of the last command, and whether a clock has raised the
+   * revision in that term.
+   */
+  record Epoch(int formatVersion, long term, boolean raised) {
+    static final Epoch OF_FORMAT_0 = new Epoch(0, 0, false);
+
+    void write(Out out) {
+      if (formatVersion > 0) {
+        out.number(term).flag(raised);
+      }
+    }
+  }
 
   /** What a session owns. */
   static final class Session {
     final long id;
     final TreeMap<Long, Key> requests = new TreeMap<>();
 
-    /** Its consumers and running jobs. */
+    /** Its consumers, running jobs and ephemeral entries. */
     final TreeSet<Key> others = new TreeSet<>();
 
     Key node;
@@ -57,6 +75,7 @@ final class Store {
   long revision;
   long timeMs;
   Limits limits = Limits.DEFAULT;
+  Epoch epoch = Epoch.OF_FORMAT_0;
 
   private final Map<Long, Session> sessions = new HashMap<>();
   private final TreeSet<Due> timers =
@@ -69,6 +88,23 @@ final class Store {
   private Stored found;
   private long bytes;
   private long hashes;
+  private long controlBytes;
+  private final Map<String, Long> dataBytes = new HashMap<>();
+
+  int formatVersion() {
+    return epoch.formatVersion();
+  }
+
+  /** Returns the size of the maps and counters of a cluster. */
+  long dataBytes(String cluster) {
+    return dataBytes.getOrDefault(cluster, 0L);
+  }
+
+  /** Returns the value of a counter, quota or generation; 0 if there is no record. */
+  long number(Key key) {
+    Item.Counter found = get(key, Item.Counter.class);
+    return found == null ? 0 : found.value();
+  }
 
   long nextRevision() {
     return ++revision;
@@ -89,11 +125,12 @@ final class Store {
   long checksum() {
     Out header = new Out().number(revision).number(timeMs);
     limits.write(header);
+    epoch.write(header);
     return hashes + header.hash();
   }
 
   Image image() {
-    return new Image(revision, timeMs, limits, records);
+    return new Image(revision, timeMs, limits, epoch, records);
   }
 
   /** Returns a session that has sent its hello and has not ended, or null. */
@@ -128,8 +165,26 @@ final class Store {
     return first != null && first.isBelow(prefix) ? first : null;
   }
 
-  /** Refuses an operation that would grow the state beyond its limit. */
+  /** Returns the first key of a cluster's table, or null. */
+  Key first(String cluster, Key.Table table) {
+    Key first = ceiling(Key.of(cluster, table, ""));
+    return first != null && first.table() == table && first.cluster().equals(cluster)
+        ? first
+        : null;
+  }
+
+  /**
+   * Refuses a node's info, a consumer, a lock or a job for which the reserve has no room either.
+   */
   void requireCapacity(long growthBytes) {
+    if (formatVersion() == 0
+        || controlBytes + growthBytes > limits.stateBytesMax() / RESERVE_DIVISOR) {
+      requireBelowLimit(growthBytes);
+    }
+  }
+
+  /** Refuses an operation that would grow the state beyond its limit. */
+  void requireBelowLimit(long growthBytes) {
     if (growthBytes > 0 && bytes + growthBytes > limits.stateBytesMax()) {
       throw new CoordinationException(
           Reason.STATE_FULL,
@@ -160,7 +215,7 @@ final class Store {
     records = records.plus(key, stored);
     found = stored;
     hashes += stored.hash;
-    bytes += stored.bytes;
+    count(key, stored.bytes);
     if (item.dueMs() != Item.NEVER) {
       timers.add(new Due(item.dueMs(), item.revision(), key));
     }
@@ -201,7 +256,7 @@ final class Store {
 
   private void unindex(Key key, Stored old) {
     hashes -= old.hash;
-    bytes -= old.bytes;
+    count(key, -old.bytes);
     Item item = old.item;
     if (item.dueMs() != Item.NEVER) {
       timers.remove(new Due(item.dueMs(), item.revision(), key));
@@ -213,6 +268,15 @@ final class Store {
       } else {
         session.others.remove(key);
       }
+    }
+  }
+
+  private void count(Key key, long more) {
+    bytes += more;
+    if (key.table().isData()) {
+      dataBytes.merge(key.cluster(), more, (sum, added) -> sum + added == 0 ? null : sum + added);
+    } else {
+      controlBytes += more;
     }
   }
 }

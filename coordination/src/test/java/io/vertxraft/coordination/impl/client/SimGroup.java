@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertxraft.Consistency;
+import io.vertxraft.DelegatingStateMachine;
 import io.vertxraft.Member;
 import io.vertxraft.RaftException;
 import io.vertxraft.RaftOptions;
@@ -15,6 +16,7 @@ import io.vertxraft.coordination.CoordinationOptions;
 import io.vertxraft.coordination.Outcomes;
 import io.vertxraft.coordination.impl.codec.LockKind;
 import io.vertxraft.coordination.impl.codec.Op;
+import io.vertxraft.coordination.impl.codec.Protocol;
 import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.codec.Reply;
 import io.vertxraft.coordination.impl.host.Voter;
@@ -27,6 +29,7 @@ import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
 import io.vertxraft.spi.RaftScheduler;
 import io.vertxraft.spi.RaftStorage;
+import io.vertxraft.testkit.sim.SimDisk;
 import io.vertxraft.testkit.sim.SimMachine;
 import io.vertxraft.testkit.sim.SimWorld;
 import java.util.ArrayList;
@@ -52,9 +55,10 @@ final class SimGroup {
 
   final RaftOptions raft = Voter.raftOptions(new RaftOptions());
   final CoordinationOptions options = new CoordinationOptions();
+  int formatVersion = Protocol.FORMAT_VERSION;
   long eventBytesMax = 8L * 1024 * 1024;
 
-  private final SimWorld world = new SimWorld(7, VOTERS);
+  private final SimWorld world;
   private final Map<String, NodeRuntime> nodes = new TreeMap<>();
   private final Map<String, BooleanSupplier> invariants = new TreeMap<>();
 
@@ -173,6 +177,11 @@ final class SimGroup {
   }
 
   SimGroup() {
+    this(7);
+  }
+
+  SimGroup(long seed) {
+    world = new SimWorld(seed, VOTERS);
     world.network().eachLink(link -> link.ordered(true));
     VOTERS.forEach(id -> raft.addMember(new Member(id, "sim", VOTERS.indexOf(id) + 1)));
   }
@@ -197,10 +206,17 @@ final class SimGroup {
   }
 
   private void start(String id, SimMachine.Life life, RaftStorage storage) {
+    int supported = formatVersion;
     NodeRuntime node =
         new NodeRuntime(
             new RaftOptions(raft).setNodeId(id),
-            new CoordinationStateMachine(raft.getElectionTimeoutMs(), eventBytesMax),
+            new DelegatingStateMachine(
+                new CoordinationStateMachine(raft.getElectionTimeoutMs(), eventBytesMax)) {
+              @Override
+              public int formatVersion() {
+                return supported;
+              }
+            },
             StateMachineContext.of(life.scheduler()),
             storage == null ? life.storage() : storage,
             life.transport(),
@@ -215,6 +231,21 @@ final class SimGroup {
     VOTERS.forEach(this::crash);
     run(100);
     VOTERS.forEach(id -> start(id, world.machine(id).boot(), new InMemoryStorage()));
+  }
+
+  /** Copies the voters' disks, and returns what restarts them from these copies. */
+  Runnable snapshotVolumes() {
+    Map<String, SimDisk.Copy> copies = new TreeMap<>();
+    VOTERS.forEach(id -> copies.put(id, world.machine(id).disk().copy()));
+    return () ->
+        restart(() -> copies.forEach((id, copy) -> world.machine(id).disk().restore(copy)));
+  }
+
+  void restart(Runnable meanwhile) {
+    VOTERS.forEach(this::crash);
+    run(100);
+    meanwhile.run();
+    VOTERS.forEach(this::start);
   }
 
   void crash(String id) {

@@ -157,8 +157,8 @@ class GoldenFormatTest {
 
     assertThatThrownBy(() -> CoordinationStateMachine.restore(file.copy().setInt(0, 1), 1))
         .hasMessageContaining("not written by a coordination voter");
-    assertThatThrownBy(() -> CoordinationStateMachine.restore(file.copy().setByte(5, (byte) 2), 1))
-        .hasMessageContaining("format version is 2, expected 1");
+    assertThatThrownBy(() -> CoordinationStateMachine.restore(file.copy().setByte(5, (byte) 3), 1))
+        .hasMessageContaining("format version is 3, expected 1 to 2");
     for (int length = 0; length < file.length(); length++) {
       Buffer part = file.slice(0, length);
       assertThatThrownBy(() -> CoordinationStateMachine.restore(part, 1))

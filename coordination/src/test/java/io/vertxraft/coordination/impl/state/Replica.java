@@ -25,6 +25,7 @@ final class Replica {
   long timeMs;
   long index;
   long term = 1;
+  int formatVersion;
 
   Replica() {
     this(new CoordinationStateMachine(1_000));
@@ -39,6 +40,8 @@ final class Replica {
     Replica copy = new Replica(CoordinationStateMachine.restore(machine.snapshotBytes(), 1_000));
     copy.timeMs = timeMs;
     copy.index = index;
+    copy.term = term;
+    copy.formatVersion = formatVersion;
     return copy;
   }
 
@@ -47,7 +50,10 @@ final class Replica {
   }
 
   private Buffer deliver(Command command) {
-    return machine.apply(List.of(command.withTimeMs(timeMs))).result().get(0);
+    return machine
+        .apply(List.of(command.withFormatVersion(formatVersion).withTimeMs(timeMs)))
+        .result()
+        .get(0);
   }
 
   Buffer raw(long session, Buffer command) {

@@ -1,0 +1,160 @@
+package io.vertxraft.coordination.impl.client;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import io.vertx.core.Future;
+import io.vertxraft.Consistency;
+import io.vertxraft.coordination.impl.codec.Page;
+import io.vertxraft.coordination.impl.codec.Query;
+import io.vertxraft.coordination.impl.codec.Views;
+import io.vertxraft.spi.ClientReply;
+import io.vertxraft.spi.ClientRequest;
+import io.vertxraft.spi.RaftScheduler;
+import java.util.List;
+
+/**
+ * Notices voters whose data was rolled back.
+ *
+ * <p>Invariant: after an interruption, no request of the session or its feed is sent until a
+ * linearizable read has shown that the group still has the last revision seen before it. A group
+ * that has lost that revision therefore never renews the session.
+ */
+final class HistoryCheck {
+  static final String LOSS = "the group has lost a part of its history";
+
+  /** Sends a request without the check. */
+  interface Sender {
+    Future<ClientReply> send(String nodeId, ClientRequest request, long timeoutMs);
+  }
+
+  private final RaftScheduler scheduler;
+  private final History history;
+  private final Sender sender;
+  private final long silenceNanos;
+  private final long attemptMs;
+  private final Runnable distrust;
+
+  /** The position before the interruption; null if there has been none since the last check. */
+  private History.Position doubted;
+
+  private long heardNanos;
+  private Future<ClientReply> checking;
+  private boolean lost;
+
+  /** Creates a check that calls {@code distrust} when another group or history answers it. */
+  HistoryCheck(
+      RaftScheduler scheduler,
+      ClientSettings settings,
+      History history,
+      Sender sender,
+      Runnable distrust) {
+    this.scheduler = scheduler;
+    this.history = history;
+    this.sender = sender;
+    this.distrust = distrust;
+    this.silenceNanos = MILLISECONDS.toNanos(2 * settings.keepAliveIntervalMs());
+    this.attemptMs = settings.forClient().getAttemptTimeoutMs();
+    this.heardNanos = scheduler.nanoTime();
+  }
+
+  /** Returns whether the group has lost something that this node has seen. */
+  boolean isLost() {
+    return lost;
+  }
+
+  Future<ClientReply> send(String nodeId, ClientRequest request, long timeoutMs) {
+    long now = scheduler.nanoTime();
+    // A process that was paused may have had no request that could fail.
+    if (now - heardNanos > silenceNanos) {
+      doubt();
+    }
+    if (doubted == null
+        || request.kind() == ClientRequest.Kind.READ
+        || request.kind() == ClientRequest.Kind.MEMBERS) {
+      return watched(nodeId, request, timeoutMs);
+    }
+    if (checking == null || (checking.isComplete() && !lost)) {
+      checking =
+          check(nodeId, request.group())
+              .otherwise(cause -> ClientReply.refused(String.valueOf(cause.getMessage())));
+    }
+    return checking.compose(
+        refusal ->
+            refusal == null
+                ? watched(nodeId, request, timeoutMs)
+                : Future.succeededFuture(refusal));
+  }
+
+  private Future<ClientReply> watched(String nodeId, ClientRequest request, long timeoutMs) {
+    long sentNanos = scheduler.nanoTime();
+    return sender
+        .send(nodeId, request, timeoutMs)
+        .andThen(
+            answer -> {
+              if (answer.failed() || answer.result().isMemberUnavailable()) {
+                doubt();
+              } else if (history.formatVersion() > 0 && sentNanos - heardNanos > 0) {
+                // An older group is checked regularly, which also shows when its upgrade is
+                // finalized.
+                heardNanos = sentNanos;
+              }
+            });
+  }
+
+  private void doubt() {
+    if (doubted == null && history.position().revision() > 0) {
+      doubted = history.position();
+    }
+  }
+
+  /** Returns null if the history goes on, and otherwise the rejection for the waiting requests. */
+  private Future<ClientReply> check(String nodeId, long group) {
+    long sentNanos = scheduler.nanoTime();
+    Query.History query = new Query.History(doubted.revision());
+    // A voter of an earlier release fails that query. Its page of a feed has no items.
+    Query.Feed empty = new Query.Feed("", 0, false, false, List.of());
+    return read(nodeId, group, query)
+        .compose(
+            reply ->
+                reply.outcome() == ClientReply.Outcome.FAILED
+                    ? read(nodeId, group, empty)
+                    : Future.succeededFuture(reply))
+        .map(
+            reply -> {
+              if (reply.group() != 0 && group != 0 && reply.group() != group) {
+                distrust.run();
+              }
+              if (reply.outcome() == ClientReply.Outcome.OK) {
+                return judge(Page.decode(query, reply.body()), sentNanos);
+              }
+              return reply.outcome() == ClientReply.Outcome.REJECTED
+                  ? reply
+                  : ClientReply.refused(reply.message());
+            });
+  }
+
+  private Future<ClientReply> read(String nodeId, long group, Query<?> query) {
+    return sender.send(
+        nodeId,
+        ClientRequest.read(Consistency.LINEARIZABLE.toString(), attemptMs, query.encode(null))
+            .ofGroup(group),
+        attemptMs);
+  }
+
+  private ClientReply judge(Page<Views.History> page, long sentNanos) {
+    Views.History answer = page.items().isEmpty() ? new Views.History(0, false) : page.first();
+    lost =
+        answer.skipped()
+            || page.revision() < doubted.revision()
+            || page.timeMs() < doubted.timeMs();
+    if (lost) {
+      distrust.run();
+      return ClientReply.refused(LOSS);
+    }
+    doubted = null;
+    heardNanos = sentNanos;
+    history.saw(page);
+    history.sawFormat(answer.formatVersion());
+    return null;
+  }
+}

@@ -1,0 +1,83 @@
+package io.vertxraft.coordination.impl.state;
+
+import io.vertxraft.coordination.impl.codec.Out;
+
+/**
+ * Clears a large map in constant time: the map moves to a new range of keys, its next generation,
+ * and the entries of the old one are deleted in slices.
+ */
+final class Generations {
+  static final int SLICE_ENTRIES = 500;
+  private static final long SLICE_INTERVAL_MS = 20;
+
+  private final Store store;
+
+  Generations(Store store) {
+    this.store = store;
+  }
+
+  /** Returns the prefix of the keys of a map's current entries. */
+  Key entries(String cluster, String map) {
+    return entries(cluster, map, store.number(Key.of(cluster, Key.Table.GENERATION, map)));
+  }
+
+  private static Key entries(String cluster, String map, long generation) {
+    return generation == 0
+        ? Key.of(cluster, Key.Table.ENTRY, map)
+        : Key.of(cluster, Key.Table.LATER_ENTRY, generation + ":" + map);
+  }
+
+  static String mapOf(Key entry) {
+    return entry.table() == Key.Table.ENTRY
+        ? entry.name()
+        : entry.name().substring(entry.name().indexOf(':') + 1);
+  }
+
+  /** Drops the entries of a map. The current revision must be unique to this call. */
+  void clear(String cluster, String map) {
+    Key pointer = Key.of(cluster, Key.Table.GENERATION, map);
+    long generation = store.number(pointer);
+    if (delete(
+        entries(cluster, map, generation),
+        store.formatVersion() == 0 ? Long.MAX_VALUE : SLICE_ENTRIES)) {
+      resetIfEmpty(cluster, map);
+      return;
+    }
+    store.put(pointer, new Item.Counter(store.revision));
+    store.put(
+        new Key(cluster, Key.Table.GARBAGE, map, new Out().number(generation).toBytes()),
+        new Item.Garbage(generation, store.revision, store.timeMs + SLICE_INTERVAL_MS));
+  }
+
+  /** Deletes the next slice of a cleared generation. */
+  void sweep(Key key) {
+    Item.Garbage garbage = store.get(key, Item.Garbage.class);
+    if (delete(entries(key.cluster(), key.name(), garbage.generation()), SLICE_ENTRIES)) {
+      store.remove(key);
+      resetIfEmpty(key.cluster(), key.name());
+    } else {
+      store.put(
+          key,
+          new Item.Garbage(
+              garbage.generation(), garbage.revision(), store.timeMs + SLICE_INTERVAL_MS));
+    }
+  }
+
+  /** Leaves no record of a map without entries in any generation. */
+  void resetIfEmpty(String cluster, String map) {
+    if (store.firstBelow(entries(cluster, map)) == null
+        && store.firstBelow(Key.of(cluster, Key.Table.GARBAGE, map)) == null) {
+      store.remove(Key.of(cluster, Key.Table.GENERATION, map));
+    }
+  }
+
+  /** Returns whether no entry is left. */
+  private boolean delete(Key entries, long most) {
+    Key key = store.firstBelow(entries);
+    for (long count = 0; key != null && count < most; count++) {
+      store.remove(key);
+      key = store.firstBelow(entries);
+    }
+    return key == null;
+  }
+}
