@@ -38,6 +38,11 @@
     </dependency>
     <dependency>
       <groupId>io.vertxraft</groupId>
+      <artifactId>vertx-raft-metrics</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>io.vertxraft</groupId>
       <artifactId>vertx-raft-console</artifactId>
       <optional>true</optional>
     </dependency>

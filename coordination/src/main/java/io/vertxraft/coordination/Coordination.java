@@ -2,12 +2,14 @@ package io.vertxraft.coordination;
 
 import static java.util.Objects.requireNonNull;
 
+import io.vertx.codegen.annotations.Fluent;
 import io.vertx.codegen.annotations.GenIgnore;
 import io.vertx.codegen.annotations.Nullable;
 import io.vertx.codegen.annotations.VertxGen;
 import io.vertx.core.Deployable;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertxraft.Codec;
 import io.vertxraft.RaftNode;
@@ -66,6 +68,27 @@ public interface Coordination {
    * CoordinationOptions#getJoinTimeoutMs()}, although the node keeps trying to connect.
    */
   Future<Void> whenReady();
+
+  /**
+   * Returns whether this instance runs in development mode, whose locks exclude no other process.
+   */
+  default boolean isDevelopment() {
+    return false;
+  }
+
+  /** Returns the state of the session. To protect a resource, check its lock instead. */
+  default ConnectionState state() {
+    throw new UnsupportedOperationException("this implementation has no state");
+  }
+
+  /**
+   * Adds a listener, which gets the current state and then each change on the caller's context,
+   * until the calling verticle is undeployed.
+   */
+  @Fluent
+  default Coordination addStateListener(Handler<ConnectionState> listener) {
+    throw new UnsupportedOperationException("this implementation has no state");
+  }
 
   /** Returns the voter in this process once it has started, or null if there is none. */
   Future<@Nullable RaftNode> voter();

@@ -57,4 +57,12 @@ public interface CoordinationMap<K, V> {
 
   /** Watches the entries whose encoded keys start with the encoding of a prefix. */
   MapWatch<K, V> watch(K prefix);
+
+  /**
+   * Returns a view whose writes the group applies only while this grant holds its lock. Otherwise
+   * they fail with {@code LOCK_LOST}, even if the process paused after sending them.
+   */
+  default CoordinationMap<K, V> whileHeld(CoordinationLock lock) {
+    throw new UnsupportedOperationException("this implementation has no guarded writes");
+  }
 }

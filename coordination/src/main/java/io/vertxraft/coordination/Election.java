@@ -47,6 +47,14 @@ public interface Election {
   /** Returns the {@code nodeName} of the current leader, or null if there is none. */
   Future<@Nullable String> leader();
 
+  /**
+   * Watches who leads, without joining. Each item has the election's name as its key and the
+   * leader's {@code nodeName} as its value; a removal means that nobody leads any more.
+   */
+  default MapWatch<String, String> watch() {
+    throw new UnsupportedOperationException("this implementation has no watches");
+  }
+
   /** Ends this candidate's term, if it has one, and leaves the election for good. Idempotent. */
   Future<Void> resign();
 }

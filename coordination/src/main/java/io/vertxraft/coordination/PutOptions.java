@@ -13,6 +13,7 @@ public class PutOptions {
   private static final OptionReader READER = OptionReader.strict(PutOptions.class);
 
   private long ttlMs;
+  private boolean ephemeral;
   private long ifVersion = ANY_VERSION;
 
   /** Creates options with the defaults. */
@@ -21,6 +22,7 @@ public class PutOptions {
   /** Copies options. */
   public PutOptions(PutOptions other) {
     ttlMs = other.ttlMs;
+    ephemeral = other.ephemeral;
     ifVersion = other.ifVersion;
   }
 
@@ -28,12 +30,16 @@ public class PutOptions {
   public PutOptions(JsonObject typed) {
     JsonObject json = READER.read(typed);
     ttlMs = json.getLong("ttlMs", ttlMs);
+    ephemeral = json.getBoolean("ephemeral", ephemeral);
     ifVersion = json.getLong("ifVersion", ifVersion);
   }
 
   /** Returns the JSON form. */
   public JsonObject toJson() {
-    return new JsonObject().put("ttlMs", ttlMs).put("ifVersion", ifVersion);
+    return new JsonObject()
+        .put("ttlMs", ttlMs)
+        .put("ephemeral", ephemeral)
+        .put("ifVersion", ifVersion);
   }
 
   /**
@@ -58,6 +64,21 @@ public class PutOptions {
   /** Sets {@link #getIfVersion()}. */
   public PutOptions setIfVersion(long ifVersion) {
     this.ifVersion = ifVersion;
+    return this;
+  }
+
+  /**
+   * Returns whether the entry ends with the writer's session; by default it does not. To keep it
+   * across sessions, write it whenever the node {@linkplain Coordination#addStateListener
+   * connects}.
+   */
+  public boolean isEphemeral() {
+    return ephemeral;
+  }
+
+  /** Sets {@link #isEphemeral()}. */
+  public PutOptions setEphemeral(boolean ephemeral) {
+    this.ephemeral = ephemeral;
     return this;
   }
 }

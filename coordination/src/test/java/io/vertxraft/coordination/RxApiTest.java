@@ -36,5 +36,15 @@ class RxApiTest {
     MapEntry<String, String> first = map.watch().toFlowable().blockingFirst();
     assertThat(first.value()).isEqualTo("green");
     assertThat(first.version()).isEqualTo(version);
+    assertThat(
+            coordination
+                .rxLock(name, 60_000)
+                .flatMap(lock -> map.whileHeld(lock).rxPut("tea", "black"))
+                .blockingGet())
+        .isGreaterThan(version);
+    coordination.election(name).rxCampaign().blockingAwait();
+    assertThat(coordination.election(name).watch().toFlowable().blockingFirst().key())
+        .isEqualTo(name);
+    assertThat(coordination.state()).isEqualTo(ConnectionState.CONNECTED);
   }
 }

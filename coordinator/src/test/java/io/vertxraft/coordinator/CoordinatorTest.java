@@ -2,6 +2,7 @@ package io.vertxraft.coordinator;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -12,6 +13,7 @@ import io.vertxraft.OverflowPolicy;
 import io.vertxraft.cli.InProcessRaftCtl;
 import io.vertxraft.coordination.Coordination;
 import io.vertxraft.coordination.CoordinationLock;
+import io.vertxraft.coordination.CoordinationMap;
 import io.vertxraft.coordination.CoordinationOptions;
 import io.vertxraft.examples.harness.Await;
 import io.vertxraft.server.impl.RaftServer;
@@ -196,5 +198,33 @@ class CoordinatorTest {
     try (InputStream body = URI.create(base() + "/metrics").toURL().openStream()) {
       return new String(body.readAllBytes(), UTF_8);
     }
+  }
+
+  @Test
+  void anOperatorInspectsLimitsAndDeletesTheDataOfACluster() throws Exception {
+    Coordination former =
+        Coordination.create(
+            vertx, new CoordinationOptions().setMembers(List.of(voter)).setClusterName("former"));
+    CoordinationMap<String, String> map = former.map("prices", Codec.string(), Codec.string());
+    map.put("tea", "confidential").await();
+    former.counter("visits").addAndGet(42).await();
+
+    assertThat(succeeds("counters")).containsPattern("visits +42 +former");
+    assertThat(succeeds("entry", "prices", "hex:746561", "--cluster-name", "former"))
+        .contains("12 bytes: confidential");
+    succeeds("quota", "former", "1KiB", "--map", "prices");
+    assertThat(succeeds("quotas")).containsPattern("former +prices");
+    assertThatThrownBy(map.put("coffee", "x".repeat(1_000))::await)
+        .hasMessageContaining("quota of 1024 bytes");
+    assertThat(raftctl("forget-cluster", "former").output()).contains("has nodes");
+    former.close().await();
+    succeeds("forget-cluster", "former");
+
+    assertThat(succeeds("counters") + succeeds("maps") + succeeds("quotas"))
+        .doesNotContain("former");
+    assertThat(
+            eventually(
+                () -> Files.readString(directory.resolve("n1/audit.jsonl")), "forget-cluster"))
+        .doesNotContain("confidential");
   }
 }

@@ -42,6 +42,14 @@ public interface ConsoleAction {
   Future<ActionEffect> effect(ActionCall call);
 
   /**
+   * Returns the effect for a dry run. Only its caller sees it, so it may show data that must stay
+   * out of the audit log.
+   */
+  default Future<ActionEffect> dryRun(ActionCall call) {
+    return effect(call);
+  }
+
+  /**
    * Runs the action.
    *
    * @return a future with a one-sentence result; it fails with {@link

@@ -6,6 +6,8 @@ import io.vertxraft.coordination.impl.codec.Bytes;
 import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.codec.Reply;
+import io.vertxraft.coordination.impl.codec.Views;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +21,7 @@ final class MapOracle {
 
   static final String EXPIRING = "expiring";
 
-  private record Entry(long version, long dueMs, long term, Op.Put put) {}
+  private record Entry(long version, long dueMs, long term, Op.Put put, long owner) {}
 
   /** The versions by map and key, after a step that began at revision {@code since}. */
   private record Versions(long since, SortedMap<String, Long> byKey) {}
@@ -54,6 +56,11 @@ final class MapOracle {
       apply(step);
     }
     if (step.changed() || !due.isEmpty()) {
+      List<Long> sessions =
+          replay.query(new Query.Nodes(Run.CLUSTER, null)).stream()
+              .map(Views.Node::sessionId)
+              .toList();
+      entries.values().removeIf(entry -> entry.owner != 0 && !sessions.contains(entry.owner));
       SortedMap<String, Long> expected = new TreeMap<>();
       entries.forEach((path, entry) -> expected.put(path, entry.version));
       SortedMap<String, Long> actual = read();
@@ -68,12 +75,32 @@ final class MapOracle {
     }
   }
 
+  /** Returns the newest grant, which may end before a write arrives; null if there is none. */
+  Views.Holder anyHolder() {
+    return replay.query(new Query.Holders(Run.CLUSTER, null)).stream()
+        .max(Comparator.comparingLong(Views.Holder::token))
+        .orElse(null);
+  }
+
   private void apply(Replay.Step step) {
-    if (step.op() instanceof Op.Put put) {
+    Op op = step.op();
+    long owner = 0;
+    if (op instanceof Op.Bound bound) {
+      op = bound.change();
+      owner = bound.ephemeral() ? step.command().sessionId() : 0;
+      run.check(
+          bound.lock() == null
+              || replay.query(new Query.Holders(Run.CLUSTER, bound.lock())).stream()
+                  .anyMatch(held -> held.token() == bound.token() && held.nodeId() != null),
+          Rule.EXCLUSION,
+          "a write is applied after its grant %d has ended",
+          bound.token());
+    }
+    if (op instanceof Op.Put put) {
       long version = step.reply().value();
       long dueMs = put.ttlMs() == 0 ? Long.MAX_VALUE : step.command().timeMs() + put.ttlMs();
       entries.put(
-          path(put.map(), put.key()), new Entry(version, dueMs, step.command().term(), put));
+          path(put.map(), put.key()), new Entry(version, dueMs, step.command().term(), put, owner));
       values.put(version, put.value());
     } else if (step.op() instanceof Op.Remove remove) {
       entries.remove(path(remove.map(), remove.key()));

@@ -5,9 +5,11 @@ import io.vertxraft.Consistency;
 import io.vertxraft.coordination.CoordinationException;
 import io.vertxraft.coordination.impl.codec.Bytes;
 import io.vertxraft.coordination.impl.codec.Condition;
+import io.vertxraft.coordination.impl.codec.LockKind;
 import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.codec.Reply;
+import io.vertxraft.coordination.impl.codec.Views;
 import io.vertxraft.testkit.linearizability.HistoryRecorder;
 import io.vertxraft.testkit.linearizability.RegisterModel;
 import java.util.HashMap;
@@ -103,8 +105,17 @@ final class MapUser {
     long ttlMs = self.random.between(1, 2_500);
     Condition condition = self.random.chance(0.7) ? Condition.ABSENT : Condition.ALWAYS;
     self.oracles.maps.submitting(value);
+    Op.Put put = new Op.Put(MapOracle.EXPIRING, key(), value, ttlMs, condition, false);
+    Views.Holder guard = self.oracles.maps.anyHolder();
     return self.client.submit(
-        new Op.Put(MapOracle.EXPIRING, key(), value, ttlMs, condition, false));
+        switch ((int) self.random.below(4)) {
+          case 0 -> new Op.Bound(true, null, LockKind.LOCK, 0, put);
+          case 1 ->
+              guard == null
+                  ? put
+                  : new Op.Bound(false, guard.name(), guard.kind(), guard.token(), put);
+          default -> put;
+        });
   }
 
   private Bytes key() {

@@ -3,7 +3,9 @@ package io.vertxraft.cli.impl.cluster;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.cli.impl.ExitCodes;
 import io.vertxraft.cli.impl.http.ConsoleClient;
+import io.vertxraft.cli.impl.output.PlainText;
 import io.vertxraft.options.OptionText;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
@@ -21,10 +23,15 @@ import picocli.CommandLine.Spec;
       CoordinationCommand.Holders.class,
       CoordinationCommand.Nodes.class,
       CoordinationCommand.Maps.class,
+      CoordinationCommand.Entry.class,
+      CoordinationCommand.Counters.class,
+      CoordinationCommand.Quotas.class,
       CoordinationCommand.Jobs.class,
       CoordinationCommand.Totals.class,
       CoordinationCommand.Release.class,
       CoordinationCommand.ForgetJob.class,
+      CoordinationCommand.ForgetCluster.class,
+      CoordinationCommand.Quota.class,
       CoordinationCommand.SetLimits.class,
       CoordinationCommand.BumpRevision.class
     },
@@ -184,6 +191,92 @@ public final class CoordinationCommand implements Runnable {
     @Override
     JsonObject parameters() {
       return new JsonObject().put("amount", number("AMOUNT", "amount", amount));
+    }
+  }
+
+  @Command(name = "counters", description = "Lists the counters.", mixinStandardHelpOptions = true)
+  static final class Counters extends Listing {}
+
+  @Command(
+      name = "quotas",
+      description = "Lists the size limits of clusters and maps.",
+      mixinStandardHelpOptions = true)
+  static final class Quotas extends Listing {}
+
+  @Command(
+      name = "entry",
+      description = "Shows an entry of a map.",
+      mixinStandardHelpOptions = true)
+  static final class Entry extends ConsoleCommand {
+    @Parameters(index = "0", paramLabel = "MAP", description = "The name of the map.")
+    private String map;
+
+    @Parameters(
+        index = "1",
+        paramLabel = "KEY",
+        description = "As text, after a \" for an AsyncMap; or hex: and its encoded bytes.")
+    private String key;
+
+    @Option(
+        names = "--cluster-name",
+        paramLabel = "NAME",
+        description = "The application's clusterName (default: default).")
+    private String cluster;
+
+    @Override
+    int execute(ConsoleClient console, PrintWriter out) {
+      JsonObject answer =
+          console.act(
+              "entry",
+              JsonObject.of("name", map, "key", key, "cluster", cluster),
+              true,
+              running -> {});
+      String text =
+          answer.getString("error") == null ? answer.getString("text") : answer.getString("error");
+      if (json()) {
+        print(answer, out);
+      } else {
+        out.println(PlainText.text(text));
+      }
+      return "DRY_RUN".equals(answer.getString("outcome")) ? ExitCodes.OK : ExitCodes.REFUSED;
+    }
+  }
+
+  @Command(
+      name = "quota",
+      description = "Limits the size of a map, or of all maps and counters of a cluster.",
+      mixinStandardHelpOptions = true)
+  static final class Quota extends Change {
+    @Parameters(index = "0", paramLabel = "CLUSTER", description = "The application's clusterName.")
+    private String cluster;
+
+    @Parameters(
+        index = "1",
+        paramLabel = "SIZE",
+        description = "Such as 64MiB; 0 removes the quota.")
+    private String bytes;
+
+    @Option(names = "--map", paramLabel = "NAME", description = "Limits only this map.")
+    private String map;
+
+    @Override
+    JsonObject parameters() {
+      return JsonObject.of(
+          "cluster", cluster, "map", map, "bytesMax", number("SIZE", "stateBytesMax", bytes));
+    }
+  }
+
+  @Command(
+      name = "forget-cluster",
+      description = "Deletes the data of a clusterName that has no nodes.",
+      mixinStandardHelpOptions = true)
+  static final class ForgetCluster extends Change {
+    @Parameters(paramLabel = "CLUSTER", description = "The former clusterName.")
+    private String cluster;
+
+    @Override
+    JsonObject parameters() {
+      return JsonObject.of("cluster", cluster);
     }
   }
 }

@@ -6,11 +6,13 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import io.vertx.core.Deployable;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertxraft.Codec;
 import io.vertxraft.Consistency;
 import io.vertxraft.RaftNode;
+import io.vertxraft.coordination.ConnectionState;
 import io.vertxraft.coordination.Coordination;
 import io.vertxraft.coordination.CoordinationCounter;
 import io.vertxraft.coordination.CoordinationException;
@@ -32,6 +34,7 @@ import io.vertxraft.coordination.impl.host.CoordinationHost;
 import io.vertxraft.coordination.impl.host.LockCall;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.context.CloseHook;
+import io.vertxraft.impl.context.ContextExecutor;
 import io.vertxraft.impl.context.Contexts;
 import io.vertxraft.impl.context.StopSequence;
 import io.vertxraft.impl.context.StopSequence.Phase;
@@ -190,6 +193,29 @@ public final class CoordinationImpl implements Coordination {
   @Override
   public Future<Void> whenReady() {
     return host.call(vertx, 0, CoordinationClient::whenReady);
+  }
+
+  @Override
+  public boolean isDevelopment() {
+    return host.isDevelopment();
+  }
+
+  @Override
+  public ConnectionState state() {
+    return host.client().states().state();
+  }
+
+  @Override
+  public Coordination addStateListener(Handler<ConnectionState> listener) {
+    requireNonNull(listener, "listener");
+    ContextExecutor caller = new ContextExecutor(Contexts.longLived(vertx));
+    Future<Void> end = CloseHook.endOfCaller(vertx);
+    host.run(
+        client -> {
+          client.states().listen(state -> caller.execute(() -> listener.handle(state)), end);
+          return Future.succeededFuture();
+        });
+    return this;
   }
 
   @Override

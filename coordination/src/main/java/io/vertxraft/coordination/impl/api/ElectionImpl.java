@@ -4,8 +4,12 @@ import static java.util.Objects.requireNonNull;
 
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
+import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Codec;
 import io.vertxraft.coordination.Election;
 import io.vertxraft.coordination.LeaderTerm;
+import io.vertxraft.coordination.MapWatch;
+import io.vertxraft.coordination.impl.codec.In;
 import io.vertxraft.coordination.impl.codec.LockKind;
 import io.vertxraft.coordination.impl.codec.Protocol;
 import io.vertxraft.coordination.impl.codec.Query;
@@ -82,6 +86,15 @@ final class ElectionImpl extends Leadership implements Election {
                     .findAny()
                     .map(Views.Holder::nodeName)
                     .orElse(null));
+  }
+
+  @Override
+  public MapWatch<String, String> watch() {
+    Protocol.checkName("election name", name);
+    Codec<String> keys = Codec.of(same -> Protocol.leaderKey(name).toBuffer(), key -> name);
+    Codec<String> leaders =
+        Codec.of(Buffer::buffer, value -> Views.Holder.read(new In(value)).nodeName());
+    return new MapImpl<>(owner, Protocol.LEADERS, keys, leaders).watch(name);
   }
 
   @Override

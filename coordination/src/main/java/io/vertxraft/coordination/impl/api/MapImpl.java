@@ -7,12 +7,14 @@ import io.vertx.core.Future;
 import io.vertxraft.Codec;
 import io.vertxraft.coordination.CoordinationException;
 import io.vertxraft.coordination.CoordinationException.Reason;
+import io.vertxraft.coordination.CoordinationLock;
 import io.vertxraft.coordination.CoordinationMap;
 import io.vertxraft.coordination.MapEntry;
 import io.vertxraft.coordination.MapWatch;
 import io.vertxraft.coordination.PutOptions;
 import io.vertxraft.coordination.impl.codec.Bytes;
 import io.vertxraft.coordination.impl.codec.Condition;
+import io.vertxraft.coordination.impl.codec.LockKind;
 import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Page;
 import io.vertxraft.coordination.impl.codec.Protocol;
@@ -32,10 +34,19 @@ final class MapImpl<K, V> implements CoordinationMap<K, V> {
   private final Codec<K> keys;
   private final Codec<V> values;
 
+  /** The lock that writes depend on, or null. */
+  private final CoordinationLock guard;
+
   private record Entry<K, V>(K key, V value, long version, boolean isRemoved)
       implements MapEntry<K, V> {}
 
   MapImpl(CoordinationImpl owner, String name, Codec<K> keys, Codec<V> values) {
+    this(owner, name, keys, values, null);
+  }
+
+  private MapImpl(
+      CoordinationImpl owner, String name, Codec<K> keys, Codec<V> values, CoordinationLock guard) {
+    this.guard = guard;
     this.owner = owner;
     this.name = name;
     this.keys = keys;
@@ -97,7 +108,7 @@ final class MapImpl<K, V> implements CoordinationMap<K, V> {
 
   @Override
   public Future<Long> put(K key, V value) {
-    return put(key, value, 0, Condition.ALWAYS);
+    return put(key, value, new PutOptions());
   }
 
   @Override
@@ -106,18 +117,23 @@ final class MapImpl<K, V> implements CoordinationMap<K, V> {
     return put(
         key,
         value,
-        options.getTtlMs(),
+        options,
         version == PutOptions.ANY_VERSION ? Condition.ALWAYS : Condition.version(version));
   }
 
-  private Future<Long> put(K key, V value, long ttlMs, Condition condition) {
+  private Future<Long> put(K key, V value, PutOptions options, Condition condition) {
     return withKey(
         key,
         bytes -> {
           Op.Put op =
-              new Op.Put(name, bytes, encode(values, "value", value), ttlMs, condition, false);
-          return owner
-              .submit(op, (long) bytes.length() + op.value().length())
+              new Op.Put(
+                  name,
+                  bytes,
+                  encode(values, "value", value),
+                  options.getTtlMs(),
+                  condition,
+                  false);
+          return submit(op, options.isEphemeral(), (long) bytes.length() + op.value().length())
               .map(reply -> version(op, reply));
         });
   }
@@ -146,13 +162,13 @@ final class MapImpl<K, V> implements CoordinationMap<K, V> {
   private Future<Boolean> remove(K key, Condition condition) {
     return withKey(
             key,
-            bytes -> owner.submit(new Op.Remove(name, bytes, condition, false), bytes.length()))
+            bytes -> submit(new Op.Remove(name, bytes, condition, false), false, bytes.length()))
         .map(Reply::isOk);
   }
 
   @Override
   public Future<Long> clear() {
-    return owner.submit(new Op.Clear(name), 0).map(Reply::value);
+    return submit(new Op.Clear(name), false, 0).map(Reply::value);
   }
 
   @Override
@@ -192,5 +208,24 @@ final class MapImpl<K, V> implements CoordinationMap<K, V> {
   @Override
   public MapWatch<K, V> watch(K prefix) {
     return new MapWatchImpl<>(owner, this, name, encode(keys, "key", prefix));
+  }
+
+  @Override
+  public CoordinationMap<K, V> whileHeld(CoordinationLock lock) {
+    if (guard != null) {
+      throw new IllegalStateException(
+          format(
+              "this view already depends on lock '%s': a write can depend on only one",
+              guard.name()));
+    }
+    return new MapImpl<>(owner, name, keys, values, requireNonNull(lock, "lock"));
+  }
+
+  private Future<Reply> submit(Op.Data op, boolean ephemeral, long bytes) {
+    if (guard != null) {
+      return owner.submit(
+          new Op.Bound(ephemeral, guard.name(), LockKind.LOCK, guard.fencingToken(), op), bytes);
+    }
+    return owner.submit(ephemeral ? new Op.Bound(true, null, LockKind.LOCK, 0, op) : op, bytes);
   }
 }

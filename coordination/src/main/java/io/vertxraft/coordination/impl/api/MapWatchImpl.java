@@ -3,10 +3,14 @@ package io.vertxraft.coordination.impl.api;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertxraft.coordination.CoordinationException;
+import io.vertxraft.coordination.CoordinationException.Reason;
 import io.vertxraft.coordination.MapEntry;
 import io.vertxraft.coordination.MapWatch;
+import io.vertxraft.coordination.impl.client.CoordinationClient;
 import io.vertxraft.coordination.impl.client.MapWatcher;
 import io.vertxraft.coordination.impl.codec.Bytes;
+import io.vertxraft.coordination.impl.codec.LockKind;
+import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Protocol;
 import io.vertxraft.coordination.impl.host.Callers;
 import io.vertxraft.impl.context.ContextExecutor;
@@ -22,6 +26,7 @@ final class MapWatchImpl<K, V> implements MapWatch<K, V>, MapWatcher.Sink {
   private static final long QUEUE_BYTES_MAX = 1024 * 1024;
   private static final int ITEM_OVERHEAD_BYTES = 128;
   private static final int ITEMS_PER_TASK = 256;
+  private static final long RETRY_MS = 500;
 
   private record Item(Bytes key, Bytes value, long version) {
     long bytes() {
@@ -64,9 +69,30 @@ final class MapWatchImpl<K, V> implements MapWatch<K, V>, MapWatcher.Sink {
             client -> {
               Protocol.checkKey(name, prefix);
               watcher = client.watch(name, prefix, this);
+              if (name.equals(Protocol.LEADERS)) {
+                requireFormat(client);
+              }
               return watcher;
             })
         .onFailure(this::fail);
+  }
+
+  /** An older group publishes no leaders, and refuses this write, which changes nothing. */
+  private void requireFormat(CoordinationClient client) {
+    if (ended || client.formatVersion() > 0) {
+      return;
+    }
+    client
+        .submit(new Op.Bound(false, null, LockKind.LOCK, 0, new Op.Clear(name)))
+        .onFailure(
+            cause -> {
+              if (cause instanceof CoordinationException refusal
+                  && refusal.reason() == Reason.INVALID) {
+                fail(cause);
+              } else {
+                client.after(RETRY_MS, () -> requireFormat(client));
+              }
+            });
   }
 
   private void fail(Throwable cause) {

@@ -43,6 +43,7 @@ public final class CoordinationClient {
   private final Set<Activity> activities = new LinkedHashSet<>();
   private final Set<Promise<Void>> joins = new LinkedHashSet<>();
   private final CommandQueue commands;
+  private final StateTracker states = new StateTracker();
   private final ReadQueue reads;
 
   /** Reads that need no quorum must not wait behind those that do. */
@@ -82,6 +83,7 @@ public final class CoordinationClient {
     listeners.add(feed);
     listeners.add(locks);
     listeners.add(hooks);
+    listeners.add(states);
   }
 
   /** Returns why a session would not survive an election in the group, or null if it would. */
@@ -177,6 +179,10 @@ public final class CoordinationClient {
     List<Promise<Void>> waiting = List.copyOf(joins);
     joins.clear();
     waiting.forEach(join -> join.complete(null, cause));
+  }
+
+  public StateTracker states() {
+    return states;
   }
 
   public ClientSettings settings() {

@@ -87,7 +87,7 @@ public sealed interface Op {
 
   private static Data readMapWrite(In in) {
     int kind = in.u8();
-    if (kind != 7 && kind != 8) {
+    if (kind < 7 || kind > 9) {
       throw in.malformed("operation " + kind + " is no write to a map");
     }
     return (Data) read(kind, in);
@@ -366,7 +366,7 @@ public sealed interface Op {
   }
 
   /**
-   * A {@link Put} or {@link Remove} that depends on its session, and replies like it.
+   * A write to a map that depends on its session, and replies like it.
    *
    * @param ephemeral whether the entry ends with the session
    * @param lock null, or a lock that must be held with {@code token}; otherwise the write is

@@ -44,6 +44,11 @@ public final class Protocol {
 
   private Protocol() {}
 
+  /** Returns the key of an election in {@link #LEADERS}, which is the prefix of no other. */
+  public static Bytes leaderKey(String election) {
+    return new Out().text(election).toBytes();
+  }
+
   public static Buffer encode(List<? extends Op> ops) {
     Out out = new Out().u8(VERSION);
     ops.forEach(op -> op.write(out));

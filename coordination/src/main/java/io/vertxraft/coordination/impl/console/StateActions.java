@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /** What an operator can change in the coordination state. */
 final class StateActions {
-  private record Action(
+  record Action(
       String name,
       String title,
       String description,
@@ -41,7 +41,7 @@ final class StateActions {
     }
   }
 
-  private static final ActionParameter NAME =
+  static final ActionParameter NAME =
       new ActionParameter(
           "name",
           "Name",
@@ -50,7 +50,7 @@ final class StateActions {
           List.of(),
           null,
           "The name that the application uses.");
-  private static final ActionParameter CLUSTER =
+  static final ActionParameter CLUSTER =
       new ActionParameter(
           "cluster",
           "Cluster",
@@ -136,11 +136,11 @@ final class StateActions {
 
   private StateActions() {}
 
-  private static Administration group(ActionCall call) {
+  static Administration group(ActionCall call) {
     return new Administration(call.node());
   }
 
-  private static ActionEffect effect(ActionCall call, String does) {
+  static ActionEffect effect(ActionCall call, String does) {
     return ActionEffect.of(call.view(), does, List.of(), null);
   }
 

@@ -21,7 +21,7 @@ public final class StateTables {
 
   /** Returns the tables in the order in which they are shown. */
   public static List<ConsoleTable> all() {
-    return List.of(holders(), nodes(), jobs(), maps(), totals());
+    return List.of(holders(), nodes(), jobs(), maps(), counters(), quotas(), totals());
   }
 
   private static ConsoleTable holders() {
@@ -128,8 +128,41 @@ public final class StateTables {
                 map.bytes(),
                 "cluster",
                 map.cluster()),
+        List.of(DataActions.ENTRY),
+        List.of());
+  }
+
+  private static ConsoleTable counters() {
+    return new StateTable<>(
+        "counters",
+        "Counters",
+        "The counters that are not 0.",
+        new Query.Counters(null),
+        List.of(text("name", "Name"), text("value", "Value"), CLUSTER),
+        (Views.Amount counter, Long nowMs) ->
+            JsonObject.of(
+                "name",
+                counter.name(),
+                "value",
+                Long.toString(counter.value()),
+                "cluster",
+                counter.cluster()),
         List.of(),
         List.of());
+  }
+
+  private static ConsoleTable quotas() {
+    return new StateTable<>(
+        "quotas",
+        "Quotas",
+        "The size limits of clusters and maps.",
+        new Query.Quotas(null),
+        List.of(CLUSTER, text("map", "Map"), bytes("bytesMax", "Size limit")),
+        (Views.Amount quota, Long nowMs) ->
+            JsonObject.of(
+                "cluster", quota.cluster(), "map", quota.name(), "bytesMax", quota.value()),
+        List.of(),
+        List.of(DataActions.QUOTA));
   }
 
   private static ConsoleTable totals() {
@@ -154,7 +187,7 @@ public final class StateTables {
                 .put("stateBytesMax", totals.limits().stateBytesMax())
                 .put("waitersMax", totals.limits().waitersMax()),
         List.of(),
-        List.of(StateActions.LIMITS, StateActions.BUMP_REVISION));
+        List.of(StateActions.LIMITS, StateActions.BUMP_REVISION, DataActions.FORGET_CLUSTER));
   }
 
   private static Column duration(String key, String title) {

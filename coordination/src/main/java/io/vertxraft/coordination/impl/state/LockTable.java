@@ -4,7 +4,6 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.coordination.CoordinationException;
 import io.vertxraft.coordination.CoordinationException.Reason;
-import io.vertxraft.coordination.impl.codec.Bytes;
 import io.vertxraft.coordination.impl.codec.Event;
 import io.vertxraft.coordination.impl.codec.LockKind;
 import io.vertxraft.coordination.impl.codec.Op;
@@ -178,7 +177,7 @@ final class LockTable {
           new Event.EntryChanged(
               store.nextRevision(),
               Protocol.LEADERS,
-              Bytes.of(key.name()),
+              Protocol.leaderKey(key.name()),
               new Queries(store, 0).leader(key)));
     }
   }

@@ -47,7 +47,7 @@ final class Queries {
           .write(out);
     } else if (query instanceof Query.Entries all && all.map().equals(Protocol.LEADERS)) {
       // The prefix is the whole name of one election.
-      Key key = Key.ofLock(all.cluster(), LockKind.ELECTION, all.prefix().text());
+      Key key = Key.ofLock(all.cluster(), LockKind.ELECTION, new In(all.prefix()).text());
       Bytes leader = leader(key);
       if (leader != null) {
         new Views.Entry(all.prefix(), leader, store.get(key, Item.Lock.class).revision() + 1)

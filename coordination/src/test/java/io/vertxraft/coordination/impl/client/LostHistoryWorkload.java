@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertxraft.coordination.impl.codec.Bytes;
 import io.vertxraft.coordination.impl.codec.Condition;
+import io.vertxraft.coordination.impl.codec.LockKind;
 import io.vertxraft.coordination.impl.codec.Op;
+import io.vertxraft.coordination.impl.codec.Protocol;
 import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.testkit.sim.SimRandom;
 import java.util.Map;
@@ -49,6 +51,8 @@ public final class LostHistoryWorkload implements MapWatcher.Sink {
     SimGroup.Node watcher = group.join("watcher");
     SimGroup.Node writer = group.join("writer");
     watcher.on(client -> client.watch("m", Bytes.EMPTY, this));
+    Bytes election = Protocol.leaderKey("e");
+    watcher.on(client -> client.watch(Protocol.LEADERS, election, this));
     write(writer);
     group.run(200);
     Runnable rollBack = group.snapshotVolumes();
@@ -56,6 +60,7 @@ public final class LostHistoryWorkload implements MapWatcher.Sink {
       group.restart(() -> {});
     }
     write(writer);
+    group.await(holder.on(client -> client.lock(LockKind.ELECTION, "e", 10_000, 0).result()));
     Grant held = group.await(holder.lock("l", 10_000));
     group.run(random.between(1, 2_000));
 
@@ -87,6 +92,7 @@ public final class LostHistoryWorkload implements MapWatcher.Sink {
     group
         .read(new Query.Entries("default", "m", Bytes.EMPTY, false))
         .forEach(entry -> actual.put(entry.key(), entry.value()));
+    assertThat(view.remove(election) != null).as("the watcher sees a leader").isEqualTo(keepsData);
     assertThat(view).isEqualTo(actual);
   }
 

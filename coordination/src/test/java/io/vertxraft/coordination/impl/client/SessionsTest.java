@@ -3,7 +3,9 @@ package io.vertxraft.coordination.impl.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertxraft.Consistency;
+import io.vertxraft.coordination.ConnectionState;
 import io.vertxraft.coordination.CoordinationException.Reason;
 import io.vertxraft.coordination.impl.codec.Bytes;
 import io.vertxraft.coordination.impl.codec.Condition;
@@ -161,5 +163,19 @@ class SessionsTest {
     group.run(6_000);
 
     assertThat(group.read(get)).isEmpty();
+  }
+
+  @Test
+  void aListenerTellsASuspensionFromALoss() {
+    SimGroup.Node a = group.join("a");
+    List<ConnectionState> seen = new ArrayList<>();
+    a.client.states().listen(seen::add, Promise.promise().future());
+    group.pauseVoters(12_000);
+    group.run(20_000);
+    a.requestsLost = true;
+    group.run(20_000);
+    a.requestsLost = false;
+    group.run(5_000);
+    assertThat(seen).hasToString("[CONNECTED, SUSPENDED, CONNECTED, SUSPENDED, LOST, CONNECTED]");
   }
 }

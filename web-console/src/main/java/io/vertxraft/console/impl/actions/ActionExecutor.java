@@ -154,7 +154,9 @@ public final class ActionExecutor {
             action.name(),
             asked.frame().groupId(),
             new ActionRuns.Call(parameters, asked.who(), asked.dryRun(), asked.waitMs()),
-            () -> action.effect(call).map(ActionExecutor::preview),
+            () ->
+                (asked.dryRun() ? action.dryRun(call) : action.effect(call))
+                    .map(ActionExecutor::preview),
             () -> ReportingAction.run(action, call)));
   }
 

@@ -1,0 +1,118 @@
+package io.vertxraft.coordination;
+
+import static io.vertxraft.coordination.Outcomes.failure;
+import static io.vertxraft.coordination.Outcomes.result;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.ext.healthchecks.HealthChecks;
+import io.vertxraft.Codec;
+import io.vertxraft.coordination.CoordinationException.Reason;
+import io.vertxraft.coordination.impl.api.CoordinationImpl;
+import io.vertxraft.coordination.impl.host.CoordinationHost;
+import io.vertxraft.coordination.monitoring.CoordinationMonitoring;
+import io.vertxraft.examples.harness.Await;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The calls whose result follows a session or a grant. */
+class DiscoveryTest {
+  private final Vertx vertx = Vertx.vertx();
+  private final String cluster = UUID.randomUUID().toString();
+  private final Coordination a = node("a");
+  private final Coordination b = node("b");
+  private final List<Object> seen = new CopyOnWriteArrayList<>();
+
+  private Coordination node(String name) {
+    Coordination node =
+        CoordinationImpl.owning(
+            vertx,
+            CoordinationHost.development(
+                new CoordinationOptions()
+                    .setClusterName(cluster)
+                    .setNodeName(name)
+                    .setSessionTimeoutMs(600_000),
+                false));
+    result(node.whenReady());
+    return node;
+  }
+
+  private static CoordinationMap<String, String> map(Coordination node) {
+    return node.map("services", Codec.string(), Codec.string());
+  }
+
+  private void sees(Object... expected) {
+    Await.until("the changes", () -> seen.size() >= expected.length);
+    assertThat(seen).containsExactly(expected);
+  }
+
+  @AfterEach
+  void close() {
+    result(vertx.close());
+  }
+
+  @Test
+  void aWatcherSeesAnEphemeralEntryEnd() {
+    result(map(a).put("a", "host:1", new PutOptions().setEphemeral(true)));
+    result(map(a).put("b", "kept"));
+    map(b).watch("a").handler(entry -> seen.add(entry.value()));
+    sees("host:1");
+    result(a.close());
+    sees("host:1", null);
+    assertThat(result(map(b).keys())).containsExactly("b");
+  }
+
+  @Test
+  void aWatcherFollowsTheLeadersOfOneElection() {
+    result(a.election("e").campaign());
+    b.election("e").watch().handler(leader -> seen.add(leader.value()));
+    sees("a");
+    result(a.election("e2").campaign());
+    Election second = b.election("e");
+    result(second.campaign());
+    result(map(b).clear());
+    result(a.close());
+    sees("a", "b");
+    result(second.resign());
+    sees("a", "b", null);
+  }
+
+  @Test
+  void noWriteOfAViewOutlastsItsLock() {
+    CoordinationLock lock = result(a.lock("l", 60_000));
+    CoordinationMap<String, String> guarded = map(a).whileHeld(lock);
+    result(guarded.put("k", "first"));
+    result(lock.release());
+    result(a.lock("l", 60_000));
+    for (Future<?> late : List.of(guarded.put("k", "late"), guarded.remove("k"), guarded.clear())) {
+      failure(late, Reason.LOCK_LOST);
+    }
+    assertThat(result(guarded.get("k"))).isEqualTo("first");
+  }
+
+  @Test
+  void theListenerTheHealthCheckAndTheMetricsAgree() {
+    SimpleMeterRegistry registry = new SimpleMeterRegistry();
+    CoordinationMonitoring.bind(a, registry);
+    HealthChecks checks =
+        HealthChecks.create(vertx)
+            .register("coordination", 60_000, CoordinationMonitoring.readiness(a));
+    a.addStateListener(seen::add);
+    sees(ConnectionState.CONNECTED);
+    assertThat(result(checks.checkStatus()).getUp()).isTrue();
+    assertThat(registry.get("raft.coordination.connected").gauge().value()).isOne();
+
+    result(a.close());
+
+    sees(ConnectionState.CONNECTED, ConnectionState.LOST);
+    assertThat(result(checks.checkStatus()).getUp()).isFalse();
+    assertThat(registry.get("raft.coordination.connected").gauge().value()).isZero();
+    assertThat(registry.get("raft.coordination.sessions.lost").counter().count()).isOne();
+    assertThat(a.isDevelopment()).isTrue();
+  }
+}
