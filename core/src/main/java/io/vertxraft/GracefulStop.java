@@ -4,17 +4,20 @@ import static io.vertxraft.impl.text.Text.format;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.shareddata.Shareable;
 import io.vertxraft.impl.context.CloseHook;
+import io.vertxraft.impl.context.Contexts;
 import io.vertxraft.impl.context.ExitHook;
 import io.vertxraft.impl.context.StopSequence;
 import io.vertxraft.impl.context.StopSequence.Phase;
 import java.util.List;
 
 /**
- * Stops a process without losing a call, on SIGTERM, SIGINT or {@code System.exit}.
+ * Stops a process without losing a call, on SIGTERM, SIGINT or {@code System.exit}. If a launcher
+ * closes Vert.x, the sequence covers what belongs to verticles.
  *
  * <pre>{@code
  * GracefulStop.install(vertx, httpServer);
@@ -25,7 +28,7 @@ import java.util.List;
  *       delay}.
  *   <li>The given HTTP servers finish their requests.
  *   <li>Jobs, singletons and lock holders stop.
- *   <li>The application's verticles are undeployed. A member that is a child of one stops with it.
+ *   <li>The application's verticles are undeployed. Those that contain a member stop after it.
  *   <li>Clients finish their calls and end their sessions.
  *   <li>Members transfer their leadership, and Vert.x closes.
  * </ol>
@@ -53,13 +56,16 @@ public final class GracefulStop {
   private GracefulStop(Vertx vertx) {
     sequence = StopSequence.of(vertx);
     sequence.add(Phase.VERTICLES, () -> sequence.undeployOthers(vertx));
-    sequence.add(Phase.VERTX, vertx::close);
-    ExitHook.add(
-        vertx,
-        () ->
-            sequence.run(
-                delayMs,
-                ExitHook.blocksEventLoop() ? Math.min(timeoutMs, BLOCKED_TIMEOUT_MS) : timeoutMs));
+    Promise<Void> mayClose = Promise.promise();
+    sequence.add(
+        Phase.VERTX,
+        () -> {
+          mayClose.complete();
+          return vertx.close();
+        });
+    // Vert.x undeploys its verticles only after its hooks.
+    CloseHook.add(Contexts.newEventLoop(vertx), this::stop, mayClose.future());
+    ExitHook.add(vertx, this::stop);
   }
 
   /**
@@ -124,6 +130,10 @@ public final class GracefulStop {
    * @return succeeds when Vert.x is closed or the time is up; bound to no context
    */
   public Future<Void> stop() {
-    return sequence.run(delayMs, timeoutMs);
+    return sequence.run(
+        delayMs,
+        !isStopping() && ExitHook.blocksEventLoop()
+            ? Math.min(timeoutMs, BLOCKED_TIMEOUT_MS)
+            : timeoutMs);
   }
 }

@@ -150,11 +150,12 @@ class StartAndStopTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"EVENT_LOOP", "WORKER"})
-  void verticlesCanStillWriteWhileTheyStop(ThreadingModel threading) {
+  @CsvSource({"EVENT_LOOP, false", "WORKER, false", "EVENT_LOOP, true"})
+  void verticlesCanStillWriteWhileTheyStop(ThreadingModel threading, boolean closesVertx) {
     shared.put("stateMachineThreading", threading.name());
-    startAll();
-    RaftApp<Shop> app = apps.get("n1");
+    Future.all(start("n2"), start("n3")).await();
+    RaftApp<Shop> app = new RaftApp<>(Shop.MODEL, new RaftAppOptions(config("n1")));
+    Vertx vertx = newVertx("n1");
     VerticleBase flushing =
         new VerticleBase() {
           @Override
@@ -162,15 +163,22 @@ class StartAndStopTest {
             return app.apply(new Add("a", 1)).compose(first -> app.apply(new Add("a", 1)));
           }
         };
-    instances
-        .get("n1")
-        .deployVerticle(flushing, new DeploymentOptions().setThreadingModel(threading))
+    vertx
+        .deployVerticle(
+            main ->
+                vertx
+                    .deployVerticle(app)
+                    .compose(
+                        id ->
+                            vertx.deployVerticle(
+                                flushing, new DeploymentOptions().setThreadingModel(threading))))
         .await();
+    app.whenReady().await();
     GracefulStop stop = GracefulStop.install(instances.get("n1")).setDelayMs(0);
     assertThat(GracefulStop.install(instances.get("n1"))).isSameAs(stop);
 
     try (Warnings warnings = new Warnings()) {
-      stop.stop().await();
+      (closesVertx ? vertx.close() : stop.stop()).await();
       assertThat(warnings.containing("shutdown")).isEmpty();
     }
 

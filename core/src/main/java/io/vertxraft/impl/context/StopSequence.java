@@ -8,8 +8,10 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.internal.deployment.DeploymentContext;
 import io.vertx.core.shareddata.Shareable;
 import io.vertxraft.logging.Logs;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -111,16 +113,32 @@ public final class StopSequence implements Shareable {
     closed.onComplete(done -> all.remove(member));
   }
 
-  /** Undeploys the top-level verticles that run no member themselves. */
+  /** Undeploys the verticles other than those of members, with their ancestors and descendants. */
   public Future<?> undeployOthers(Vertx vertx) {
-    return Future.join(
-        List.copyOf(((VertxInternal) vertx).deploymentManager().deployments()).stream()
-            .filter(
-                each ->
-                    !each.isChild()
-                        && kept.stream().noneMatch(member -> each.id().equals(member.deployment())))
-            .map(each -> vertx.undeploy(each.id()))
-            .toList());
+    List<DeploymentContext> others =
+        new ArrayList<>(((VertxInternal) vertx).deploymentManager().deployments());
+    List<DeploymentContext> level =
+        others.stream()
+            .filter(each -> kept.stream().anyMatch(member -> each.id().equals(member.deployment())))
+            .toList();
+    List<DeploymentContext> ancestors = new ArrayList<>();
+    while (others.removeAll(level)) {
+      List<DeploymentContext> children = level;
+      level =
+          others.stream()
+              .filter(each -> children.stream().anyMatch(child -> isParent(each, child)))
+              .toList();
+      ancestors.addAll(level);
+    }
+    others.removeIf(
+        each ->
+            each.isChild() && ancestors.stream().noneMatch(ancestor -> isParent(ancestor, each)));
+    return Future.join(others.stream().map(each -> vertx.undeploy(each.id())).toList());
+  }
+
+  /** Vert.x offers no getter for either side. */
+  private static boolean isParent(DeploymentContext parent, DeploymentContext child) {
+    return child.isChild() && parent.removeChild(child) && parent.addChild(child);
   }
 
   /** Returns whether {@link #run} has been called. */

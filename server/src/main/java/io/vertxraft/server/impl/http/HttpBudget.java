@@ -54,7 +54,7 @@ public final class HttpBudget {
 
   private static final int HEAP_DIVISOR = 8;
   private static final int FILES_DIVISOR = 2;
-  private static final int HTTP2_STREAMS_MAX = 32;
+  private static final int HTTP2_STREAMS_MAX = 100;
   private static final Logger LOG = Logs.of(HttpBudget.class);
 
   private final int connectionsMax;
