@@ -35,6 +35,7 @@ public final class RaftClusterManager implements ClusterManager {
   private volatile Vertx vertx;
   private volatile RegistrationListener registrationListener;
   private volatile ClusterNode node;
+  private volatile boolean development;
 
   // Guarded by this.
   private NodeListener nodeListener;
@@ -43,7 +44,7 @@ public final class RaftClusterManager implements ClusterManager {
   /**
    * Creates a manager that {@linkplain CoordinationOptions#load() reads its options} when it joins.
    * If there are none, it runs in development mode: the cluster is confined to this process, and
-   * its state is in memory.
+   * its state is in memory. Joining fails instead if a variable or file suggests a cluster.
    */
   public RaftClusterManager() {
     this.hosts = null;
@@ -96,6 +97,7 @@ public final class RaftClusterManager implements ClusterManager {
         hosts == null
             ? CoordinationHost.create(CoordinationOptions.load().orElse(null), true)
             : hosts.get();
+    development = host.isDevelopment();
     node = new ClusterNode(vertx, host, () -> registrationListener);
     if (nodeListener != null) {
       node.nodeListener(nodeListener);
@@ -116,6 +118,18 @@ public final class RaftClusterManager implements ClusterManager {
   @Override
   public boolean isActive() {
     return node != null && node.isActive();
+  }
+
+  /**
+   * Returns whether this node runs in development mode, confined to this process.
+   *
+   * @throws IllegalStateException before the node joins, which is when it reads its options
+   */
+  public boolean isDevelopment() {
+    if (node == null) {
+      throw notJoined();
+    }
+    return development;
   }
 
   @Override

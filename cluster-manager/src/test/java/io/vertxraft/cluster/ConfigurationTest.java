@@ -11,6 +11,7 @@ import io.vertx.core.net.PemTrustOptions;
 import io.vertx.core.net.PfxOptions;
 import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertxraft.Member;
+import io.vertxraft.coordination.CoordinationMode;
 import io.vertxraft.coordination.CoordinationOptions;
 import io.vertxraft.testkit.FreePorts;
 import java.io.IOException;
@@ -99,6 +100,29 @@ class ConfigurationTest extends ClusterTestBase {
     assertThatThrownBy(() -> startWith(CoordinationOptions.CONFIG_PROPERTY, "missing.json"))
         .hasMessageContaining("missing.json")
         .hasMessageContaining("neither in the file system nor on the class path");
+  }
+
+  @Test
+  void theConfigurationOfAnotherManagerFailsTheStart() {
+    assertThatThrownBy(() -> startWith("vertx.hazelcast.config", "prod.xml"))
+        .hasMessageContaining("because of the system property vertx.hazelcast.config");
+  }
+
+  @Test
+  void theModeOverridesBothWays() {
+    assertThatThrownBy(() -> startWith("vertx.raft.mode", "production"))
+        .hasMessageStartingWith("no members: ");
+    assertThat(isDevelopment(start(options))).isFalse();
+
+    options.setMode(CoordinationMode.DEVELOPMENT).setVoterId("n1").setSessionTimeoutMs(10_000);
+    options.getRaft().setGroupId("other");
+
+    assertThat(isDevelopment(start(options))).isTrue();
+    assertThat(isDevelopment(startWith("vertx.raft.mode", "development"))).isTrue();
+  }
+
+  private static boolean isDevelopment(Vertx vertx) {
+    return ((RaftClusterManager) ((VertxInternal) vertx).clusterManager()).isDevelopment();
   }
 
   @Test

@@ -36,7 +36,7 @@ public interface Coordination {
    * code}. If there are none, it runs in development mode: all instances in this process share one
    * voter that keeps the state in memory.
    *
-   * @throws IllegalArgumentException if the options are invalid or incomplete
+   * @throws IllegalArgumentException if the options are invalid or incomplete, or if there are none although a variable or file suggests a cluster
    */
   static Coordination create(Vertx vertx) {
     return CoordinationImpl.create(vertx, CoordinationOptions.load().orElse(null));

@@ -11,6 +11,7 @@ import io.vertxraft.OverflowPolicy;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.coordination.impl.client.CoordinationClient;
 import io.vertxraft.coordination.impl.codec.Op;
+import io.vertxraft.coordination.impl.host.Surroundings;
 import io.vertxraft.coordination.impl.host.Voter;
 import io.vertxraft.coordination.impl.host.VoterConsole;
 import io.vertxraft.grpc.GrpcClientChannelOptions;
@@ -25,12 +26,10 @@ import io.vertxraft.options.OptionTable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -67,6 +66,7 @@ public class CoordinationOptions {
   private static final Pattern INVISIBLE =
       Pattern.compile("\\p{Cc}|^[\\p{Z}\\p{Cf}]|[\\p{Z}\\p{Cf}]$");
 
+  private CoordinationMode mode = CoordinationMode.PRODUCTION;
   private List<Member> members = new ArrayList<>();
   private String clusterName = DEFAULT_CLUSTER_NAME;
   private String nodeName;
@@ -103,6 +103,7 @@ public class CoordinationOptions {
 
   /** Copies options. */
   public CoordinationOptions(CoordinationOptions other) {
+    mode = other.mode;
     members = new ArrayList<>(other.members);
     clusterName = other.clusterName;
     nodeName = other.nodeName;
@@ -137,6 +138,7 @@ public class CoordinationOptions {
     }
     json.getJsonArray("serializableClasses", new JsonArray())
         .forEach(name -> serializableClasses.add(name.toString()));
+    mode = CoordinationMode.valueOf(json.getString("mode", mode.name()));
     clusterName = json.getString("clusterName", clusterName);
     nodeName = json.getString("nodeName", nodeName);
     sessionTimeoutMs = json.getLong("sessionTimeoutMs", sessionTimeoutMs);
@@ -157,33 +159,40 @@ public class CoordinationOptions {
   /**
    * Reads the options from outside the code. System properties ({@code vertx.raft.members})
    * override environment variables ({@code VERTX_RAFT_MEMBERS}), which override the file that
-   * {@value #CONFIG_PROPERTY} names, or else {@value #CONFIG_RESOURCE} on the class path.
+   * {@value #CONFIG_PROPERTY} names, or else {@value #CONFIG_RESOURCE} on the class path. The
+   * context class loader is searched first, then those of this library and its callers.
    *
    * @return the options, not yet validated; empty if there is no such file, variable or property
    * @throws IllegalArgumentException with the source, the problem and the remedy
    */
   public static Optional<CoordinationOptions> load() {
-    Properties system = System.getProperties();
-    Map<String, String> properties = new HashMap<>();
-    system.stringPropertyNames().forEach(key -> properties.put(key, system.getProperty(key, "")));
-    ClassLoader loader = Thread.currentThread().getContextClassLoader();
-    return load(
-        System.getenv(),
-        properties,
-        loader == null ? CoordinationOptions.class.getClassLoader() : loader);
+    return load(Surroundings.current());
   }
 
   static Optional<CoordinationOptions> load(
       Map<String, String> environment, Map<String, String> properties, ClassLoader classPath) {
+    return load(new Surroundings(environment, properties, List.of(classPath), Path.of("")));
+  }
+
+  static Optional<CoordinationOptions> load(Surroundings process) {
+    Map<String, String> environment = process.environment();
+    Map<String, String> properties = process.properties();
     List<String> unused = new ArrayList<>();
     OptionLoader given = loader(unused::add);
     String file = properties.getOrDefault(CONFIG_PROPERTY, "").strip();
     file = file.isEmpty() ? environment.getOrDefault(CONFIG_VARIABLE, "").strip() : file;
     if (file.isEmpty()) {
-      given.addResource(CONFIG_RESOURCE, classPath);
+      Path misplaced = process.directory().resolve(CONFIG_RESOURCE).toAbsolutePath();
+      if (!addResource(given, CONFIG_RESOURCE, process) && Files.exists(misplaced)) {
+        // Reading it could move an upgraded node into another namespace than its peers.
+        unused.add(
+            format(
+                "'%s' is not on the class path, and therefore unused: name it in %s",
+                misplaced, CONFIG_VARIABLE));
+      }
     } else if (Files.exists(Path.of(file))) {
       given.addFile(Path.of(file));
-    } else if (!given.addResource(file, classPath)) {
+    } else if (!addResource(given, file, process)) {
       throw new IllegalArgumentException(
           format(
               "configuration file '%s' is neither in the file system nor on the class path: correct"
@@ -198,12 +207,16 @@ public class CoordinationOptions {
       warn(
           format(
               "no option is set, but development mode is off because of the %s: set members, or"
-                  + " remove that",
+                  + " VERTX_RAFT_MODE=development",
               String.join(" and the ", given.sources())));
     } else {
       unused.forEach(CoordinationOptions::warn);
     }
     return Optional.of(of(given));
+  }
+
+  private static boolean addResource(OptionLoader given, String name, Surroundings process) {
+    return process.loaders().stream().anyMatch(loader -> given.addResource(name, loader));
   }
 
   private static CoordinationOptions of(OptionLoader given) {
@@ -268,6 +281,7 @@ public class CoordinationOptions {
     JsonArray listed = new JsonArray();
     members.forEach(member -> listed.add(member.toJson()));
     return new JsonObject()
+        .put("mode", mode.name())
         .put("members", listed)
         .put("serializableClasses", new JsonArray(new ArrayList<>(serializableClasses)))
         .put("clusterName", clusterName)
@@ -289,7 +303,7 @@ public class CoordinationOptions {
    * @throws IllegalArgumentException with the option, its value and the remedy
    */
   public CoordinationOptions validate() {
-    if (members.isEmpty()) {
+    if (mode == CoordinationMode.PRODUCTION && members.isEmpty()) {
       throw new IllegalArgumentException(
           "no members: name the voters in the options or in " + CONFIG_RESOURCE);
     }
@@ -302,6 +316,9 @@ public class CoordinationOptions {
     TABLE.validate(this);
     requireShare("keepAliveIntervalMs", keepAliveIntervalMs, 3, "a third");
     requireShare("stopTimeoutMs", stopTimeoutMs, 2, "half");
+    if (mode == CoordinationMode.DEVELOPMENT) {
+      return this;
+    }
     if (voterId != null) {
       validateVoter();
     } else if (directory != null) {
@@ -364,6 +381,20 @@ public class CoordinationOptions {
     if (console != null) {
       VoterConsole.validate(console);
     }
+  }
+
+  /**
+   * Returns the mode, by default {@code PRODUCTION}. A process without any options runs in
+   * development mode; {@code VERTX_RAFT_MODE=production} prevents that even if its file is missing.
+   */
+  public CoordinationMode getMode() {
+    return mode;
+  }
+
+  /** Sets {@link #getMode()}. */
+  public CoordinationOptions setMode(CoordinationMode mode) {
+    this.mode = requireNonNull(mode, "mode");
+    return this;
   }
 
   /** Adds one of the {@linkplain #getMembers() members}. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.OverflowPolicy;
+import io.vertxraft.coordination.impl.host.Surroundings;
 import io.vertxraft.coordination.impl.host.Voter;
 import java.io.IOException;
 import java.net.URL;
@@ -230,5 +231,22 @@ class CoordinationOptionsTest {
     }
 
     assertThat(logged).singleElement().asString().contains("development mode", "VERTX_RAFT_HOME");
+  }
+
+  @Test
+  void theModeOfAVariableOverridesAFileInAnyClassLoader() throws IOException {
+    Files.writeString(classPath.resolve("vertx-raft-cluster.json"), "{\"mode\": \"development\"}");
+
+    try (URLClassLoader own = new URLClassLoader(new URL[] {classPath.toUri().toURL()}, null)) {
+      List<ClassLoader> loaders = List.of(ClassLoader.getPlatformClassLoader(), own);
+      Surroundings process = new Surroundings(Map.of(), Map.of(), loaders, classPath);
+      assertThat(CoordinationOptions.load(process).orElseThrow().validate().getMode())
+          .isEqualTo(CoordinationMode.DEVELOPMENT);
+    }
+    assertThatThrownBy(
+            load(Map.of("VERTX_RAFT_MODE", "production"), Map.of()).orElseThrow()::validate)
+        .hasMessageStartingWith("no members");
+    assertThatThrownBy(() -> load(Map.of("VERTX_RAFT_MODE", "live"), Map.of()))
+        .hasMessageContainingAll("VERTX_RAFT_MODE", "live");
   }
 }

@@ -165,6 +165,11 @@ public final class OptionLoader {
         "environment variable", prefix, own, consumed, name -> VariableNames.of(prefix, name));
   }
 
+  /** Returns whether a variable has the form of those that Kubernetes sets for a Service. */
+  public static boolean isServiceLink(String key, String value) {
+    return VariableNames.isServiceLink(key, value);
+  }
+
   /** Like {@link #addEnvironment}. With {@code VERTX_RAFT_}, the prefix is {@code vertx.raft.}. */
   public OptionLoader addProperties(Map<String, String> properties, String... consumed) {
     String dotted = String.join(".", VariableNames.words(prefix)) + ".";

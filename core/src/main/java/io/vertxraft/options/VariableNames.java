@@ -32,8 +32,12 @@ final class VariableNames {
 
   /** Returns whether a variable with this prefix was set by Kubernetes or for another program. */
   static boolean isForeign(String prefix, String key, String value) {
-    return SERVICE_LINK.matcher(key + "=" + value).matches()
+    return isServiceLink(key, value)
         || OF_PROGRAMS.stream().anyMatch(other -> key.startsWith(other) && !other.equals(prefix));
+  }
+
+  static boolean isServiceLink(String key, String value) {
+    return SERVICE_LINK.matcher(key + "=" + value).matches();
   }
 
   /** Returns whether a name, which may be null, is about encryption or access control. */

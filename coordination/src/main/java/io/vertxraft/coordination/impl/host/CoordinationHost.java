@@ -9,8 +9,10 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertxraft.RaftNode;
+import io.vertxraft.RaftOptions;
 import io.vertxraft.coordination.CoordinationException;
 import io.vertxraft.coordination.CoordinationException.Reason;
+import io.vertxraft.coordination.CoordinationMode;
 import io.vertxraft.coordination.CoordinationOptions;
 import io.vertxraft.coordination.impl.client.ClientSettings;
 import io.vertxraft.coordination.impl.client.CoordinationClient;
@@ -46,7 +48,6 @@ public final class CoordinationHost {
   private static final Set<CoordinationHost> OPEN = ConcurrentHashMap.newKeySet();
 
   private final CoordinationOptions options;
-  private final boolean development;
   private final Vertx vertx;
   private final Context context;
   private final RaftScheduler scheduler;
@@ -64,11 +65,9 @@ public final class CoordinationHost {
 
   private CoordinationHost(
       CoordinationOptions options,
-      boolean development,
       boolean clustered,
       Function<Vertx, ClientChannel> channels) {
     this.options = options;
-    this.development = development;
     if (options.getNodeName() == null) {
       options.setNodeName(hostName());
     }
@@ -88,13 +87,16 @@ public final class CoordinationHost {
   /**
    * Creates a host with a new node id, which must be {@linkplain #close() closed}.
    *
-   * @param options null for development mode
+   * @param options null if there are none, which means development mode unless a cluster seems intended
    * @param clustered whether the node is a member of a Vert.x cluster
    * @throws IllegalArgumentException if the options are invalid
    */
   public static CoordinationHost create(CoordinationOptions options, boolean clustered) {
     if (options == null) {
+      Surroundings.current().requireNoSignOfCluster();
       return development(new CoordinationOptions(), clustered);
+    } else if (options.getMode() == CoordinationMode.DEVELOPMENT) {
+      return development(options, clustered);
     }
     GrpcClientChannelOptions channel = Voter.channelOptions(options);
     return create(options, clustered, vertx -> GrpcClientChannel.create(vertx, channel));
@@ -104,15 +106,15 @@ public final class CoordinationHost {
   public static CoordinationHost create(
       CoordinationOptions options, boolean clustered, Function<Vertx, ClientChannel> channels) {
     return new CoordinationHost(
-        new CoordinationOptions(options).validate(), false, clustered, channels);
+        new CoordinationOptions(options).validate(), clustered, channels);
   }
 
   /** Creates a host in development mode, with the names and timeouts of the options. */
   public static CoordinationHost development(CoordinationOptions options, boolean clustered) {
     CoordinationOptions copy =
-        new CoordinationOptions(options).setMembers(List.of(DevelopmentGroup.MEMBER));
+        new CoordinationOptions(options).setMode(CoordinationMode.DEVELOPMENT).setMembers(List.of(DevelopmentGroup.MEMBER)).setVoterId(null).setRaft(new RaftOptions());
     return new CoordinationHost(
-        copy.validate(), true, clustered, vertx -> DevelopmentGroup.channel());
+        copy.validate(), clustered, vertx -> DevelopmentGroup.channel());
   }
 
   private static String hostName() {
@@ -140,7 +142,7 @@ public final class CoordinationHost {
   }
 
   public boolean isDevelopment() {
-    return development;
+    return options.getMode() == CoordinationMode.DEVELOPMENT;
   }
 
   public String nodeId() {
@@ -175,7 +177,7 @@ public final class CoordinationHost {
   }
 
   private Future<RaftNode> startVoter() {
-    if (development) {
+    if (isDevelopment()) {
       return DevelopmentGroup.node();
     } else if (options.getVoterId() == null) {
       return Future.succeededFuture();

@@ -31,7 +31,7 @@ final class DevelopmentGroup {
           .log(
               System.Logger.Level.WARNING,
               "development mode: state is in memory and not shared with other processes; set"
-                  + " members to form a cluster");
+                  + " members and VERTX_RAFT_MODE=production to form a cluster");
       Vertx vertx = PrivateVertx.acquire();
       Promise<RaftNode> started = Promise.promise();
       Contexts.newEventLoop(vertx)
