@@ -10,6 +10,7 @@ import io.vertx.core.Vertx;
 import io.vertxraft.Codec;
 import io.vertxraft.Member;
 import io.vertxraft.MembershipChange;
+import io.vertxraft.RaftNode;
 import io.vertxraft.coordination.CoordinationException.Reason;
 import io.vertxraft.coordination.impl.codec.Protocol;
 import io.vertxraft.testkit.FreePorts;
@@ -143,5 +144,20 @@ class EmbeddedVotersTest {
     result(client.close());
     failure(first, Reason.CLOSED);
     failure(counter.get(), Reason.CLOSED);
+  }
+
+  @Test
+  void instancesShareTheirVoterUntilTheLastOneCloses() {
+    CoordinationOptions group = group(1);
+    Coordination first = voter(group, "n1");
+    Coordination second = voter(group.setClusterName("other"), "n1");
+    RaftNode shared = result(first.voter());
+    assertThat(result(second.voter())).isSameAs(shared);
+
+    result(first.close());
+    assertThat(result(second.counter("c").incrementAndGet())).isEqualTo(1);
+    result(second.close());
+
+    assertThat(result(voter(group, "n1").voter())).isNotSameAs(shared);
   }
 }

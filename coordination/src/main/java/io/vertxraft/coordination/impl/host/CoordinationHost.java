@@ -59,14 +59,12 @@ public final class CoordinationHost {
   private final Promise<Void> closed = Promise.promise();
 
   // Confined to the context.
-  private Voter voter;
+  private SharedVoter voter;
   private boolean started;
   private boolean closing;
 
   private CoordinationHost(
-      CoordinationOptions options,
-      boolean clustered,
-      Function<Vertx, ClientChannel> channels) {
+      CoordinationOptions options, boolean clustered, Function<Vertx, ClientChannel> channels) {
     this.options = options;
     if (options.getNodeName() == null) {
       options.setNodeName(hostName());
@@ -87,7 +85,8 @@ public final class CoordinationHost {
   /**
    * Creates a host with a new node id, which must be {@linkplain #close() closed}.
    *
-   * @param options null if there are none, which means development mode unless a cluster seems intended
+   * @param options null if there are none, which means development mode unless a cluster seems
+   *     intended
    * @param clustered whether the node is a member of a Vert.x cluster
    * @throws IllegalArgumentException if the options are invalid
    */
@@ -105,16 +104,18 @@ public final class CoordinationHost {
   /** Creates a host whose channels come from a function of the private Vert.x. */
   public static CoordinationHost create(
       CoordinationOptions options, boolean clustered, Function<Vertx, ClientChannel> channels) {
-    return new CoordinationHost(
-        new CoordinationOptions(options).validate(), clustered, channels);
+    return new CoordinationHost(new CoordinationOptions(options).validate(), clustered, channels);
   }
 
   /** Creates a host in development mode, with the names and timeouts of the options. */
   public static CoordinationHost development(CoordinationOptions options, boolean clustered) {
     CoordinationOptions copy =
-        new CoordinationOptions(options).setMode(CoordinationMode.DEVELOPMENT).setMembers(List.of(DevelopmentGroup.MEMBER)).setVoterId(null).setRaft(new RaftOptions());
-    return new CoordinationHost(
-        copy.validate(), clustered, vertx -> DevelopmentGroup.channel());
+        new CoordinationOptions(options)
+            .setMode(CoordinationMode.DEVELOPMENT)
+            .setMembers(List.of(DevelopmentGroup.MEMBER))
+            .setVoterId(null)
+            .setRaft(new RaftOptions());
+    return new CoordinationHost(copy.validate(), clustered, vertx -> DevelopmentGroup.channel());
   }
 
   private static String hostName() {
@@ -182,7 +183,7 @@ public final class CoordinationHost {
     } else if (options.getVoterId() == null) {
       return Future.succeededFuture();
     }
-    voter = new Voter(options);
+    voter = SharedVoter.acquire(this, options);
     return voter.started();
   }
 
@@ -280,7 +281,7 @@ public final class CoordinationHost {
 
   /** Reports that the voter, if there is one, is about to stop. */
   public Future<Void> announceStop() {
-    return run(same -> voter == null ? Future.succeededFuture() : voter.announceStop());
+    return run(same -> voter == null ? Future.succeededFuture() : voter.announceStop(this));
   }
 
   /** Closes the client, then the voter, then the threads. Never fails. Idempotent. */
@@ -291,7 +292,8 @@ public final class CoordinationHost {
             closing = true;
             voterStarted.tryFail(new CoordinationException(Reason.CLOSED, "the node is closed"));
             adopt(client.close())
-                .transform(done -> voter == null ? Future.succeededFuture() : adopt(voter.close()))
+                .transform(
+                    done -> voter == null ? Future.succeededFuture() : adopt(voter.release(this)))
                 .onComplete(
                     done -> {
                       OPEN.remove(this);
