@@ -36,7 +36,8 @@ public interface Coordination {
    * code}. If there are none, it runs in development mode: all instances in this process share one
    * voter that keeps the state in memory.
    *
-   * @throws IllegalArgumentException if the options are invalid or incomplete, or if there are none although a variable or file suggests a cluster
+   * @throws IllegalArgumentException if the options are invalid or incomplete, or if there are none
+   *     although a variable or file suggests a cluster
    */
   static Coordination create(Vertx vertx) {
     return CoordinationImpl.create(vertx, CoordinationOptions.load().orElse(null));
@@ -97,10 +98,12 @@ public interface Coordination {
    * Acquires a lock. Requests are granted in order of arrival. The lock is not reentrant: a second
    * request waits, even if it comes from the holder.
    *
-   * @param timeoutMs the longest wait; 0 to get the lock only if it is free
+   * @param timeoutMs the longest wait; 0 to get the lock only if it is free, which waits for the
+   *     connection like any call
    * @return the lock, which the caller must {@linkplain CoordinationLock#release() release}. Fails
-   *     with {@code LOCK_TIMEOUT}, at most one second after the timeout. The request is withdrawn
-   *     if the calling verticle is undeployed before it gets the lock
+   *     with {@code LOCK_TIMEOUT}, or {@code UNAVAILABLE} if the group has not answered, at most
+   *     one second after the timeout. The request is withdrawn if the calling verticle is
+   *     undeployed before it gets the lock
    */
   Future<CoordinationLock> lock(String name, long timeoutMs);
 

@@ -32,6 +32,12 @@ public final class LockRequest {
   private RaftScheduler.Timer timer;
   private boolean waits;
 
+  /** Whether a request with the timeout 0 still waits for a session, as any call does. */
+  private boolean awaitsSession;
+
+  /** Whether the group has answered that the lock is taken. */
+  private boolean wasQueued;
+
   /** The session that the request was submitted in, or null. */
   private RaftSession session;
 
@@ -55,7 +61,10 @@ public final class LockRequest {
 
   void start(long timeoutMs) {
     if (timeoutMs == 0) {
-      timer = client.after(DECISION_MS, this::timeOut);
+      awaitsSession = client.session() == null;
+      timer =
+          client.after(
+              awaitsSession ? client.settings().callTimeoutMs() : DECISION_MS, this::timeOut);
     } else if (timeoutMs <= Protocol.DURATION_MS_MAX) {
       timer = client.after(timeoutMs, this::cancel);
     }
@@ -66,6 +75,11 @@ public final class LockRequest {
   void send() {
     if (session != null || client.session() == null || result().isComplete()) {
       return;
+    }
+    if (awaitsSession) {
+      awaitsSession = false;
+      stopTimer();
+      timer = client.after(DECISION_MS, this::timeOut);
     }
     session = client.session();
     call =
@@ -103,7 +117,9 @@ public final class LockRequest {
               } else if (reply.status() == Reply.Status.GRANTED) {
                 granted(reply.value(), false);
               } else if (reply.status() == denied) {
-                fail(timedOut(""));
+                fail(timedOut(Reason.LOCK_TIMEOUT, ""));
+              } else {
+                wasQueued = true;
               }
             });
   }
@@ -146,12 +162,13 @@ public final class LockRequest {
   }
 
   private void timeOut() {
-    abandon(timedOut(": the group has not answered: " + client.problem()));
+    // Callers take LOCK_TIMEOUT to mean that another node holds the lock.
+    Reason reason = wasQueued ? Reason.LOCK_TIMEOUT : Reason.UNAVAILABLE;
+    abandon(timedOut(reason, ": the group has not answered: " + client.problem()));
   }
 
-  private CoordinationException timedOut(String detail) {
-    return new CoordinationException(
-        Reason.LOCK_TIMEOUT, "Timed out waiting to get lock " + op.name() + detail);
+  private CoordinationException timedOut(Reason reason, String detail) {
+    return new CoordinationException(reason, "Timed out waiting to get lock " + op.name() + detail);
   }
 
   /** Fails the request unless it has been granted, and frees what it may own in the group. */

@@ -158,6 +158,21 @@ class LocksTest {
   }
 
   @Test
+  void aSingleAttemptWaitsForTheConnection() {
+    group.pauseVoters(3_000);
+
+    assertThat(group.await(group.launch("c").lock("free", 0)).isValid()).isTrue();
+  }
+
+  @Test
+  void silenceIsNotReportedAsATakenLock() {
+    b.requestsLost = true;
+
+    group.failure(b.lock("free", 0), Reason.UNAVAILABLE);
+    group.failure(b.lock("free", 500), Reason.UNAVAILABLE);
+  }
+
+  @Test
   void aWaiterThatLosesItsSessionQueuesAgain() {
     Future<Grant> next = waiter();
     long session = b.client.sessionId();
