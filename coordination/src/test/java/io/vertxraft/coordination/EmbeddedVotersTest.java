@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Codec;
 import io.vertxraft.Member;
 import io.vertxraft.MembershipChange;
@@ -19,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -159,5 +161,24 @@ class EmbeddedVotersTest {
     result(second.close());
 
     assertThat(result(voter(group, "n1").voter())).isNotSameAs(shared);
+  }
+
+  @Test
+  void aWatchWithoutAnExceptionHandlerLogsItsFailure() {
+    Coordination node = voter(group(1), "n1");
+    result(node.map("prices", Codec.string(), Codec.string()).put("tea", "2.50"));
+    Codec<Long> cents =
+        Codec.of(value -> Buffer.buffer("" + value), bytes -> Long.valueOf(bytes.toString()));
+    List<String> logged = new CopyOnWriteArrayList<>();
+    Logger logger = Logger.getLogger(MapWatch.class.getName());
+    logger.setFilter(entry -> !logged.add(entry.getMessage()));
+    try {
+      node.map("prices", Codec.string(), cents).watch().handler(entry -> {});
+      until(() -> !logged.isEmpty());
+    } finally {
+      logger.setFilter(null);
+    }
+
+    assertThat(logged).singleElement().asString().contains("watch of map 'prices' has ended");
   }
 }

@@ -143,6 +143,11 @@ public final class ReadStreamHandlers<T> implements ReadStream<T> {
     return wanted ? taker : null;
   }
 
+  /** Returns whether a failure would reach the reader. */
+  public boolean hasExceptionHandler() {
+    return onFailure != null;
+  }
+
   /** Ends the stream with a failure. */
   public void fail(Throwable cause) {
     failure = cause;

@@ -1,5 +1,7 @@
 package io.vertxraft.coordination.impl.api;
 
+import static io.vertxraft.impl.text.Text.format;
+
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertxraft.coordination.CoordinationException;
@@ -15,6 +17,7 @@ import io.vertxraft.coordination.impl.codec.Protocol;
 import io.vertxraft.coordination.impl.host.Callers;
 import io.vertxraft.impl.context.ContextExecutor;
 import io.vertxraft.impl.context.Contexts;
+import io.vertxraft.logging.Logs;
 import io.vertxraft.runtime.context.ReadStreamHandlers;
 import io.vertxraft.runtime.context.SerialLoop;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -96,6 +99,15 @@ final class MapWatchImpl<K, V> implements MapWatch<K, V>, MapWatcher.Sink {
   }
 
   private void fail(Throwable cause) {
+    if (!ended && !handlers.hasExceptionHandler()) {
+      Logs.of(MapWatch.class)
+          .log(
+              System.Logger.Level.ERROR,
+              format(
+                  "the watch of map '%s' has ended: %s; set an exceptionHandler to react",
+                  name, cause.getMessage()),
+              cause);
+    }
     failure = cause;
     handle.close();
     ended();
