@@ -75,6 +75,14 @@ class SharedDataTest extends ClusterTestBase {
                         .compose(same -> same.get("tea"))))
         .hasMessage(
             "class " + Price.class.getName() + " may not be read: add it to serializableClasses");
+
+    AsyncMap<Object, Object> same = await(strict.vertx.sharedData().getAsyncMap("prices"));
+    assertThatThrownBy(() -> await(same.put("coffee", new Price(1))))
+        .hasMessageContaining("may not be read");
+    assertThatThrownBy(() -> await(same.remove("tea")))
+        .hasMessageStartingWith("map 'prices' was changed, but");
+    assertThat(await(same.size())).isZero();
+    await(same.put(new Price(1), "a key need not be read"));
   }
 
   @Test

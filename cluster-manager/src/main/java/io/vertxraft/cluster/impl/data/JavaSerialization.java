@@ -13,9 +13,14 @@ import java.io.ObjectInputFilter;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.io.ObjectStreamClass;
+import java.net.URI;
+import java.util.Currency;
+import java.util.Date;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 
 /**
  * Java serialization for the classes that the options allow. This is the only class that the build
@@ -24,9 +29,7 @@ import java.util.Set;
 final class JavaSerialization {
   private static final int DEPTH_MAX = 100;
 
-  /**
-   * Types that run no code when they are read, and the element types of the collections' arrays.
-   */
+  /** Value types of the JDK, and the element types of the collections' arrays. */
   private static final Set<Class<?>> HARMLESS =
       Set.of(
           String.class,
@@ -38,6 +41,11 @@ final class JavaSerialization {
           Long.class,
           Float.class,
           Double.class,
+          UUID.class,
+          Date.class,
+          Locale.class,
+          Currency.class,
+          URI.class,
           Enum.class,
           Object.class,
           Map.Entry.class);
@@ -104,6 +112,7 @@ final class JavaSerialization {
     if (type == null
         || type.isPrimitive()
         || HARMLESS.contains(type)
+        || type.getPackageName().equals("java.time")
         || EventBus.DEFAULT_SERIALIZABLE_CHECKER.apply(type.getName())
         || (configured != null
             && configured.checkInput(info) == ObjectInputFilter.Status.ALLOWED)) {

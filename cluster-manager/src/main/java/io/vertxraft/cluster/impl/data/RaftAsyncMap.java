@@ -1,5 +1,7 @@
 package io.vertxraft.cluster.impl.data;
 
+import static io.vertxraft.impl.text.Text.format;
+
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertxraft.coordination.CoordinationException;
@@ -61,7 +63,8 @@ public final class RaftAsyncMap<K, V> implements AsyncMap<K, V> {
         key,
         bytes -> {
           Op.Put op =
-              new Op.Put(name, bytes, codec.encode(value), ttlMs, condition.get(), returnsValue);
+              new Op.Put(
+                  name, bytes, codec.encodeReadable(value), ttlMs, condition.get(), returnsValue);
           return calls.write(new Id(name, bytes), (long) bytes.length() + op.value().length(), op);
         });
   }
@@ -88,6 +91,20 @@ public final class RaftAsyncMap<K, V> implements AsyncMap<K, V> {
   @SuppressWarnings("unchecked")
   private V value(Bytes bytes) {
     return (V) codec.decode(bytes);
+  }
+
+  /** Decodes the value that a write has displaced. Any other reason would promise no effect. */
+  private V previous(Reply reply) {
+    try {
+      return value(reply.bytes());
+    } catch (CoordinationException e) {
+      throw new CoordinationException(
+          CoordinationException.Reason.OUTCOME_UNKNOWN,
+          format(
+              "map '%s' was changed, but the previous value is unreadable: %s",
+              name, e.getMessage()),
+          e);
+    }
   }
 
   @Override
@@ -118,7 +135,7 @@ public final class RaftAsyncMap<K, V> implements AsyncMap<K, V> {
 
   @Override
   public Future<V> remove(K key) {
-    return delete(key, () -> Condition.ALWAYS, true).map(reply -> value(reply.bytes()));
+    return delete(key, () -> Condition.ALWAYS, true).map(this::previous);
   }
 
   @Override
@@ -133,7 +150,7 @@ public final class RaftAsyncMap<K, V> implements AsyncMap<K, V> {
 
   @Override
   public Future<V> replace(K key, V value, long ttl) {
-    return write(key, value, ttl, () -> Condition.PRESENT, true).map(reply -> value(reply.bytes()));
+    return write(key, value, ttl, () -> Condition.PRESENT, true).map(this::previous);
   }
 
   @Override

@@ -63,6 +63,16 @@ public final class ValueCodec {
     }
   }
 
+  /** Encodes a value to be stored, and refuses one that this node could not read back. */
+  Bytes encodeReadable(Object value) {
+    Bytes bytes = encode(value);
+    byte tag = bytes.toBuffer().getByte(0);
+    if (tag == SERIALIZABLE || tag == CLUSTER_SERIALIZABLE) {
+      decode(bytes);
+    }
+    return bytes;
+  }
+
   private static Buffer tag(char tag) {
     return Buffer.buffer().appendByte((byte) tag);
   }

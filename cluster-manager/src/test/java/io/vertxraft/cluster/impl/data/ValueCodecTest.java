@@ -10,11 +10,18 @@ import io.vertxraft.coordination.impl.codec.Bytes;
 import java.io.ObjectInputStream;
 import java.io.Serializable;
 import java.math.BigDecimal;
+import java.net.URI;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Currency;
+import java.util.Date;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -103,5 +110,20 @@ class ValueCodecTest {
     }
     assertThatThrownBy(() -> codec.encode(new Box(new Object())))
         .hasMessageContaining("NotSerializableException");
+  }
+
+  @Test
+  void valueTypesOfTheJdkNeedNoListing() {
+    ValueCodec strict = new ValueCodec(List.of());
+    for (Object value :
+        List.of(
+            new UUID(1, 2),
+            Date.from(Instant.EPOCH),
+            Instant.EPOCH.atZone(ZoneId.of("Europe/Berlin")),
+            Locale.GERMANY,
+            Currency.getInstance("EUR"),
+            URI.create("urn:tea"))) {
+      assertThat(strict.decode(strict.encodeReadable(value))).isEqualTo(value);
+    }
   }
 }
