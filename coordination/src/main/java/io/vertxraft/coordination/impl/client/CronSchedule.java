@@ -2,10 +2,16 @@ package io.vertxraft.coordination.impl.client;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import com.cronutils.model.Cron;
 import com.cronutils.model.CronType;
 import com.cronutils.model.definition.CronDefinitionBuilder;
+import com.cronutils.model.field.CronFieldName;
+import com.cronutils.model.field.expression.Always;
+import com.cronutils.model.field.expression.FieldExpression;
+import com.cronutils.model.field.expression.QuestionMark;
 import com.cronutils.model.time.ExecutionTime;
 import com.cronutils.parser.CronParser;
+import io.vertxraft.logging.Logs;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -13,7 +19,10 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.zone.ZoneOffsetTransition;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -36,22 +45,47 @@ public final class CronSchedule implements Schedule {
   /** A number that is a value, not a step or an ordinal. */
   private static final Pattern VALUE = Pattern.compile("(?<![/#\\d])\\d{1,9}");
 
-  private final ExecutionTime times;
+  private static final Pattern RANGE = Pattern.compile("(\\d+)-(\\d+)");
+  private static final int DAY = 3;
+  private static final int WEEKDAY = 5;
+
+  private static final Map<String, String> NICKNAMES =
+      Map.of(
+          "@yearly",
+          "0 0 1 1 *",
+          "@annually",
+          "0 0 1 1 *",
+          "@monthly",
+          "0 0 1 * *",
+          "@weekly",
+          "0 0 * * 0",
+          "@daily",
+          "0 0 * * *",
+          "@midnight",
+          "0 0 * * *",
+          "@hourly",
+          "0 * * * *");
+
+  /** The schedule is due whenever one of these is. */
+  private final List<ExecutionTime> times;
+
   private final ZoneId zone;
 
-  private CronSchedule(ExecutionTime times, ZoneId zone) {
+  private CronSchedule(List<ExecutionTime> times, ZoneId zone) {
     this.times = times;
     this.zone = zone;
   }
 
   /**
-   * Parses an expression of five fields, or of six if the first is the second.
+   * Parses an expression of five fields, of six if the first is the second, or a nickname such as
+   * {@code @daily}.
    *
    * @throws IllegalArgumentException naming the job, the expression and the mistake
    */
   public static CronSchedule parse(String job, String expression, String zone) {
     String start = format("job '%s': '%s'", job, expression);
-    List<String> parts = List.of(expression.strip().split("\\s+", -1));
+    String text = NICKNAMES.getOrDefault(expression.strip().toLowerCase(Locale.ROOT), expression);
+    List<String> parts = List.of(text.strip().split("\\s+", -1));
     if (parts.size() != FIELDS.size() && parts.size() != FIELDS.size() - 1) {
       throw new IllegalArgumentException(
           format(
@@ -70,14 +104,11 @@ public final class CronSchedule implements Schedule {
         }
       }
     }
-    CronType type = parts.size() == FIELDS.size() ? CronType.SPRING53 : CronType.UNIX;
     ZoneId zoneId = zone(job, zone);
     CronSchedule schedule;
     long firstMs;
     try {
-      CronParser parser = new CronParser(CronDefinitionBuilder.instanceDefinitionFor(type));
-      schedule =
-          new CronSchedule(ExecutionTime.forCron(parser.parse(String.join(" ", parts))), zoneId);
+      schedule = new CronSchedule(times(start, parts), zoneId);
       firstMs = schedule.nextMs(0);
     } catch (RuntimeException e) {
       throw new IllegalArgumentException(format("%s is invalid: %s", start, e.getMessage()), e);
@@ -86,6 +117,63 @@ public final class CronSchedule implements Schedule {
       throw new IllegalArgumentException(start + " is never due: correct the day or the month");
     }
     return schedule;
+  }
+
+  /**
+   * Parses both forms with one grammar. Existing jobs rely on one difference: given a day and a
+   * weekday, five fields need either, as in crontab, and six need both, as in Spring.
+   */
+  private static List<ExecutionTime> times(String start, List<String> parts) {
+    boolean hasSeconds = parts.size() == FIELDS.size();
+    List<String> fields = new ArrayList<>(parts);
+    if (!hasSeconds) {
+      fields.add(0, "0");
+    }
+    Cron cron = cron(fields);
+    if (descends(cron, CronFieldName.DAY_OF_MONTH) || descends(cron, CronFieldName.MONTH)) {
+      String problem =
+          "a descending range of days or months matches only its start: split it in two";
+      if (!hasSeconds) {
+        throw new IllegalArgumentException(problem);
+      }
+      warn(start + ": " + problem);
+    }
+    if (restricts(cron, CronFieldName.DAY_OF_MONTH) && restricts(cron, CronFieldName.DAY_OF_WEEK)) {
+      if (!hasSeconds) {
+        return List.of(ignoring(DAY, fields), ignoring(WEEKDAY, fields));
+      }
+      warn(
+          start
+              + " is due only when both the day and the weekday match: omit the second if either suffices");
+    }
+    return List.of(ExecutionTime.forCron(cron));
+  }
+
+  private static Cron cron(List<String> fields) {
+    return new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.SPRING53))
+        .parse(String.join(" ", fields));
+  }
+
+  private static ExecutionTime ignoring(int field, List<String> fields) {
+    List<String> others = new ArrayList<>(fields);
+    others.set(field, "*");
+    return ExecutionTime.forCron(cron(others));
+  }
+
+  private static boolean restricts(Cron cron, CronFieldName field) {
+    FieldExpression values = cron.retrieve(field).getExpression();
+    return !(values instanceof Always || values instanceof QuestionMark);
+  }
+
+  private static boolean descends(Cron cron, CronFieldName field) {
+    return RANGE
+        .matcher(cron.retrieve(field).getExpression().asString())
+        .results()
+        .anyMatch(range -> Integer.parseInt(range.group(1)) > Integer.parseInt(range.group(2)));
+  }
+
+  private static void warn(String message) {
+    Logs.of(CronSchedule.class).log(System.Logger.Level.WARNING, message);
   }
 
   private static ZoneId zone(String job, String zone) {
@@ -100,12 +188,22 @@ public final class CronSchedule implements Schedule {
 
   @Override
   public long lastMs(long atMs) {
-    return times.lastExecution(localAt(atMs).plusSeconds(1)).map(this::dueMs).orElse(0L);
+    ZonedDateTime end = localAt(atMs).plusSeconds(1);
+    return times.stream()
+        .flatMap(one -> one.lastExecution(end).stream())
+        .mapToLong(this::dueMs)
+        .max()
+        .orElse(0L);
   }
 
   @Override
   public long nextMs(long afterMs) {
-    return times.nextExecution(localAt(afterMs)).map(this::dueMs).orElse(Long.MAX_VALUE);
+    ZonedDateTime start = localAt(afterMs);
+    return times.stream()
+        .flatMap(one -> one.nextExecution(start).stream())
+        .mapToLong(this::dueMs)
+        .min()
+        .orElse(Long.MAX_VALUE);
   }
 
   /** Returns the latest local time, in whole seconds, that the zone has reached by an instant. */

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.OffsetDateTime;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CronScheduleTest {
   private static long ms(String time) {
@@ -80,8 +82,28 @@ class CronScheduleTest {
         .hasMessage("job 'report': '0 25 * * *' asks for hour 25; expected 0 to 23");
     assertThatThrownBy(() -> berlin("0 3 *")).hasMessageContaining("has 3 fields");
     assertThatThrownBy(() -> berlin("0 3 * * SOON")).hasMessageContaining("is invalid");
+    assertThatThrownBy(() -> berlin("0 3 1 NOV-FEB *")).hasMessageContaining("descending range");
     assertThatThrownBy(() -> berlin("0 3 30 2 *")).hasMessageContaining("is never due");
     assertThatThrownBy(() -> CronSchedule.parse("report", "0 3 * * *", "Berlin"))
         .hasMessageContaining("time zone 'Berlin' is unknown");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0 0 * * SUN-THU, 2027-01-03",
+    "0 0 0 * * SUN-THU, 2027-01-03",
+    "0 0 L * *, 2027-01-31",
+    "0 0 ? * FRI#2, 2027-01-08",
+    "@daily, 2027-01-02",
+    "@weekly, 2027-01-03",
+    "0 0 13 * FRI, 2027-01-08",
+    "0 0 5 * FRI, 2027-01-05",
+    "0 0 */1 * FRI, 2027-01-08",
+    "0 0 30 2 MON, 2027-02-01",
+    "0 0 0 13 * FRI, 2027-08-13"
+  })
+  void bothFormsHaveOneSyntaxAndKeepTheirMeaning(String expression, String day) {
+    assertThat(CronSchedule.parse("report", expression, "UTC").nextMs(ms("2027-01-01T12:00Z")))
+        .isEqualTo(ms(day + "T00:00Z"));
   }
 }
