@@ -49,6 +49,8 @@ abstract class ClusterTestBase {
 
   /** Returns options with the shortest session that the voters accept. */
   CoordinationOptions shortLived() {
-    return new CoordinationOptions(options).setSessionTimeoutMs(3 * ELECTION_TIMEOUT_MS);
+    return new CoordinationOptions(options)
+        .setSessionTimeoutMs(3 * ELECTION_TIMEOUT_MS)
+        .setStopTimeoutMs(0);
   }
 }

@@ -64,7 +64,8 @@ class ConfigurationTest extends ClusterTestBase {
             "voter 'n4' is not one of the members n1, n2, n3: correct it, or set raft.address to join");
     assertThatThrownBy(() -> start(voters.newCluster().setVoterId("n1")))
         .hasMessage("voter 'n1' needs a directory: one that forgets its vote breaks the group");
-    assertThatThrownBy(() -> start(voters.newCluster().setSessionTimeoutMs(1_000)))
+    assertThatThrownBy(
+            () -> start(voters.newCluster().setSessionTimeoutMs(1_000).setStopTimeoutMs(0)))
         .hasMessage(
             "sessionTimeoutMs is 1000, but must be at least 1500: three election timeouts of the group");
     assertThatThrownBy(() -> start(voters.newCluster().setSerializableClasses(List.of("*"))))

@@ -139,7 +139,8 @@ public final class Voters implements AutoCloseable {
         .setMembers(members)
         .setClusterName(UUID.randomUUID().toString())
         .setNodeName("test")
-        .setSessionTimeoutMs(60_000);
+        .setSessionTimeoutMs(60_000)
+        .setStopTimeoutMs(3_000);
   }
 
   @Override

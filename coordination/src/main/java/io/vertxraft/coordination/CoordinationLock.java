@@ -34,8 +34,9 @@ public interface CoordinationLock {
   /**
    * Releases this grant; it can never release a later one. Idempotent.
    *
-   * @return completes when the group has freed the lock or the session has ended. Fails after
-   *     {@link CoordinationOptions#getCallTimeoutMs()}, although the release is still retried
+   * @return completes when the group has freed the lock, the session has ended or is about to, or a
+   *     singleton of this node is stopping. Fails after {@link
+   *     CoordinationOptions#getCallTimeoutMs()}, although the release is still retried
    */
   Future<Void> release();
 }

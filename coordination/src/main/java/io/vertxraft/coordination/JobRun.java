@@ -8,7 +8,10 @@ import java.time.Instant;
 /** One run of a {@link ScheduledJob}. */
 @VertxGen
 public interface JobRun {
-  /** Returns the due time. It identifies the run: a repeated run has the same one. */
+  /**
+   * Returns the due time, or that of the request to run now. It identifies the run: a repeated run
+   * has the same one.
+   */
   @GenIgnore(GenIgnore.PERMITTED_TYPE)
   Instant time();
 

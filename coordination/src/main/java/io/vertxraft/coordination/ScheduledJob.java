@@ -4,6 +4,7 @@ import io.vertx.codegen.annotations.Fluent;
 import io.vertx.codegen.annotations.Nullable;
 import io.vertx.codegen.annotations.VertxGen;
 import io.vertx.core.Future;
+import java.util.List;
 import java.util.function.Function;
 
 /**
@@ -23,19 +24,66 @@ public interface ScheduledJob {
   @Fluent
   ScheduledJob cron(String expression, String zone);
 
-  /** Does not repeat a run whose node lost its session. By default such a run is repeated. */
+  /**
+   * Does not repeat a run whose node stopped or lost its session. By default such a run is
+   * repeated.
+   */
   @Fluent
   ScheduledJob atMostOnce();
 
   /**
+   * Limits the duration of a run, including its retries. At the limit the run becomes invalid, and
+   * has the stop timeout to complete before the next may start. It is not repeated.
+   *
+   * @param timeoutMs 0 for no limit, which is the default
+   * @throws IllegalArgumentException if it is negative
+   */
+  @Fluent
+  ScheduledJob timeoutMs(long timeoutMs);
+
+  /**
+   * Calls the task again after a failure, on the same node and with the same token.
+   *
+   * @param count the number of further calls; 0 by default
+   * @param delayMs the pause before each
+   * @throws IllegalArgumentException if either is negative
+   */
+  @Fluent
+  ScheduledJob retries(int count, long delayMs);
+
+  /**
+   * Skips a run that would start more than this long after its due time.
+   *
+   * @param latenessMsMax 0 for no limit, which is the default
+   * @throws IllegalArgumentException if it is negative
+   */
+  @Fluent
+  ScheduledJob latenessMsMax(long latenessMsMax);
+
+  /**
    * Offers to run the job on this node, on the caller's context. A run is done when its future
-   * completes. A failure is logged, and the run is not repeated.
+   * completes. A failure is logged, and the run is not repeated unless it was interrupted.
    *
    * @return completes when the job is scheduled on this node
    * @throws IllegalStateException if there is no schedule, or it has been called before
    */
   <T> Future<Void> run(Function<JobRun, Future<@Nullable T>> task);
 
-  /** Starts no more runs here, and waits up to the stop timeout for the current one. Idempotent. */
+  /**
+   * Starts no more runs here, and waits up to the stop timeout for the current one, which counts as
+   * interrupted unless it succeeds by then. Idempotent.
+   */
   Future<Void> cancel();
+
+  /**
+   * Requests an extra run on any node that has the job, after the current run. Requests that are
+   * waiting count as one.
+   *
+   * @return completes when the group has the request; fails with {@code INVALID} if no node has
+   *     ever scheduled the job
+   */
+  Future<Void> runNow();
+
+  /** Returns the last ten runs on all nodes, newest first. */
+  Future<List<JobRecord>> lastRuns();
 }

@@ -45,7 +45,8 @@ class CoordinationTest {
         new CoordinationOptions()
             .setClusterName(cluster)
             .setNodeName(name)
-            .setSessionTimeoutMs(600_000);
+            .setSessionTimeoutMs(600_000)
+            .setStopTimeoutMs(3_000);
     Coordination node =
         CoordinationImpl.owning(owner, CoordinationHost.development(options, false));
     result(node.whenReady());
@@ -421,5 +422,31 @@ class CoordinationTest {
 
     assertThat(runs).isSorted().doesNotHaveDuplicates();
     assertThatThrownBy(() -> a.job("x").run(task)).hasMessageContaining("call cron first");
+  }
+
+  @Test
+  void aRunThatClosingVertxBreaksIsRepeatedAndRecorded() {
+    Vertx other = Vertx.vertx();
+    ScheduledJob job = node(other, "c").job("report").cron("0 0 29 2 *", "UTC");
+    result(
+        job.run(
+            run -> {
+              Future<Void> sleep = other.timer(600_000);
+              events.add("c " + run.time());
+              return sleep;
+            }));
+    result(job.runNow());
+    until(() -> events.size() == 1);
+    ScheduledJob next = b.job("report").cron("0 0 29 2 *", "UTC");
+    result(next.run(run -> Future.succeededFuture(events.add("b " + run.time()))));
+
+    result(other.close());
+
+    until(() -> result(next.lastRuns()).get(0).outcome() == JobOutcome.SUCCEEDED);
+    assertThat(result(next.lastRuns()))
+        .extracting(run -> run.nodeName() + " " + run.time())
+        .containsExactly(events.get(1), events.get(0));
+    assertThat(Outcomes.failure(b.job("x").runNow(), Reason.INVALID)).contains("is unknown");
+    assertThatThrownBy(() -> next.timeoutMs(-1)).hasMessageContaining("timeoutMs is -1");
   }
 }

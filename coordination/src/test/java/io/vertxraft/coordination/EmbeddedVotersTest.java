@@ -37,7 +37,8 @@ class EmbeddedVotersTest {
   }
 
   private static CoordinationOptions group(int voters) {
-    CoordinationOptions options = new CoordinationOptions().setSessionTimeoutMs(60_000);
+    CoordinationOptions options =
+        new CoordinationOptions().setSessionTimeoutMs(60_000).setStopTimeoutMs(3_000);
     for (int i = 1; i <= voters; i++) {
       options.addMember(new Member("n" + i, "127.0.0.1", FreePorts.next()));
     }

@@ -63,6 +63,17 @@ enum InjectedBug {
       4,
       edit("coordination.impl.state.Revisions", "IndexGap.counterFloor(op.wallMs())", "0")),
 
+  SESSION_CLOSES_UNDER_A_LOCK(
+      Rule.STOP, 1, edit("coordination.impl.client.Locks", "holders.add(work);", "")),
+
+  INTERRUPTED_RUN_COUNTS_AS_FAILED(
+      Rule.STOP,
+      1,
+      edit(
+          "coordination.impl.client.ClaimedRun",
+          "stoppedAs != null || task.isStopping()",
+          "task.isStopping()")),
+
   /** The TTLs are static, so that replicas still agree after one has loaded a snapshot. */
   TTL_RESTARTS_WITH_EACH_LEADER(
       Rule.TTL,

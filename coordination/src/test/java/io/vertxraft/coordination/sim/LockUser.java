@@ -1,6 +1,7 @@
 package io.vertxraft.coordination.sim;
 
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertxraft.coordination.impl.client.Grant;
 import io.vertxraft.coordination.impl.client.LockRequest;
 import io.vertxraft.coordination.impl.codec.LockKind;
@@ -68,12 +69,24 @@ final class LockUser {
     Tenure tenure =
         new Tenure(new Operation<>(self.number, resource, acquire, true, calledNanos, run.now()));
     self.oracles.tenures.add(tenure);
+    Promise<Void> finished = Promise.promise();
+    self.oracles.stops.during(self, resource, finished.future());
+    // An operator's release ends the work too, unlike the end of the session.
+    grant
+        .lost()
+        .onSuccess(
+            lost -> {
+              if (session == self.client.sessionId()) {
+                finished.tryComplete();
+              }
+            });
     return self.delay(self.random.exponential(self.random.chance(0.1) ? 1_000 : 60))
         .compose(
             over -> {
               if (grant.isValid()) {
                 tenure.trustedNanos = run.now();
               }
+              finished.tryComplete();
               return grant.release();
             })
         .onSuccess(

@@ -17,6 +17,7 @@ final class Oracles {
   final LockOracle locks;
   final MapOracle maps;
   final JobOracle jobs;
+  final StopOracle stops;
   final RegistrationOracle registrations;
   final HistoryRecorder<RegisterModel.Input<Bytes>, Object> mapHistory;
   final List<LockUser.Tenure> tenures = new ArrayList<>();
@@ -29,6 +30,7 @@ final class Oracles {
     locks = new LockOracle(run, replay, sessions);
     maps = new MapOracle(run, replay);
     jobs = new JobOracle(run);
+    stops = new StopOracle(run);
     registrations = new RegistrationOracle(run, replay);
     mapHistory = new HistoryRecorder<>(run::now);
     replay.observe(sessions::observe);

@@ -18,6 +18,8 @@ enum Rule {
   TTL,
   /** Each due time of a job is done once. */
   JOB,
+  /** A node that stops gives its work the stop timeout, and no interrupted run counts as done. */
+  STOP,
   /** Equal logs give equal replies and snapshots, also after a snapshot is restored. */
   REPLICAS,
   /** The histories of locks and map entries are linearizable. */

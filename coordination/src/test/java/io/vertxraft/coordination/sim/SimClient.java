@@ -33,6 +33,9 @@ final class SimClient {
   private long pausedUntilNanos = Long.MIN_VALUE;
   private boolean leaving;
 
+  /** Whether the client has been told to close. */
+  boolean closing;
+
   /** The number of loops whose current round has not completed. */
   private int busy;
 
@@ -151,6 +154,7 @@ final class SimClient {
     @Override
     public void sessionLost() {
       oracles.sessions.ended(SimClient.this, session);
+      oracles.stops.ended(SimClient.this, session);
     }
   }
 
@@ -188,7 +192,12 @@ final class SimClient {
 
   void leave() {
     leaving = true;
-    scheduler.execute(() -> client.close().onComplete(done -> run.reached(Mark.CLIENT_LEFT)));
+    oracles.stops.leaves(this);
+    scheduler.execute(
+        () -> {
+          closing = true;
+          client.close().onComplete(done -> run.reached(Mark.CLIENT_LEFT));
+        });
   }
 
   boolean isDead() {

@@ -36,7 +36,6 @@ public final class OwnRegistrations implements ClientListener {
   private final RaftScheduler scheduler;
   private final Consumer<String> changed;
   private final Map<String, Set<RegistrationInfo>> consumers = new HashMap<>();
-  private final Set<Promise<Void>> removals = new LinkedHashSet<>();
   private List<Change> unsent = new ArrayList<>();
   private Set<String> unreported = new LinkedHashSet<>();
   private Promise<Void> reported;
@@ -80,7 +79,7 @@ public final class OwnRegistrations implements ClientListener {
   }
 
   /**
-   * Removes a consumer. Succeeds when the group has done so, or when the session is suspended:
+   * Removes a consumer. Succeeds when the group has done so, or when singletons are told to stop:
    * verticles must be able to stop without a quorum. The removal is still sent then.
    */
   public Future<Void> remove(String address, RegistrationInfo info) {
@@ -91,12 +90,7 @@ public final class OwnRegistrations implements ClientListener {
     if (info.localOnly()) {
       return seenHere;
     }
-    Promise<Void> done = enqueue(false, address, info);
-    if (client.isSuspended() || client.sessionId() == 0) {
-      return seenHere;
-    }
-    removals.add(done);
-    return done.future().andThen(any -> removals.remove(done));
+    return client.unlessStopping(enqueue(false, address, info).future()).compose(done -> seenHere);
   }
 
   private boolean forget(String address, RegistrationInfo info) {
@@ -229,16 +223,10 @@ public final class OwnRegistrations implements ClientListener {
   }
 
   @Override
-  public void suspended() {
-    List.copyOf(removals).forEach(Promise::tryComplete);
-  }
-
-  @Override
   public void sessionLost() {
     if (closed == null && restored.future().isComplete()) {
       restored = Promise.promise();
     }
-    suspended();
   }
 
   /** Refuses further consumers, and fails those that the group does not acknowledge any more. */

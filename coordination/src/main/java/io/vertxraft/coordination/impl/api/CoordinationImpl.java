@@ -50,7 +50,7 @@ public final class CoordinationImpl implements Coordination {
   private static final Map<Vertx, Coordination> OF_MANAGERS = new ConcurrentHashMap<>();
   private static final long UNDEPLOY_POLL_MS = 10;
 
-  /** How long {@code withLock} delays its result for the release to be acknowledged. */
+  /** How long {@code withLock} or an undeployment waits for a release to be acknowledged. */
   private static final long RELEASE_WAIT_MS = 1_000;
 
   private final Vertx vertx;
@@ -75,7 +75,7 @@ public final class CoordinationImpl implements Coordination {
   public static Coordination owning(Vertx vertx, CoordinationHost host) {
     CoordinationImpl coordination = new CoordinationImpl(vertx, host, true);
     if (Callers.isVerticle()) {
-      CloseHook.addToCallingVerticle(host::close, host.closed());
+      coordination.closeWithVerticle();
     } else {
       coordination.closeWithVertx();
       StopSequence.of(vertx).add(Phase.CLIENTS, host::close, host.closed());
@@ -113,6 +113,23 @@ public final class CoordinationImpl implements Coordination {
           "this Vert.x is not clustered with a RaftClusterManager: use Coordination.create");
     }
     return coordination;
+  }
+
+  /** The undeployment waits for the work and for a voter, but not for a group that is silent. */
+  private void closeWithVerticle() {
+    Promise<Void> proceed = Promise.promise();
+    host.closed().onComplete(done -> proceed.tryComplete());
+    StopSequence stop = StopSequence.of(vertx);
+    Runnable hook =
+        () -> {
+          if (host.options().getVoterId() == null) {
+            host.run(CoordinationClient::closeActivities)
+                .compose(stopped -> StopSequence.after(RELEASE_WAIT_MS))
+                .onComplete(late -> proceed.tryComplete());
+          }
+          stop.add(Phase.CLIENTS, host::closed, host.close());
+        };
+    CloseHook.addToCallingVerticle(hook, proceed.future());
   }
 
   /** Vert.x runs its close hooks before it stops the verticles, which may still use the session. */

@@ -6,30 +6,64 @@ import static java.util.Objects.requireNonNull;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.VertxException;
+import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.internal.VertxInternal;
+import io.vertxraft.Consistency;
+import io.vertxraft.coordination.CoordinationException;
+import io.vertxraft.coordination.CoordinationException.Reason;
+import io.vertxraft.coordination.JobOutcome;
+import io.vertxraft.coordination.JobRecord;
 import io.vertxraft.coordination.JobRun;
 import io.vertxraft.coordination.ScheduledJob;
+import io.vertxraft.coordination.impl.client.CoordinationClient;
 import io.vertxraft.coordination.impl.client.CronSchedule;
 import io.vertxraft.coordination.impl.client.Grant;
 import io.vertxraft.coordination.impl.client.JobRunner;
+import io.vertxraft.coordination.impl.client.JobSettings;
 import io.vertxraft.coordination.impl.client.Schedule;
+import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Protocol;
+import io.vertxraft.coordination.impl.codec.Query;
+import io.vertxraft.coordination.impl.codec.Views;
 import io.vertxraft.coordination.impl.host.Callers;
 import io.vertxraft.impl.context.Contexts;
+import io.vertxraft.impl.context.StopSequence;
 import java.time.Instant;
+import java.util.List;
 import java.util.function.Function;
 
 /** A job whose runs happen on a context of the application. */
 final class JobImpl implements ScheduledJob {
+  private static final int SCHEDULE_CHARS_MAX = 300;
+
   private final CoordinationImpl owner;
   private final String name;
   private final ActivityHandle handle;
   private volatile Schedule schedule;
+  private volatile String scheduleText;
   private volatile boolean atMostOnce;
+  private volatile long timeoutMs;
+  private volatile int retries;
+  private volatile long retryDelayMs;
+  private volatile long latenessMsMax;
 
   JobImpl(CoordinationImpl owner, String name) {
     this.owner = owner;
     this.name = name;
     this.handle = new ActivityHandle(owner);
+  }
+
+  private record Recorded(
+      Instant time, String nodeName, JobOutcome outcome, long durationMs, String failure)
+      implements JobRecord {
+    static JobRecord of(Views.Run run) {
+      return new Recorded(
+          Instant.ofEpochMilli(run.timeMs()),
+          run.nodeName(),
+          run.outcome(),
+          run.durationMs(),
+          run.failure());
+    }
   }
 
   private final class Run implements JobRun {
@@ -67,6 +101,11 @@ final class JobImpl implements ScheduledJob {
     schedule =
         CronSchedule.parse(
             name, requireNonNull(expression, "expression"), requireNonNull(zone, "zone"));
+    String text = expression.strip().replaceAll("\\s+", " ") + " " + zone;
+    scheduleText =
+        text.length() <= SCHEDULE_CHARS_MAX
+            ? text
+            : text.substring(0, SCHEDULE_CHARS_MAX) + "... " + text.hashCode();
     return this;
   }
 
@@ -77,36 +116,134 @@ final class JobImpl implements ScheduledJob {
   }
 
   @Override
+  public ScheduledJob timeoutMs(long timeoutMs) {
+    this.timeoutMs = checked("timeoutMs", timeoutMs);
+    return this;
+  }
+
+  @Override
+  public ScheduledJob retries(int count, long delayMs) {
+    checked("the count of retries", count);
+    retryDelayMs = checked("delayMs", delayMs);
+    retries = count;
+    return this;
+  }
+
+  @Override
+  public ScheduledJob latenessMsMax(long latenessMsMax) {
+    this.latenessMsMax = checked("latenessMsMax", latenessMsMax);
+    return this;
+  }
+
+  private long checked(String what, long value) {
+    if (value < 0) {
+      throw new IllegalArgumentException(
+          format("job '%s': %s is %d; expected 0 or more", name, what, value));
+    }
+    return Math.min(value, Protocol.DURATION_MS_MAX);
+  }
+
+  @Override
   public <T> Future<Void> run(Function<JobRun, Future<T>> task) {
     requireNonNull(task, "task");
-    Schedule times = schedule;
-    boolean once = atMostOnce;
-    if (times == null) {
+    JobSettings settings =
+        new JobSettings(
+            name,
+            schedule,
+            scheduleText,
+            atMostOnce,
+            timeoutMs,
+            retries,
+            retryDelayMs,
+            latenessMsMax);
+    if (settings.schedule() == null) {
       throw new IllegalStateException(format("job '%s' has no schedule: call cron first", name));
     }
     handle.claim(format("job '%s'", name));
     Context context = Contexts.longLived(owner.vertx());
+    StopSequence stop = StopSequence.of(owner.vertx());
     JobRunner.Task onContext =
-        (dueMs, grant) ->
-            owner.host().adopt(Callers.run(context, () -> perform(task, new Run(dueMs, grant))));
+        new JobRunner.Task() {
+          @Override
+          public Future<Void> run(long dueMs, Grant grant) {
+            return owner
+                .host()
+                .adopt(Callers.run(context, () -> perform(task, new Run(dueMs, grant))));
+          }
+
+          @Override
+          public boolean isStopping() {
+            // Vert.x may close the clients that a run uses before it calls the job's hook.
+            return stop.isStarted()
+                || ((ContextInternal) context).closeFuture().isClosed()
+                || ((VertxInternal) owner.vertx()).closeFuture().isClosed();
+          }
+        };
     return Callers.bind(
         owner.vertx(),
         handle.start(
             client -> {
               Protocol.checkName("job name", name);
-              return client.job(name, times, once, onContext);
+              return client.job(settings, onContext);
             }));
   }
 
   private <T> Future<T> perform(Function<JobRun, Future<T>> task, Run run) {
     // The application's context may have been busy for longer than the session lasted.
     return run.grant.hasEnded()
-        ? Future.failedFuture(new VertxException("the session ended before the run started", true))
+        ? Future.failedFuture(new VertxException("the claim ended before the run started", true))
         : task.apply(run);
   }
 
   @Override
   public Future<Void> cancel() {
     return Callers.bind(owner.vertx(), handle.close());
+  }
+
+  @Override
+  public Future<Void> runNow() {
+    Op request = new Op.RequestRun(owner.cluster(), name, System.currentTimeMillis());
+    return whenReady(client -> client.submit(request))
+        .map(
+            reply -> {
+              if (!reply.isOk()) {
+                throw new CoordinationException(
+                    Reason.INVALID,
+                    format("job '%s' is unknown: schedule it on a node first", name));
+              }
+              return null;
+            });
+  }
+
+  @Override
+  public Future<List<JobRecord>> lastRuns() {
+    return whenReady(
+            client -> {
+              Protocol.checkName("job name", name);
+              if (client.formatVersion() == 0) {
+                throw Protocol.notFinalized();
+              }
+              return client.readAll(
+                  Consistency.LINEARIZABLE, new Query.Runs(owner.cluster(), name));
+            })
+        .map(
+            page ->
+                page.items().stream()
+                    .flatMap(job -> job.runs().stream())
+                    .map(Recorded::of)
+                    .toList());
+  }
+
+  /** A node with a session knows the format version, and has sent the first claims of its jobs. */
+  private <T> Future<T> whenReady(Function<CoordinationClient, Future<T>> call) {
+    return owner
+        .host()
+        .call(
+            owner.vertx(),
+            name.length(),
+            client ->
+                client.sessionId() != 0
+                    ? call.apply(client)
+                    : client.whenReady().compose(ready -> call.apply(client)));
   }
 }

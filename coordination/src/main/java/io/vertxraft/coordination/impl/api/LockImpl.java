@@ -56,7 +56,7 @@ final class LockImpl implements CoordinationLock {
     released = true;
     return owner.run(
         client -> {
-          Future<Void> freed = grant.release();
+          Future<Void> freed = client.unlessStopping(grant.release());
           if (freed.isComplete()) {
             return freed;
           }

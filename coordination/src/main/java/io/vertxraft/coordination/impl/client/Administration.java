@@ -88,6 +88,16 @@ public final class Administration {
     return apply(new Op.ForgetJob(cluster, job)).map(Reply::status);
   }
 
+  /** Requests an extra run of a job; see {@link Op.RequestRun}. */
+  public Future<Reply.Status> runNow(String cluster, String job, long wallMs) {
+    return apply(new Op.RequestRun(cluster, job, wallMs)).map(Reply::status);
+  }
+
+  /** Tells the run of a job to stop; see {@link Op.EndRun}. */
+  public Future<Reply.Status> endRun(String cluster, String job, long token) {
+    return apply(new Op.EndRun(cluster, job, token)).map(Reply::status);
+  }
+
   /** See {@link Op.SetQuota}. */
   public Future<Void> setQuota(String cluster, String map, long bytesMax) {
     return apply(new Op.SetQuota(cluster, map, bytesMax)).mapEmpty();

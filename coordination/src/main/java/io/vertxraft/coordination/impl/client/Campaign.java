@@ -136,6 +136,7 @@ public final class Campaign implements ClientListener, Activity {
     run = null;
     Promise<Void> mine = Promise.promise();
     stopping = mine;
+    client.waits().skipUntil(mine.future());
     RaftScheduler.Timer overdue =
         client.after(client.settings().stopTimeoutMs(), () -> overdue(mine));
     candidate

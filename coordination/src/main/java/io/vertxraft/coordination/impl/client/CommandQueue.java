@@ -36,6 +36,9 @@ final class CommandQueue {
   private static final int BATCHES_IN_FLIGHT_MAX = 16;
   private static final int BATCH_BYTES = 256 * 1024;
 
+  /** Leaves room for two calls that join the last one, and for reading the revision. */
+  private static final int BATCH_OPS = Protocol.BATCH_OPS_MAX - 3;
+
   /** A submitted operation. */
   static final class Call {
     private final Op op;
@@ -43,6 +46,7 @@ final class CommandQueue {
     private final Promise<Reply> reply = Promise.promise();
     private boolean sent;
     private boolean askedForFormat;
+    private boolean joinsPrevious;
 
     private Call(Op op, long deadlineNanos) {
       this.op = op;
@@ -121,6 +125,15 @@ final class CommandQueue {
       requestFlush();
     }
     return call;
+  }
+
+  /** Submits three operations for one log entry, and returns the reply to the last. */
+  Future<Reply> submitTogether(Op first, Op second, Op third) {
+    submit(first);
+    submit(second).joinsPrevious = true;
+    Call last = submit(third);
+    last.joinsPrevious = true;
+    return last.reply();
   }
 
   /** Starts to use a session, and returns the reply to its hello. */
@@ -209,9 +222,10 @@ final class CommandQueue {
     int values = 0;
     while (!waiting.isEmpty()
         && fitsFormat(waiting.peek())
-        && batch.size() < Protocol.BATCH_OPS_MAX - 1
-        && values < Protocol.BATCH_VALUES_MAX
-        && out.length() < BATCH_BYTES) {
+        && (waiting.peek().joinsPrevious
+            || (batch.size() < BATCH_OPS
+                && values < Protocol.BATCH_VALUES_MAX
+                && out.length() < BATCH_BYTES))) {
       Call call = waiting.poll();
       if (!call.isDone()) {
         add.accept(call);

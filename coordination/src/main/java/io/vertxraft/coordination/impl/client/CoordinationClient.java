@@ -52,6 +52,7 @@ public final class CoordinationClient {
   private final SessionKeeper keeper;
   private final EventFeed feed;
   private final Locks locks = new Locks(this);
+  private final GroupWaits waits = new GroupWaits(this);
   private final Promise<Void> closed = Promise.promise();
 
   /** Why new calls are refused; null while the client is open. */
@@ -82,6 +83,7 @@ public final class CoordinationClient {
     this.feed = new EventFeed(scheduler, settings, keeper, listeners);
     listeners.add(feed);
     listeners.add(locks);
+    listeners.add(waits);
     listeners.add(hooks);
     listeners.add(states);
   }
@@ -103,7 +105,7 @@ public final class CoordinationClient {
   private final class Hooks implements SessionKeeper.Owner, ClientListener {
     @Override
     public Future<Void> holdersStopped() {
-      return all(Activity::stopped);
+      return Future.join(all(Activity::stopped), locks.stopHolders()).mapEmpty();
     }
 
     @Override
@@ -253,8 +255,8 @@ public final class CoordinationClient {
   }
 
   /** Starts to compete for the runs of a job. Throws if the client is closed. */
-  public JobRunner job(String name, Schedule schedule, boolean atMostOnce, JobRunner.Task task) {
-    JobRunner job = add(new JobRunner(this, name, schedule, atMostOnce, task));
+  public JobRunner job(JobSettings options, JobRunner.Task task) {
+    JobRunner job = add(new JobRunner(this, options, task));
     feed.addJobs();
     job.step();
     return job;
@@ -285,14 +287,25 @@ public final class CoordinationClient {
     return Future.join(List.copyOf(activities).stream().map(action).toList()).mapEmpty();
   }
 
-  /** Ends all campaigns, jobs and watches, and keeps the session. */
+  /**
+   * Ends all campaigns, jobs and watches, and keeps the session. Terms, runs and the holders of
+   * locks have {@code stopTimeoutMs}; nothing waits for the group.
+   */
   public Future<Void> closeActivities() {
-    return all(Activity::close);
+    return Future.join(all(Activity::close), locks.stopHolders()).mapEmpty();
+  }
+
+  /**
+   * Succeeds with the group's answer to a removal or release, or as soon as waiting for it would
+   * use up the time that a singleton has to stop.
+   */
+  public Future<Void> unlessStopping(Future<?> answer) {
+    return waits.add(answer);
   }
 
   /**
    * Stops the activities, sends what has been submitted, and closes the session, which frees all
-   * that it holds. Succeeds after {@code leaveTimeoutMs} at the latest. Idempotent.
+   * that it holds. Waits for the group for at most {@code leaveTimeoutMs}. Idempotent.
    */
   public Future<Void> close() {
     return fail(new CoordinationException(Reason.CLOSED, "the coordination client is closed"));
@@ -305,12 +318,17 @@ public final class CoordinationClient {
     }
     refusal = why;
     endJoins(why);
-    Promise<Void> left = Promise.promise();
     Future<Void> stopped = closeActivities();
     locks.abandonAll(why);
+    stopped.onComplete(done -> leave(why));
+    return closed.future();
+  }
+
+  private void leave(CoordinationException why) {
+    Promise<Void> left = Promise.promise();
     RaftScheduler.Timer timer = after(settings.leaveTimeoutMs(), () -> leaveTimedOut(left));
-    stopped
-        .transform(done -> commands.idle())
+    commands
+        .idle()
         .transform(done -> left.future().isComplete() ? left.future() : keeper.close())
         .onComplete(done -> left.tryComplete());
     left.future()
@@ -324,7 +342,6 @@ public final class CoordinationClient {
               return disconnected;
             })
         .onComplete(done -> closed.complete());
-    return closed.future();
   }
 
   private void leaveTimedOut(Promise<Void> left) {
@@ -349,6 +366,10 @@ public final class CoordinationClient {
 
   CommandQueue commands() {
     return commands;
+  }
+
+  GroupWaits waits() {
+    return waits;
   }
 
   EventFeed feed() {

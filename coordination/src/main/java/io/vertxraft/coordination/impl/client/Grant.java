@@ -20,6 +20,8 @@ public final class Grant {
   /** Takes over the release of a revoked grant; null to release it at once. */
   private Runnable revoked;
 
+  private Runnable releasing = () -> {};
+
   /** Creates a grant; {@code free} sends the command that releases it. */
   Grant(RaftSession session, long token, Supplier<Future<?>> free) {
     this.session = session;
@@ -61,7 +63,13 @@ public final class Grant {
       released = free.get().otherwiseEmpty().mapEmpty();
       suspend();
     }
+    releasing.run();
     return released;
+  }
+
+  /** Sets what each {@link #release()} calls, even after the session has ended. */
+  void onRelease(Runnable handler) {
+    releasing = handler;
   }
 
   void onRevoked(Runnable handler) {

@@ -4,14 +4,18 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertxraft.Consistency;
 import io.vertxraft.RaftSession;
 import io.vertxraft.coordination.Coordination;
+import io.vertxraft.coordination.JobOutcome;
 import io.vertxraft.coordination.impl.codec.Event;
+import io.vertxraft.coordination.impl.codec.In;
 import io.vertxraft.coordination.impl.codec.Op;
+import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.codec.Reply;
+import io.vertxraft.coordination.impl.codec.Views;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.spi.RaftScheduler;
-import java.time.Instant;
 
 /**
  * Runs a job on this node whenever it wins the claim for the last due time. A run is identified by
@@ -24,19 +28,21 @@ public final class JobRunner implements ClientListener, Activity {
   private static final long SLEEP_MS_MAX = 10_000;
 
   private static final long RETRY_MS = 1_000;
-  private static final long VALIDITY_POLL_MS = 50;
 
   /** The work of a job. */
   @FunctionalInterface
   public interface Task {
     /** Performs a run; the future must complete on the client's context. */
     Future<Void> run(long dueMs, Grant grant);
+
+    /** Returns whether a shutdown has begun, which may break a run before the job is closed. */
+    default boolean isStopping() {
+      return false;
+    }
   }
 
   private final CoordinationClient client;
-  private final String name;
-  private final Schedule schedule;
-  private final boolean atMostOnce;
+  private final JobSettings job;
   private final Task task;
   private final long scheduledMs;
   private final Promise<Void> closed = Promise.promise();
@@ -45,105 +51,133 @@ public final class JobRunner implements ClientListener, Activity {
   /** The due time up to which this node has nothing to do, or -1. */
   private long settledMs = -1;
 
-  /** Whether a claim is in flight, or a run is waiting to start or in progress. */
-  private boolean busy;
+  /** The due time of the last run that has succeeded here, which the group may not have heard. */
+  private long succeededMs = -1;
+
+  private boolean claiming;
+
+  /** Whether a run may have been requested, interrupted or ended since the last claim was sent. */
+  private boolean changed = true;
 
   /** Whether another node's run was in progress, and the feed has not reported its end. */
   private boolean blocked;
 
-  private Grant grant;
+  private ClaimedRun run;
   private boolean closing;
 
-  JobRunner(
-      CoordinationClient client, String name, Schedule schedule, boolean atMostOnce, Task task) {
+  JobRunner(CoordinationClient client, JobSettings job, Task task) {
     this.client = client;
-    this.name = name;
-    this.schedule = schedule;
-    this.atMostOnce = atMostOnce;
+    this.job = job;
     this.task = task;
     this.scheduledMs = client.wallMillis();
   }
 
   void step() {
-    if (busy) {
+    if (run != null) {
       return;
     }
     stopTimer();
     if (closing) {
       finish();
-    } else if (client.session() != null && !blocked) {
+    } else if (client.session() != null && !blocked && !claiming && !task.isStopping()) {
       long nowMs = client.wallMillis();
-      long dueMs = schedule.lastMs(nowMs);
+      long dueMs = job.schedule().lastMs(nowMs);
       if (dueMs > settledMs) {
-        claim(dueMs);
+        claim(dueMs, dueMs <= scheduledMs);
+      } else if (changed && client.formatVersion() > 0) {
+        claim(0, false);
       } else {
-        timer = client.after(Math.min(SLEEP_MS_MAX, schedule.nextMs(nowMs) - nowMs), this::step);
+        timer =
+            client.after(Math.min(SLEEP_MS_MAX, job.schedule().nextMs(nowMs) - nowMs), this::step);
       }
     }
   }
 
-  private void claim(long dueMs) {
-    busy = true;
+  private void claim(long dueMs, boolean catchUp) {
+    claiming = true;
     // Set before the claim, because the feed can report the end of a run before the reply does.
     blocked = true;
+    boolean isFormat0 = client.formatVersion() == 0;
+    changed = isFormat0;
     RaftSession session = client.session();
+    Op.Claim claim = new Op.Claim(job.name(), dueMs, job.atMostOnce(), catchUp);
     client
-        .submit(new Op.Claim(name, dueMs, atMostOnce, dueMs <= scheduledMs))
+        .submit(isFormat0 ? claim : new Op.StartRun(claim, job.scheduleText()))
         .onComplete(
             (reply, cause) -> {
+              claiming = false;
               blocked &= cause == null && reply.status() == Reply.Status.BUSY;
-              if (cause == null && reply.status() == Reply.Status.GRANTED) {
-                Op.Done done = new Op.Done(name, reply.value());
-                grant = new Grant(session, reply.value(), () -> client.submit(done));
-                run(dueMs);
-                return;
-              }
-              busy = false;
-              if (cause != null && session == client.session() && !closing) {
+              if (session != client.session()) {
+                step();
+              } else if (cause == null) {
+                answered(dueMs, reply);
+              } else if (!closing) {
                 LOG.log(
                     System.Logger.Level.WARNING,
-                    format("job '%s' cannot be claimed: %s", name, cause.getMessage()));
+                    format("job '%s' cannot be claimed: %s", job.name(), cause.getMessage()));
+                changed = true;
                 timer = client.after(RETRY_MS, this::step);
-                return;
               }
-              if (cause == null && reply.status() == Reply.Status.UNMET) {
-                settledMs = dueMs;
-              }
-              step();
             });
   }
 
-  private void run(long dueMs) {
-    if (grant.hasEnded()) {
-      ran();
-    } else if (!grant.isValid()) {
-      // The reply was late, and another node may have claimed the run since.
-      client.after(VALIDITY_POLL_MS, () -> run(dueMs));
+  private void answered(long dueMs, Reply reply) {
+    if (reply.status() != Reply.Status.GRANTED) {
+      if (reply.status() == Reply.Status.UNMET) {
+        settledMs = Math.max(settledMs, dueMs);
+      }
+      step();
+    } else if (reply.bytes() == null) {
+      start(dueMs, false, reply.value());
     } else {
-      task.run(dueMs, grant)
-          .onComplete(
-              done -> {
-                if (done.failed()) {
-                  LOG.log(
-                      System.Logger.Level.WARNING,
-                      format("job '%s' has failed for %s", name, Instant.ofEpochMilli(dueMs)),
-                      done.cause());
-                }
-                if (done.succeeded() || !grant.hasEnded()) {
-                  // Otherwise the run was cut short with its session, and this node may claim it
-                  // again.
-                  settledMs = dueMs;
-                }
-                ran();
-              });
+      Views.Run granted = Views.Run.read(new In(reply.bytes()));
+      start(granted.timeMs(), granted.requested(), granted.token());
+      if (changed) {
+        checkForEnd(run);
+      }
     }
   }
 
-  private void ran() {
-    grant.release();
-    grant = null;
-    busy = false;
-    step();
+  private void start(long timeMs, boolean requested, long token) {
+    run = new ClaimedRun(client, job, task, timeMs, token);
+    run.ended()
+        .onSuccess(
+            outcome -> {
+              if (outcome == JobOutcome.SUCCEEDED && !requested) {
+                succeededMs = timeMs;
+              }
+              run = null;
+              step();
+            });
+    if (timeMs == succeededMs && !requested) {
+      run.end(JobOutcome.SUCCEEDED);
+    } else if (closing) {
+      run.end(JobOutcome.INTERRUPTED);
+    } else {
+      run.attempt(
+          requested || job.latenessMsMax() == 0 ? Long.MAX_VALUE : timeMs + job.latenessMsMax());
+    }
+  }
+
+  /** Stops a run if an operator has ended it. */
+  private void checkForEnd(ClaimedRun checked) {
+    if (checked == null || checked != run || client.formatVersion() == 0) {
+      return;
+    }
+    client
+        .readAll(Consistency.LINEARIZABLE, new Query.Runs(client.settings().cluster(), job.name()))
+        .onComplete(
+            page -> {
+              if (page.items().stream()
+                  .flatMap(all -> all.runs().stream())
+                  .anyMatch(
+                      each ->
+                          each.token() == checked.token()
+                              && each.outcome() == JobOutcome.STOPPING)) {
+                checked.stop(JobOutcome.ENDED);
+              }
+            },
+            cause -> client.after(RETRY_MS, () -> checkForEnd(checked)));
   }
 
   private void stopTimer() {
@@ -158,14 +192,15 @@ public final class JobRunner implements ClientListener, Activity {
     closed.tryComplete();
   }
 
-  /** Claims no more runs. A run that outlasts {@code stopTimeoutMs} keeps its claim. */
+  /**
+   * Claims no more runs. A run that does not succeed within {@code stopTimeoutMs} is interrupted.
+   */
   @Override
   public Future<Void> close() {
     if (!closing) {
       closing = true;
-      if (busy) {
-        stopTimer();
-        timer = client.after(client.settings().stopTimeoutMs(), closed::tryComplete);
+      if (run != null) {
+        run.stop(JobOutcome.INTERRUPTED);
       }
       step();
     }
@@ -178,36 +213,43 @@ public final class JobRunner implements ClientListener, Activity {
   }
 
   @Override
+  public Future<Void> stopped() {
+    return run == null ? Future.succeededFuture() : run.stopped();
+  }
+
+  @Override
   public void suspended() {
-    if (grant != null) {
-      grant.suspend();
+    if (run != null) {
+      run.suspended();
     }
   }
 
   @Override
   public void sessionLost() {
     blocked = false;
-    if (grant != null) {
-      grant.endWithSession();
+    if (run != null) {
+      run.sessionLost();
     }
   }
 
   @Override
   public void resync(long revision) {
-    unblock();
+    changedAt(revision);
   }
 
   @Override
   public void event(Event event) {
-    if (event instanceof Event.JobIdle idle && idle.job().equals(name)) {
-      unblock();
+    if (event instanceof Event.JobIdle idle && idle.job().equals(job.name())) {
+      changedAt(idle.revision());
     }
   }
 
-  private void unblock() {
-    if (blocked) {
-      blocked = false;
-      step();
+  private void changedAt(long revision) {
+    blocked = false;
+    changed = true;
+    if (run != null && revision > run.token()) {
+      checkForEnd(run);
     }
+    step();
   }
 }

@@ -1,5 +1,6 @@
 package io.vertxraft.coordination.impl.client;
 
+import io.vertx.core.Future;
 import io.vertxraft.Consistency;
 import io.vertxraft.coordination.CoordinationException;
 import io.vertxraft.coordination.impl.codec.Event;
@@ -8,8 +9,10 @@ import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.codec.Views;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** The lock requests of a client, from their submission until their release. */
@@ -18,6 +21,7 @@ final class Locks implements ClientListener {
 
   private final CoordinationClient client;
   private final Map<Long, LockRequest> requests = new LinkedHashMap<>();
+  private final Set<Work> holders = new LinkedHashSet<>();
   private long lastRequest;
 
   /** Identifies the latest resync, so that only its query is retried. */
@@ -40,8 +44,23 @@ final class Locks implements ClientListener {
       return request;
     }
     requests.put(op.request(), request);
+    if (kind == LockKind.LOCK) {
+      request.result().onSuccess(grant -> held(name, grant));
+    }
     request.start(timeoutMs);
     return request;
+  }
+
+  private void held(String name, Grant grant) {
+    Work work = new Work(client, "the holder of lock", name);
+    holders.add(work);
+    work.over().onComplete(done -> holders.remove(work));
+    grant.onRelease(work::finished);
+  }
+
+  /** Completes when the locks that are held now are released, or their time to stop is over. */
+  Future<Void> stopHolders() {
+    return Future.join(holders.stream().map(Work::stop).toList()).mapEmpty();
   }
 
   void forget(long request) {
@@ -88,6 +107,7 @@ final class Locks implements ClientListener {
   public void sessionLost() {
     resyncs++;
     forEach(LockRequest::sessionLost);
+    stopHolders();
   }
 
   @Override

@@ -87,7 +87,10 @@ public sealed interface Event {
     }
   }
 
-  /** The run of a job has finished or has lost its session. */
+  /**
+   * The run of a job has finished or has lost its session; since format 1, also a request to start
+   * or end one.
+   */
   record JobIdle(long revision, String job) implements Event {
     @Override
     public void write(Out out) {

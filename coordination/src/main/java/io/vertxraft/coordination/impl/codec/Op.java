@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.coordination.CoordinationException;
 import io.vertxraft.coordination.CoordinationException.Reason;
+import io.vertxraft.coordination.JobOutcome;
 import java.util.List;
 
 /**
@@ -81,6 +82,18 @@ public sealed interface Op {
               readMapWrite(in));
       case 21 -> new SetQuota(in.text(), in.optionalText(), in.upTo(Long.MAX_VALUE));
       case 22 -> new ForgetCluster(in.text());
+      case 23 ->
+          new StartRun(
+              new Claim(in.text(), in.upTo(Long.MAX_VALUE), in.flag(), in.flag()), in.text());
+      case 24 ->
+          new FinishRun(
+              in.text(),
+              in.number(),
+              in.constant(JobOutcome.values()),
+              in.flag(),
+              in.optionalText());
+      case 25 -> new RequestRun(in.text(), in.text(), in.upTo(Long.MAX_VALUE));
+      case 26 -> new EndRun(in.text(), in.text(), in.number());
       default -> throw in.malformed("unknown operation " + kind);
     };
   }
@@ -415,6 +428,74 @@ public sealed interface Op {
     @Override
     public void write(Out out) {
       out.u8(22).text(cluster);
+    }
+  }
+
+  /**
+   * Claims a requested run, else the one that is due, else an interrupted one. Replies like {@link
+   * Claim}; a grant has the {@link Views.Run} as its bytes.
+   *
+   * @param claim its due time is 0 if the node knows of no run that is due
+   * @param schedule if it differs from the stored one, the job catches up as little as a new one
+   */
+  record StartRun(Claim claim, String schedule) implements OfFormat1 {
+    @Override
+    public void write(Out out) {
+      out.u8(23).text(claim.job).number(claim.dueMs).flag(claim.atMostOnce).flag(claim.catchUp);
+      out.text(schedule);
+    }
+
+    @Override
+    public void check() {
+      claim.check();
+      Protocol.checkName("schedule", schedule);
+    }
+  }
+
+  /**
+   * Gives up the claim with this token. Replies like {@link Done}.
+   *
+   * @param started whether the task was called; if not, even a run that is at most once is still
+   *     owed after an interruption
+   * @param failure may be null
+   */
+  record FinishRun(String job, long token, JobOutcome outcome, boolean started, String failure)
+      implements OfFormat1 {
+    @Override
+    public void write(Out out) {
+      out.u8(24).text(job).number(token).constant(outcome).flag(started).optionalText(failure);
+    }
+
+    @Override
+    public void check() {
+      Protocol.checkName("failure", failure == null ? "" : failure);
+    }
+  }
+
+  /** Requests an extra run, for a wall-clock time. Replies OK, or UNMET for an unknown job. */
+  record RequestRun(String cluster, String job, long wallMs)
+      implements Administrative, Data, OfFormat1 {
+    @Override
+    public void write(Out out) {
+      out.u8(25).text(cluster).text(job).number(wallMs);
+    }
+
+    @Override
+    public void check() {
+      Protocol.checkName("job name", job);
+    }
+  }
+
+  /**
+   * Tells a run to stop for good. Replies REVOKING with the token: the claim ends when its node
+   * acknowledges or its session ends. Replies UNMET if there is no such run.
+   *
+   * @param token the run to end, or 0 for any
+   */
+  record EndRun(String cluster, String job, long token) implements Administrative, OfFormat1 {
+    @Override
+    public void write(Out out) {
+      out.u8(26).text(cluster).text(job).number(token);
     }
   }
 }

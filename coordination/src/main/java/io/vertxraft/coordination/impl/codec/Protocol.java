@@ -34,6 +34,7 @@ public final class Protocol {
   public static final int VALUE_BYTES_MAX = 1024 * 1024;
   public static final int NODE_INFO_BYTES_MAX = 64 * 1024;
   public static final int REGISTRATIONS_MAX = 1_000;
+  public static final int JOB_RUNS_MAX = 10;
   public static final int BATCH_OPS_MAX = 1_000;
 
   /** The operations of a batch that may return a value, which bounds the size of its reply. */

@@ -46,6 +46,7 @@ public sealed interface Query<T> {
       case 12 -> new History(in.number());
       case 13 -> new Counters(in.optionalText());
       case 14 -> new Quotas(in.optionalText());
+      case 15 -> new Runs(in.optionalText(), in.optionalText());
       default -> throw in.malformed("unknown query " + kind);
     };
   }
@@ -267,6 +268,19 @@ public sealed interface Query<T> {
     @Override
     public Views.Amount readItem(In in) {
       return Views.Amount.read(in);
+    }
+  }
+
+  /** The schedule and the last runs of each job; both fields are optional. */
+  record Runs(String cluster, String job) implements Query<Views.Runs> {
+    @Override
+    public void write(Out out) {
+      out.u8(15).optionalText(cluster).optionalText(job);
+    }
+
+    @Override
+    public Views.Runs readItem(In in) {
+      return Views.Runs.read(in);
     }
   }
 }

@@ -1,5 +1,8 @@
 package io.vertxraft.coordination.impl.codec;
 
+import io.vertxraft.coordination.JobOutcome;
+import java.util.List;
+
 /** The items that queries return. Fields named {@code sinceMs} are in log time. */
 public final class Views {
   private Views() {}
@@ -196,6 +199,60 @@ public final class Views {
 
     static Amount read(In in) {
       return new Amount(in.text(), in.optionalText(), in.number());
+    }
+  }
+
+  /**
+   * A run of a job.
+   *
+   * @param timeMs the wall-clock time at which it was due or requested
+   * @param durationMs 0 while it is in progress
+   * @param failure may be null
+   */
+  public record Run(
+      long timeMs,
+      boolean requested,
+      long token,
+      String nodeName,
+      JobOutcome outcome,
+      long durationMs,
+      String failure) {
+    public Run with(JobOutcome newOutcome, long newDurationMs, String newFailure) {
+      return new Run(timeMs, requested, token, nodeName, newOutcome, newDurationMs, newFailure);
+    }
+
+    public void write(Out out) {
+      out.number(timeMs).flag(requested).number(token).text(nodeName).constant(outcome);
+      out.number(durationMs).optionalText(failure);
+    }
+
+    public static Run read(In in) {
+      return new Run(
+          in.number(),
+          in.flag(),
+          in.number(),
+          in.text(),
+          in.constant(JobOutcome.values()),
+          in.number(),
+          in.optionalText());
+    }
+  }
+
+  /**
+   * The last runs of a job, newest first.
+   *
+   * @param schedule the expression and the zone; empty if no node has stored them
+   * @param requestedMs the wall-clock time of a request that is waiting, or 0
+   */
+  public record Runs(
+      String cluster, String job, String schedule, long requestedMs, List<Run> runs) {
+    public void write(Out out) {
+      out.text(cluster).text(job).text(schedule).number(requestedMs).list(runs, Run::write);
+    }
+
+    static Runs read(In in) {
+      return new Runs(
+          in.text(), in.text(), in.text(), in.number(), in.list(Protocol.JOB_RUNS_MAX, Run::read));
     }
   }
 }

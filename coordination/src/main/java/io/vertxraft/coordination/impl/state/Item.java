@@ -49,7 +49,14 @@ sealed interface Item {
       case ENTRY, LATER_ENTRY ->
           new Entry(in.bytes(), in.number(), in.number(), in.hasMore() ? in.number() : 0);
       case JOB ->
-          new Job(in.number(), in.number(), in.number(), in.number(), in.number(), in.flag());
+          new Job(
+              in.number(),
+              in.number(),
+              in.number(),
+              in.number(),
+              in.number(),
+              in.flag(),
+              JobDetails.read(in));
     };
   }
 
@@ -148,12 +155,31 @@ sealed interface Item {
 
   /** A job, which is running if it has a session; see {@link Views.Job}. */
   record Job(
-      long sessionId, long doneMs, long claimedMs, long token, long sinceMs, boolean atMostOnce)
+      long sessionId,
+      long doneMs,
+      long claimedMs,
+      long token,
+      long sinceMs,
+      boolean atMostOnce,
+      JobDetails details)
       implements Item {
     @Override
     public void write(Out out) {
       out.number(sessionId).number(doneMs).number(claimedMs).number(token).number(sinceMs);
-      out.flag(atMostOnce);
+      details.write(out.flag(atMostOnce));
+    }
+
+    Job with(JobDetails other) {
+      return new Job(sessionId, doneMs, claimedMs, token, sinceMs, atMostOnce, other);
+    }
+
+    boolean owes(long timeMs) {
+      return timeMs > doneMs && timeMs >= claimedMs;
+    }
+
+    /** Returns the run of the last claim, or null if that was made in format version 0. */
+    Views.Run run() {
+      return details.runs().stream().filter(run -> run.token() == token).findAny().orElse(null);
     }
   }
 

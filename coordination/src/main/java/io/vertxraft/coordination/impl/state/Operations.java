@@ -61,7 +61,7 @@ final class Operations {
     locks.endSession(session);
     for (Key key : List.copyOf(session.others)) {
       if (key.table() == Key.Table.JOB) {
-        jobs.endRun(key, false);
+        jobs.interrupt(key);
       } else if (key.table().isData()) {
         data.removeEntry(key);
       } else {
@@ -130,6 +130,10 @@ final class Operations {
       return nodes.setInfo(session, info.info());
     } else if (op instanceof Op.Claim claim) {
       return jobs.claim(session, claim);
+    } else if (op instanceof Op.StartRun start) {
+      return jobs.start(session, start);
+    } else if (op instanceof Op.FinishRun finish) {
+      return jobs.finish(session, finish);
     }
     return jobs.done(session, (Op.Done) op);
   }
@@ -168,6 +172,10 @@ final class Operations {
       return locks.release(release);
     } else if (op instanceof Op.ForgetJob forget) {
       return jobs.forget(forget);
+    } else if (op instanceof Op.RequestRun request) {
+      return jobs.request(request);
+    } else if (op instanceof Op.EndRun end) {
+      return jobs.end(end);
     } else if (op instanceof Op.SetLimits set) {
       Limits wanted = set.limits();
       store.limits =

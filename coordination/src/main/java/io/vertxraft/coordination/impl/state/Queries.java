@@ -96,6 +96,9 @@ final class Queries {
       Range range = Range.of(quotas.cluster(), Key.Table.QUOTA, null);
       return page(
           range, after, out, key -> amount(key, new In(key.sub()).optionalText()).write(out));
+    } else if (query instanceof Query.Runs runs) {
+      Range range = Range.of(runs.cluster(), Key.Table.JOB, runs.job());
+      return page(range, after, out, key -> runs(key).write(out));
     } else if (query instanceof Query.Maps maps) {
       Range range = Range.of(maps.cluster(), Key.Table.MAP, maps.name());
       return page(range, after, out, key -> mapSize(key).write(out));
@@ -227,6 +230,11 @@ final class Queries {
         nodeName(job),
         job.token(),
         job.sinceMs());
+  }
+
+  private Views.Runs runs(Key key) {
+    JobDetails job = store.get(key, Item.Job.class).details();
+    return new Views.Runs(key.cluster(), key.name(), job.schedule(), job.requestedMs(), job.runs());
   }
 
   private String nodeId(Item owned) {

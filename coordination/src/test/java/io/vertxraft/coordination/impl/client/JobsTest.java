@@ -25,7 +25,10 @@ class JobsTest {
           node.client.after(durationMs, done::complete);
           return done.future();
         };
-    return node.on(client -> client.job("j", EVERY_MINUTE, atMostOnce, task));
+    return node.on(
+        client ->
+            client.job(
+                new JobSettings("j", EVERY_MINUTE, "minutely", atMostOnce, 0, 0, 0, 0), task));
   }
 
   @Test
@@ -68,16 +71,15 @@ class JobsTest {
   @Test
   void runsDoNotOverlapAndOnlyTheLastMissedOneIsMadeUp() {
     b.clockOffsetMs = -1_000;
-    JobRunner slow = schedule(a, false, 150_000);
+    schedule(a, false, 150_000);
     schedule(b, false, 100);
     group.until(() -> runs.size() == 1);
-    a.on(client -> slow.close());
 
     group.run(149_000);
     assertThat(runs).containsExactly("a1");
     group.run(2_000);
 
-    assertThat(runs).containsExactly("a1", "b3");
+    assertThat(runs).extracting(run -> run.substring(1)).containsExactly("1", "3");
   }
 
   @Test

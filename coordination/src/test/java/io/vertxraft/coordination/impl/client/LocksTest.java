@@ -244,7 +244,7 @@ class LocksTest {
 
     group.failure(a.submit(new Op.Add("c", 1)), Reason.OUTCOME_UNKNOWN);
 
-    assertThat(group.until(next::isComplete)).isLessThan(1_000);
+    assertThat(group.until(next::isComplete)).isBetween(3_000L, 4_000L);
     assertThat(group.await(a.submit(new Op.Add("c", 1))).value()).isEqualTo(1);
   }
 

@@ -75,7 +75,7 @@ class SessionsTest {
     a.requestsLost = true;
     Future<Reply> write = a.submit(new Op.Add("c", 1));
 
-    assertThat(group.until(a.on(CoordinationClient::close)::succeeded)).isLessThan(10_100);
+    assertThat(group.until(a.on(CoordinationClient::close)::succeeded)).isLessThan(13_100);
 
     assertThat(held.hasEnded()).isTrue();
     group.failure(write, Reason.OUTCOME_UNKNOWN);
@@ -177,5 +177,16 @@ class SessionsTest {
     a.requestsLost = false;
     group.run(5_000);
     assertThat(seen).hasToString("[CONNECTED, SUSPENDED, CONNECTED, SUSPENDED, LOST, CONNECTED]");
+  }
+
+  @Test
+  void aRemovalStopsWaitingWhenSingletonsAreToldToStop() {
+    SimGroup.Node node = group.join("a");
+    node.requestsLost = true;
+
+    group.await(node.on(client -> client.unlessStopping(client.submit(new Op.Unlock(0)))));
+
+    assertThat(node.client.hasTimeToStop()).isFalse();
+    assertThat(node.client.isSuspended()).isFalse();
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Change;
+import io.vertxraft.coordination.JobOutcome;
 import io.vertxraft.coordination.impl.codec.Bytes;
 import io.vertxraft.coordination.impl.codec.Condition;
 import io.vertxraft.coordination.impl.codec.Event;
@@ -149,6 +150,109 @@ class GoldenFormatTest {
 
     assertThat(replica.machine.snapshotBytes()).isEqualTo(file);
     assertThat(parser.end().checksum()).isEqualTo(replica.machine.stateChecksum().result());
+  }
+
+  private void applyDataOperationsOfFormat1() {
+    apply(
+        0,
+        new Op.Raise(5_000, 1_800_000_000_000L),
+        new Op.SetQuota("c", null, 1 << 30),
+        new Op.SetQuota("c", "m", 9_000),
+        new Op.SetLimits(new Limits(1 << 30, 0)),
+        new Op.ForgetCluster("former"));
+    apply(4, new Op.Hello("c", "id4", "four", false));
+    apply(4, new Op.Lock(LockKind.ELECTION, "e", 1, false, 0));
+    long token = replica.read(new Query.Holders("c", "e")).get(0).token();
+    Op.Put put = new Op.Put("own", KEY, KEY, 0, Condition.ALWAYS, false);
+    apply(
+        4,
+        new Op.Bound(true, "e", LockKind.ELECTION, token, put),
+        new Op.Bound(
+            false, "e", LockKind.ELECTION, 1, new Op.Remove("own", KEY, Condition.ALWAYS, false)),
+        new Op.Unlock(0));
+  }
+
+  private void applyJobOperationsOfFormat1() {
+    long dueMs = 0;
+    for (JobOutcome outcome :
+        List.of(
+            JobOutcome.SUCCEEDED,
+            JobOutcome.FAILED,
+            JobOutcome.TIMED_OUT,
+            JobOutcome.ENDED,
+            JobOutcome.SKIPPED,
+            JobOutcome.INTERRUPTED)) {
+      apply(4, new Op.StartRun(new Op.Claim("k", ++dueMs, false, false), "first"));
+      apply(
+          4,
+          new Op.FinishRun(
+              "k", replica.summary().revision(), outcome, true, dueMs == 2 ? "broken" : null));
+    }
+    apply(
+        4,
+        new Op.RequestRun("c", "k", 77),
+        new Op.StartRun(new Op.Claim("k", 50, true, true), "second"),
+        new Op.EndRun("c", "k", 0),
+        new Op.RequestRun("c", "k", 88));
+  }
+
+  /** Leaves a map in its second generation, while the first is not deleted yet. */
+  private void clearLargeMap() {
+    for (int i = 0; i <= Generations.SLICE_ENTRIES; i++) {
+      replica.apply(4, new Op.Put("l", Bytes.of("" + i), Bytes.EMPTY, 0, Condition.ALWAYS, false));
+    }
+    replica.raw(
+        4,
+        Protocol.encode(
+            List.of(new Op.Clear("l"), new Op.Put("l", KEY, KEY, 0, Condition.ALWAYS, false))));
+  }
+
+  @Test
+  void formatVersion1KeepsItsBytes() throws IOException {
+    transcript.setLength(0);
+    long from = replica.index + 1;
+    replica.formatVersion = 1;
+    replica.term++;
+    applyDataOperationsOfFormat1();
+    applyJobOperationsOfFormat1();
+    Query.Feed feed =
+        new Query.Feed(
+            "c",
+            4,
+            true,
+            true,
+            List.of(Query.Feed.Prefix.ALL, new Query.Feed.Prefix(Protocol.LEADERS, Bytes.EMPTY)));
+    for (Change change : replica.machine.changes(feed.encode(null), from, 1 << 20).events()) {
+      note(Event.read(new In(change.data())).getClass().getSimpleName(), change.data());
+    }
+    clearLargeMap();
+    for (Query<?> query :
+        List.<Query<?>>of(
+            new Query.History(4_000),
+            new Query.Counters(null),
+            new Query.Quotas("c"),
+            new Query.Entries("c", Protocol.LEADERS, Protocol.leaderKey("e"), false),
+            new Query.Entries("c", "l", Bytes.EMPTY, false),
+            new Query.Jobs(null, null),
+            new Query.Runs("c", null))) {
+      assertThat(Query.read(new In(query.encode(null)))).isEqualTo(query);
+      note(query.getClass().getSimpleName(), query.encode(null));
+      note("  page", replica.machine.query(query.encode(null)).result());
+    }
+    transcript.append("checksum ").append(replica.machine.stateChecksum().result()).append('\n');
+    Buffer file = golden("snapshot-2.bin", replica.machine.snapshotBytes());
+    SnapshotFormat.Parser parser = new SnapshotFormat.Parser();
+    parser.accept(file);
+
+    assertThat(transcript.toString())
+        .isEqualToNormalizingNewlines(
+            golden("protocol-2.txt", Buffer.buffer(transcript.toString())).toString());
+    assertThat(Op.OfFormat1.class.getPermittedSubclasses())
+        .allMatch(op -> transcript.indexOf(op.getSimpleName() + " ") >= 0);
+    assertThat(replica.machine.snapshotBytes()).isEqualTo(file);
+    assertThat(parser.end().checksum()).isEqualTo(replica.machine.stateChecksum().result());
+    assertThat(parser.end().image().records().keySet().stream().map(Key::table).distinct())
+        .containsExactlyInAnyOrder(Key.Table.values());
   }
 
   @Test

@@ -1,0 +1,214 @@
+package io.vertxraft.coordination.impl.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.Promise;
+import io.vertxraft.coordination.JobOutcome;
+import io.vertxraft.coordination.impl.codec.Query;
+import io.vertxraft.coordination.impl.codec.Reply;
+import io.vertxraft.coordination.impl.codec.Views;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** How runs stop, fail and are requested, in virtual time. The test completes each run. */
+class JobRunsTest {
+  private static final String MINUTELY = "* * * * *";
+
+  private record Call(long second, Grant grant, Promise<Void> done, SimGroup.Node node) {
+    void succeed() {
+      node.on(client -> done.tryComplete());
+    }
+
+    void fail() {
+      node.on(client -> done.tryFail("broken \ud800"));
+    }
+  }
+
+  private final SimGroup group = new SimGroup();
+  private final List<Call> calls = new ArrayList<>();
+  private boolean atMostOnce;
+  private long timeoutMs;
+  private int retries;
+  private long latenessMsMax;
+  private JobRunner runner;
+
+  private SimGroup.Node schedule(String name, String cron) {
+    SimGroup.Node node = group.join(name);
+    JobSettings job =
+        new JobSettings(
+            "j",
+            CronSchedule.parse("j", cron, "UTC"),
+            cron,
+            atMostOnce,
+            timeoutMs,
+            retries,
+            2_000,
+            latenessMsMax);
+    JobRunner.Task task =
+        (timeMs, grant) -> {
+          Promise<Void> done = Promise.promise();
+          calls.add(new Call((timeMs - SimGroup.EPOCH_MS) / 1_000, grant, done, node));
+          return done.future();
+        };
+    runner = node.on(client -> client.job(job, task));
+    group.run(100);
+    return node;
+  }
+
+  private Call call(int index) {
+    group.until(() -> calls.size() > index);
+    return calls.get(index);
+  }
+
+  private List<JobOutcome> outcomes() {
+    group.run(100);
+    return group.read(new Query.Runs(null, "j")).get(0).runs().stream()
+        .map(Views.Run::outcome)
+        .toList();
+  }
+
+  /** Starts a run, schedules the job on another node, and cancels it on the first. */
+  private Call cancelledRun(int formatVersion) {
+    group.formatVersion = formatVersion;
+    SimGroup.Node node = schedule("a", MINUTELY);
+    JobRunner first = runner;
+    call(0);
+    schedule("b", MINUTELY);
+    assertThat(node.client.formatVersion()).isEqualTo(formatVersion);
+    node.on(client -> first.close());
+    return call(0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void aRunThatOutlastsTheStopTimeoutIsRepeated(int formatVersion) {
+    Call first = cancelledRun(formatVersion);
+
+    assertThat(group.until(() -> calls.size() == 2)).isBetween(3_000L, 3_200L);
+    assertThat(first.grant.isValid()).isFalse();
+    assertThat(call(1).second).isEqualTo(60);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void aRunThatFailsWhileItStopsIsRepeated(int formatVersion) {
+    cancelledRun(formatVersion).fail();
+
+    assertThat(call(1).second).isEqualTo(60);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void aRunThatSucceedsWhileItStopsIsDone(int formatVersion) {
+    cancelledRun(formatVersion).succeed();
+
+    assertThat(call(1).second).isEqualTo(120);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void aRunThatIsAtMostOnceIsNotRepeated(int formatVersion) {
+    atMostOnce = true;
+    cancelledRun(formatVersion).fail();
+
+    assertThat(call(1).second).isEqualTo(120);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void aClaimThatIsGrantedAfterTheCloseIsGivenBack(int formatVersion) {
+    group.formatVersion = formatVersion;
+    atMostOnce = true;
+    SimGroup.Node a = schedule("a", MINUTELY);
+    group.run(59_900 - group.nowMs());
+    a.repliesLost = true;
+    group.run(300);
+
+    assertThat(a.on(CoordinationClient::closeActivities).isComplete()).isTrue();
+    a.repliesLost = false;
+    group.await(a.on(CoordinationClient::close));
+    schedule("b", MINUTELY);
+
+    assertThat(call(0).second).isEqualTo(60);
+    assertThat(call(0).node).isNotSameAs(a);
+  }
+
+  @Test
+  void aChangedScheduleStartsWithItsNextTimeButFinishesAnInterruptedRun() {
+    SimGroup.Node old = schedule("a", MINUTELY);
+    call(0);
+    group.run(30_000);
+    schedule("b", "10 * * * * *");
+    group.await(old.on(CoordinationClient::close));
+    call(1).succeed();
+    schedule("c", "10 * * * * *");
+    call(2);
+
+    assertThat(calls).extracting(Call::second).containsExactly(60L, 60L, 130L);
+  }
+
+  @Test
+  void aRunIsInvalidAtItsTimeLimitAndIsNotRepeated() {
+    timeoutMs = 5_000;
+    schedule("a", MINUTELY);
+    Call first = call(0);
+
+    assertThat(group.until(() -> !first.grant.isValid())).isBetween(4_990L, 5_010L);
+    assertThat(outcomes()).containsExactly(JobOutcome.RUNNING);
+    assertThat(call(1).second).isEqualTo(120);
+    assertThat(outcomes()).containsExactly(JobOutcome.RUNNING, JobOutcome.TIMED_OUT);
+  }
+
+  @Test
+  void aFailureIsRetriedAfterTheDelay() {
+    retries = 1;
+    schedule("a", MINUTELY);
+    call(0).fail();
+
+    assertThat(group.until(() -> calls.size() == 2)).isBetween(1_990L, 2_010L);
+    call(1).fail();
+    assertThat(outcomes()).containsExactly(JobOutcome.FAILED);
+    assertThat(call(2).second).isEqualTo(120);
+  }
+
+  @Test
+  void aLateRunIsSkipped() {
+    latenessMsMax = 10_000;
+    group.await(schedule("a", MINUTELY).on(CoordinationClient::close));
+    group.run(80_000);
+    schedule("b", MINUTELY);
+
+    assertThat(outcomes()).containsExactly(JobOutcome.SKIPPED);
+    assertThat(call(0).second).isEqualTo(120);
+  }
+
+  @Test
+  void requestedRunsLeaveTheScheduleAloneAndTheLastTenAreKept() {
+    schedule("a", MINUTELY);
+    for (int i = 0; i < 12; i++) {
+      group.await(group.admin().runNow("default", "j", SimGroup.EPOCH_MS + 999_000));
+      assertThat(call(i).second).isEqualTo(999);
+      call(i).succeed();
+    }
+
+    assertThat(outcomes()).hasSize(10).containsOnly(JobOutcome.SUCCEEDED);
+    assertThat(call(12).second).isEqualTo(60);
+  }
+
+  @Test
+  void anOperatorEndsARunOnlyWithItsNode() {
+    SimGroup.Node a = schedule("a", MINUTELY);
+    Call first = call(0);
+    a.pause(2_000);
+
+    assertThat(group.await(group.admin().endRun("default", "j", 0)))
+        .isEqualTo(Reply.Status.REVOKING);
+    assertThat(outcomes()).containsExactly(JobOutcome.STOPPING);
+    assertThat(call(1).second).isEqualTo(120);
+    assertThat(first.grant.isValid()).isFalse();
+    assertThat(outcomes()).containsExactly(JobOutcome.RUNNING, JobOutcome.ENDED);
+  }
+}
