@@ -33,7 +33,9 @@ import java.util.List;
  *   <li>Members transfer their leadership, and Vert.x closes.
  * </ol>
  *
- * <p>A step that fails or is late is logged, and the next one runs. All methods are thread-safe.
+ * <p>A step that fails or is late is logged, and the next one runs. {@code System.exit} blocks its
+ * thread and the requests on it, so a handler calls {@link #stop} first. All methods are
+ * thread-safe.
  */
 public final class GracefulStop {
   /** Default of {@link #setDelayMs}: {@value}. */

@@ -216,4 +216,32 @@ class RaftAppOptionsTest {
     assertThat(new RaftAppOptions(first.toJson()).getTransport().getKeyCertOptions())
         .hasFieldOrPropertyWithValue("password", "");
   }
+
+  @Test
+  void anEmptyVariableBesideACompleteStoreIsHarmless() {
+    JsonObject config =
+        JsonObject.of(
+            "transport.trustOptions.certPath",
+            "ca",
+            "transport.keyCertOptions.certPath",
+            "c",
+            "transport.keyCertOptions.keyPath",
+            "k");
+    for (String name :
+        List.of(
+            "PEM_TRUST_OPTIONS_CERT_PATH",
+            "TRUST_OPTIONS_CERT_VALUE",
+            "KEY_CERT_OPTIONS_PASSWORD")) {
+      assertThat(
+              RaftAppOptions.ofDeployment(config, Map.of("RAFT_TRANSPORT_" + name, ""))
+                  .getTransport()
+                  .getTrustOptions())
+          .isNotNull();
+    }
+    assertThatThrownBy(
+            () ->
+                RaftAppOptions.ofDeployment(
+                    JsonObject.of(), Map.of("RAFT_TRANSPORT_TRUST_OPTIONS_CERT_VALUE", "")))
+        .hasMessageContaining("protection off");
+  }
 }

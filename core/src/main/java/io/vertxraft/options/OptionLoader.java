@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -197,9 +198,12 @@ public final class OptionLoader {
       Known known = schema.find(name, text);
       if (text.isBlank() && !mayBeBlank(known)) {
         blank(where, known, true);
-      } else if (List.of(consumed).contains(key)) {
         continue;
-      } else if (known == null) {
+      }
+      if (List.of(consumed).contains(key)) {
+        continue;
+      }
+      if (known == null) {
         unknown(where, name, spelling);
       } else {
         try {
@@ -228,13 +232,21 @@ public final class OptionLoader {
   void blank(String where, Known known, boolean mayRefuse) {
     if (known == null
         || !VariableNames.protects(known.store())
-        || given.containsKey(known.path())) {
+        || given.values().stream()
+            .anyMatch(value -> purpose(value.known()).equals(purpose(known)))) {
       warnings.accept(where + " is empty, and therefore unused: set or remove it");
     } else if (mayRefuse) {
       throw new IllegalArgumentException(where + VariableNames.UNPROTECTED);
     } else {
       warnings.accept("SECURITY: " + where + VariableNames.UNPROTECTED);
     }
+  }
+
+  /** Is the same for the ways to give one part of a store, such as its certificates. */
+  private static String purpose(Known known) {
+    return known.kind() != Kind.TLS
+        ? known.path()
+        : known.path().toLowerCase(Locale.ROOT).replaceAll("\\bpem|(path|value)s?$", "");
   }
 
   /** Removes what editors and secret files leave around a value, such as the CR of a line end. */
@@ -342,7 +354,10 @@ public final class OptionLoader {
               "%s sets %s, but the store has no type: set %s.type to jks or pfx",
               variable.origin(), path, known.parent()));
     }
-    if (!TlsNames.reads(known.parent(), type, known.name())) {
+    if (type.equals("pem") && isPassword(known) && "".equals(variable.value())) {
+      given.remove(path);
+      blank(variable.origin(), null, false);
+    } else if (!TlsNames.reads(known.parent(), type, known.name())) {
       throw new IllegalArgumentException(
           format(
               "%s sets %s, which the type %s does not use: remove it, or change the type",
