@@ -10,7 +10,7 @@ import java.util.List;
 enum InjectedBug {
   DEADLINE_FROM_THE_ANSWER(
       Rule.EXCLUSION,
-      18,
+      19,
       edit("client.SessionDeadline", "proven = sending;", "proven = Sending.now(scheduler);")),
 
   TIMEOUT_DECIDED_BY_THE_CLIENT(
@@ -19,7 +19,7 @@ enum InjectedBug {
       edit(
           "coordination.impl.client.LockRequest",
           "client.after(timeoutMs, this::cancel)",
-          "client.after(timeoutMs, () -> fail(timedOut(\"\")))")),
+          "client.after(timeoutMs, () -> fail(timedOut(Reason.LOCK_TIMEOUT, \"\")))")),
 
   TIME_JUMPS_AFTER_A_PAUSE(
       Rule.SESSION,
@@ -64,7 +64,7 @@ enum InjectedBug {
       edit("coordination.impl.state.Revisions", "IndexGap.counterFloor(op.wallMs())", "0")),
 
   SESSION_CLOSES_UNDER_A_LOCK(
-      Rule.STOP, 1, edit("coordination.impl.client.Locks", "holders.add(work);", "")),
+      Rule.STOP, 2, edit("coordination.impl.client.Locks", "holders.add(work);", "")),
 
   INTERRUPTED_RUN_COUNTS_AS_FAILED(
       Rule.STOP,
