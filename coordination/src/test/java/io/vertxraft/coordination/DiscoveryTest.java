@@ -36,6 +36,7 @@ class DiscoveryTest {
                 new CoordinationOptions()
                     .setClusterName(cluster)
                     .setNodeName(name)
+                    .setStopTimeoutMs(500)
                     .setSessionTimeoutMs(600_000),
                 false));
     result(node.whenReady());

@@ -92,6 +92,7 @@ class CoordinatorTest {
         new CoordinationOptions()
             .setMembers(List.of(voter))
             .setNodeName(name)
+            .setStopTimeoutMs(500)
             .setSessionTimeoutMs(120_000));
   }
 
@@ -226,5 +227,19 @@ class CoordinatorTest {
             eventually(
                 () -> Files.readString(directory.resolve("n1/audit.jsonl")), "forget-cluster"))
         .doesNotContain("confidential");
+  }
+
+  @Test
+  void anOperatorStartsAndEndsARun() throws Exception {
+    web.job("export")
+        .cron("0 0 29 2 *", "UTC")
+        .run(run -> run.lost().compose(told -> Future.failedFuture("stopped")))
+        .await();
+    eventually(() -> succeeds("jobs"), "export");
+
+    succeeds("run-job", "export");
+    eventually(() -> succeeds("runs", "--filter", "export"), "RUNNING +web-1");
+    succeeds("end-run", "export");
+    eventually(() -> succeeds("runs", "--filter", "export"), "ENDED +web-1");
   }
 }

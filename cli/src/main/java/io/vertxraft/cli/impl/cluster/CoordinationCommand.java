@@ -27,6 +27,9 @@ import picocli.CommandLine.Spec;
       CoordinationCommand.Counters.class,
       CoordinationCommand.Quotas.class,
       CoordinationCommand.Jobs.class,
+      CoordinationCommand.Runs.class,
+      CoordinationCommand.RunJob.class,
+      CoordinationCommand.EndRun.class,
       CoordinationCommand.Totals.class,
       CoordinationCommand.Release.class,
       CoordinationCommand.ForgetJob.class,
@@ -279,4 +282,22 @@ public final class CoordinationCommand implements Runnable {
       return JsonObject.of("cluster", cluster);
     }
   }
+
+  @Command(
+      name = "runs",
+      description = "Lists the last runs of the jobs, with their outcomes.",
+      mixinStandardHelpOptions = true)
+  static final class Runs extends Listing {}
+
+  @Command(
+      name = "run-job",
+      description = "Requests an extra run of a job.",
+      mixinStandardHelpOptions = true)
+  static final class RunJob extends NamedChange {}
+
+  @Command(
+      name = "end-run",
+      description = "Tells the run of a job to stop, without repeating it.",
+      mixinStandardHelpOptions = true)
+  static final class EndRun extends NamedChange {}
 }

@@ -3,7 +3,6 @@ package io.vertxraft.coordination.impl.console;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
-import io.vertxraft.Consistency;
 import io.vertxraft.console.ActionCall;
 import io.vertxraft.console.ActionEffect;
 import io.vertxraft.console.ActionParameter;
@@ -12,8 +11,6 @@ import io.vertxraft.coordination.CoordinationOptions;
 import io.vertxraft.coordination.impl.client.Administration;
 import io.vertxraft.coordination.impl.codec.Limits;
 import io.vertxraft.coordination.impl.codec.LockKind;
-import io.vertxraft.coordination.impl.codec.Query;
-import io.vertxraft.coordination.impl.codec.Reply;
 import io.vertxraft.coordination.impl.codec.Views;
 import java.util.List;
 import java.util.Locale;
@@ -77,24 +74,6 @@ final class StateActions {
           List.of(NAME, KIND, CLUSTER),
           call -> release(call, true).map(found -> previewRelease(call, found.holder())),
           call -> release(call, false).map(done -> describeRelease(call, done)));
-
-  static final ConsoleAction FORGET_JOB =
-      new Action(
-          "forget-job",
-          "Forget history",
-          "Forgets which runs are done, after a node with a wrong clock has claimed a future time.",
-          List.of(NAME, CLUSTER),
-          StateActions::previewForget,
-          call ->
-              group(call)
-                  .forgetJob(call.text("cluster"), call.text("name"))
-                  .map(
-                      status ->
-                          format(
-                              status == Reply.Status.OK
-                                  ? "Forgot the history of job '%s'."
-                                  : "Job '%s' is running or unknown, and is unchanged.",
-                              call.text("name"))));
 
   static final ConsoleAction LIMITS =
       new Action(
@@ -188,21 +167,6 @@ final class StateActions {
               done.holder().nodeName(), lock(call));
       default -> format("The holder of %s has released it meanwhile.", lock(call));
     };
-  }
-
-  private static Future<ActionEffect> previewForget(ActionCall call) {
-    String name = call.text("name");
-    ActionEffect effect = effect(call, format("forgets which runs of job '%s' are done", name));
-    return group(call)
-        .read(Consistency.LINEARIZABLE, new Query.Jobs(call.text("cluster"), name), null)
-        .map(
-            page ->
-                page.first() == null
-                    ? effect.refused(
-                        format(
-                            "cluster '%s' has no job '%s': check both names",
-                            call.text("cluster"), name))
-                    : effect);
   }
 
   private static ActionEffect previewLimits(ActionCall call, Limits now) {

@@ -6,17 +6,21 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.Consistency;
 import io.vertxraft.console.ConsoleAction;
 import io.vertxraft.console.ConsoleTable;
+import io.vertxraft.console.ConsoleTable.Column;
 import io.vertxraft.coordination.impl.client.Administration;
 import io.vertxraft.coordination.impl.codec.Bytes;
+import io.vertxraft.coordination.impl.codec.Page;
+import io.vertxraft.coordination.impl.codec.Query;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /**
  * A console table over a query of the state. It reads the serving member's own state, so it works
  * without a quorum, and holds one page of the state at a time.
  *
- * @param row converts an item, given the log time of its page
+ * @param rowsOf converts an item, given the log time of its page
  */
 record StateTable<T>(
     String name,
@@ -24,10 +28,15 @@ record StateTable<T>(
     String description,
     io.vertxraft.coordination.impl.codec.Query<T> source,
     List<Column> columns,
-    BiFunction<T, Long, JsonObject> row,
+    BiFunction<T, Long, Stream<JsonObject>> rowsOf,
     List<ConsoleAction> rowActions,
     List<ConsoleAction> tableActions)
     implements ConsoleTable {
+  /** Converts each item to one row. */
+  static <T> BiFunction<T, Long, Stream<JsonObject>> one(BiFunction<T, Long, JsonObject> row) {
+    return row.andThen(Stream::of);
+  }
+
   @Override
   public Future<Page> rows(Query query) {
     Window window = new Window();
@@ -46,7 +55,7 @@ record StateTable<T>(
                           query.node(), query.filter(), skipped, query.limit() - window.rows.size())
                       .page(
                           page.items().stream()
-                              .map(item -> row.apply(item, page.timeMs()))
+                              .flatMap(item -> rowsOf.apply(item, page.timeMs()))
                               .toList());
               window.rows.addAll(matches.rows());
               window.total += matches.total();

@@ -2,6 +2,7 @@ package io.vertxraft.coordination.impl.console;
 
 import static io.vertxraft.console.ConsoleTable.Column.number;
 import static io.vertxraft.console.ConsoleTable.Column.text;
+import static io.vertxraft.coordination.impl.console.StateTable.one;
 
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.console.ConsoleTable;
@@ -21,7 +22,7 @@ public final class StateTables {
 
   /** Returns the tables in the order in which they are shown. */
   public static List<ConsoleTable> all() {
-    return List.of(holders(), nodes(), jobs(), maps(), counters(), quotas(), totals());
+    return List.of(holders(), nodes(), jobs(), runs(), maps(), counters(), quotas(), totals());
   }
 
   private static ConsoleTable holders() {
@@ -39,19 +40,22 @@ public final class StateTables {
             number("waiting", "Waiting"),
             text("state", "State"),
             CLUSTER),
-        (Views.Holder held, Long nowMs) ->
-            new JsonObject()
-                .put("kind", held.kind().word())
-                .put("name", held.name())
-                .put("holder", held.nodeName())
-                .put("nodeId", held.nodeId())
-                .put("heldMs", nowMs - held.sinceMs())
-                .put("token", Long.toString(held.token()))
-                .put("waiting", held.waiting())
-                .put(
-                    "state",
-                    held.nodeId() == null ? "lock delay" : held.revoking() ? "releasing" : "held")
-                .put("cluster", held.cluster()),
+        one(
+            (Views.Holder held, Long nowMs) ->
+                new JsonObject()
+                    .put("kind", held.kind().word())
+                    .put("name", held.name())
+                    .put("holder", held.nodeName())
+                    .put("nodeId", held.nodeId())
+                    .put("heldMs", nowMs - held.sinceMs())
+                    .put("token", Long.toString(held.token()))
+                    .put("waiting", held.waiting())
+                    .put(
+                        "state",
+                        held.nodeId() == null
+                            ? "lock delay"
+                            : held.revoking() ? "releasing" : "held")
+                    .put("cluster", held.cluster())),
         List.of(StateActions.RELEASE),
         List.of());
   }
@@ -69,14 +73,15 @@ public final class StateTables {
             text("session", "Session"),
             duration("connectedMs", "Connected for"),
             CLUSTER),
-        (Views.Node node, Long nowMs) ->
-            new JsonObject()
-                .put("name", node.nodeName())
-                .put("nodeId", node.nodeId())
-                .put("kind", node.clustered() ? "clustered Vert.x" : "client")
-                .put("session", Long.toString(node.sessionId()))
-                .put("connectedMs", nowMs - node.sinceMs())
-                .put("cluster", node.cluster()),
+        one(
+            (Views.Node node, Long nowMs) ->
+                new JsonObject()
+                    .put("name", node.nodeName())
+                    .put("nodeId", node.nodeId())
+                    .put("kind", node.clustered() ? "clustered Vert.x" : "client")
+                    .put("session", Long.toString(node.sessionId()))
+                    .put("connectedMs", nowMs - node.sinceMs())
+                    .put("cluster", node.cluster())),
         List.of(),
         List.of());
   }
@@ -94,20 +99,53 @@ public final class StateTables {
             duration("runningMs", "Running for"),
             text("token", "Token"),
             CLUSTER),
-        (Views.Job job, Long nowMs) -> {
-          JsonObject row =
-              new JsonObject()
-                  .put("name", job.name())
-                  .put("lastRunMs", job.claimedMs() == 0 ? null : job.claimedMs())
-                  .put("cluster", job.cluster());
-          return job.nodeId() == null
-              ? row
-              : row.put("runner", job.nodeName())
-                  .put("runningMs", nowMs - job.sinceMs())
-                  .put("token", Long.toString(job.token()));
-        },
-        List.of(StateActions.FORGET_JOB),
+        one(
+            (Views.Job job, Long nowMs) -> {
+              JsonObject row =
+                  new JsonObject()
+                      .put("name", job.name())
+                      .put("lastRunMs", job.claimedMs() == 0 ? null : job.claimedMs())
+                      .put("cluster", job.cluster());
+              return job.nodeId() == null
+                  ? row
+                  : row.put("runner", job.nodeName())
+                      .put("runningMs", nowMs - job.sinceMs())
+                      .put("token", Long.toString(job.token()));
+            }),
+        List.of(JobActions.RUN_JOB, JobActions.END_RUN, JobActions.FORGET_JOB),
         List.of());
+  }
+
+  private static ConsoleTable runs() {
+    return new StateTable<>(
+        "runs",
+        "Last runs",
+        "The last runs of each job, newest first.",
+        new Query.Runs(null, null),
+        List.of(
+            text("name", "Job"),
+            new Column("timeMs", "Due", Column.Type.TIME),
+            text("outcome", "Outcome"),
+            text("node", "Node"),
+            duration("durationMs", "Duration"),
+            text("schedule", "Schedule"),
+            text("failure", "Failure"),
+            CLUSTER),
+        (Views.Runs job, Long nowMs) -> job.runs().stream().map(run -> row(job, run)),
+        List.of(),
+        List.of());
+  }
+
+  private static JsonObject row(Views.Runs job, Views.Run run) {
+    return new JsonObject()
+        .put("name", job.job())
+        .put("timeMs", run.timeMs())
+        .put("outcome", run.outcome().name())
+        .put("node", run.nodeName())
+        .put("durationMs", run.durationMs())
+        .put("schedule", run.requested() ? "on request" : job.schedule())
+        .put("failure", run.failure())
+        .put("cluster", job.cluster());
   }
 
   private static ConsoleTable maps() {
@@ -118,16 +156,17 @@ public final class StateTables {
         new Query.Maps(null, null),
         List.of(
             text("name", "Name"), number("entries", "Entries"), bytes("bytes", "Size"), CLUSTER),
-        (Views.MapSize map, Long nowMs) ->
-            JsonObject.of(
-                "name",
-                map.name(),
-                "entries",
-                map.entries(),
-                "bytes",
-                map.bytes(),
-                "cluster",
-                map.cluster()),
+        one(
+            (Views.MapSize map, Long nowMs) ->
+                JsonObject.of(
+                    "name",
+                    map.name(),
+                    "entries",
+                    map.entries(),
+                    "bytes",
+                    map.bytes(),
+                    "cluster",
+                    map.cluster())),
         List.of(DataActions.ENTRY),
         List.of());
   }
@@ -139,14 +178,15 @@ public final class StateTables {
         "The counters that are not 0.",
         new Query.Counters(null),
         List.of(text("name", "Name"), text("value", "Value"), CLUSTER),
-        (Views.Amount counter, Long nowMs) ->
-            JsonObject.of(
-                "name",
-                counter.name(),
-                "value",
-                Long.toString(counter.value()),
-                "cluster",
-                counter.cluster()),
+        one(
+            (Views.Amount counter, Long nowMs) ->
+                JsonObject.of(
+                    "name",
+                    counter.name(),
+                    "value",
+                    Long.toString(counter.value()),
+                    "cluster",
+                    counter.cluster())),
         List.of(),
         List.of());
   }
@@ -158,9 +198,10 @@ public final class StateTables {
         "The size limits of clusters and maps.",
         new Query.Quotas(null),
         List.of(CLUSTER, text("map", "Map"), bytes("bytesMax", "Size limit")),
-        (Views.Amount quota, Long nowMs) ->
-            JsonObject.of(
-                "cluster", quota.cluster(), "map", quota.name(), "bytesMax", quota.value()),
+        one(
+            (Views.Amount quota, Long nowMs) ->
+                JsonObject.of(
+                    "cluster", quota.cluster(), "map", quota.name(), "bytesMax", quota.value())),
         List.of(),
         List.of(DataActions.QUOTA));
   }
@@ -178,14 +219,15 @@ public final class StateTables {
             bytes("stateBytes", "Size"),
             bytes("stateBytesMax", "Size limit"),
             number("waitersMax", "Waiter limit")),
-        (Views.Summary totals, Long nowMs) ->
-            new JsonObject()
-                .put("revision", Long.toString(totals.revision()))
-                .put("nodes", totals.nodes())
-                .put("records", totals.records())
-                .put("stateBytes", totals.stateBytes())
-                .put("stateBytesMax", totals.limits().stateBytesMax())
-                .put("waitersMax", totals.limits().waitersMax()),
+        one(
+            (Views.Summary totals, Long nowMs) ->
+                new JsonObject()
+                    .put("revision", Long.toString(totals.revision()))
+                    .put("nodes", totals.nodes())
+                    .put("records", totals.records())
+                    .put("stateBytes", totals.stateBytes())
+                    .put("stateBytesMax", totals.limits().stateBytesMax())
+                    .put("waitersMax", totals.limits().waitersMax())),
         List.of(),
         List.of(StateActions.LIMITS, StateActions.BUMP_REVISION, DataActions.FORGET_CLUSTER));
   }
