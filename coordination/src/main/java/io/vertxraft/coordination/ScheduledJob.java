@@ -39,7 +39,9 @@ public interface ScheduledJob {
    * @throws IllegalArgumentException if it is negative
    */
   @Fluent
-  ScheduledJob timeoutMs(long timeoutMs);
+  default ScheduledJob timeoutMs(long timeoutMs) {
+    throw new UnsupportedOperationException("this implementation lacks timeoutMs");
+  }
 
   /**
    * Calls the task again after a failure, on the same node and with the same token.
@@ -49,7 +51,9 @@ public interface ScheduledJob {
    * @throws IllegalArgumentException if either is negative
    */
   @Fluent
-  ScheduledJob retries(int count, long delayMs);
+  default ScheduledJob retries(int count, long delayMs) {
+    throw new UnsupportedOperationException("this implementation lacks retries");
+  }
 
   /**
    * Skips a run that would start more than this long after its due time.
@@ -58,7 +62,9 @@ public interface ScheduledJob {
    * @throws IllegalArgumentException if it is negative
    */
   @Fluent
-  ScheduledJob latenessMsMax(long latenessMsMax);
+  default ScheduledJob latenessMsMax(long latenessMsMax) {
+    throw new UnsupportedOperationException("this implementation lacks latenessMsMax");
+  }
 
   /**
    * Offers to run the job on this node, on the caller's context. A run is done when its future
@@ -71,7 +77,7 @@ public interface ScheduledJob {
 
   /**
    * Starts no more runs here, and waits up to the stop timeout for the current one, which counts as
-   * interrupted unless it succeeds by then. Idempotent.
+   * interrupted unless it succeeds by then. Called by that run, it does not wait. Idempotent.
    */
   Future<Void> cancel();
 
@@ -82,8 +88,12 @@ public interface ScheduledJob {
    * @return completes when the group has the request; fails with {@code INVALID} if no node has
    *     ever scheduled the job
    */
-  Future<Void> runNow();
+  default Future<Void> runNow() {
+    throw new UnsupportedOperationException("this implementation lacks runNow");
+  }
 
   /** Returns the last ten runs on all nodes, newest first. */
-  Future<List<JobRecord>> lastRuns();
+  default Future<List<JobRecord>> lastRuns() {
+    throw new UnsupportedOperationException("this implementation lacks lastRuns");
+  }
 }

@@ -19,6 +19,7 @@ import io.vertxraft.Codec;
 import io.vertxraft.coordination.CoordinationException.Reason;
 import io.vertxraft.coordination.impl.api.CoordinationImpl;
 import io.vertxraft.coordination.impl.host.CoordinationHost;
+import io.vertxraft.examples.harness.Await;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -448,5 +449,22 @@ class CoordinationTest {
         .containsExactly(events.get(1), events.get(0));
     assertThat(Outcomes.failure(b.job("x").runNow(), Reason.INVALID)).contains("is unknown");
     assertThatThrownBy(() -> next.timeoutMs(-1)).hasMessageContaining("timeoutMs is -1");
+  }
+
+  @Test
+  void aRunMayCancelItsOwnJob() {
+    ScheduledJob job = a.job("once").cron("0 0 29 2 *", "UTC");
+    result(job.run(run -> a.counter("n").get().compose(read -> job.cancel())));
+    result(job.runNow());
+    assertThat(
+            Await.value(
+                "the outcome",
+                () ->
+                    result(job.lastRuns()).stream()
+                        .map(JobRecord::outcome)
+                        .filter(outcome -> outcome != JobOutcome.RUNNING)
+                        .findAny()
+                        .orElse(null)))
+        .isEqualTo(JobOutcome.SUCCEEDED);
   }
 }

@@ -58,13 +58,18 @@ enum InjectedBug {
   ROLLBACK_HIDDEN_BY_LATER_WRITES(
       Rule.HISTORY, 1, edit("coordination.impl.client.HistoryCheck", "answer.skipped()", "false")),
 
+  FEED_RESUMES_BEYOND_A_ROLLED_BACK_LOG(
+      Rule.HISTORY,
+      1,
+      edit("coordination.impl.client.EventFeed", "position = provenPosition;", "")),
+
   TOKENS_RESTART_WITH_THE_GROUP(
       Rule.HISTORY,
       4,
       edit("coordination.impl.state.Revisions", "IndexGap.counterFloor(op.wallMs())", "0")),
 
   SESSION_CLOSES_UNDER_A_LOCK(
-      Rule.STOP, 2, edit("coordination.impl.client.Locks", "holders.add(work);", "")),
+      Rule.STOP, 2, edit("coordination.impl.client.Locks", "holders.put(work, grant);", "")),
 
   INTERRUPTED_RUN_COUNTS_AS_FAILED(
       Rule.STOP,

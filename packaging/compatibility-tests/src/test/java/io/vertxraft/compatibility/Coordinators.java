@@ -52,6 +52,7 @@ final class Coordinators extends Servers {
   CoordinationOptions options(String nodeName) {
     return new CoordinationOptions(JsonObject.of("members", members()))
         .setNodeName(nodeName)
+        .setStopTimeoutMs(500)
         .setSessionTimeoutMs(Sessions.KEPT_MS)
         .setCallTimeoutMs(120_000)
         .setLeaveTimeoutMs(100);

@@ -269,6 +269,7 @@ public final class CoordinationImpl implements Coordination {
     return acquire(name, options.getTimeoutMs(), options.getLockDelayMs())
         .compose(
             lock -> {
+              lock.markScoped();
               Promise<Void> unwatched = Promise.promise();
               CloseHook.addToCallingVerticle(
                   () -> {

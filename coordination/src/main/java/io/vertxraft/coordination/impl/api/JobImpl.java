@@ -5,9 +5,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.VertxException;
-import io.vertx.core.internal.ContextInternal;
-import io.vertx.core.internal.VertxInternal;
 import io.vertxraft.Consistency;
 import io.vertxraft.coordination.CoordinationException;
 import io.vertxraft.coordination.CoordinationException.Reason;
@@ -39,6 +38,7 @@ final class JobImpl implements ScheduledJob {
   private final CoordinationImpl owner;
   private final String name;
   private final ActivityHandle handle;
+  private volatile Context runContext;
   private volatile Schedule schedule;
   private volatile String scheduleText;
   private volatile boolean atMostOnce;
@@ -166,17 +166,16 @@ final class JobImpl implements ScheduledJob {
         new JobRunner.Task() {
           @Override
           public Future<Void> run(long dueMs, Grant grant) {
+            runContext = Callers.forTask(context);
             return owner
                 .host()
-                .adopt(Callers.run(context, () -> perform(task, new Run(dueMs, grant))));
+                .adopt(Callers.run(runContext, () -> perform(task, new Run(dueMs, grant))));
           }
 
           @Override
           public boolean isStopping() {
             // Vert.x may close the clients that a run uses before it calls the job's hook.
-            return stop.isStarted()
-                || ((ContextInternal) context).closeFuture().isClosed()
-                || ((VertxInternal) owner.vertx()).closeFuture().isClosed();
+            return stop.isStarted() || Callers.isClosing(context);
           }
         };
     return Callers.bind(
@@ -197,7 +196,10 @@ final class JobImpl implements ScheduledJob {
 
   @Override
   public Future<Void> cancel() {
-    return Callers.bind(owner.vertx(), handle.close());
+    Future<Void> closed = handle.close();
+    // A run that cancels its job would wait for itself.
+    boolean isOwnRun = runContext != null && runContext == Vertx.currentContext();
+    return Callers.bind(owner.vertx(), isOwnRun ? Future.succeededFuture() : closed);
   }
 
   @Override

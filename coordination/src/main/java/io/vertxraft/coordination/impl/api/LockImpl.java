@@ -72,6 +72,10 @@ final class LockImpl implements CoordinationLock {
         });
   }
 
+  void markScoped() {
+    grant.markScoped();
+  }
+
   /** Bounds the action of an undeployed verticle, whose timers and handlers may never run again. */
   void releaseAfterStopTimeout() {
     long timeoutMs = owner.host().client().settings().stopTimeoutMs();

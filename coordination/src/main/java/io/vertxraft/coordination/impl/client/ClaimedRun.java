@@ -110,7 +110,10 @@ final class ClaimedRun {
     stop(JobOutcome.TIMED_OUT);
   }
 
-  /** Gives the task its time to stop. An interrupted run stays valid meanwhile, and may succeed. */
+  /**
+   * Gives the task its time to stop. An interrupted run may succeed, and stays valid for two thirds
+   * of it.
+   */
   void stop(JobOutcome why) {
     if (stoppedAs == null || stoppedAs == JobOutcome.INTERRUPTED) {
       stoppedAs = why;
@@ -121,6 +124,8 @@ final class ClaimedRun {
     }
     if (why != JobOutcome.INTERRUPTED) {
       grant.revoke();
+    } else {
+      client.after(client.settings().stopTimeoutMs() * 2 / 3, grant::revoke);
     }
     work.stop().onComplete(done -> end(stoppedAs));
   }

@@ -23,6 +23,9 @@ public interface ClientListener {
    */
   default void sessionLost() {}
 
+  /** After an interruption, the group has all revisions seen, but may have lost later entries. */
+  default void reconnected() {}
+
   /** Another group has taken the place of the old one, so revisions may repeat. */
   default void groupReplaced() {}
 

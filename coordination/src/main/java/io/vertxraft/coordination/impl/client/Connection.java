@@ -34,8 +34,8 @@ final class Connection implements ClientChannel {
       ClientSettings settings,
       ClientChannel channel,
       History history,
-      Runnable distrust) {
-    this.check = new HistoryCheck(scheduler, settings, history, this::transmit, distrust);
+      HistoryCheck.Results results) {
+    this.check = new HistoryCheck(scheduler, settings, history, this::transmit, results);
     this.scheduler = scheduler;
     this.channel = channel;
     this.client = new NetworkClient(scheduler, settings.forClient(), this);

@@ -105,7 +105,7 @@ public final class CoordinationClient {
   private final class Hooks implements SessionKeeper.Owner, ClientListener {
     @Override
     public Future<Void> holdersStopped() {
-      return Future.join(all(Activity::stopped), locks.stopHolders()).mapEmpty();
+      return Future.join(all(Activity::stopped), locks.stopHolders(any -> true)).mapEmpty();
     }
 
     @Override
@@ -288,11 +288,12 @@ public final class CoordinationClient {
   }
 
   /**
-   * Ends all campaigns, jobs and watches, and keeps the session. Terms, runs and the holders of
-   * locks have {@code stopTimeoutMs}; nothing waits for the group.
+   * Ends all campaigns, jobs and watches, and keeps the session. Terms, runs and {@code withLock}
+   * actions have {@code stopTimeoutMs}; nothing waits for the group. Other locks may wait for a
+   * verticle's stop, and get their time when the session closes.
    */
   public Future<Void> closeActivities() {
-    return Future.join(all(Activity::close), locks.stopHolders()).mapEmpty();
+    return Future.join(all(Activity::close), locks.stopHolders(Grant::isScoped)).mapEmpty();
   }
 
   /**
@@ -318,7 +319,7 @@ public final class CoordinationClient {
     }
     refusal = why;
     endJoins(why);
-    Future<Void> stopped = closeActivities();
+    Future<?> stopped = Future.join(closeActivities(), locks.stopHolders(any -> true));
     locks.abandonAll(why);
     stopped.onComplete(done -> leave(why));
     return closed.future();

@@ -35,6 +35,9 @@ final class EventFeed implements ClientListener {
   /** The log index up to which all events have been delivered, or -1 before the first resync. */
   private long position = -1;
 
+  /** A position before the last revision seen, which every history with that revision contains. */
+  private long provenPosition;
+
   /** The revision of the last event or resync. */
   private long revision;
 
@@ -137,6 +140,7 @@ final class EventFeed implements ClientListener {
       // A feed that resumes within a log entry repeats the first events of that entry.
       if (event.revision() > revision) {
         revision = event.revision();
+        provenPosition = update.index() - 1;
         listeners.notify(listener -> listener.event(event));
       }
     }
@@ -151,7 +155,18 @@ final class EventFeed implements ClientListener {
   }
 
   @Override
+  public void reconnected() {
+    if (position > provenPosition) {
+      position = provenPosition;
+      stop();
+      refresh();
+    }
+  }
+
+  @Override
   public void sessionStarted() {
+    // The id is the index of an entry before the hello.
+    provenPosition = keeper.session().id();
     open();
   }
 

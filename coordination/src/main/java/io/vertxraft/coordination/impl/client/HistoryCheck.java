@@ -27,34 +27,45 @@ final class HistoryCheck {
     Future<ClientReply> send(String nodeId, ClientRequest request, long timeoutMs);
   }
 
+  /** Receives the results of checks. */
+  interface Results {
+    /** Another group or history has answered. */
+    void distrust();
+
+    /** The history goes on after an interruption. */
+    void continued();
+  }
+
   private final RaftScheduler scheduler;
   private final History history;
   private final Sender sender;
   private final long silenceNanos;
   private final long attemptMs;
-  private final Runnable distrust;
+  private final Results results;
 
   /** The position before the interruption; null if there has been none since the last check. */
   private History.Position doubted;
 
+  private boolean interrupted;
   private long heardNanos;
+  private long checkedNanos;
   private Future<ClientReply> checking;
   private boolean lost;
 
-  /** Creates a check that calls {@code distrust} when another group or history answers it. */
   HistoryCheck(
       RaftScheduler scheduler,
       ClientSettings settings,
       History history,
       Sender sender,
-      Runnable distrust) {
+      Results results) {
     this.scheduler = scheduler;
     this.history = history;
     this.sender = sender;
-    this.distrust = distrust;
+    this.results = results;
     this.silenceNanos = MILLISECONDS.toNanos(2 * settings.keepAliveIntervalMs());
     this.attemptMs = settings.forClient().getAttemptTimeoutMs();
     this.heardNanos = scheduler.nanoTime();
+    this.checkedNanos = heardNanos;
   }
 
   /** Returns whether the group has lost something that this node has seen. */
@@ -66,7 +77,10 @@ final class HistoryCheck {
     long now = scheduler.nanoTime();
     // A process that was paused may have had no request that could fail.
     if (now - heardNanos > silenceNanos) {
-      doubt();
+      doubt(true);
+    } else if (history.formatVersion() == 0 && now - checkedNanos > silenceNanos) {
+      // Shows the newest position, and when the upgrade is finalized.
+      doubt(false);
     }
     if (doubted == null
         || request.kind() == ClientRequest.Kind.READ
@@ -92,16 +106,15 @@ final class HistoryCheck {
         .andThen(
             answer -> {
               if (answer.failed() || answer.result().isMemberUnavailable()) {
-                doubt();
-              } else if (history.formatVersion() > 0 && sentNanos - heardNanos > 0) {
-                // An older group is checked regularly, which also shows when its upgrade is
-                // finalized.
+                doubt(true);
+              } else if (sentNanos - heardNanos > 0) {
                 heardNanos = sentNanos;
               }
             });
   }
 
-  private void doubt() {
+  private void doubt(boolean isInterruption) {
+    interrupted |= isInterruption;
     if (doubted == null && history.position().revision() > 0) {
       doubted = history.position();
     }
@@ -122,7 +135,7 @@ final class HistoryCheck {
         .map(
             reply -> {
               if (reply.group() != 0 && group != 0 && reply.group() != group) {
-                distrust.run();
+                results.distrust();
               }
               if (reply.outcome() == ClientReply.Outcome.OK) {
                 return judge(Page.decode(query, reply.body()), sentNanos);
@@ -148,13 +161,18 @@ final class HistoryCheck {
             || page.revision() < doubted.revision()
             || page.timeMs() < doubted.timeMs();
     if (lost) {
-      distrust.run();
+      results.distrust();
       return ClientReply.refused(LOSS);
     }
     doubted = null;
     heardNanos = sentNanos;
     history.saw(page);
     history.sawFormat(answer.formatVersion());
+    checkedNanos = sentNanos;
+    if (interrupted) {
+      interrupted = false;
+      results.continued();
+    }
     return null;
   }
 }

@@ -44,7 +44,7 @@ public final class JobRunner implements ClientListener, Activity {
   private final CoordinationClient client;
   private final JobSettings job;
   private final Task task;
-  private final long scheduledMs;
+  private long scheduledMs;
   private final Promise<Void> closed = Promise.promise();
   private RaftScheduler.Timer timer;
 
@@ -123,7 +123,10 @@ public final class JobRunner implements ClientListener, Activity {
 
   private void answered(long dueMs, Reply reply) {
     if (reply.status() != Reply.Status.GRANTED) {
-      if (reply.status() == Reply.Status.UNMET) {
+      if (reply.bytes() != null && dueMs <= scheduledMs && isDue(reply.bytes().text(), dueMs)) {
+        // The former schedule had this time too, so it is a missed run.
+        scheduledMs = dueMs - 1;
+      } else if (reply.status() == Reply.Status.UNMET) {
         settledMs = Math.max(settledMs, dueMs);
       }
       step();
@@ -135,6 +138,19 @@ public final class JobRunner implements ClientListener, Activity {
       if (changed) {
         checkForEnd(run);
       }
+    }
+  }
+
+  private boolean isDue(String scheduleText, long timeMs) {
+    int zone = scheduleText.lastIndexOf(' ');
+    try {
+      return zone > 0
+          && CronSchedule.parse(
+                      job.name(), scheduleText.substring(0, zone), scheduleText.substring(zone + 1))
+                  .lastMs(timeMs)
+              == timeMs;
+    } catch (IllegalArgumentException shortened) {
+      return false;
     }
   }
 

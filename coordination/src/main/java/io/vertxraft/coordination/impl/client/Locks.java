@@ -9,11 +9,10 @@ import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.codec.Views;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** The lock requests of a client, from their submission until their release. */
 final class Locks implements ClientListener {
@@ -21,7 +20,7 @@ final class Locks implements ClientListener {
 
   private final CoordinationClient client;
   private final Map<Long, LockRequest> requests = new LinkedHashMap<>();
-  private final Set<Work> holders = new LinkedHashSet<>();
+  private final Map<Work, Grant> holders = new LinkedHashMap<>();
   private long lastRequest;
 
   /** Identifies the latest resync, so that only its query is retried. */
@@ -53,14 +52,19 @@ final class Locks implements ClientListener {
 
   private void held(String name, Grant grant) {
     Work work = new Work(client, "the holder of lock", name);
-    holders.add(work);
+    holders.put(work, grant);
     work.over().onComplete(done -> holders.remove(work));
     grant.onRelease(work::finished);
   }
 
   /** Completes when the locks that are held now are released, or their time to stop is over. */
-  Future<Void> stopHolders() {
-    return Future.join(holders.stream().map(Work::stop).toList()).mapEmpty();
+  Future<Void> stopHolders(Predicate<Grant> which) {
+    return Future.join(
+            holders.keySet().stream()
+                .filter(work -> which.test(holders.get(work)))
+                .map(Work::stop)
+                .toList())
+        .mapEmpty();
   }
 
   void forget(long request) {
@@ -107,7 +111,7 @@ final class Locks implements ClientListener {
   public void sessionLost() {
     resyncs++;
     forEach(LockRequest::sessionLost);
-    stopHolders();
+    stopHolders(any -> true);
   }
 
   @Override

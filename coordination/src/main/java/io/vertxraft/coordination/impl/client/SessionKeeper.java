@@ -21,7 +21,7 @@ import io.vertxraft.spi.RaftScheduler;
 import java.util.function.Supplier;
 
 /** Keeps one session open: opens it, sends its hello, watches its deadline and replaces it. */
-final class SessionKeeper {
+final class SessionKeeper implements HistoryCheck.Results {
   private static final System.Logger LOG = Logs.of(Coordination.class);
   private static final long RETRY_MS = 500;
   private static final long TICK_MS = 250;
@@ -106,10 +106,16 @@ final class SessionKeeper {
   }
 
   private Connection newConnection() {
-    return new Connection(scheduler, settings, channels.get(), commands.history(), this::distrust);
+    return new Connection(scheduler, settings, channels.get(), commands.history(), this);
   }
 
-  private void distrust() {
+  @Override
+  public void continued() {
+    listeners.notify(ClientListener::reconnected);
+  }
+
+  @Override
+  public void distrust() {
     if (session instanceof ClientSession current) {
       current.suspend();
       checkDeadline();

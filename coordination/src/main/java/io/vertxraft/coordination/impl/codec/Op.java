@@ -436,7 +436,8 @@ public sealed interface Op {
    * Claim}; a grant has the {@link Views.Run} as its bytes.
    *
    * @param claim its due time is 0 if the node knows of no run that is due
-   * @param schedule if it differs from the stored one, the job catches up as little as a new one
+   * @param schedule if it differs from the stored one, the job catches up as little as a new one.
+   *     If that skips a time, UNMET has the former schedule as its bytes
    */
   record StartRun(Claim claim, String schedule) implements OfFormat1 {
     @Override

@@ -7,6 +7,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.internal.VertxInternal;
 import io.vertxraft.impl.context.CallerFutures;
 import java.util.concurrent.Callable;
 import java.util.concurrent.RejectedExecutionException;
@@ -51,5 +52,18 @@ public final class Callers {
   public static boolean isVerticle() {
     ContextInternal current = ContextInternal.current();
     return current != null && current.isDeployment();
+  }
+
+  /** Returns whether a context or its Vert.x has begun to run its close hooks. */
+  public static boolean isClosing(Context context) {
+    return ((ContextInternal) context).closeFuture().isClosed()
+        || ((VertxInternal) context.owner()).closeFuture().isClosed();
+  }
+
+  /**
+   * Returns a context for one task, which its asynchronous steps keep, as those of a request do.
+   */
+  public static Context forTask(Context context) {
+    return ((ContextInternal) context).duplicate();
   }
 }

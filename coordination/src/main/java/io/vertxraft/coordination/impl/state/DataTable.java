@@ -58,6 +58,7 @@ final class DataTable {
     if (growth <= 0) {
       return;
     }
+    generations.reclaim(cluster, growth);
     store.requireBelowLimit(growth);
     if (store.first(cluster, Key.Table.QUOTA) == null) {
       return;

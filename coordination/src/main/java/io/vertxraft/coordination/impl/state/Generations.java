@@ -1,6 +1,8 @@
 package io.vertxraft.coordination.impl.state;
 
 import io.vertxraft.coordination.impl.codec.Out;
+import java.util.List;
+import java.util.Set;
 
 /**
  * Clears a large map in constant time: the map moves to a new range of keys, its next generation,
@@ -60,6 +62,27 @@ final class Generations {
           key,
           new Item.Garbage(
               garbage.generation(), garbage.revision(), store.timeMs + SLICE_INTERVAL_MS));
+    }
+  }
+
+  /**
+   * Frees as much as a write needs, first in its own cluster, so that cleared entries refuse none.
+   */
+  void reclaim(String cluster, long bytes) {
+    if (store.garbage.isEmpty()) {
+      return;
+    }
+    long goal = store.bytes() - bytes;
+    Key own = Key.of(cluster, Key.Table.GARBAGE, "");
+    for (Set<Key> part : List.of(store.garbage.tailSet(own), store.garbage.headSet(own))) {
+      for (Key key : part) {
+        if (store.bytes() <= goal) {
+          return;
+        }
+        delete(
+            entries(key.cluster(), key.name(), store.get(key, Item.Garbage.class).generation()),
+            1 + (store.bytes() - goal) / Store.RECORD_OVERHEAD_BYTES);
+      }
     }
   }
 

@@ -5,6 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertxraft.coordination.CoordinationException;
 import io.vertxraft.coordination.CoordinationException.Reason;
 import io.vertxraft.coordination.JobOutcome;
+import io.vertxraft.coordination.impl.codec.Bytes;
 import io.vertxraft.coordination.impl.codec.Event;
 import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Out;
@@ -66,13 +67,17 @@ final class JobTable {
       // A forgotten job starts again with a due time; a record without one would owe past runs.
       return Reply.of(Status.UNMET, 0);
     }
-    Item.Job job = reschedule(key, findOrAdd(key, claim), op);
+    Item.Job found = findOrAdd(key, claim);
+    Item.Job job = reschedule(key, found, op);
     JobDetails details = job.details();
     boolean requested = details.requestedMs() != 0;
-    boolean isDue = job.owes(claim.dueMs()) && claim.dueMs() > details.startMs();
+    boolean isDue =
+        job.owes(claim.dueMs()) && (claim.dueMs() > details.startMs() || !claim.catchUp());
     long claimedMs = isDue && !requested ? claim.dueMs() : job.claimedMs();
     if (!requested && !job.owes(claimedMs)) {
-      return Reply.of(Status.UNMET, 0);
+      String former = found.details().schedule();
+      boolean skips = job.owes(claim.dueMs()) && !former.equals(op.schedule());
+      return new Reply(Status.UNMET, 0, 0, skips ? Bytes.of(former) : null);
     }
     if (job.sessionId() != 0) {
       return Reply.of(Status.BUSY, 0);

@@ -77,6 +77,9 @@ final class Store {
   Limits limits = Limits.DEFAULT;
   Epoch epoch = Epoch.OF_FORMAT_0;
 
+  /** The keys of the cleared generations. */
+  final TreeSet<Key> garbage = new TreeSet<>();
+
   private final Map<Long, Session> sessions = new HashMap<>();
   private final TreeSet<Due> timers =
       new TreeSet<>(Comparator.comparingLong(Due::timeMs).thenComparingLong(Due::revision));
@@ -273,6 +276,11 @@ final class Store {
 
   private void count(Key key, long more) {
     bytes += more;
+    if (key.table() == Key.Table.GARBAGE && more > 0) {
+      garbage.add(key);
+    } else if (key.table() == Key.Table.GARBAGE) {
+      garbage.remove(key);
+    }
     if (key.table().isData()) {
       dataBytes.merge(key.cluster(), more, (sum, added) -> sum + added == 0 ? null : sum + added);
     } else {

@@ -41,7 +41,7 @@ class JobRunsTest {
         new JobSettings(
             "j",
             CronSchedule.parse("j", cron, "UTC"),
-            cron,
+            cron + " UTC",
             atMostOnce,
             timeoutMs,
             retries,
@@ -210,5 +210,25 @@ class JobRunsTest {
     assertThat(call(1).second).isEqualTo(120);
     assertThat(first.grant.isValid()).isFalse();
     assertThat(outcomes()).containsExactly(JobOutcome.RUNNING, JobOutcome.ENDED);
+  }
+
+  @Test
+  void aMissedTimeOfBothSchedulesIsStillRun() {
+    SimGroup.Node old = schedule("a", MINUTELY);
+    call(0).succeed();
+    group.await(old.on(CoordinationClient::close));
+    group.run(70_000);
+    schedule("b", "0,45 * * * * *");
+    assertThat(call(1).second).isEqualTo(120);
+  }
+
+  @Test
+  void aStoppingRunIsToldBeforeItsSuccessorStarts() {
+    SimGroup.Node old = schedule("a", MINUTELY);
+    Call first = call(0);
+    schedule("b", MINUTELY);
+    old.on(CoordinationClient::close);
+    group.until(() -> !first.grant.isValid());
+    assertThat(group.until(() -> calls.size() == 2)).isGreaterThan(900);
   }
 }

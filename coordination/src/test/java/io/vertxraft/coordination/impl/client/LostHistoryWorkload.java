@@ -59,8 +59,16 @@ public final class LostHistoryWorkload implements MapWatcher.Sink {
     if (random.chance(0.5)) {
       group.restart(() -> {});
     }
-    write(writer);
-    group.await(holder.on(client -> client.lock(LockKind.ELECTION, "e", 10_000, 0).result()));
+    boolean isWatcherQuiet = random.chance(0.4);
+    for (int i = 0; isWatcherQuiet && i < 200; i++) {
+      group.await(writer.submit(new Op.Add("unwatched", 1)));
+    }
+    if (isWatcherQuiet) {
+      group.run(20_000);
+    } else {
+      write(writer);
+      group.await(holder.on(client -> client.lock(LockKind.ELECTION, "e", 10_000, 0).result()));
+    }
     Grant held = group.await(holder.lock("l", 10_000));
     group.run(random.between(1, 2_000));
 
@@ -92,7 +100,9 @@ public final class LostHistoryWorkload implements MapWatcher.Sink {
     group
         .read(new Query.Entries("default", "m", Bytes.EMPTY, false))
         .forEach(entry -> actual.put(entry.key(), entry.value()));
-    assertThat(view.remove(election) != null).as("the watcher sees a leader").isEqualTo(keepsData);
+    assertThat(view.remove(election) != null)
+        .as("the watcher sees a leader")
+        .isEqualTo(keepsData && !isWatcherQuiet);
     assertThat(view).isEqualTo(actual);
   }
 

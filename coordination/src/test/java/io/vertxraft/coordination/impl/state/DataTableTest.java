@@ -132,4 +132,13 @@ class DataTableTest {
     assertThat(entries("m")).isEmpty();
     assertThat(replica.read(new Query.Counters(null))).isEmpty();
   }
+
+  @Test
+  void aClearedMapCanBeFilledAgainAtOnce() {
+    replica.apply(0, new Op.SetLimits(new Limits(800_000, 0)));
+    fill("m");
+    long held = replica.apply(1, new Op.Clear("m")).value();
+    fill("m");
+    assertThat((long) entries("m").size()).isGreaterThan(held * 9 / 10);
+  }
 }
