@@ -182,4 +182,32 @@ class EmbeddedVotersTest {
 
     assertThat(logged).singleElement().asString().contains("watch of map 'prices' has ended");
   }
+
+  @Test
+  @Tag("long")
+  void anUndeploymentDoesNotWaitForAQuorum() {
+    CoordinationOptions group = group(2);
+    Coordination other = voter(group, "n2");
+    CoordinationOptions own =
+        new CoordinationOptions(group)
+            .setVoterId("n1")
+            .setLeaveTimeoutMs(600_000)
+            .setDirectory(directory.resolve("n1").toString());
+    List<Coordination> owned = new CopyOnWriteArrayList<>();
+    String id =
+        result(
+            vertx.deployVerticle(
+                context -> {
+                  owned.add(Coordination.create(vertx, own));
+                  return owned.get(0).whenReady();
+                }));
+    result(other.close());
+
+    result(vertx.undeploy(id));
+
+    Future<Void> closed = owned.get(0).close();
+    assertThat(closed.isComplete()).isFalse();
+    voter(group, "n2");
+    result(closed);
+  }
 }

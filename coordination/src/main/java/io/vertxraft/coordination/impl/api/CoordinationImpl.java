@@ -122,14 +122,25 @@ public final class CoordinationImpl implements Coordination {
     StopSequence stop = StopSequence.of(vertx);
     Runnable hook =
         () -> {
-          if (host.options().getVoterId() == null) {
-            host.run(CoordinationClient::closeActivities)
-                .compose(stopped -> StopSequence.after(RELEASE_WAIT_MS))
-                .onComplete(late -> proceed.tryComplete());
-          }
+          host.run(CoordinationClient::stopAllWork)
+              .compose(stopped -> StopSequence.after(RELEASE_WAIT_MS))
+              .onComplete(late -> proceedIfLeaving(proceed));
           stop.add(Phase.CLIENTS, host::closed, host.close());
         };
     CloseHook.addToCallingVerticle(hook, proceed.future());
+  }
+
+  /** The voter runs until the session is closed; a redeployment meanwhile shares it. */
+  private void proceedIfLeaving(Promise<Void> proceed) {
+    if (!proceed.future().isComplete()) {
+      host.run(
+          client -> {
+            if (!client.close().isComplete()) {
+              proceed.tryComplete();
+            }
+            return Future.succeededFuture();
+          });
+    }
   }
 
   /** Vert.x runs its close hooks before it stops the verticles, which may still use the session. */

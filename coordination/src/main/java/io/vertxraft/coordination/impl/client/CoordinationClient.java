@@ -296,6 +296,11 @@ public final class CoordinationClient {
     return Future.join(all(Activity::close), locks.stopHolders(Grant::isScoped)).mapEmpty();
   }
 
+  /** Like {@link #closeActivities}, and includes the holders of all locks. */
+  public Future<Void> stopAllWork() {
+    return Future.join(closeActivities(), locks.stopHolders(any -> true)).mapEmpty();
+  }
+
   /**
    * Succeeds with the group's answer to a removal or release, or as soon as waiting for it would
    * use up the time that a singleton has to stop.
@@ -319,7 +324,7 @@ public final class CoordinationClient {
     }
     refusal = why;
     endJoins(why);
-    Future<?> stopped = Future.join(closeActivities(), locks.stopHolders(any -> true));
+    Future<?> stopped = stopAllWork();
     locks.abandonAll(why);
     stopped.onComplete(done -> leave(why));
     return closed.future();
