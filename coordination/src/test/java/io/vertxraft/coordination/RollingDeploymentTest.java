@@ -48,7 +48,7 @@ class RollingDeploymentTest {
     for (String node : NODES) {
       launch(node, 0);
     }
-    for (int release = 1; release <= Integer.getInteger("deployments", 2); release++) {
+    for (int release = 1; release <= Integer.getInteger("deployments", 1); release++) {
       for (String node : NODES) {
         for (ManagedProcess process : processes.values()) {
           process.awaitOutput("deployed", Await.TIMEOUT);

@@ -10,7 +10,7 @@ import java.util.List;
 enum InjectedBug {
   DEADLINE_FROM_THE_ANSWER(
       Rule.EXCLUSION,
-      19,
+      20,
       edit("client.SessionDeadline", "proven = sending;", "proven = Sending.now(scheduler);")),
 
   TIMEOUT_DECIDED_BY_THE_CLIENT(
@@ -56,20 +56,20 @@ enum InjectedBug {
       edit("coordination.impl.client.Connection", "channel.updateMembers(group, members);", "")),
 
   ROLLBACK_HIDDEN_BY_LATER_WRITES(
-      Rule.HISTORY, 1, edit("coordination.impl.client.HistoryCheck", "answer.skipped()", "false")),
+      Rule.HISTORY, 9, edit("coordination.impl.client.HistoryCheck", "answer.skipped()", "false")),
 
   FEED_RESUMES_BEYOND_A_ROLLED_BACK_LOG(
       Rule.HISTORY,
-      1,
+      2,
       edit("coordination.impl.client.EventFeed", "position = provenPosition;", "")),
 
   TOKENS_RESTART_WITH_THE_GROUP(
       Rule.HISTORY,
-      4,
+      14,
       edit("coordination.impl.state.Revisions", "IndexGap.counterFloor(op.wallMs())", "0")),
 
   SESSION_CLOSES_UNDER_A_LOCK(
-      Rule.STOP, 2, edit("coordination.impl.client.Locks", "holders.put(work, grant);", "")),
+      Rule.STOP, 8, edit("coordination.impl.client.Locks", "holders.put(work, grant);", "")),
 
   INTERRUPTED_RUN_COUNTS_AS_FAILED(
       Rule.STOP,
