@@ -66,7 +66,7 @@ public final class ValueCodec {
   /** Encodes a value to be stored, and refuses one that this node could not read back. */
   Bytes encodeReadable(Object value) {
     Bytes bytes = encode(value);
-    byte tag = bytes.toBuffer().getByte(0);
+    byte tag = bytes.head(1).toBuffer().getByte(0);
     if (tag == SERIALIZABLE || tag == CLUSTER_SERIALIZABLE) {
       decode(bytes);
     }

@@ -172,7 +172,7 @@ final class ClaimedRun {
     if (outcome != JobOutcome.INTERRUPTED || (job.atMostOnce() && attempts > 0)) {
       return client.submit(done);
     }
-    // Format version 0 cannot give a claim back, but it can start the job anew just before the run.
+    // Format version 0 cannot release a claim, so the job is recreated just before the due time.
     return client
         .commands()
         .submitTogether(

@@ -4,6 +4,7 @@ import static io.vertxraft.coordination.impl.console.StateActions.CLUSTER;
 import static io.vertxraft.coordination.impl.console.StateActions.NAME;
 import static io.vertxraft.coordination.impl.console.StateActions.effect;
 import static io.vertxraft.coordination.impl.console.StateActions.group;
+import static io.vertxraft.coordination.impl.console.StateActions.parameter;
 import static io.vertxraft.impl.text.Text.format;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -120,11 +121,6 @@ final class DataActions {
                               : Future.failedFuture(inUse(call))));
 
   private DataActions() {}
-
-  private static ActionParameter parameter(
-      String name, String title, ActionParameter.Type type, boolean required, String help) {
-    return new ActionParameter(name, title, type, required, List.of(), null, help);
-  }
 
   private static Future<String> show(ActionCall call) {
     String key = call.text("key");

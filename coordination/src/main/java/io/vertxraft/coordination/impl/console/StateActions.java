@@ -39,14 +39,9 @@ final class StateActions {
   }
 
   static final ActionParameter NAME =
-      new ActionParameter(
-          "name",
-          "Name",
-          ActionParameter.Type.TEXT,
-          true,
-          List.of(),
-          null,
-          "The name that the application uses.");
+      parameter(
+          "name", "Name", ActionParameter.Type.TEXT, true, "The name that the application uses.");
+
   static final ActionParameter CLUSTER =
       new ActionParameter(
           "cluster",
@@ -99,13 +94,11 @@ final class StateActions {
           "Raise revision",
           "Raises the revision above fencing tokens that another group has issued.",
           List.of(
-              new ActionParameter(
+              parameter(
                   "amount",
                   "Amount",
                   ActionParameter.Type.NUMBER,
                   true,
-                  List.of(),
-                  null,
                   "At least the distance to the highest of those tokens.")),
           call -> group(call).summary().map(totals -> previewBump(call, totals.revision())),
           call ->
@@ -123,9 +116,13 @@ final class StateActions {
     return ActionEffect.of(call.view(), does, List.of(), null);
   }
 
+  static ActionParameter parameter(
+      String name, String title, ActionParameter.Type type, boolean required, String help) {
+    return new ActionParameter(name, title, type, required, List.of(), null, help);
+  }
+
   private static ActionParameter optionalNumber(String name, String title, String description) {
-    return new ActionParameter(
-        name, title, ActionParameter.Type.NUMBER, false, List.of(), null, description);
+    return parameter(name, title, ActionParameter.Type.NUMBER, false, description);
   }
 
   private static long given(ActionCall call, String name, long otherwise) {

@@ -22,6 +22,7 @@ import io.vertxraft.peer.RateLimitedLog;
 import io.vertxraft.peer.impl.Acceptor;
 import io.vertxraft.peer.impl.Budget;
 import io.vertxraft.peer.impl.Overload;
+import io.vertxraft.server.impl.config.HttpOptions;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.HashMap;
@@ -38,7 +39,8 @@ import java.util.function.UnaryOperator;
  */
 public final class HttpBudget {
   /** How long a connection stays open between requests. */
-  public static final int IDLE_SECONDS_DEFAULT = 60;
+  public static final int IDLE_SECONDS_DEFAULT =
+      (int) (HttpOptions.DEFAULT_IDLE_TIMEOUT_MS / 1_000);
 
   /** How far a client may fall behind the minimum rate. */
   static final int BEHIND_SECONDS_MAX = 60;
