@@ -192,8 +192,11 @@ final class SnapshotBugs {
               runtime(
                   "snapshot.DownloadWriter",
                   "if (done.succeeded()) {\n                appended.run();",
-                  "if (done.succeeded() || done.cause() instanceof StorageException) {\n"
-                      + "                appended.run();"),
+                  """
+                  if (done.succeeded()
+                      || done.cause() instanceof io.vertxraft.spi.StorageException) {
+                    appended.run();
+                  """),
               runtime(
                   "snapshot.DownloadWriter",
                   "      catalog.notPublished(manifest.lastIndex());\n",
