@@ -22,16 +22,19 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /**
- * Encodes, sends and executes the calls of {@link MemberAdmin}.
+ * Encodes, sends and executes the calls of {@link MemberAdmin}, and carries the polls of {@link
+ * ForwardDrain}.
  *
  * <p>A call is a JSON object in a {@link ForwardRequest} of type envelope, whose receiver already
  * drops duplicates. The payload begins with a tag that is no envelope version, so an earlier
  * release answers with a fatal outcome and appends nothing.
  */
 final class AdminRequests implements MemberAdmin {
+  /** The field that names a request's call. */
+  static final String CALL = "call";
+
   private static final byte TAG = 'A';
   private static final int BYTES_MAX = 16 * 1024;
-  private static final String CALL = "call";
   private static final String TRANSFER = "transfer";
   private static final String ELECTION = "election";
   private static final String RECONFIGURE = "reconfigure";
@@ -130,8 +133,8 @@ final class AdminRequests implements MemberAdmin {
   }
 
   /** Executes a peer's request. Fails only with {@link Rejected} or {@link Unknown}. */
-  static Future<Buffer> answer(RaftNode node, byte[] payload) {
-    return GuardedCalls.guarded(() -> execute(node, decode(payload)))
+  static Future<Buffer> answer(byte[] payload, Function<JsonObject, Future<JsonObject>> executor) {
+    return GuardedCalls.guarded(() -> executor.apply(decode(payload)))
         .map(result -> new JsonObject().put("result", result))
         .recover(
             cause ->

@@ -10,15 +10,16 @@ import java.util.concurrent.TimeUnit;
 /**
  * Shuts a member down without leaving callers unanswered. A leader first transfers leadership to
  * the best candidate while it still accepts commands. The member then rejects new requests and
- * waits for those in flight. Each phase has a timeout, and a member that cannot commit, because it
- * is partitioned or its peers are closing too, stops without waiting. Confined to the node's
- * context.
+ * waits for those in flight, including those that its former followers have forwarded. Each phase
+ * has a timeout, and a member that cannot commit, because it is partitioned or its peers are
+ * closing too, stops without waiting. Confined to the node's context.
  */
 final class GracefulShutdown {
   private static final long LOOK_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
   private final RaftScheduler scheduler;
   private final GroupMember member;
+  private final ForwardDrain forwards;
   private final Runnable refuseAll;
   private final long electionTimeoutNanos;
   private final Promise<Void> left = Promise.promise();
@@ -38,6 +39,7 @@ final class GracefulShutdown {
       RaftOptions options, RaftScheduler scheduler, GroupMember member, Runnable refuseAll) {
     this.scheduler = scheduler;
     this.member = member;
+    this.forwards = member.newForwardDrain();
     this.refuseAll = refuseAll;
     this.electionTimeoutNanos = TimeUnit.MILLISECONDS.toNanos(options.getElectionTimeoutMs());
     this.successors = CurrentMembers.of(options, member.core()).size() - 1;
@@ -76,7 +78,7 @@ final class GracefulShutdown {
 
   private void look() {
     boolean isLate = scheduler.nanoTime() - deadline >= 0;
-    if (refusing && (isLate || member.isIdle() || !member.canCommit())) {
+    if (refusing && (isLate || !member.canCommit() || (member.isIdle() && forwards.poll()))) {
       // Queue behind the replies that are pending on the same context.
       scheduler.execute(left::tryComplete);
       return;

@@ -604,6 +604,10 @@ final class GroupMember {
         && logWriter.writesInFlight() == 0;
   }
 
+  ForwardDrain newForwardDrain() {
+    return new ForwardDrain(parts, peers.calls(), health::isResponsive);
+  }
+
   private boolean mayQuiesce() {
     return stuck == null
         && finalizer.isIdle()

@@ -69,7 +69,7 @@ final class MessageReceiver {
   private PeerServices peers;
 
   private HostedMember hosted;
-  private Function<byte[], Future<Buffer>> admin;
+  private Function<JsonObject, Future<JsonObject>> admin;
 
   /**
    * Creates the receiver for one run of the member.
@@ -96,9 +96,11 @@ final class MessageReceiver {
     this.encoder = new CommandEncoder(parts.options());
   }
 
-  /** Starts dispatching; {@code newAdmin} executes the payloads of {@link AdminRequests}. */
+  /** Starts dispatching; {@code newAdmin} executes the calls of {@link AdminRequests}. */
   void start(
-      PeerServices newPeers, Function<byte[], Future<Buffer>> newAdmin, HostedMember newHosted) {
+      PeerServices newPeers,
+      Function<JsonObject, Future<JsonObject>> newAdmin,
+      HostedMember newHosted) {
     hosted = newHosted;
     admin = newAdmin;
     peers = newPeers;
@@ -210,7 +212,7 @@ final class MessageReceiver {
     if (!parts.core().takesCommandsOf(from, origin)) {
       refuseNonMember(from, request);
     } else {
-      passOn(request)
+      passOn(from, request)
           .onComplete(
               done ->
                   peers
@@ -243,13 +245,14 @@ final class MessageReceiver {
     }
   }
 
-  private Future<Buffer> passOn(ForwardRequest request) {
+  private Future<Buffer> passOn(String from, ForwardRequest request) {
     try {
       if (request.type() == EntryType.CONFIGURATION) {
         return peers.membership().passedOn(request.command());
       }
       if (AdminRequests.isAdmin(request)) {
-        return admin.apply(request.command());
+        return AdminRequests.answer(
+            request.command(), call -> administer(from, request.term(), call));
       }
       if (isSkip(request)) {
         Envelope decision = Envelope.ofPayload(request.command());
@@ -268,6 +271,12 @@ final class MessageReceiver {
     } catch (RaftException | CorruptEntryException e) {
       return Future.failedFuture(e);
     }
+  }
+
+  private Future<JsonObject> administer(String from, long term, JsonObject call) {
+    return ForwardDrain.isPoll(call)
+        ? ForwardDrain.answer(parts.core(), peers.calls(), from, term)
+        : admin.apply(call);
   }
 
   private static boolean isSkip(ForwardRequest request) {

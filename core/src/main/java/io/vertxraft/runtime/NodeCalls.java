@@ -1,7 +1,7 @@
 package io.vertxraft.runtime;
 
 import io.vertx.core.Future;
-import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftException;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftOptions;
@@ -37,7 +37,7 @@ final class NodeCalls {
   private final EventHub events = new EventHub();
   private final Readiness readiness = new Readiness();
   private final OpenQuestions questions = new OpenQuestions();
-  private Function<byte[], Future<Buffer>> admin;
+  private Function<JsonObject, Future<JsonObject>> admin;
 
   /** The sessions that are open in this process; confined to the node's context. */
   private final Set<ClientSession> sessions = new LinkedHashSet<>();
@@ -94,11 +94,11 @@ final class NodeCalls {
   }
 
   /** Returns the handler of the administrative requests of peers. */
-  Function<byte[], Future<Buffer>> admin() {
+  Function<JsonObject, Future<JsonObject>> admin() {
     return admin;
   }
 
-  void admin(Function<byte[], Future<Buffer>> handler) {
+  void admin(Function<JsonObject, Future<JsonObject>> handler) {
     admin = handler;
   }
 

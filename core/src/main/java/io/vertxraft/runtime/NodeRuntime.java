@@ -148,7 +148,7 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
             probe,
             calls,
             this::serve);
-    calls.admin(payload -> AdminRequests.answer(this, payload));
+    calls.admin(request -> AdminRequests.execute(this, request));
     requireValidVersion(stateMachine);
     this.stateMachine = stateMachine;
     calls

@@ -1,5 +1,6 @@
 package io.vertxraft.runtime;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
@@ -10,6 +11,9 @@ import io.vertxraft.PeerContact;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftException.Unknown;
 import io.vertxraft.RaftStatus;
+import io.vertxraft.protocol.EntryType;
+import io.vertxraft.protocol.ForwardReply;
+import io.vertxraft.protocol.ForwardRequest;
 import io.vertxraft.protocol.IntroductionRequest;
 import io.vertxraft.spi.ClientRequest;
 import java.util.ArrayList;
@@ -70,6 +74,26 @@ class GracefulShutdownTest {
         .filter(PeerContact::isStopped)
         .map(PeerContact::getNodeId)
         .toList();
+  }
+
+  @Test
+  void aPeerIsDrainedOnlyInTheRequestersTermAndUnderAnotherLeader() {
+    MemberGroup group = new MemberGroup();
+    long term = group.status("n3").getTerm();
+
+    assertThat(group.leader()).isEqualTo("n1");
+    assertThat(pollOfN3(group, "n1", 1, term)).contains("\"drained\":false");
+    assertThat(pollOfN3(group, "n2", 2, term + 1)).contains("\"drained\":false");
+    assertThat(pollOfN3(group, "n2", 3, term)).contains("\"drained\":true");
+  }
+
+  private static String pollOfN3(MemberGroup group, String from, long id, long term) {
+    NodeFixture n3 = group.fixtures.get("n3");
+    byte[] poll = "A{\"call\":\"drain\"}".getBytes(UTF_8);
+    n3.sent.clear();
+    n3.receiver.receive(from, new ForwardRequest(id, term, EntryType.ENVELOPE, poll));
+    group.run();
+    return new String(((ForwardReply) n3.sent.get(0)).reply(), UTF_8);
   }
 
   @Test

@@ -214,6 +214,16 @@ public final class PeerCalls {
     }
   }
 
+  /** Returns whether a command that was forwarded to a peer still awaits its reply. */
+  public boolean hasForwardsTo(String peer) {
+    return calls.entrySet().stream()
+        .anyMatch(
+            call ->
+                call.getValue().answer() == ForwardReply.class
+                    && call.getValue().peer().equals(peer)
+                    && !administrative.contains(call.getKey()));
+  }
+
   /** Returns whether a forwarded request is newer than all earlier ones of its sender's run. */
   public boolean isNew(String from, ForwardRequest request) {
     long life = request.requestId() >>> SEQUENCE_BITS;

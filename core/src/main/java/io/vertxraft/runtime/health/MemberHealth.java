@@ -109,6 +109,14 @@ public final class MemberHealth {
     monitor.peerStopped(peer, stopped);
   }
 
+  /**
+   * Returns whether a peer is reachable, has not announced its shutdown, and has sent a message
+   * within the last election timeout.
+   */
+  public boolean isResponsive(String peer) {
+    return monitor.isResponsive(peer);
+  }
+
   /** Records a vote before the consensus core counts it. Votes after the win are ignored. */
   public void voteReceived(String from, VoteReply reply) {
     if (reply.granted() && reply.term() == core.term() && core.roleKind() == RoleKind.CANDIDATE) {

@@ -202,6 +202,12 @@ final class MemberMonitor {
     contacts.stopped(peer, stopped, scheduler.nanoTime() + 4 * electionTimeoutNanos());
   }
 
+  boolean isResponsive(String peer) {
+    return trouble(peer) == null
+        && !contacts.isStopped(peer)
+        && contacts.hasHeard(peer, electionTimeoutNanos(), scheduler.nanoTime());
+  }
+
   /** Checks once more before the timers stop, or accounts for the time without messages. */
   void quiescent(boolean isQuiescent) {
     long now = scheduler.nanoTime();

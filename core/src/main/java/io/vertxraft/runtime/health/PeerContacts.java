@@ -77,6 +77,12 @@ final class PeerContacts {
     }
   }
 
+  /** Returns whether a member has announced its shutdown, and is not known to run again. */
+  boolean isStopped(String member) {
+    Contact contact = contacts.get(member);
+    return contact != null && contact.stopped;
+  }
+
   /** Counts the last ping of a member's host, {@code age} nanoseconds ago, as a message. */
   void pinged(String member, long age, long now) {
     Contact contact = contacts.get(member);
@@ -151,7 +157,7 @@ final class PeerContacts {
             new PeerContact()
                 .setNodeId(id)
                 .setTrouble(trouble(id))
-                .setStopped(contacts.containsKey(id) && contacts.get(id).stopped)
+                .setStopped(isStopped(id))
                 .setHeardAgeMs(heardAgeMs(id, now)));
       }
     }
