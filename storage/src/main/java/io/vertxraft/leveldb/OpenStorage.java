@@ -104,10 +104,14 @@ final class OpenStorage implements AutoCloseable {
     try {
       return opening.open();
     } catch (IOException | RuntimeException e) {
-      if (!StorageErrors.isMediaError(e) || !sectors.replace(home)) {
+      if (!StorageErrors.isMediaError(e)) {
         throw e;
       }
+      // Close first: an open database renames and deletes files in the background.
       opening.close();
+      if (!sectors.replace(home)) {
+        throw e;
+      }
       return closer.register(openings.get()).open();
     }
   }

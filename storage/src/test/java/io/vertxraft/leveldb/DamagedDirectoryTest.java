@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.vertxraft.leveldb.impl.directory.DataDirectory;
+import io.vertxraft.leveldb.impl.directory.DiskSpaceGuard;
 import io.vertxraft.leveldb.impl.log.Watermark;
 import io.vertxraft.leveldb.impl.log.WatermarkEntry;
 import io.vertxraft.protocol.HardState;
@@ -325,6 +326,25 @@ class DamagedDirectoryTest {
     assertThat(directory.resolve("db.damaged").resolve(log.getFileName())).hasBinaryContent(before);
     assertThat(directory.resolve("db.scratch")).doesNotExist();
     assertThat(directory.resolve("db.rebuilt")).doesNotExist();
+  }
+
+  /** Opening a database changes its size, and starts compactions that delete files at any time. */
+  @Test
+  void theSpaceForARebuildIsMeasuredBeforeTheDatabaseIsOpened() throws Exception {
+    Path directory = copyOfHealthy();
+    Damages.flip(Damages.table(directory), 50_000);
+    long bytes;
+    try (Stream<Path> all = Files.walk(directory.resolve("db"))) {
+      bytes = all.filter(Files::isRegularFile).mapToLong(file -> file.toFile().length()).sum();
+    }
+    long floor = DiskSpaceGuard.floorBytes(options(directory).settings());
+    LevelDbStorage storage = LevelDbStorage.create(options(directory), home -> floor);
+    Throwable refusal = catchThrowable(() -> TestLog.open(storage));
+    TestLog.await(storage.close());
+    assertThat(refusal)
+        .hasFieldOrPropertyWithValue("kind", Kind.DISK_FULL)
+        .hasMessageContaining("too few to write " + bytes + " more");
+    assertThat(openAndCheck(directory)).containsOnly(Map.entry("g1", Outcome.DAMAGED), quietOk());
   }
 
   @Test

@@ -51,6 +51,9 @@ public final class DatabaseRecovery implements AutoCloseable {
   private JournaledDatabase store;
   private Watermark watermark;
 
+  /** The size of the database and its journal, which is the space reserved for a rebuild. */
+  private long databaseBytes;
+
   public DatabaseRecovery(
       DataDirectory directory,
       StorageSettings settings,
@@ -122,6 +125,8 @@ public final class DatabaseRecovery implements AutoCloseable {
     if (!Presence.exists(files.resolve("CURRENT"))) {
       return rebuild(null, entries, "the database file db/CURRENT is missing");
     }
+    // Measure now: an open database renames and deletes files in the background.
+    databaseBytes = treeBytes(files);
     TornTail tail = TornTail.inspect(files, journal);
     if (tail.damage() != null) {
       return recoverBefore(tail, entries);
@@ -207,8 +212,7 @@ public final class DatabaseRecovery implements AutoCloseable {
         && recovered.stream().allMatch(group -> group.refusal() != null)) {
       throw recovered.get(0).refusal();
     }
-    long bytes = source == null ? 0 : treeBytes(directory.database());
-    StorageException full = room.refusal(bytes);
+    StorageException full = room.refusal(source == null ? 0 : databaseBytes);
     if (full != null) {
       throw full;
     }
