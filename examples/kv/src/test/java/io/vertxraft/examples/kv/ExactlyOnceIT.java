@@ -160,7 +160,7 @@ class ExactlyOnceIT extends ProcessStory {
         () -> {
           RaftStatus latest = null;
           for (String id : asked) {
-            RaftStatus status = status(id);
+            RaftStatus status = sampledStatus(id);
             if (status.getRole() == RaftRole.LEADER
                 && status.getTerm() > (latest == null ? afterTerm : latest.getTerm())) {
               latest = status;

@@ -188,7 +188,7 @@ class OverloadIT extends ProcessStory {
     assertServes();
     Await.value(
         "the warning",
-        () -> status("n1").getAttributes().get(RaftStatus.WARNING),
+        () -> sampledStatus("n1").getAttributes().get(RaftStatus.WARNING),
         text -> text != null && text.contains("gRPC client buffers"));
     assertThat(server.output()).doesNotContain("had transferred least");
   }

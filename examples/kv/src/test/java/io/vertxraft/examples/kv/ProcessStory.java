@@ -108,8 +108,15 @@ abstract class ProcessStory {
         answer -> !Set.of(503, 504).contains(answer.status()));
   }
 
-  /** What a member says of itself, as soon as its console has heard it. */
+  /** Returns a status that reflects everything the member did before this call. */
   final RaftStatus status(String id) throws IOException {
+    long askedMs = System.currentTimeMillis();
+    return Await.response(
+        "a new status of " + id, () -> sampledStatus(id), status -> status.getTimeMs() > askedMs);
+  }
+
+  /** Returns the console's last sample, which may predate earlier responses. For polling. */
+  final RaftStatus sampledStatus(String id) {
     return new RaftStatus(
         Await.value("the status of " + id, () -> state(running.get(id)).getJsonObject("status")));
   }
@@ -155,7 +162,7 @@ abstract class ProcessStory {
   final void awaitMembers(String at, List<String> ids) throws IOException {
     Await.response(
         "the members " + ids,
-        () -> status(at).getMembers().stream().map(Member::getNodeId).toList(),
+        () -> sampledStatus(at).getMembers().stream().map(Member::getNodeId).toList(),
         ids::equals);
   }
 
@@ -234,12 +241,12 @@ abstract class ProcessStory {
   }
 
   /** What a member tells may be a moment old, and of a time when another one led, or nobody. */
-  private boolean allSayThatItLeads(String leader) throws IOException {
+  private boolean allSayThatItLeads(String leader) {
     for (String id : running.keySet()) {
-      if (!leader.equals(status(id).getLeaderId())) {
+      if (!leader.equals(sampledStatus(id).getLeaderId())) {
         return false;
       }
     }
-    return running.containsKey(leader) && status(leader).getRole() == RaftRole.LEADER;
+    return running.containsKey(leader) && sampledStatus(leader).getRole() == RaftRole.LEADER;
   }
 }

@@ -42,7 +42,7 @@ class RestoredGroupIT extends ProcessStory {
       Files.move(Path.of(data("n2")), directory.resolve("lost"));
       start("n2");
       start("n3");
-      Await.until("n3 to campaign", () -> status("n3").getRoleCause() != null);
+      Await.until("n3 to campaign", () -> sampledStatus("n3").getRoleCause() != null);
       start("n1");
       int before = acknowledged.size();
       Await.until("writes after the loss", () -> acknowledged.size() >= before + WRITES);

@@ -111,7 +111,7 @@ class SlowFollowerDiskIT extends ProcessStory {
     long behindMost = 0;
     for (int poll = 0; held.size() <= SLOW_WRITES || acknowledged.get() < WRITES; poll++) {
       assertThat(poll).as("polls; it held %s of %s", held, acknowledged).isLessThan(POLLS_MAX);
-      RaftStatus seen = status(leader);
+      RaftStatus seen = sampledStatus(leader);
       FollowerStatus follower =
           seen.getFollowers().stream()
               .filter(f -> f.getNodeId().equals(slow))
@@ -130,7 +130,7 @@ class SlowFollowerDiskIT extends ProcessStory {
 
   private void assertNobodyCampaigned() throws IOException {
     for (String id : arguments.keySet()) {
-      RaftStatus status = status(id);
+      RaftStatus status = sampledStatus(id);
       assertThat(status.getTerm()).as("term of %s", id).isEqualTo(term);
       assertThat(status.getLeaderId()).as("leader of %s", id).isEqualTo(leader);
       assertThat(status.getRole())
@@ -141,7 +141,7 @@ class SlowFollowerDiskIT extends ProcessStory {
 
   /** It says itself that it runs, and its leader's console calls it neither silent nor stuck. */
   private void assertSlowOneCounts() throws IOException {
-    assertThat(status(slow).getState()).isEqualTo(NodeState.RUNNING);
+    assertThat(sampledStatus(slow).getState()).isEqualTo(NodeState.RUNNING);
     assertThat(running.get(slow).http().get("/health").status()).isEqualTo(200);
     JsonObject picture = running.get(leader).http().get("/raft/api/v1/state").json();
     assertThat(picture.getJsonArray("followers"))
@@ -157,7 +157,7 @@ class SlowFollowerDiskIT extends ProcessStory {
         Await.value(
             "the slow follower to catch up",
             () -> {
-              RaftStatus status = status(slow);
+              RaftStatus status = sampledStatus(slow);
               // What the others have committed is applied before the own disk has it.
               return Math.min(status.getDurableIndex(), status.getAppliedIndex());
             },
