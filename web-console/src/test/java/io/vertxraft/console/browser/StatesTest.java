@@ -146,6 +146,8 @@ class StatesTest {
       visitor.inspects("monitor");
 
       visitor.expectsAnswer(401);
+      // The page may reopen its stream at the closed console before it learns of the rejection.
+      visitor.expectsAnswer(503);
       // The stream ends, and the request that asks why is rejected.
       visitor
           .page()
