@@ -70,7 +70,7 @@ class RefusedMembersIT extends ProcessStory {
         .contains(
             "n4 has data of another group of this name (identity "
                 + status("n4").getGroupIdentity()
-                + "): give it an empty directory");
+                + "): move its directory away and keep it");
     assertThat(served(() -> running.get("n4").http().get("/kv/a")).text())
         .isEqualTo("of another group");
   }
