@@ -115,24 +115,5 @@
         </plugins>
       </build>
     </profile>
-    <!-- Runs of this profile overlap, so none may rewrite the test classes. -->
-    <profile>
-      <id>prebuilt</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.jetbrains.kotlin</groupId>
-            <artifactId>kotlin-maven-plugin</artifactId>
-            <version>${kotlin.version}</version>
-            <executions>
-              <execution>
-                <id>corpus</id>
-                <phase>none</phase>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
   </profiles>
 </project>
