@@ -329,6 +329,31 @@ class ConsoleActionsTest {
     }
   }
 
+  @Test
+  void aFollowerThatRespondedSinceTheLastStatusCanTakeOver() {
+    try (ConsoleServer slow = thatLooksSeldom()) {
+      RaftStatus justElected = Reports.leader("n1", 7);
+      justElected.getFollowers().get(1).setLastContactAgeMs(-1);
+      slow.says(justElected, Reports.follower("n2", "n1", 7), Reports.follower("n3", "n1", 7));
+      assertThat(slow.get("/raft/api/v1/state").status()).isEqualTo(200);
+      slow.says(Reports.leader("n1", 7));
+
+      ConsoleServer.Answer answer = slow.send(slow.action("transfer"), "{\"target\":\"n3\"}");
+
+      assertThat(answer.status()).as(answer.body()).isEqualTo(200);
+    }
+  }
+
+  @Test
+  void aTransferWithoutAReportOfTheLeaderNamesThatCause() {
+    server.node.isSilent("n2", "no response");
+
+    ConsoleServer.Answer answer = act("transfer", new JsonObject().put("target", "n3"));
+
+    assertThat(answer.json().getString("error"))
+        .isEqualTo("the leader n2 has not reported whether n3 is in sync; try again");
+  }
+
   /** The console's own member may hear of a change later than whoever has asked for it. */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})

@@ -7,16 +7,13 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftNode;
 import io.vertxraft.console.ActionCall;
 import io.vertxraft.console.ActionEffect;
-import io.vertxraft.console.ActionParameter;
 import io.vertxraft.console.ConsoleAction;
 import io.vertxraft.console.MemberReport;
 import io.vertxraft.console.impl.cluster.ClusterFrame;
 import io.vertxraft.console.impl.text.WrongParameter;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Evaluates the actions of one group. Confined to the console's context, except for {@link #find},
@@ -86,39 +83,6 @@ public final class ActionExecutor {
         new AuditLog.Entry(who, action, new JsonObject(), "", "DENIED", why, 0));
   }
 
-  /**
-   * Returns whether the request's frame is recent enough to evaluate it. The frame must include the
-   * members that the request names and all members that this node knows, and show the current
-   * leader as ready, so that its follower states are meaningful.
-   */
-  public Future<Boolean> isCurrent(Request asked) {
-    Set<String> shown = new HashSet<>();
-    asked.frame().view().members().forEach(member -> shown.add(member.nodeId()));
-    boolean showsNamed =
-        asked.action().parameters().stream()
-            .filter(parameter -> parameter.type() == ActionParameter.Type.MEMBER)
-            .map(parameter -> asked.parameters().getValue(parameter.name()))
-            .allMatch(named -> named == null || shown.contains(named));
-    return showsNamed
-        ? node.status()
-            .map(
-                own ->
-                    own.getMembers().stream().allMatch(m -> shown.contains(m.getNodeId()))
-                        && showsLeader(asked.frame(), own.getLeaderId()))
-            .otherwise(true)
-        : Future.succeededFuture(false);
-  }
-
-  private static boolean showsLeader(ClusterFrame frame, String leaderId) {
-    return leaderId == null
-        || frame
-            .view()
-            .claimant()
-            .map(MemberReport::status)
-            .filter(leader -> leader.isLeaderReady() && leader.getNodeId().equals(leaderId))
-            .isPresent();
-  }
-
   /** Runs the action, or its dry run. The future never fails. */
   public Future<ActionRuns.Reply> perform(Request asked) {
     List<String> members =
@@ -134,7 +98,7 @@ public final class ActionExecutor {
     return leaderId(asked.frame()).compose(leaderId -> perform(asked, parameters, leaderId));
   }
 
-  /** Prefers the node's current leader to that of the frame, which may be a second old. */
+  /** Prefers the node's current leader to that of the frame, which may have waited for a peer. */
   private Future<String> leaderId(ClusterFrame frame) {
     return node.status()
         .transform(

@@ -112,6 +112,11 @@ public final class RaftActions {
     }
 
     private static String whyUnfit(ActionCall call, String target) {
+      if (call.view().claimant().filter(m -> m.nodeId().equals(call.leaderId())).isEmpty()) {
+        return format(
+            "the leader %s has not reported whether %s is in sync; try again",
+            call.leaderId(), target);
+      }
       Optional<FollowerReport> follower =
           call.view().followers().stream().filter(f -> f.nodeId().equals(target)).findFirst();
       if (follower.isEmpty()) {

@@ -37,6 +37,9 @@ public final class ClusterSampler {
   /** The minimum response allowance is {@code silentAfterMs} divided by this. */
   private static final int PATIENCE_PARTS = 6;
 
+  /** A request for a frame whose reports are from this round or a later one; 0 accepts any. */
+  private record Waiter(long round, Handler<ClusterFrame> handler) {}
+
   private final Vertx vertx;
   private final RaftNode node;
   private final RaftConsoleOptions options;
@@ -46,7 +49,7 @@ public final class ClusterSampler {
   private final Map<String, MemberPoller> probes = new LinkedHashMap<>();
   private final FollowerTracker tracker;
   private final WriteRate writeRate = new WriteRate();
-  private final List<Handler<ClusterFrame>> waiting = new ArrayList<>();
+  private final List<Waiter> waiting = new ArrayList<>();
   private Map<String, Member> members = new LinkedHashMap<>();
   private RaftStatus tracked;
   private long timer = NONE;
@@ -55,6 +58,9 @@ public final class ClusterSampler {
   private final long beganMs = System.currentTimeMillis();
   private int watchers;
   private boolean recording;
+
+  /** The number of rounds that have begun. */
+  private long rounds;
 
   /** When the last round began. */
   private long roundAtMs;
@@ -108,7 +114,7 @@ public final class ClusterSampler {
   }
 
   private boolean isWatched(long nowMs) {
-    return watchers > 0 || nowMs <= leaseEndsAtMs;
+    return watchers > 0 || nowMs <= leaseEndsAtMs || !waiting.isEmpty();
   }
 
   /** Passes the current frame to the handler, after a new round if it is stale; null if closed. */
@@ -118,28 +124,37 @@ public final class ClusterSampler {
     start();
     boolean isOld = nowMs - roundAtMs > 2 * options.getSampleIntervalMs();
     roundSeen &= !isOld && !members.isEmpty();
-    if (!roundSeen && !roundOpen && !roundClosing) {
-      round();
+    if (!roundSeen) {
+      roundUnlessInFlight();
     }
     if (roundSeen) {
       handler.handle(buildFrame());
     } else {
-      waiting.add(handler);
+      waiting.add(new Waiter(0, handler));
     }
   }
 
-  /** Like {@link #frame}, but always waits for a round to finish. */
+  /**
+   * Like {@link #frame}, but waits until each member has answered a request that is sent after this
+   * call, has failed it, or is overdue. The next frame is not enough: its round may have begun
+   * earlier, or may be closed by the timer before the responses arrive.
+   */
   public void newFrame(Handler<ClusterFrame> handler) {
-    roundSeen = false;
-    frame(handler);
+    leaseEndsAtMs = nowMs() + options.getLeaseMs();
+    waiting.add(new Waiter(rounds + 1, handler));
+    if (isRunning()) {
+      roundUnlessInFlight();
+    } else {
+      start();
+    }
   }
 
   /** Stops sampling and completes the waiting handlers with null. */
   public void close() {
     stop();
-    List<Handler<ClusterFrame>> left = List.copyOf(waiting);
+    List<Waiter> left = List.copyOf(waiting);
     waiting.clear();
-    left.forEach(handler -> handler.handle(null));
+    left.forEach(waiter -> waiter.handler().handle(null));
   }
 
   private void stop() {
@@ -180,8 +195,15 @@ public final class ClusterSampler {
     }
   }
 
+  private void roundUnlessInFlight() {
+    if (!roundOpen && !roundClosing) {
+      round();
+    }
+  }
+
   private void round() {
     long nowMs = nowMs();
+    rounds++;
     roundAtMs = nowMs;
     // Responses may arrive synchronously, so open the round only after sending all requests.
     roundOpen = false;
@@ -199,7 +221,7 @@ public final class ClusterSampler {
   }
 
   private void ask(String id, long nowMs, Supplier<Future<RaftStatus>> question) {
-    probe(id, nowMs).ask(nowMs, question, ClusterSampler::nowMs, () -> answered(id));
+    probe(id, nowMs).ask(rounds, nowMs, question, ClusterSampler::nowMs, () -> answered(id));
   }
 
   private MemberPoller probe(String id, long nowMs) {
@@ -276,10 +298,18 @@ public final class ClusterSampler {
       }
     }
     frame.view().own().map(MemberReport::status).ifPresent(own -> events.hearStops(own, beganMs));
-    List<Handler<ClusterFrame>> served = List.copyOf(waiting);
-    waiting.clear();
-    served.forEach(handler -> handler.handle(frame));
+    List<Waiter> served = waiting.stream().filter(this::isSettled).toList();
+    waiting.removeAll(served);
+    served.forEach(waiter -> waiter.handler().handle(frame));
     onFrame.handle(frame);
+    if (!waiting.isEmpty()) {
+      roundUnlessInFlight();
+    }
+  }
+
+  private boolean isSettled(Waiter waiter) {
+    long nowMs = nowMs();
+    return probes.values().stream().allMatch(probe -> probe.isSettled(waiter.round(), nowMs));
   }
 
   private ClusterFrame buildFrame() {

@@ -39,6 +39,12 @@ public final class MemberPoller {
   private long askedAtMs = -1;
   private long question;
 
+  /** The round of the latest request. */
+  private long askedInRound;
+
+  /** The round of the latest request that was answered, has failed or was abandoned. */
+  private long endedRound;
+
   /**
    * Creates a poller.
    *
@@ -54,6 +60,14 @@ public final class MemberPoller {
     return askedAtMs >= 0;
   }
 
+  /**
+   * Returns whether a report for the round needs no further waiting: a request of that round or a
+   * later one has ended, or the request in flight is overdue.
+   */
+  boolean isSettled(long round, long nowMs) {
+    return endedRound >= round || (isWaiting() && nowMs - askedAtMs >= patienceMs());
+  }
+
   RaftStatus status() {
     return status;
   }
@@ -61,16 +75,24 @@ public final class MemberPoller {
   /**
    * Sends a request unless one is in flight.
    *
+   * @param round the number of the sampler's current round, from 1
    * @param ask sends the request; its future completes on the sampler's context
    * @param answered called after each response or failure
    */
-  void ask(long nowMs, Supplier<Future<RaftStatus>> ask, Supplier<Long> clock, Runnable answered) {
+  void ask(
+      long round,
+      long nowMs,
+      Supplier<Future<RaftStatus>> ask,
+      Supplier<Long> clock,
+      Runnable answered) {
     if (isWaiting() && nowMs - askedAtMs < ANSWER_TIMEOUT_MS) {
       return;
     }
     if (isWaiting()) {
       error = "no answer within " + Words.duration(ANSWER_TIMEOUT_MS);
+      endedRound = askedInRound;
     }
+    askedInRound = round;
     askedAtMs = nowMs;
     unansweredSinceMs = unansweredSinceMs < 0 ? nowMs : unansweredSinceMs;
     long number = ++question;
@@ -86,6 +108,7 @@ public final class MemberPoller {
             return;
           }
           askedAtMs = -1;
+          endedRound = round;
           if (result.succeeded()) {
             status = result.result();
             receivedAtMs = clock.get();
@@ -113,7 +136,10 @@ public final class MemberPoller {
       return 0;
     }
     long waitedMs = nowMs - unansweredSinceMs;
-    long usualMs = Arrays.stream(answeredInMs).max().orElse(0);
-    return waitedMs < Math.max(patienceMsMin, PATIENCE * usualMs) ? 0 : waitedMs;
+    return waitedMs < patienceMs() ? 0 : waitedMs;
+  }
+
+  private long patienceMs() {
+    return Math.max(patienceMsMin, PATIENCE * Arrays.stream(answeredInMs).max().orElse(0));
   }
 }

@@ -7,9 +7,6 @@ import io.vertxraft.console.ActionAuthorizer;
 import io.vertxraft.console.ConsoleAction;
 import io.vertxraft.console.impl.actions.ActionExecutor;
 import io.vertxraft.console.impl.actions.ActionRuns;
-import io.vertxraft.console.impl.cluster.ClusterFrame;
-import java.util.function.Consumer;
-import java.util.function.Function;
 
 /** Handles the action requests of one group. */
 final class ActionRoutes {
@@ -66,33 +63,19 @@ final class ActionRoutes {
 
   private void perform(RoutingContext request, ConsoleAction action, ActionRuns.Call call) {
     Context own = request.vertx().getOrCreateContext();
-    Function<ClusterFrame, ActionExecutor.Request> asking =
-        frame ->
-            new ActionExecutor.Request(
-                action, call.parameters(), call.who(), call.dryRun(), call.waitMs(), frame);
-    Consumer<ActionExecutor.Request> performer =
-        asked ->
-            Future.succeededFuture()
-                .compose(v -> executor.perform(asked))
-                .otherwise(cause -> ActionRuns.Reply.error(500, String.valueOf(cause.getMessage())))
-                .onSuccess(
-                    reply ->
-                        own.runOnContext(
-                            v -> Responses.json(request, reply.status(), reply.body())));
-    console.onFrame(
+    // The last frame may predate an election, a membership change or a follower's recovery.
+    console.onNewFrame(
         request,
         frame -> {
-          ActionExecutor.Request asked = asking.apply(frame);
-          executor
-              .isCurrent(asked)
+          ActionExecutor.Request asked =
+              new ActionExecutor.Request(
+                  action, call.parameters(), call.who(), call.dryRun(), call.waitMs(), frame);
+          Future.succeededFuture()
+              .compose(v -> executor.perform(asked))
+              .otherwise(cause -> ActionRuns.Reply.error(500, String.valueOf(cause.getMessage())))
               .onSuccess(
-                  isCurrent -> {
-                    if (isCurrent) {
-                      performer.accept(asked);
-                    } else {
-                      console.onNewFrame(request, newer -> performer.accept(asking.apply(newer)));
-                    }
-                  });
+                  reply ->
+                      own.runOnContext(v -> Responses.json(request, reply.status(), reply.body())));
         });
   }
 }

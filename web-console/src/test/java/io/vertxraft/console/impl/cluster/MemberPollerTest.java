@@ -13,10 +13,11 @@ import org.junit.jupiter.api.Test;
 class MemberPollerTest {
   private final MemberPoller poller = new MemberPoller("n2", 1_000, 500);
   private Promise<RaftStatus> answer;
+  private long round;
 
   private void ask(long nowMs, long answeredMs) {
     answer = Promise.promise();
-    poller.ask(nowMs, answer::future, () -> answeredMs, () -> {});
+    poller.ask(++round, nowMs, answer::future, () -> answeredMs, () -> {});
   }
 
   private MemberReport at(long nowMs) {
@@ -48,8 +49,20 @@ class MemberPollerTest {
   }
 
   @Test
+  void aRoundDoesNotWaitForAnOverdueOrAbandonedRequest() {
+    ask(1_000, 0);
+    assertThat(poller.isSettled(1, 1_499)).isFalse();
+    assertThat(poller.isSettled(1, 1_500)).isTrue();
+
+    long abandonedMs = 1_000 + MemberPoller.ANSWER_TIMEOUT_MS;
+    ask(abandonedMs, 0);
+    assertThat(poller.isSettled(1, abandonedMs)).isTrue();
+    assertThat(poller.isSettled(2, abandonedMs)).as("the member may be back").isFalse();
+  }
+
+  @Test
   void anImmediateFailureIsNoAnswer() {
-    poller.ask(5_000, () -> Future.failedFuture("cut"), () -> 5_000L, () -> {});
+    poller.ask(1, 5_000, () -> Future.failedFuture("cut"), () -> 5_000L, () -> {});
     assertThat(at(5_500).unansweredMs()).isEqualTo(500);
     assertThat(at(5_500).error()).isEqualTo("cut");
   }
