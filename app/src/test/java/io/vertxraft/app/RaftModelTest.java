@@ -45,7 +45,7 @@ class RaftModelTest {
 
   record Untyped(Map<String, Object> values) {}
 
-  record Maybe(Optional<String> name) {}
+  record Maybe(Optional<Random> name) {}
 
   sealed interface Step {}
 
@@ -94,7 +94,7 @@ class RaftModelTest {
             () -> RaftModel.json(Untyped.class, () -> new Untyped(Map.of("a", new int[] {1}))))
         .hasMessageContainingAll("Untyped.values[*]", "declare its exact type");
     assertThatThrownBy(() -> RaftModel.json(Maybe.class, () -> new Maybe(Optional.empty())))
-        .hasMessageContainingAll("Maybe.name", "use null");
+        .hasMessageContainingAll("Maybe.name is", "WriteContext.random()");
     assertThatThrownBy(() -> RaftModel.json(Plan.class, () -> new Plan(null)))
         .hasMessageContaining("Plan.first(Nested).shape");
     assertThatThrownBy(

@@ -20,13 +20,14 @@ import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** For random types and values: a state is rejected, or it behaves the same after a load. */
 class GeneratedStatesTest {
-  private static final int TYPES = 30;
+  private static final int TYPES = RandomTypes.PINNED + 20;
   private static final int VALUES_PER_TYPE = 8;
 
   private static List<Class<?>> types;
@@ -80,6 +81,12 @@ class GeneratedStatesTest {
    */
   private void changeAndCompare(Type type, Object live, Object loaded, long seed, int changedLevels)
       throws Exception {
+    if (live instanceof Optional<?> optional) {
+      Type content = ((ParameterizedType) type).getActualTypeArguments()[0];
+      changeAndCompare(
+          content, optional.orElse(null), ((Optional<?>) loaded).orElse(null), seed, changedLevels);
+      return;
+    }
     if (live != null && (type instanceof ParameterizedType || types.contains(type))) {
       Object known = copies.put(live, loaded);
       if (known != null) {
@@ -134,8 +141,8 @@ class GeneratedStatesTest {
     Checksum states = new Checksum();
     Checksum replies = new Checksum();
     JsonFormat json = JsonFormat.standard();
-    for (int seed = 0; seed < 2 * TYPES; seed++) {
-      Class<?> type = types.get(seed % TYPES);
+    for (int seed = 0; seed < 2 * RandomTypes.PINNED; seed++) {
+      Class<?> type = types.get(seed % RandomTypes.PINNED);
       Object value = new RandomTypes(seed).value(type);
       states.add(machine(type, value).stateChecksum().await());
       replies.write(json.outputCodec(json.typeOf(type), "a reply").encode(value).getBytes());

@@ -28,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -96,6 +97,9 @@ class ProgramsTest {
         Nodes.class,
         UntypedNumbers.class,
         References.class,
+        Optionals.class,
+        OptionalParents.class,
+        OptionalRing.class,
         OwnList.class,
         Lock.class,
         SharedKey.class,
@@ -234,6 +238,65 @@ class ProgramsTest {
       all.add(current.get());
       name.set("n" + i);
       return alias.get() + all.get(0)[0];
+    }
+  }
+
+  static class Optionals implements Program {
+    sealed interface Payment {}
+
+    record Card(Optional<String> holder) implements Payment {}
+
+    record Order(Optional<Payment> payment, Optional<List<Long>> lines, Optional<Number> total) {}
+
+    final List<Order> orders = new ArrayList<>();
+    final Map<Card, Optional<Long>> limits = new LinkedHashMap<>();
+    final List<Long> lines = new ArrayList<>();
+    Optional<List<Long>> current = Optional.of(lines);
+    Optional<String> unset;
+
+    @Override
+    public Object step(int i) {
+      String before = orders + " " + limits + " " + unset;
+      Card card = new Card(Optional.of("h" + i).filter(name -> i != 1));
+      current.orElseThrow().add((long) i);
+      limits.put(card, card.holder().map(name -> 1L));
+      orders.add(new Order(Optional.of(card), current, Optional.of(1L)));
+      orders.add(new Order(Optional.empty(), Optional.empty(), Optional.empty()));
+      unset = i == 1 ? Optional.empty() : unset;
+      return before + lines + orders.get(0).total().orElseThrow().getClass();
+    }
+  }
+
+  static class OptionalParents implements Program {
+    record Folder(Optional<Folder> parent, List<Folder> children) {}
+
+    Folder last = new Folder(Optional.empty(), new ArrayList<>());
+
+    @Override
+    public Object step(int i) {
+      Folder parent = last.parent().orElse(last);
+      last = new Folder(Optional.of(parent), new ArrayList<>());
+      parent.children().add(last);
+      return parent.children().size() + " " + parent.parent();
+    }
+  }
+
+  static class OptionalRing implements Program {
+    static class Seat {
+      int turns;
+      Optional<Seat> next = Optional.empty();
+    }
+
+    Seat current = new Seat();
+
+    @Override
+    public Object step(int i) {
+      if (current.next.isEmpty()) {
+        current.next = Optional.of(new Seat());
+        current.next.orElseThrow().next = Optional.of(current);
+      }
+      current = current.next.orElseThrow();
+      return ++current.turns;
     }
   }
 

@@ -25,6 +25,7 @@ import java.util.LinkedHashSet;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -55,6 +56,9 @@ public final class RandomTypes {
 
   /** The other. */
   public record Company(long number) implements Account {}
+
+  /** The classes whose checksums a test records. Only later ones may use further types. */
+  static final int PINNED = 30;
 
   private static final List<String> COMPARABLE =
       List.of("String", "Long", "Double", "Float", "BigDecimal", "UUID", "Instant", "Color");
@@ -132,12 +136,13 @@ public final class RandomTypes {
 
   private String type(int owner, int depth) {
     String key = pick(random.nextBoolean() ? COMPARABLE : OTHER_KEYS);
-    return switch (depth == 0 ? random.nextInt(2) : random.nextInt(9)) {
+    return switch (depth == 0 ? random.nextInt(2) : random.nextInt(owner < PINNED ? 9 : 12)) {
       case 0 -> key;
       case 1 -> owner == 0 || random.nextBoolean() ? key : "C" + random.nextInt(Math.min(owner, 8));
       case 2 -> format("Set<%s>", key);
       case 3 -> format("List<%s>", type(owner, depth - 1));
       case 4 -> format("TreeMap<%s, %s>", pick(COMPARABLE), type(owner, depth - 1));
+      case 9, 10, 11 -> format("Optional<%s>", depth == 1 ? type(owner, 0) : "List<" + key + ">");
       default -> format("Map<%s, %s>", key, type(owner, depth - 1));
     };
   }
@@ -167,6 +172,10 @@ public final class RandomTypes {
   }
 
   private Object newValue(Type type) throws ReflectiveOperationException {
+    if (type instanceof ParameterizedType generic && generic.getRawType() == Optional.class) {
+      return Optional.ofNullable(
+          random.nextInt(4) == 0 ? null : value(generic.getActualTypeArguments()[0]));
+    }
     if (type instanceof ParameterizedType generic) {
       return fill(container(generic), generic);
     }

@@ -102,6 +102,34 @@ class ValuesTest {
   }
 
   @Test
+  void aWriteAndItsReplyMayHaveOptionals() {
+    record Change(Optional<Payment> payment, List<Optional<Long>> limits)
+        implements Write<Change> {}
+    TestModel<Last> echo = TestModel.of(MODEL.write("change", Change.class, (s, w, ctx) -> w));
+
+    for (Change change :
+        List.of(
+            new Change(Optional.of(new Card("4")), List.of(Optional.of(1L), Optional.empty())),
+            new Change(Optional.empty(), List.of()))) {
+      assertThat(echo.apply(change)).isEqualTo(change);
+    }
+    assertThatThrownBy(() -> echo.apply(new Change(null, List.of())))
+        .hasMessageContaining(".payment would arrive with another value");
+  }
+
+  @Test
+  void aStateMayGainAnOptionalOrWrapAProperty() {
+    record Before(String name, String note) {}
+    record After(Optional<String> name, Optional<String> note, Optional<Long> limit) {}
+    TestModel<Before> before =
+        TestModel.of(RaftModel.json(Before.class, () -> new Before("Ada", null)));
+    After empty = new After(Optional.empty(), Optional.empty(), Optional.empty());
+
+    assertThat(before.upgradeTo(RaftModel.json(After.class, () -> empty).version(1)).state())
+        .isEqualTo(new After(Optional.of("Ada"), Optional.empty(), Optional.empty()));
+  }
+
+  @Test
   void setsAndMapsInAWriteIterateAlikeOnEveryMember() {
     record Plan(Set<DayOfWeek> days, Map<DayOfWeek, String> notes) implements Write<String> {}
     TestModel<Last> planner =

@@ -7,6 +7,7 @@ import io.vertxraft.app.RaftModel
 import io.vertxraft.app.Write
 import io.vertxraft.app.testkit.TestModel
 import org.assertj.core.api.Assertions.assertThat
+import org.assertj.core.api.Assertions.assertThatThrownBy
 import org.junit.jupiter.api.Test
 import org.junit.jupiter.params.ParameterizedTest
 import org.junit.jupiter.params.provider.ValueSource
@@ -92,6 +93,21 @@ class KotlinTest {
     val model = model(false) { Door() }.query("echo", Note::class.java) { _, note -> note }
 
     assertThat(TestModel.of(model).read(Note(1, null))).isEqualTo(Note(1, null))
+  }
+
+  class Computed(var side: Int = 2) {
+    val area by lazy { side * side }
+  }
+
+  class Excluded(var side: Int = 2) {
+    @delegate:Transient val area by lazy { side * side }
+  }
+
+  @Test
+  fun aLazyPropertyIsRefusedWithARemedyThatWorks() {
+    assertThatThrownBy { model(false) { Computed() } }.hasMessageContaining("@delegate:Transient")
+
+    assertThat(TestModel.of(model(false) { Excluded(3) }).restart().state().area).isEqualTo(9)
   }
 
   class Built {

@@ -22,7 +22,6 @@ import java.lang.reflect.Field;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -181,7 +180,7 @@ public record Description(
       if (result.types.size() >= PATHS_MAX) {
         return;
       }
-      if (type.hasRawClass(Optional.class) || type.isReferenceType()) {
+      if (type.isReferenceType()) {
         add(type.containedTypeOrUnknown(0), path);
       } else if (open.add(type)) {
         result.types.put(path, describe(type, path));

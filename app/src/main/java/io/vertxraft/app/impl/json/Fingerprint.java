@@ -380,8 +380,10 @@ final class Fingerprint {
     if (object instanceof Boolean flag) {
       return flag ? 4 : 5;
     }
+    if (object instanceof Optional<?> optional) {
+      return visit(optional.orElse(null)) + (isExact ? note(Optional.class) : 0);
+    }
     if (object instanceof Enum<?> constant) {
-
       return hash(constant.name()) + (isExact ? note(constant.getDeclaringClass()) : 0);
     }
     if (isExact && object instanceof ValueNode node) {
@@ -551,9 +553,6 @@ final class Fingerprint {
     if (object instanceof Buffer buffer) {
       spend(buffer.length());
       return bytes(buffer.getBytes());
-    }
-    if (object instanceof Optional<?> optional) {
-      return visit(optional.orElse(null));
     }
     if (object instanceof AtomicReference<?> reference) {
       return element(reference.get());

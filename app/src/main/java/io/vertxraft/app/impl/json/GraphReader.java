@@ -30,7 +30,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicReference;
 
 /** Restores the identities and classes that a {@link GraphWriter} has marked, in one load. */
 @SuppressWarnings("serial")
@@ -308,8 +307,7 @@ final class GraphReader {
                 ? of(context).constants.restore(read, name, property)
                 : read;
           };
-      boolean marksContent =
-          type.hasRawClass(AtomicReference.class) && !Mark.HOLDER.equals(markAt(parser).type());
+      boolean marksContent = type.isReferenceType() && !Mark.HOLDER.equals(markAt(parser).type());
       return inPlace(
           type,
           property,

@@ -19,6 +19,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -52,6 +53,7 @@ final class GraphWriter {
 
   private static void refer(Mark mark, Object held, JsonGenerator out) throws IOException {
     Object value = held instanceof AtomicReference<?> reference ? reference.get() : held;
+    value = value instanceof Optional<?> optional ? optional.orElse(null) : value;
     ((Marks.Output) out)
         .writeReference(
             mark,
@@ -65,6 +67,11 @@ final class GraphWriter {
    */
   private static Mark markOf(
       Object value, JavaType declared, BeanProperty property, String initial, JsonGenerator out) {
+    if (declared.hasRawClass(Optional.class) && out instanceof Marks.Output) {
+      return value instanceof Optional<?> optional
+          ? markOf(optional.orElse(null), declared.getContentType(), property, null, out)
+          : Optionals.UNSET;
+    }
     if (value == null || value instanceof String || !(out instanceof Marks.Output marks)) {
       return null;
     }

@@ -146,7 +146,7 @@ public final class JsonFormat {
     if (mapper.findMixInClassFor(BitSet.class) == null) {
       mapper.addMixIn(BitSet.class, Bits.class);
     }
-    return mapper.registerModule(new ValueKeys(mapper.copy()));
+    return mapper.registerModule(new ValueKeys(mapper.registerModule(new Optionals()).copy()));
   }
 
   /** Maps a {@code BitSet} to its words, unless the application has a serializer for it. */

@@ -25,6 +25,7 @@ import java.util.Collection;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
@@ -144,6 +145,8 @@ final class Shapes {
       return elements;
     } else if (value instanceof Object[] elements) {
       return Arrays.asList(elements);
+    } else if (value instanceof Optional<?> optional) {
+      return optional.stream().toList();
     } else if (value instanceof Map<?, ?> map) {
       parts.addAll(map.keySet());
       parts.addAll(map.values());

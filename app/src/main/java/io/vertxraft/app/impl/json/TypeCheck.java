@@ -29,7 +29,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -88,14 +87,11 @@ final class TypeCheck {
       return ofKey;
     }
     if (type.getContentType() != null) {
-      return problem(type.getContentType(), path + "[*]");
+      return problem(type.getContentType(), type.isReferenceType() ? path : path + "[*]");
     }
     if (type.getRawClass().getName().equals("kotlin.Lazy")) {
       return describe(
           path, type, "which is computed: annotate the property with @delegate:Transient");
-    }
-    if (type.hasRawClass(Optional.class)) {
-      return describe(path, type, "which is supported only as a whole reply: use null instead");
     }
     if (Containers.isOfJdk(type.getRawClass())
         && ValueTypes.of(type.getRawClass()) == null
