@@ -1,6 +1,7 @@
 package io.vertxraft.options;
 
 import static io.vertxraft.impl.text.Text.format;
+import static java.util.stream.Collectors.toSet;
 
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
@@ -14,14 +15,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Merges options from JSON, files, environment variables and system properties. A later source
@@ -53,6 +55,14 @@ public final class OptionLoader {
    */
   record Given(Known known, Object value, String origin, ConfigEntry entry) {}
 
+  /**
+   * A blank value.
+   *
+   * @param known null if it is no option
+   * @param mayRefuse false for files and JSON, with which earlier releases started
+   */
+  private record Blank(String where, Known known, boolean mayRefuse) {}
+
   private final OptionSchema schema;
   private final String prefix;
   private final Strictness strictness;
@@ -60,6 +70,7 @@ public final class OptionLoader {
   private final Map<String, Given> given = new LinkedHashMap<>();
   private final List<String> sources = new ArrayList<>();
   private final List<Given> tlsVariables = new ArrayList<>();
+  private final List<Blank> blanks = new ArrayList<>();
 
   /**
    * Creates a loader without values.
@@ -197,7 +208,7 @@ public final class OptionLoader {
       sources.add(where);
       Known known = schema.find(name, text);
       if (text.isBlank() && !mayBeBlank(known)) {
-        blank(where, known, true);
+        blanks.add(new Blank(where, known, true));
         continue;
       }
       if (List.of(consumed).contains(key)) {
@@ -224,29 +235,36 @@ public final class OptionLoader {
   }
 
   /**
-   * Reports a blank value of any source.
+   * Reports the blank values, once all sources have been added.
    *
-   * @param known null if it is no option
-   * @param mayRefuse false for files and JSON, with which earlier releases started
+   * @param flags the flags of the command line, which override all sources
    */
-  void blank(String where, Known known, boolean mayRefuse) {
-    if (known == null
-        || !VariableNames.protects(known.store())
-        || given.values().stream()
-            .anyMatch(value -> purpose(value.known()).equals(purpose(known)))) {
-      warnings.accept(where + " is empty, and therefore unused: set or remove it");
-    } else if (mayRefuse) {
-      throw new IllegalArgumentException(where + VariableNames.UNPROTECTED);
-    } else {
-      warnings.accept("SECURITY: " + where + VariableNames.UNPROTECTED);
+  void reportBlanks(List<String> flags) {
+    Set<String> present =
+        Stream.concat(given.values().stream().map(Given::known), flags.stream().map(schema::find))
+            .filter(known -> known != null && known.kind() != Kind.GROUP)
+            .map(OptionLoader::protection)
+            .collect(toSet());
+    for (Blank blank : blanks) {
+      String protection = blank.known() == null ? null : protection(blank.known());
+      if (protection == null || present.contains(protection)) {
+        warnings.accept(blank.where() + VariableNames.UNUSED);
+      } else if (blank.mayRefuse()) {
+        throw new IllegalArgumentException(blank.where() + VariableNames.UNPROTECTED);
+      } else {
+        warnings.accept("SECURITY: " + blank.where() + VariableNames.UNPROTECTED);
+      }
     }
+    blanks.clear();
   }
 
-  /** Is the same for the ways to give one part of a store, such as its certificates. */
-  private static String purpose(Known known) {
-    return known.kind() != Kind.TLS
-        ? known.path()
-        : known.path().toLowerCase(Locale.ROOT).replaceAll("\\bpem|(path|value)s?$", "");
+  /** Returns the protection that an option turns on, or null. A store has several such options. */
+  private static String protection(Known known) {
+    TlsNames.Store store = TlsNames.STORES.get(known.store());
+    if (store == null) {
+      return VariableNames.protects(known.name()) ? known.path() : null;
+    }
+    return known.kind() != Kind.TLS || TlsNames.isContent(known.name()) ? store.option() : null;
   }
 
   /** Removes what editors and secret files leave around a value, such as the CR of a line end. */
@@ -307,6 +325,7 @@ public final class OptionLoader {
    * class nests them.
    */
   public JsonObject toJson() {
+    reportBlanks(List.of());
     List.copyOf(given.values()).forEach(this::inferPem);
     tlsVariables.forEach(this::requireRead);
     JsonObject result = new JsonObject();
@@ -356,7 +375,7 @@ public final class OptionLoader {
     }
     if (type.equals("pem") && isPassword(known) && "".equals(variable.value())) {
       given.remove(path);
-      blank(variable.origin(), null, false);
+      warnings.accept(variable.origin() + VariableNames.UNUSED);
     } else if (!TlsNames.reads(known.parent(), type, known.name())) {
       throw new IllegalArgumentException(
           format(
@@ -440,7 +459,8 @@ public final class OptionLoader {
       if (known != null && isUnset) {
         requireNotCleared(name, known);
         if (value != null) {
-          blank(parent.isEmpty() ? origin : format("%s (from %s)", name, origin), known, false);
+          String where = parent.isEmpty() ? origin : format("%s (from %s)", name, origin);
+          blanks.add(new Blank(where, known, false));
         }
       } else if (known != null && known.kind() == Kind.GROUP) {
         Known group = canonical(name, known);
@@ -556,7 +576,21 @@ public final class OptionLoader {
           set(known.path(), known, all.mergeIn(object));
         }
       }
+      values.values().forEach(this::warnIfAdded);
       given.putAll(values);
+    }
+
+    /** Vert.x uses both the paths and the values of a PEM store, and deployments may rely on it. */
+    private void warnIfAdded(Given value) {
+      Known known = value.known();
+      String other = known.kind() == Kind.TLS ? TlsNames.otherForm(known.path()) : null;
+      if (given.containsKey(other) && !values.containsKey(other)) {
+        warnings.accept(
+            format(
+                "SECURITY: %s does not replace %s (from %s), so both are in use: to replace it,"
+                    + " give paths in both places or values in both; to keep it, set both in one",
+                value.origin(), other, given.get(other).origin()));
+      }
     }
   }
 

@@ -53,10 +53,15 @@ public final class OutsideOptions {
     if (!file.isEmpty()) {
       options.loader.addFile(ConfiguredPath.resolve(CONFIG, file, file, options.warnings::add));
     } else if (file(line, null) != null) {
-      options.loader.blank(CONFIG, null, false);
+      options.warnings.add(CONFIG + VariableNames.UNUSED);
     }
     options.loader.addEnvironment(environment, fileVariable);
     flags.derived().forEach(options::derive);
+    options.loader.reportBlanks(
+        line.stream()
+            .filter(word -> FLAG.matcher(word).lookingAt())
+            .map(word -> word.split("=", 2)[0])
+            .toList());
     return options;
   }
 

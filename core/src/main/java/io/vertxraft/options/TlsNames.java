@@ -73,6 +73,19 @@ public final class TlsNames {
     return field.startsWith("cert") || field.startsWith("key");
   }
 
+  /** Returns whether a property gives keys or certificates, and not just how to read them. */
+  static boolean isContent(String field) {
+    return isOfPem(field) || field.equals("path") || field.equals("value");
+  }
+
+  /** Returns the name of the values for that of PEM paths, and vice versa; otherwise null. */
+  static String otherForm(String name) {
+    if (name.endsWith("Paths")) {
+      return name.replaceFirst("Paths$", "Values");
+    }
+    return name.endsWith("Values") ? name.replaceFirst("Values$", "Paths") : null;
+  }
+
   /** Returns whether a store of this type reads a property. */
   static boolean reads(String store, String type, String field) {
     if (field.equals(TYPE)) {

@@ -26,6 +26,7 @@ final class VariableNames {
   private static final String PROTECTIONS =
       "credentials(file)?|(http)?tls(cert|key|ca|deny)|cacert|denylistpath|allowedhosts|adminactions";
 
+  static final String UNUSED = " is empty, and therefore unused: set or remove it";
   static final String UNPROTECTED = " is empty, which turns a protection off: set or remove it";
 
   private VariableNames() {}
@@ -48,9 +49,9 @@ final class VariableNames {
         && words(name).stream().anyMatch(SECURITY.asMatchPredicate());
   }
 
-  /** Returns whether a connection is less protected without this option or store. */
+  /** Returns whether a connection is less protected without this option. */
   static boolean protects(String name) {
-    return TlsNames.STORES.containsKey(name) || OptionNames.plain(name).matches(PROTECTIONS);
+    return OptionNames.plain(name).matches(PROTECTIONS);
   }
 
   /** Returns the variable of an option or flag. */

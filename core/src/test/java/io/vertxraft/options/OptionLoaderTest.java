@@ -182,6 +182,41 @@ class OptionLoaderTest {
   }
 
   @Test
+  void anEmptyValueIsJudgedAfterAllSources() {
+    loader()
+        .add(json("{'credentials': ''}"))
+        .addEnvironment(
+            Map.of(
+                "RAFT_CREDENTIALS", "a",
+                "RAFT_TRUST_OPTIONS_CERT_PATH", "",
+                "RAFT_PEM_TRUST_OPTIONS_CERT_VALUE", "AQID",
+                "RAFT_KEY_CERT_OPTIONS_ALIAS", ""))
+        .toJson();
+
+    assertThat(warnings).hasSize(3).allMatch(text -> text.contains("therefore unused"));
+  }
+
+  @Test
+  void aStoreWithoutContentProtectsNothing() {
+    assertThatThrownBy(pfx().addEnvironment(Map.of("RAFT_TRUST_OPTIONS_PATH", ""))::toJson)
+        .hasMessageContaining("RAFT_TRUST_OPTIONS_PATH is empty, which turns a protection off");
+  }
+
+  @Test
+  void aCertificateValueThatJoinsAnEarlierPathIsReported() {
+    JsonObject file = json("{'pemTrustOptions': {'certPaths': ['old']}}");
+    String value = "RAFT_TRUST_OPTIONS_CERT_VALUE";
+
+    loader().add(file).addEnvironment(Map.of(value, "AQID", "RAFT_TRUST_OPTIONS_CERT_PATH", "a"));
+    assertThat(warnings).isEmpty();
+    loader().add(file).addEnvironment(Map.of(value, "AQID"));
+    assertThat(warnings)
+        .singleElement()
+        .asString()
+        .contains("SECURITY", value + " does not replace trustOptions.certPaths");
+  }
+
+  @Test
   void aCertificatePathImpliesPem() {
     assertThat(loader().addEnvironment(Map.of("RAFT_TRUST_OPTIONS_CERT_PATH", "a")).toJson())
         .isEqualTo(json("{'trustOptions': {'type': 'pem', 'certPaths': ['a']}}"));

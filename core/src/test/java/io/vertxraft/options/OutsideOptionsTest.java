@@ -87,6 +87,22 @@ class OutsideOptionsTest {
   }
 
   @Test
+  void an_empty_protection_is_refused_unless_a_flag_sets_it() {
+    Map<String, String> empty = Map.of("RAFT_KV_CREDENTIALS", "");
+    List<String> flags = List.of("--id", "--credentials");
+
+    for (List<String> line : List.of(List.of("--credentials", "a"), List.of("--credentials=a"))) {
+      assertThat(OutsideOptions.read("RAFT_KV_", empty, line, flags).warnings())
+          .singleElement()
+          .asString()
+          .contains("therefore unused");
+    }
+    assertThatThrownBy(
+            () -> OutsideOptions.read("RAFT_KV_", empty, List.of("--id", "credentials"), flags))
+        .hasMessageContaining("turns a protection off");
+  }
+
+  @Test
   void the_variable_of_the_file_counts_unless_the_line_names_another() throws IOException {
     Path first = Files.writeString(directory.resolve("first"), "id=n1");
     Path second = Files.writeString(directory.resolve("second"), "id=n2");
