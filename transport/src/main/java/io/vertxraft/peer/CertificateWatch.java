@@ -36,6 +36,7 @@ public final class CertificateWatch {
   private final Supplier<Future<?>> renew;
   private final Consumer<String> warning;
 
+  private volatile Runnable check = () -> {};
   private String inUse;
 
   /**
@@ -100,6 +101,11 @@ public final class CertificateWatch {
     return look();
   }
 
+  /** Sets a check that runs on a worker thread, and throws to keep changed files out of use. */
+  void checkReloads(Runnable newCheck) {
+    check = newCheck;
+  }
+
   /** Stops watching. */
   public void stop() {
     stopped = true;
@@ -140,6 +146,9 @@ public final class CertificateWatch {
         return new Found(print, null, null, null);
       }
       KeysInUse.Managers managers = keys.read(vertx);
+      if (known != null) {
+        check.run();
+      }
       return new Found(print, managers, CertificateDates.of(managers), null);
     } catch (Exception e) {
       return new Found(print, null, null, Reasons.of(e));

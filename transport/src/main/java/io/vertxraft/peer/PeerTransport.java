@@ -78,6 +78,7 @@ public abstract class PeerTransport implements Transport {
 
   // Set before any group has joined.
   private volatile CertificateWatch certificates;
+  private volatile Runnable reloadCheck = () -> {};
   private volatile OptionalTlsPort optionalTlsPort;
 
   // Set once the port listens, for replies sent from the groups' contexts.
@@ -315,6 +316,7 @@ public abstract class PeerTransport implements Transport {
               trouble -> {
                 // The members of all groups report this as an alarm.
               });
+      certificates.checkReloads(() -> reloadCheck.run());
     }
     return certificates.start();
   }
@@ -379,6 +381,14 @@ public abstract class PeerTransport implements Transport {
   /** Returns the alarms of the port. For the members of this library; not API. */
   public final Overload overload() {
     return overload;
+  }
+
+  /**
+   * Sets a check that may block, and that throws to keep changed certificates out of use. For the
+   * members of this library; not API.
+   */
+  public final void checkReloads(Runnable check) {
+    reloadCheck = check;
   }
 
   /** Returns the current counters. */

@@ -155,6 +155,14 @@ public abstract class MutualTlsContract extends ContractTest {
         .contains("live.p12", "cannot be used", "the previous ones stay in use");
 
     Files.copy(Certificates.file("cn"), live, StandardCopyOption.REPLACE_EXISTING);
+    b.transport.checkReloads(
+        () -> {
+          throw new IllegalArgumentException("refused by the member");
+        });
+    get(b.transport.lookAtCertificates());
+    assertThat(b.endpoint.certificateTrouble()).contains("the previous ones stay in use");
+
+    b.transport.checkReloads(() -> {});
     get(b.transport.lookAtCertificates());
     assertThat(b.endpoint.certificateTrouble()).isNull();
     a.awaitStreams(b, "n2");

@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.KeyStore;
 import java.util.Base64;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -112,5 +113,41 @@ class ConsoleTlsTest {
     install("ops");
 
     Await.until("the new certificate", () -> status(url, "ops", "ops") == 200);
+  }
+
+  @Test
+  void neitherPortReloadsTheAuthorityOfTheOther() throws Exception {
+    createCertificate("n1");
+    createCertificate("ops");
+    Path peers = Files.copy(directory.resolve("n1.crt"), directory.resolve("peers.crt"));
+    Path users = Files.copy(directory.resolve("ops.crt"), directory.resolve("users.crt"));
+    Files.writeString(directory.resolve("credentials"), "ops monitor certificate");
+    JsonObject config =
+        JsonObject.of("nodeId", "n1", "members", "n1=127.0.0.1:" + FreePorts.next())
+            .put("data", file("data"))
+            .put("transport.serveClients", true)
+            .put("transport.keyCertOptions.certPath", file("n1.crt"))
+            .put("transport.keyCertOptions.keyPath", file("n1.key"))
+            .put("transport.trustOptions.certPath", peers.toString())
+            .put("console.credentials", file("credentials"))
+            .put("console.tlsCert", file("ops.crt"))
+            .put("console.tlsKey", file("ops.key"))
+            .put("console.clientCa", users.toString());
+    vertx.deployVerticle(new RaftApp<>(Shop.MODEL, new RaftAppOptions(config))).await();
+    String both = Files.readString(peers) + Files.readString(users);
+
+    try (Warnings warnings = new Warnings()) {
+      Files.writeString(peers, both);
+      Files.writeString(users, both);
+
+      for (Path refused : List.of(peers, users)) {
+        Await.until(
+            "the refusal of " + refused,
+            () ->
+                warnings.containing(refused.toString()).stream()
+                    .anyMatch(
+                        text -> text.contains("the same CA") && text.contains("stay in use")));
+      }
+    }
   }
 }

@@ -64,7 +64,7 @@ abstract class HttpStory {
             raft.getNodeId(),
             directory.resolve("audit.jsonl"),
             options.application(),
-            await(HttpSecurity.open(vertx, port)),
+            await(HttpSecurity.open(vertx, port, () -> {})),
             new MemberBackend(node),
             new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
     verticle.overloadHandler(

@@ -18,8 +18,12 @@ public final class HttpSecurity {
     this.certificate = certificate;
   }
 
-  /** Loads the files and starts watching them. A failure names the option. */
-  public static Future<HttpSecurity> open(Vertx vertx, HttpOptions options) {
+  /**
+   * Loads the files and starts watching them. A failure names the option.
+   *
+   * @param reloadCheck runs on a worker thread, and throws to keep changed certificates out of use
+   */
+  public static Future<HttpSecurity> open(Vertx vertx, HttpOptions options, Runnable reloadCheck) {
     return named(
             options.kind().option("--credentials"), AccessControl.create(vertx, options.access()))
         .compose(
@@ -27,7 +31,8 @@ public final class HttpSecurity {
               if (options.tls() == null) {
                 return Future.succeededFuture(new HttpSecurity(access, null));
               }
-              HttpsCertificate certificate = new HttpsCertificate(vertx, options.tls());
+              HttpsCertificate certificate =
+                  new HttpsCertificate(vertx, options.tls(), reloadCheck);
               return named("HTTPS", certificate.start(options.access().getReloadIntervalMs()))
                   .recover(cause -> access.close().transform(v -> Future.failedFuture(cause)))
                   .map(new HttpSecurity(access, certificate));

@@ -32,6 +32,7 @@ final class HttpsCertificate {
 
   private final List<Path> paths;
   private final WatchedFiles files;
+  private final Runnable reloadCheck;
   private volatile Loaded loaded;
   private volatile HttpServer server;
 
@@ -46,7 +47,8 @@ final class HttpsCertificate {
     }
   }
 
-  HttpsCertificate(Vertx vertx, HttpOptions.Tls tls) {
+  HttpsCertificate(Vertx vertx, HttpOptions.Tls tls, Runnable reloadCheck) {
+    this.reloadCheck = reloadCheck;
     this.paths =
         Stream.of(tls.certificate(), tls.key(), tls.clientAuthority())
             .filter(Objects::nonNull)
@@ -82,6 +84,9 @@ final class HttpsCertificate {
             ? TrustOptions.wrap(TlsManagers.trust(List.of(pem(contents, 2))))
             : null;
     Loaded next = new Loaded(own, clients, chain.certificates().get(0));
+    if (loaded != null) {
+      reloadCheck.run();
+    }
     if (server != null) {
       update(next)
           .toCompletionStage()

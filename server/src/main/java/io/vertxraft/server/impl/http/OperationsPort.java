@@ -41,7 +41,7 @@ public final class OperationsPort {
    * joins its group with an invalid file.
    */
   public Future<Void> loadFiles() {
-    return HttpSecurity.open(vertx, options)
+    return HttpSecurity.open(vertx, options, member::checkPorts)
         .map(
             opened -> {
               security = opened;

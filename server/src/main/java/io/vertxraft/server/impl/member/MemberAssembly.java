@@ -96,6 +96,7 @@ public final class MemberAssembly {
     add("the storage", storage::close);
     GrpcTransport grpc = GrpcTransport.create(vertx, peers);
     grpc.overload().changeHandler(() -> publishWarnings("peers", grpc.overload().warnings()));
+    grpc.checkReloads(this::checkPorts);
     transport = grpc;
     this.peers = peers;
     add("the transport", transport::close);
@@ -168,7 +169,7 @@ public final class MemberAssembly {
       return start.get();
     }
     return vertx
-        .executeBlocking(() -> Exposure.check(vertx, options, peers, http), false)
+        .executeBlocking(this::checkPorts, false)
         .compose(
             exposures -> {
               exposures.forEach(warning -> LOG.log(Level.WARNING, "SECURITY: {0}", warning));
@@ -176,6 +177,11 @@ public final class MemberAssembly {
               publishWarnings(List.of());
               return start.get();
             });
+  }
+
+  /** Checks the ports with the files as they are now; see {@link Exposure#check}. Blocks. */
+  public List<String> checkPorts() {
+    return Exposure.check(vertx, options, peers, http);
   }
 
   /** Shows all members the security warnings, and others that hold at the moment. */

@@ -52,11 +52,11 @@ class HttpsCertificateTest {
       Path file = write(directory, "encrypted-pkcs8.key", "sec1.crt");
       HttpOptions.Tls tls = new HttpOptions.Tls(file, file, file);
       String problem = "https.pem' has an encrypted key";
-      assertThatThrownBy(() -> new HttpsCertificate(vertx, tls).start(10).await())
+      assertThatThrownBy(() -> new HttpsCertificate(vertx, tls, () -> {}).start(10).await())
           .hasMessageContaining(problem);
 
       write(directory, "ed25519.key", "ed25519.crt");
-      HttpsCertificate certificate = new HttpsCertificate(vertx, tls);
+      HttpsCertificate certificate = new HttpsCertificate(vertx, tls, () -> {});
       certificate.start(10).await();
       HttpServerOptions options = new HttpServerOptions();
       certificate.applyTo(options);
