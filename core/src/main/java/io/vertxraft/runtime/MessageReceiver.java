@@ -1,6 +1,7 @@
 package io.vertxraft.runtime;
 
 import static io.vertxraft.impl.text.Text.format;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -152,6 +153,7 @@ final class MessageReceiver {
   private void dispatchRpc(String from, Origin origin, PeerRpc message) {
     if (message instanceof IntroductionRequest request) {
       health.peerStopped(from, false);
+      peers.calls().peerCloses(from, 0);
       handshake.answer(from, origin, request);
     } else if (message instanceof ForwardRequest request) {
       forwarded(from, origin, request);
@@ -175,6 +177,7 @@ final class MessageReceiver {
       peers.endpoint().send(from, new StatusReply(request.requestId(), json.toBuffer().getBytes()));
     } else if (message instanceof StatusReply reply && reply.requestId() == FAREWELL) {
       health.peerStopped(from, true);
+      peers.calls().peerCloses(from, MILLISECONDS.toNanos(parts.options().getElectionTimeoutMs()));
       long now = parts.scheduler().nanoTime();
       parts.host().step(raft -> raft.leadership().leaves(from, now));
     } else if (message instanceof SnapshotRequest request) {

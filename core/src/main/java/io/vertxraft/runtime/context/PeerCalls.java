@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -59,6 +60,9 @@ public final class PeerCalls {
 
   /** The calls that a leader change does not affect, although their reply is a forward reply. */
   private final Set<Long> administrative = new TreeSet<>();
+
+  /** How much longer than the grace period each closing peer may take to answer. */
+  private final Map<String, Long> closingNanos = new TreeMap<>();
 
   private long nextId;
   private Consumer<PeerRpc> requested = request -> {};
@@ -260,13 +264,31 @@ public final class PeerCalls {
         });
     lost.forEach(this::leaderLost);
     if (!late.isEmpty()) {
-      scheduler.schedule(graceNanos, () -> late.forEach(this::graceOver));
+      scheduler.schedule(graceNanos, () -> late.forEach(id -> graceOver(id, true)));
     }
   }
 
-  private void graceOver(long id) {
+  /**
+   * Records that a peer has announced its shutdown, in which it still answers forwarded commands.
+   *
+   * @param nanos how long it does so after it has stepped down; 0 if it has started again
+   */
+  public void peerCloses(String peer, long nanos) {
+    if (nanos > 0) {
+      closingNanos.put(peer, nanos);
+    } else {
+      closingNanos.remove(peer);
+    }
+  }
+
+  private void graceOver(long id, boolean mayExtend) {
     Call call = calls.get(id);
-    if (call != null && !call.peer().equals(leader)) {
+    if (call == null || call.peer().equals(leader)) {
+      return;
+    }
+    if (mayExtend && closingNanos.containsKey(call.peer())) {
+      scheduler.schedule(closingNanos.get(call.peer()), () -> graceOver(id, false));
+    } else {
       leaderLost(id);
     }
   }

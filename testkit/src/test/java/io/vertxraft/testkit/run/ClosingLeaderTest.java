@@ -115,12 +115,24 @@ class ClosingLeaderTest {
     cluster.run(50);
 
     Future<Void> closed = leader.runtime().close();
-    cluster.run(200);
+    cluster.run(ELECTION_TIMEOUT_MS - 100);
     assertThat(closed.isComplete()).isFalse();
     slow.release();
 
     assertThat(cluster.runUntil(closed::succeeded, 50)).isTrue();
     assertCertainOutcomes();
+  }
+
+  @Test
+  void aFollowerWaitsForALostReplyLittleLongerThanTheLeaderCanSendIt() {
+    start(1);
+    cluster.network().drop(ForwardReply.class).times(1);
+    put(follower);
+    cluster.run(50);
+
+    leader.runtime().close();
+
+    assertThat(cluster.runUntil(results.get(0)::failed, ELECTION_TIMEOUT_MS + 500)).isTrue();
   }
 
   @Test
