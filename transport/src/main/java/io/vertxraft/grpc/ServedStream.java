@@ -273,10 +273,16 @@ final class ServedStream extends Caller {
         || isWatch(call);
   }
 
-  /** Rejects a large result that does not fit beside the others, so that those are finished. */
+  /**
+   * Rejects a large result that does not fit beside the others, so that those are finished. One
+   * that would queue behind another must leave room for the first replies of other clients.
+   */
   private ClientReply affordable(ClientCall call, ClientReply reply) {
     int bytes = Math.min(reply.body().length(), answerBytesMax);
-    return !changesNothing(call) || bytes <= Budget.SMALL_BYTES || service.budget().admits(bytes)
+    long reserve = unsentBytes > Budget.SMALL_BYTES ? service.bytesMax() / 4 : 0;
+    return !changesNothing(call)
+            || bytes <= Budget.SMALL_BYTES
+            || service.budget().admits(bytes + reserve)
         ? reply
         : overloaded(format("no room for a reply of %d bytes; retry with backoff", bytes));
   }

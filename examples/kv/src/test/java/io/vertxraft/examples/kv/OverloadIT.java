@@ -13,10 +13,15 @@ import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.PoolOptions;
+import io.vertxraft.Member;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.examples.harness.Await;
 import io.vertxraft.examples.harness.Launcher;
+import io.vertxraft.grpc.GrpcClientChannel;
+import io.vertxraft.grpc.GrpcClientChannelOptions;
 import io.vertxraft.grpc.proto.ClientCall;
+import io.vertxraft.spi.ClientReply;
+import io.vertxraft.spi.ClientRequest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -191,6 +196,25 @@ class OverloadIT extends ProcessStory {
         () -> sampledStatus("n1").getAttributes().get(RaftStatus.WARNING),
         text -> text != null && text.contains("gRPC client buffers"));
     assertThat(server.output()).doesNotContain("had transferred least");
+  }
+
+  @Test
+  void one_slow_client_leaves_room_for_the_reads_of_another() throws Exception {
+    serve();
+    stream(reads(100));
+    server.awaitOutput("gRPC client buffers are overloaded");
+
+    GrpcClientChannelOptions options =
+        new GrpcClientChannelOptions()
+            .setClusterId("c")
+            .addMember(new Member("n1", "127.0.0.1", peerPort));
+    Buffer query = KvCodec.encode(new KvQuery.Get(KvKey.of("large")));
+    ClientReply reply =
+        GrpcClientChannel.create(vertx, options)
+            .send(null, ClientRequest.read("linearizable", 0, query), Await.TIMEOUT_MS)
+            .await();
+
+    assertThat(reply.body().length()).as(reply.message()).isGreaterThan(VALUE_BYTES);
   }
 
   @Test
