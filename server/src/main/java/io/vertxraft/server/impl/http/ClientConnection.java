@@ -127,10 +127,12 @@ final class ClientConnection extends Caller {
       requests.keySet().removeIf(request -> request.response().closed());
       for (HttpServerRequest request : requests.keySet()) {
         HttpServerResponse response = request.response();
-        queued +=
-            response.ended()
-                ? response.bytesWritten()
-                : response.writeQueueFull() ? QUEUED_BYTES : 0;
+        if (response.ended()) {
+          // A stream, such as a backup, has sent all but its tail.
+          queued += response.isChunked() ? QUEUED_BYTES : response.bytesWritten();
+        } else if (response.writeQueueFull()) {
+          queued += QUEUED_BYTES;
+        }
       }
     }
     hold(budget.responses, closed ? 0 : Math.max(queued, unsentBytes));

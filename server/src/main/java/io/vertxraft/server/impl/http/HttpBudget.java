@@ -306,7 +306,7 @@ public final class HttpBudget {
     for (ClientConnection client : limit.all()) {
       client.tick();
       long behind = client.held() > 0 ? client.secondsSurelyBehind() : client.secondsBehind();
-      if (behind >= BEHIND_SECONDS_MAX || client.idleSeconds() >= idleSeconds) {
+      if (behind >= BEHIND_SECONDS_MAX || client.idleSeconds() > idleSeconds) {
         client.abort(client.pace());
       }
     }

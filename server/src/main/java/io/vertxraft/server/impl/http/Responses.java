@@ -27,11 +27,12 @@ public final class Responses {
     return budget;
   }
 
-  /** Tells the client to send no further request on this connection. */
+  /**
+   * Tells the client to send no further request on this connection. HTTP/2 has only GOAWAY for
+   * that, at which the client of JDK 17 aborts its requests, so it waits until the port closes.
+   */
   static void askToReconnect(HttpServerRequest request) {
-    if (request.version() == HttpVersion.HTTP_2) {
-      request.connection().shutdown();
-    } else {
+    if (request.version() != HttpVersion.HTTP_2) {
       request.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
     }
   }

@@ -29,6 +29,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -148,7 +151,7 @@ class HttpBudgetTest {
 
     pass(2 * HttpBudget.BEHIND_SECONDS_MAX);
     run(() -> request.response().end("late"));
-    pass(HttpBudget.BEHIND_SECONDS_MAX + 1);
+    pass(HttpBudget.BEHIND_SECONDS_MAX + 2);
 
     assertThat(rest(silent)).isEmpty();
     assertThat(rest(waiting)).endsWith("late");
@@ -310,28 +313,45 @@ class HttpBudgetTest {
     client.close().await();
   }
 
-  @ParameterizedTest
-  @CsvSource({"false", "true"})
-  void an_http2_client_that_is_asked_to_reconnect_gets_its_response(boolean upgrades) {
+  @Test
+  void the_http2_client_of_the_jdk_gets_its_responses_during_a_stop() throws Exception {
     onRequest = Responses::askToReconnect;
     serve(HttpBudget.serverOptions(true));
+    var client = java.net.http.HttpClient.newHttpClient();
+    HttpRequest get = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port)).build();
+
+    for (int i = 0; i < 2; i++) {
+      var response = client.sendAsync(get, BodyHandlers.ofString());
+      HttpServerRequest request = next();
+      run(() -> request.response().end("last"));
+
+      assertThat(request.version()).isEqualTo(HttpVersion.HTTP_2);
+      assertThat(response.get().body()).isEqualTo("last");
+    }
+  }
+
+  @Test
+  void a_finished_http2_stream_does_not_hold_what_it_has_sent() {
+    serve(HttpBudget.serverOptions(true));
     HttpClient client =
-        vertx.createHttpClient(
-            new HttpClientOptions()
-                .setProtocolVersion(HttpVersion.HTTP_2)
-                .setHttp2ClearTextUpgrade(upgrades));
-    Future<Buffer> body =
+        vertx.createHttpClient(new HttpClientOptions().setProtocolVersion(HttpVersion.HTTP_2));
+    Future<HttpClientResponse> response =
         ask(
             () ->
                 client
                     .request(HttpMethod.GET, port, "127.0.0.1", "/")
-                    .compose(HttpClientRequest::send)
-                    .compose(HttpClientResponse::body));
-    HttpServerRequest request = next();
+                    .compose(HttpClientRequest::send));
+    HttpServerResponse download = next().response();
+    ask(() -> download.setChunked(true).write(Buffer.buffer(new byte[2 * MIB]))).await();
 
-    run(() -> request.response().end("last"));
+    run(
+        () -> {
+          response.result().exceptionHandler(closed -> {}).pause();
+          download.end(Buffer.buffer(new byte[MIB / 2]));
+          budget.tick();
+        });
 
-    assertThat(body.await()).hasToString("last");
+    assertThat(admitsResponse(MIB / 4)).isTrue();
     client.close().await();
   }
 
