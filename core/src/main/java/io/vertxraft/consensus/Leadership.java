@@ -183,11 +183,6 @@ public final class Leadership {
     return demand != null && demand.isPresent(now);
   }
 
-  /** Returns whether the lease has been used since this member started. */
-  public boolean usesLease() {
-    return demand != null;
-  }
-
   /** Invalidates the current lease, because the local clock was suspended. */
   void clockStoodStill() {
     if (state.role() instanceof Leader leader) {

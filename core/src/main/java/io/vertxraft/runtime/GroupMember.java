@@ -193,7 +193,7 @@ final class GroupMember {
     this.turns =
         new TurnSequence(
             identity, effects, handshake, router, finalizer, calls.memberPolls(), hosted);
-    WritePath path = new WritePath(proposals, router, logWriter, applier, snapshots);
+    WritePath path = new WritePath(proposals, applier, snapshots);
     this.receiver =
         new MessageReceiver(parts, path, handshake, identity, health, status, failureSink);
     connectStages(path);

@@ -24,7 +24,6 @@ public final class ReplicaControl {
    *
    * @param identity the group's identity, or 0 if it is unknown
    * @param leaderTerm the term that it leads with a committed entry of its own, or 0
-   * @param leaderId the leader that it knows, or null
    * @param lastTerm the term of its last entry
    * @param committedIndex the index of {@code committed}
    * @param committed the newest configuration that it knows to be committed
@@ -34,7 +33,6 @@ public final class ReplicaControl {
   public record Standing(
       long identity,
       long leaderTerm,
-      String leaderId,
       long lastTerm,
       long committedIndex,
       MembershipEntry committed,
@@ -42,7 +40,7 @@ public final class ReplicaControl {
       MembershipEntry newest) {
     /** The standing of a replica whose storage has not been opened. */
     public static final Standing NONE =
-        new Standing(0, 0, null, 0, 0, MembershipEntry.UNKNOWN, 0, MembershipEntry.UNKNOWN);
+        new Standing(0, 0, 0, 0, MembershipEntry.UNKNOWN, 0, MembershipEntry.UNKNOWN);
   }
 
   private final RaftScheduler scheduler;
@@ -81,7 +79,6 @@ public final class ReplicaControl {
     return new Standing(
         life.member().groupIdentity(),
         leads ? core.term() : 0,
-        life.takesPart() ? core.leaderId() : null,
         core.log().lastTerm(),
         log.committedIndex(core.commitIndex()),
         log.at(core.commitIndex()),

@@ -309,36 +309,22 @@ public class LevelDbOptions {
     return this;
   }
 
-  /** Returns the size of a journal segment in bytes. */
-  int journalSegmentBytes() {
-    return journalSegmentBytes;
-  }
-
-  /** Sets {@link #journalSegmentBytes()}; for tests. */
+  /** Sets the size of a journal segment in bytes; for tests. */
   LevelDbOptions journalSegmentBytes(int bytes) {
     journalSegmentBytes = bytes;
     return this;
   }
 
-  /**
-   * Returns how many bytes of journaled changes are collected before they are written to LevelDB.
-   */
-  int settleBytes() {
-    return settleBytes;
-  }
-
-  /** Sets {@link #settleBytes()}; for tests. */
+  /** Sets how many bytes of journaled changes are collected for one LevelDB write; for tests. */
   LevelDbOptions settleBytes(int bytes) {
     settleBytes = bytes;
     return this;
   }
 
-  /** Returns the size from which a run stays in the journal and LevelDB stores only a pointer. */
-  int longRunBytes() {
-    return longRunBytes;
-  }
-
-  /** Sets {@link #longRunBytes()}; for tests. */
+  /**
+   * Sets the size from which a run stays in the journal and LevelDB stores only a pointer; for
+   * tests.
+   */
   LevelDbOptions longRunBytes(int bytes) {
     longRunBytes = bytes;
     return this;

@@ -188,10 +188,7 @@ public final class HostRuntime implements RaftHost {
               GroupLifecycle lifecycle = new GroupLifecycle(parts, router);
               running =
                   new Running(
-                      parts,
-                      router,
-                      lifecycle,
-                      new HostOperations(parts, lifecycle, router, attributes));
+                      parts, router, lifecycle, new HostOperations(parts, lifecycle, attributes));
               return running;
             });
   }

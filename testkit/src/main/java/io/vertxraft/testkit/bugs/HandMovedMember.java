@@ -93,11 +93,6 @@ final class HandMovedMember implements NodeProbe {
     return group.oracles();
   }
 
-  /** Returns the core for inspection, or null if the member is down. */
-  RaftCore core() {
-    return core;
-  }
-
   /** Loses everything that is not on disk. */
   void crash() {
     core = null;

@@ -74,7 +74,6 @@ final class HostDecisions {
     return new Standing(
         IDENTITY,
         core.isLeader() && core.hasCommitted() ? core.term() : 0,
-        core.leaderId(),
         core.log().lastTerm(),
         log.committedIndex(core.commitIndex()),
         log.at(core.commitIndex()),

@@ -8,7 +8,6 @@ import io.vertxraft.consensus.Mark;
 import io.vertxraft.consensus.Probe;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.consensus.Recovery;
-import io.vertxraft.consensus.RoleKind;
 import io.vertxraft.protocol.Configuration;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.HardState;
@@ -363,10 +362,6 @@ final class LocalMachine {
       entries.add(cached != null ? cached : disk.get((int) index - 1));
     }
     return entries;
-  }
-
-  boolean isCandidate() {
-    return core.roleKind() == RoleKind.CANDIDATE;
   }
 
   int pendingWrites() {

@@ -61,8 +61,4 @@ final class Messages {
   long low(int number, int renaming) {
     return lows[number * renamings.length + renaming];
   }
-
-  int size() {
-    return packets.size();
-  }
 }

@@ -1,6 +1,5 @@
 package io.vertxraft.testkit.spec;
 
-import io.vertxraft.testkit.spec.TraceState.Role;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -144,10 +143,6 @@ final class SpecMember {
 
   boolean gotHeartbeat(String from, long sentAtNanos) {
     return heartbeats.getOrDefault(from, Set.of()).contains(sentAtNanos);
-  }
-
-  boolean leads() {
-    return state.role() == Role.LEADER;
   }
 
   String id() {

@@ -22,7 +22,6 @@ import io.vertxraft.runtime.host.listing.ReplicaFeed;
 import io.vertxraft.runtime.host.liveness.HostLiveness;
 import io.vertxraft.runtime.host.liveness.PeerHost;
 import io.vertxraft.runtime.host.replica.HostParts;
-import io.vertxraft.runtime.host.routing.GroupRouter;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.EnumMap;
 import java.util.List;
@@ -45,8 +44,7 @@ public final class HostOperations {
   private final HostUpgrade upgrade;
   private RaftScheduler.Timer timer;
 
-  public HostOperations(
-      HostParts parts, GroupLifecycle lifecycle, GroupRouter router, Attributes attributes) {
+  public HostOperations(HostParts parts, GroupLifecycle lifecycle, Attributes attributes) {
     this.parts = parts;
     this.attributes = attributes;
     this.feed = new ReplicaFeed(parts, attributes::isStopping);

@@ -180,11 +180,6 @@ public final class HostLiveness implements NodeLiveness {
     return counts;
   }
 
-  /** Returns why this host sends no pings, or null if it does. */
-  public String stall() {
-    return stall;
-  }
-
   /** Returns the replicas' event loops, in the order of {@link HostContexts#loops()}. */
   public List<ReplicaLoop> loops() {
     return loops;

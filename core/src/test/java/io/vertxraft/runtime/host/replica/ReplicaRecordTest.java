@@ -77,8 +77,7 @@ class ReplicaRecordTest {
             42, CHARTER, false, leaderTerm, null, index, List.of(members), List.of(), false);
     MembershipEntry listed = CHARTER.firstEntry();
     // The replica was admitted at index 10; its log has a configuration at 20, and ends in term 3.
-    ReplicaControl.Standing own =
-        new ReplicaControl.Standing(42, 0, null, 3, 10, listed, 20, listed);
+    ReplicaControl.Standing own = new ReplicaControl.Standing(42, 0, 3, 10, listed, 20, listed);
     return ReplicaAudit.provesRemoval(proof, "n1", 10, own);
   }
 

@@ -11,7 +11,6 @@ import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.StateMachine;
 import io.vertxraft.consensus.Effects;
-import io.vertxraft.consensus.Mark;
 import io.vertxraft.consensus.Probe;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.protocol.RaftMessage;
@@ -279,11 +278,6 @@ public final class SimHost {
 
     Observer(String groupId) {
       this.groupId = groupId;
-    }
-
-    @Override
-    public void reached(Mark mark) {
-      cluster.reached(mark);
     }
 
     @Override

@@ -11,7 +11,6 @@ import io.vertxraft.Member;
 import io.vertxraft.RaftHost;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.StateMachine;
-import io.vertxraft.consensus.Mark;
 import io.vertxraft.spi.StorageException;
 import io.vertxraft.testkit.oracle.Violation;
 import io.vertxraft.testkit.sim.SimLoop;
@@ -54,7 +53,6 @@ public final class SimHosts {
   private final HostTraffic traffic = new HostTraffic();
   private final HostOracles oracles;
   private final DeletionOracle deletions;
-  private final long[] marks = new long[Mark.values().length];
   private BiFunction<String, String, StateMachine> stateMachines;
   private Predicate<Throwable> tolerated = cause -> cause instanceof StorageException;
   private long commands;
@@ -276,11 +274,6 @@ public final class SimHosts {
     return leader(groupId) != null && replicas(groupId).stream().allMatch(SimReplica::isQuiescent);
   }
 
-  /** Returns how often the members have reached a coverage mark. */
-  public long count(Mark mark) {
-    return marks[mark.ordinal()];
-  }
-
   /** Returns a violation of a rule at the current instant. */
   public Violation violation(String rule, String text) {
     return oracles.violation(rule, text);
@@ -297,10 +290,6 @@ public final class SimHosts {
 
   DeletionOracle deletions() {
     return deletions;
-  }
-
-  void reached(Mark mark) {
-    marks[mark.ordinal()]++;
   }
 
   void failed(SimHost host, String groupId, Throwable cause) {

@@ -51,10 +51,6 @@ final class Plan {
     return events.stream().filter(event -> event.name().equals(name)).findFirst().orElseThrow();
   }
 
-  long seed() {
-    return seed;
-  }
-
   Workload workload() {
     Workload[] all = Workload.values();
     return all[(int) Math.floorMod(seed, (long) all.length)];

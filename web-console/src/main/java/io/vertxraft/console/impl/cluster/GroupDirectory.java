@@ -30,7 +30,7 @@ public final class GroupDirectory {
   private Promise<Listing> refreshing;
 
   /** All groups at one moment, in the order of the registry. */
-  public record Listing(long timeMs, long takenNanos, Map<String, Known> groups) {
+  public record Listing(long takenNanos, Map<String, Known> groups) {
     public long ageMs() {
       return (System.nanoTime() - takenNanos) / 1_000_000;
     }
@@ -95,7 +95,7 @@ public final class GroupDirectory {
         groups.putIfAbsent(status.getGroupId(), new Known(asked.get(i), status));
       }
     }
-    newest = new Listing(System.currentTimeMillis(), System.nanoTime(), groups);
+    newest = new Listing(System.nanoTime(), groups);
     refreshing = null;
     promise.complete(newest);
   }

@@ -21,8 +21,6 @@ import java.util.stream.Stream;
  */
 public record ConsoleSecurity(
     AccessControl access, Path auditFile, Supplier<List<String>> warnings) {
-  static final ConsoleSecurity NONE = new ConsoleSecurity(null, null, List::of);
-
   /** Returns a copy for one group of a multi-group console, with that group's audit file. */
   ConsoleSecurity ofGroup(String groupId) {
     return auditFile == null

@@ -33,11 +33,6 @@ public record ConsoleSetup(
     ConsoleSecurity security,
     String groupsHref) {
 
-  static ConsoleSetup of(RaftConsoleOptions options) {
-    return new ConsoleSetup(
-        options, null, List.of(), false, null, Map.of(), List.of(), ConsoleSecurity.NONE, null);
-  }
-
   /** Returns a copy for one group of a multi-group console. */
   ConsoleSetup within(String groupsHref, String groupId) {
     return new ConsoleSetup(

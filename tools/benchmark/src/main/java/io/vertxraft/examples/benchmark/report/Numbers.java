@@ -1,6 +1,5 @@
 package io.vertxraft.examples.benchmark.report;
 
-import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.DoubleStream;
 
@@ -30,9 +29,5 @@ public final class Numbers {
     }
     int middle = sorted.length / 2;
     return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
-  }
-
-  static double median(double... values) {
-    return median(Arrays.stream(values));
   }
 }
