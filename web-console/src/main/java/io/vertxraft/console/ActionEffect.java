@@ -67,16 +67,7 @@ public record ActionEffect(
 
   /** Returns a copy that refuses the action for the given reason. */
   public ActionEffect refused(String why) {
-    return new ActionEffect(
-        text,
-        membersBefore,
-        membersAfter,
-        majorityBefore,
-        majorityAfter,
-        toleratesBefore,
-        toleratesAfter,
-        why,
-        leaderId);
+    return onlyAt(leaderId, why);
   }
 
   /** Returns a copy that refuses the action here and refers the caller to another console. */

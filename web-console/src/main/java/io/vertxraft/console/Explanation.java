@@ -1,7 +1,7 @@
 package io.vertxraft.console;
 
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.impl.json.JsonLists;
 import java.util.List;
 
 /**
@@ -32,13 +32,7 @@ public record Explanation(
         .put("health", health.name())
         .put("headline", headline)
         .put("leaderId", leaderId)
-        .put("sentences", array(sentences))
-        .put("disagreements", array(disagreements));
-  }
-
-  private static JsonArray array(List<Sentence> sentences) {
-    JsonArray array = new JsonArray();
-    sentences.forEach(s -> array.add(s.toJson()));
-    return array;
+        .put("sentences", JsonLists.array(sentences, Sentence::toJson))
+        .put("disagreements", JsonLists.array(disagreements, Sentence::toJson));
   }
 }

@@ -136,19 +136,14 @@ final class ReplicaActions {
     @Override
     public List<ActionParameter> parameters() {
       return List.of(
-          optionalMember(
+          RuntimeActions.optionalMember(
               "member",
               "Replace the state of",
               "the member that serves this console; required unless a check has found it different"),
-          optionalMember(
+          RuntimeActions.optionalMember(
               "from",
               "With the state of",
               "the member whose state is correct; by default one that agrees with the majority"));
-    }
-
-    private static ActionParameter optionalMember(String name, String title, String description) {
-      return new ActionParameter(
-          name, title, ActionParameter.Type.MEMBER, false, List.of(), null, description);
     }
 
     @Override

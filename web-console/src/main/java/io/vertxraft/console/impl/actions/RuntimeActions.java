@@ -23,9 +23,9 @@ final class RuntimeActions {
     return List.of(new ReadOnly(), new Election(), new Settings(), new FinalizeUpgrade());
   }
 
-  private static ActionParameter optionalMember(String title, String description) {
+  static ActionParameter optionalMember(String name, String title, String description) {
     return new ActionParameter(
-        "member", title, ActionParameter.Type.MEMBER, false, List.of(), null, description);
+        name, title, ActionParameter.Type.MEMBER, false, List.of(), null, description);
   }
 
   /** Switches read-only mode. */
@@ -182,7 +182,9 @@ final class RuntimeActions {
     public List<ActionParameter> parameters() {
       return List.of(
           optionalMember(
-              "Candidate", "the candidate; by default the member that serves this console"));
+              "member",
+              "Candidate",
+              "the candidate; by default the member that serves this console"));
     }
 
     private static String candidate(ActionCall call) {
@@ -254,7 +256,7 @@ final class RuntimeActions {
               List.of(),
               null,
               "comma-separated name=value, such as electionTimeoutMs=2000, snapshots.intervalMs=600000"),
-          optionalMember("Member", "the only member to change; by default all"));
+          optionalMember("member", "Member", "the only member to change; by default all"));
     }
 
     private static List<String> members(ActionCall call) {

@@ -109,9 +109,7 @@ final class ConsoleRoutes {
   }
 
   private void get(String path, Handler<RoutingContext> handler) {
-    router.route(HttpMethod.GET, path).handler(handler);
-    router.route(HttpMethod.HEAD, path).handler(handler);
-    router.route(path).handler(request -> Pages.notAllowed(request, "GET, HEAD"));
+    Pages.get(router, path, handler);
   }
 
   private void state(RoutingContext request) {

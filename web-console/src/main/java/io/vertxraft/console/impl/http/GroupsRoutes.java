@@ -1,8 +1,6 @@
 package io.vertxraft.console.impl.http;
 
-import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertxraft.console.impl.text.WrongParameter;
@@ -21,22 +19,16 @@ final class GroupsRoutes {
     router.route().handler(guard::handle);
     RoleGuard.protectList(router, console.setup().security().access());
     router.route().handler(this::unlessClosed);
-    get("/", Pages::page);
-    get("/assets/:hash/:file", Pages::asset);
-    get("/api/v1/capabilities", r -> Responses.json(r, 200, console.capabilities(r)));
-    get("/api/v1/groups", this::list);
+    Pages.get(router, "/", Pages::page);
+    Pages.get(router, "/assets/:hash/:file", Pages::asset);
+    Pages.get(router, "/api/v1/capabilities", r -> Responses.json(r, 200, console.capabilities(r)));
+    Pages.get(router, "/api/v1/groups", this::list);
     router.route(GROUPS + "*").handler(this::group);
     router.route().handler(Pages::mountOrNotFound);
   }
 
   Router router() {
     return router;
-  }
-
-  private void get(String path, Handler<RoutingContext> handler) {
-    router.route(HttpMethod.GET, path).handler(handler);
-    router.route(HttpMethod.HEAD, path).handler(handler);
-    router.route(path).handler(request -> Pages.notAllowed(request, "GET, HEAD"));
   }
 
   private void unlessClosed(RoutingContext request) {

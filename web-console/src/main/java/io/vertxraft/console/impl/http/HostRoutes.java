@@ -5,7 +5,6 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -83,9 +82,7 @@ final class HostRoutes {
             Responses.badRequest(request, wrong);
           }
         };
-    router.route(HttpMethod.GET, path).handler(checked);
-    router.route(HttpMethod.HEAD, path).handler(checked);
-    router.route(path).handler(request -> Pages.notAllowed(request, "GET, HEAD"));
+    Pages.get(router, path, checked);
   }
 
   private void unlessClosed(RoutingContext request) {

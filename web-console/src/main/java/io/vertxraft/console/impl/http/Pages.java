@@ -2,12 +2,22 @@ package io.vertxraft.console.impl.http;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertx.core.Handler;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertxraft.impl.text.Words;
 
 /** Handlers for the static page, its assets, and 404 and 405 responses. */
 final class Pages {
   private Pages() {}
+
+  /** Routes GET and HEAD to the handler, and responds to other methods with 405. */
+  static void get(Router router, String path, Handler<RoutingContext> handler) {
+    router.route(HttpMethod.GET, path).handler(handler);
+    router.route(HttpMethod.HEAD, path).handler(handler);
+    router.route(path).handler(request -> notAllowed(request, "GET, HEAD"));
+  }
 
   static void page(RoutingContext request) {
     request
