@@ -2,6 +2,7 @@ package io.vertxraft.leveldb.impl.directory;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertxraft.impl.bytes.Digests;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.protocol.UnknownFormatException;
 import io.vertxraft.spi.EventStore;
@@ -25,7 +26,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
-import java.util.zip.CRC32C;
 
 /**
  * Stores a member's event history in two alternating files: when one is full, the older one is
@@ -335,8 +335,6 @@ public final class EventFiles implements EventStore {
   }
 
   static int checksum(byte[] event) {
-    CRC32C crc = new CRC32C();
-    crc.update(event);
-    return (int) crc.getValue();
+    return Digests.crc32c(event, 0, event.length);
   }
 }
