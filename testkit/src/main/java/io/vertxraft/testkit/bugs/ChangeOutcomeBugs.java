@@ -7,8 +7,8 @@ import static io.vertxraft.testkit.bugs.MembershipBugs.begun;
 import static io.vertxraft.testkit.bugs.MembershipBugs.change;
 import static io.vertxraft.testkit.bugs.MembershipBugs.member;
 import static io.vertxraft.testkit.bugs.MembershipBugs.until;
-import static io.vertxraft.testkit.bugs.MembershipBugs.write;
 import static io.vertxraft.testkit.bugs.SourceEdits.consensus;
+import static io.vertxraft.testkit.bugs.Stories.write;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;

@@ -1,14 +1,11 @@
 package io.vertxraft.testkit.bugs;
 
 import static io.vertxraft.testkit.bugs.SourceEdits.consensus;
+import static io.vertxraft.testkit.bugs.Stories.write;
 
-import io.vertx.core.Future;
-import io.vertx.core.buffer.Buffer;
 import io.vertxraft.testkit.run.Profile;
 import io.vertxraft.testkit.run.SimCluster;
 import io.vertxraft.testkit.run.SimNode;
-import io.vertxraft.testkit.sim.SimCommand;
-import io.vertxraft.testkit.sim.SimCommand.Operation;
 import io.vertxraft.testkit.sim.SimDisk;
 import java.util.List;
 import java.util.stream.Stream;
@@ -143,28 +140,6 @@ final class DirectoryBugs {
             HISTORIES_NOT_COMPARED)
         .map(bug -> bug.among(Profile.DIRECTORIES))
         .toList();
-  }
-
-  /** Writes until the given number of commands is acknowledged. */
-  private static void write(SimCluster cluster, int count) {
-    write(cluster, count, 1);
-  }
-
-  private static void write(SimCluster cluster, int count, int client) {
-    int written = 0;
-    for (int attempt = 0; written < count && attempt < 100 + count; attempt++) {
-      SimNode leader = cluster.leader();
-      if (leader == null) {
-        cluster.run(100);
-        continue;
-      }
-      Buffer command =
-          new SimCommand(Operation.PUT, client, attempt + 1, 0, attempt, 0, 0).encode();
-      Future<Buffer> put = leader.runtime().apply(command);
-      cluster.runUntil(put::isComplete, PATIENCE_MS);
-      written += put.succeeded() ? 1 : 0;
-    }
-    Stories.require(written == count, Stories.LIVENESS, "the group does not serve");
   }
 
   private static SimCluster begun() {

@@ -1,6 +1,7 @@
 package io.vertxraft.testkit.bugs;
 
 import static io.vertxraft.testkit.bugs.SourceEdits.consensus;
+import static io.vertxraft.testkit.bugs.Stories.write;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -286,24 +287,6 @@ private long answeredSince() {
     write(cluster, 3);
     cluster.run(2 * T);
     return cluster;
-  }
-
-  static void write(SimCluster cluster, int count) {
-    int written = 0;
-    for (int attempt = 0; written < count && attempt < 100 + count; attempt++) {
-      SimNode leader = cluster.leader();
-      if (leader == null) {
-        cluster.run(T / 2);
-        continue;
-      }
-      Future<Buffer> put =
-          leader
-              .runtime()
-              .apply(new SimCommand(Operation.PUT, 1, attempt + 1, 0, attempt, 0, 0).encode());
-      cluster.runUntil(put::isComplete, PATIENCE_MS);
-      written += put.succeeded() ? 1 : 0;
-    }
-    Stories.require(written == count, Stories.LIVENESS, "the group does not serve");
   }
 
   static Member member(int number) {

@@ -1,5 +1,7 @@
 package io.vertxraft.testkit.bugs;
 
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.consensus.Probe;
 import io.vertxraft.protocol.PreVoteRequest;
@@ -8,6 +10,8 @@ import io.vertxraft.testkit.oracle.Violation;
 import io.vertxraft.testkit.run.SimCluster;
 import io.vertxraft.testkit.run.SimNode;
 import io.vertxraft.testkit.sim.MessageRule;
+import io.vertxraft.testkit.sim.SimCommand;
+import io.vertxraft.testkit.sim.SimCommand.Operation;
 import io.vertxraft.testkit.sim.SimLoop;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,5 +108,28 @@ final class Stories {
     if (!holds) {
       throw new Violation(rule, what, SEED, 0, null);
     }
+  }
+
+  /** Writes as the first client. */
+  static void write(SimCluster cluster, int count) {
+    write(cluster, count, 1);
+  }
+
+  /** Writes as one client until the given number of commands is acknowledged. */
+  static void write(SimCluster cluster, int count, int client) {
+    int written = 0;
+    for (int attempt = 0; written < count && attempt < 100 + count; attempt++) {
+      SimNode leader = cluster.leader();
+      if (leader == null) {
+        cluster.run(100);
+        continue;
+      }
+      Buffer command =
+          new SimCommand(Operation.PUT, client, attempt + 1, 0, attempt, 0, 0).encode();
+      Future<Buffer> put = leader.runtime().apply(command);
+      cluster.runUntil(put::isComplete, PATIENCE_MS);
+      written += put.succeeded() ? 1 : 0;
+    }
+    require(written == count, LIVENESS, "the group does not serve");
   }
 }
