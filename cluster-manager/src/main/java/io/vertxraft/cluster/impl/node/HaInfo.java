@@ -10,6 +10,7 @@ import io.vertxraft.coordination.impl.client.CoordinationClient;
 import io.vertxraft.coordination.impl.codec.Bytes;
 import io.vertxraft.coordination.impl.codec.Condition;
 import io.vertxraft.coordination.impl.codec.Op;
+import io.vertxraft.coordination.impl.codec.Protocol;
 import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.codec.Views;
 import io.vertxraft.coordination.impl.host.CoordinationHost;
@@ -19,7 +20,7 @@ import java.util.List;
 /** Protects Vert.x HA from entries of its map that would make it deploy a verticle twice. */
 final class HaInfo {
   /** The map in which each node lists its HA verticles, under its id. */
-  static final String MAP = "__vertx.haInfo";
+  static final String MAP = Protocol.HA_INFO;
 
   private static final long PROBE_TIMEOUT_MS = 1_000;
 

@@ -29,6 +29,9 @@ public final class Protocol {
   /** A read-only map from the name of each election to its {@link Views.Holder}, since format 1. */
   public static final String LEADERS = "\0leaders";
 
+  /** The map in which Vert.x HA lists its nodes. It uses their reserve, and no quota. */
+  public static final String HA_INFO = "__vertx.haInfo";
+
   public static final int NAME_BYTES_MAX = 1024;
   public static final int KEY_BYTES_MAX = 64 * 1024;
   public static final int VALUE_BYTES_MAX = 1024 * 1024;

@@ -59,6 +59,10 @@ final class DataTable {
       return;
     }
     generations.reclaim(cluster, growth);
+    if (Protocol.HA_INFO.equals(map)) {
+      store.requireCapacity(growth);
+      return;
+    }
     store.requireBelowLimit(growth);
     if (store.first(cluster, Key.Table.QUOTA) == null) {
       return;

@@ -6,6 +6,7 @@ import io.vertxraft.coordination.CoordinationException;
 import io.vertxraft.coordination.CoordinationException.Reason;
 import io.vertxraft.coordination.impl.codec.Limits;
 import io.vertxraft.coordination.impl.codec.Out;
+import io.vertxraft.coordination.impl.codec.Protocol;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
@@ -281,7 +282,7 @@ final class Store {
     } else if (key.table() == Key.Table.GARBAGE) {
       garbage.remove(key);
     }
-    if (key.table().isData()) {
+    if (key.table().isData() && !key.name().equals(Protocol.HA_INFO)) {
       dataBytes.merge(key.cluster(), more, (sum, added) -> sum + added == 0 ? null : sum + added);
     } else {
       controlBytes += more;

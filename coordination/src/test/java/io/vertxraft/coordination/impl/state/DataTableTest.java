@@ -8,6 +8,7 @@ import io.vertxraft.coordination.impl.codec.Condition;
 import io.vertxraft.coordination.impl.codec.Limits;
 import io.vertxraft.coordination.impl.codec.LockKind;
 import io.vertxraft.coordination.impl.codec.Op;
+import io.vertxraft.coordination.impl.codec.Protocol;
 import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.codec.Registration;
 import io.vertxraft.coordination.impl.codec.Reply;
@@ -140,5 +141,14 @@ class DataTableTest {
     long held = replica.apply(1, new Op.Clear("m")).value();
     fill("m");
     assertThat((long) entries("m").size()).isGreaterThan(held * 9 / 10);
+  }
+
+  @Test
+  void theMapOfVertxHaSharesTheReserveOfTheNodes() {
+    replica.apply(0, new Op.SetLimits(new Limits(80_000, 0)));
+    fill("m");
+
+    assertThat(fill(Protocol.HA_INFO)).contains("stateBytesMax");
+    assertThat(entries(Protocol.HA_INFO)).hasSizeBetween(25, 40);
   }
 }
