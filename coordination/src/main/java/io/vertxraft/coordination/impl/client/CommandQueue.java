@@ -136,7 +136,10 @@ final class CommandQueue {
     return last.reply();
   }
 
-  /** Starts to use a session, and returns the reply to its hello. */
+  /**
+   * Starts to use a session, and returns the reply to its hello. The revision is raised in the same
+   * entry, so that the hello's belongs to no other history.
+   */
   Future<Reply> attach(RaftSession session, Op.Hello hello) {
     settle(draining, null);
     Lane next = new Lane();
@@ -146,15 +149,17 @@ final class CommandQueue {
             .exceptionHandler(cause -> failed(next, cause))
             .handler(reply -> answered(next, reply));
     lane = next;
-    return sendAlone(hello);
+    return sendAlone(
+        history.formatVersion() > 0 ? List.of(history.floor(), hello) : List.of(hello));
   }
 
-  private Future<Reply> sendAlone(Op op) {
-    Call call = new Call(op, 0);
-    lane.awaited = call;
-    lane.inFlight.add(List.of(call));
-    lane.stream.write(Protocol.encode(List.of(op)));
-    return call.reply();
+  /** Returns the reply to the last operation, for which all later calls wait. */
+  private Future<Reply> sendAlone(List<Op> ops) {
+    List<Call> calls = ops.stream().map(op -> new Call(op, 0)).toList();
+    lane.awaited = calls.get(calls.size() - 1);
+    lane.inFlight.add(calls);
+    lane.stream.write(Protocol.encode(ops));
+    return lane.awaited.reply();
   }
 
   /** Stops using the session, and fails the calls that belong to it. */
@@ -196,7 +201,7 @@ final class CommandQueue {
       } else {
         waiting.forEach(call -> call.askedForFormat = true);
         // No request has the number 0, so this changes nothing.
-        sendAlone(new Op.Unlock(0));
+        sendAlone(List.of(new Op.Unlock(0)));
       }
     }
     completeIdle();

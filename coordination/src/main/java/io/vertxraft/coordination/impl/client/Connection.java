@@ -50,10 +50,14 @@ final class Connection implements ClientChannel {
     return check.isLost() ? HistoryCheck.LOSS : problem;
   }
 
-  /** Returns whether the state has gone back, or only another group has answered for this long. */
+  /** Returns whether the state has gone back. */
+  boolean isRolledBack() {
+    return check.isLost();
+  }
+
+  /** Returns whether only another group has answered for this long. */
   boolean isReplaced(long forMs) {
-    return check.isLost()
-        || (foreign && scheduler.nanoTime() - foreignSinceNanos >= MILLISECONDS.toNanos(forMs));
+    return foreign && scheduler.nanoTime() - foreignSinceNanos >= MILLISECONDS.toNanos(forMs);
   }
 
   /** Ends all calls and sessions locally, without waiting for the group. */

@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertxraft.Consistency;
 import io.vertxraft.RaftClient;
 import io.vertxraft.RaftException;
@@ -15,6 +16,7 @@ import io.vertxraft.coordination.CoordinationException.Reason;
 import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Page;
 import io.vertxraft.coordination.impl.codec.Query;
+import io.vertxraft.coordination.impl.codec.Reply;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.spi.ClientChannel;
 import io.vertxraft.spi.RaftScheduler;
@@ -24,6 +26,8 @@ import java.util.function.Supplier;
 final class SessionKeeper implements HistoryCheck.Results {
   private static final System.Logger LOG = Logs.of(Coordination.class);
   private static final long RETRY_MS = 500;
+  private static final String HISTORY_LOST =
+      "the voters' data was rolled back, restored or deleted";
   private static final long TICK_MS = 250;
 
   /** The polling interval while the session's deadline is near or past. */
@@ -129,6 +133,7 @@ final class SessionKeeper implements HistoryCheck.Results {
     client()
         .read(Consistency.LINEARIZABLE, query.encode(null))
         .map(answer -> Page.decode(query, answer).first().electionTimeoutMs())
+        .compose(electionTimeoutMs -> readFormat(mine).map(electionTimeoutMs))
         .onComplete(
             done -> {
               if (mine != attempt) {
@@ -142,6 +147,24 @@ final class SessionKeeper implements HistoryCheck.Results {
                 String why = "the members are not coordination voters: " + done.cause();
                 owner.refused(new CoordinationException(Reason.INVALID, why, done.cause()), true);
               }
+            });
+  }
+
+  /** The first command depends on the format. A voter of an earlier release fails the query. */
+  private Future<Void> readFormat(long mine) {
+    Query.History query = new Query.History(0);
+    return client()
+        .read(Consistency.LINEARIZABLE, query.encode(null))
+        .transform(
+            answer -> {
+              if (answer.succeeded() && mine == attempt) {
+                commands
+                    .history()
+                    .sawFormat(Page.decode(query, answer.result()).first().formatVersion());
+              }
+              return answer.cause() instanceof RaftException
+                  ? Future.failedFuture(answer.cause())
+                  : Future.succeededFuture();
             });
   }
 
@@ -207,12 +230,19 @@ final class SessionKeeper implements HistoryCheck.Results {
             done -> {
               if (session == opened && done.failed()) {
                 abandon(done.cause());
+              } else if (session == opened && isOfOtherNode(done.result())) {
+                replace(HISTORY_LOST, false);
               } else if (session == opened) {
                 greeted = true;
                 hasMargin = opened.remainingMs() > settings.stopTimeoutMs();
                 listeners.notify(ClientListener::sessionStarted);
               }
             });
+  }
+
+  /** A rolled-back group reuses session ids, and then repeats the reply to another node's hello. */
+  private boolean isOfOtherNode(Reply hello) {
+    return hello.bytes() != null && !hello.bytes().text().equals(settings.nodeId());
   }
 
   /** Replaces the session, because the order of its commands can no longer be guaranteed. */
@@ -228,12 +258,16 @@ final class SessionKeeper implements HistoryCheck.Results {
     if (old == null) {
       return;
     }
+    if (!greeted && !expired) {
+      // After a rollback its id may be that of another node's session, which must stay open.
+      reconnect(why, RETRY_MS);
+      return;
+    }
     LOG.log(
         System.Logger.Level.WARNING,
         format(
             "node '%s' has lost session %d and everything it held, and opens a new one: %s",
             settings.nodeName(), old.id(), why));
-    boolean worked = greeted;
     forget();
     if (expired) {
       open();
@@ -246,10 +280,8 @@ final class SessionKeeper implements HistoryCheck.Results {
         .onComplete(
             done -> {
               old.close();
-              if (mine == attempt && worked) {
+              if (mine == attempt) {
                 open();
-              } else if (mine == attempt) {
-                retry(this::open);
               }
             });
   }
@@ -268,8 +300,11 @@ final class SessionKeeper implements HistoryCheck.Results {
   }
 
   private void tick() {
-    if (connection.isReplaced(settings.sessionTimeoutMs())) {
-      reconnect();
+    if (connection.isRolledBack()) {
+      // The group has forgotten the grants of other nodes, which stay valid up to their deadlines.
+      reconnect(HISTORY_LOST, settings.sessionTimeoutMs());
+    } else if (connection.isReplaced(settings.sessionTimeoutMs())) {
+      reconnect(HISTORY_LOST, 0);
     }
     long remainingMs = checkDeadline();
     long now = scheduler.nanoTime();
@@ -306,13 +341,12 @@ final class SessionKeeper implements HistoryCheck.Results {
     return remainingMs;
   }
 
-  private void reconnect() {
+  /** Starts from scratch after a pause, without telling the group. */
+  private void reconnect(String why, long pauseMs) {
     LOG.log(
         System.Logger.Level.WARNING,
         format(
-            "node '%s' has lost its session and everything it held: the voters' data was rolled back,"
-                + " restored or deleted",
-            settings.nodeName()));
+            "node '%s' has lost its session and everything it held: %s", settings.nodeName(), why));
     forget();
     listeners.notify(ClientListener::groupReplaced);
     connection.abandon();
@@ -320,8 +354,9 @@ final class SessionKeeper implements HistoryCheck.Results {
     connection = newConnection();
     // A group that was rolled back may still have the session, whose locks a new hello passes on.
     long mine = ++attempt;
-    owner
-        .holdersStopped()
+    Promise<Void> paused = Promise.promise();
+    scheduler.schedule(MILLISECONDS.toNanos(pauseMs), paused::complete);
+    Future.join(owner.holdersStopped(), paused.future())
         .onComplete(
             done -> {
               if (mine == attempt) {

@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.coordination.CoordinationException;
 import io.vertxraft.coordination.CoordinationException.Reason;
+import io.vertxraft.coordination.impl.codec.Bytes;
 import io.vertxraft.coordination.impl.codec.Event;
 import io.vertxraft.coordination.impl.codec.Limits;
 import io.vertxraft.coordination.impl.codec.Op;
@@ -80,7 +81,9 @@ final class Operations {
       if (op instanceof Op.Administrative administrative) {
         return administer(administrative);
       } else if (op instanceof Op.Hello hello) {
-        return withFormat(hello(sessionId, hello));
+        Reply joined = hello(sessionId, hello);
+        Bytes sender = store.formatVersion() > 0 ? Bytes.of(hello.nodeId()) : null;
+        return new Reply(joined.status(), joined.value(), store.formatVersion(), sender);
       }
       Store.Session session = store.session(sessionId);
       if (session == null) {

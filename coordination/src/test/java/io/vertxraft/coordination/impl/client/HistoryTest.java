@@ -2,6 +2,7 @@ package io.vertxraft.coordination.impl.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.core.Future;
 import io.vertxraft.coordination.CoordinationException.Reason;
 import io.vertxraft.coordination.impl.codec.Bytes;
 import io.vertxraft.coordination.impl.codec.Condition;
@@ -72,5 +73,51 @@ class HistoryTest {
 
     assertThat(group.await(a.submit(guarded)).isOk()).isTrue();
     assertThat(held.isValid()).isTrue();
+  }
+
+  /** The rolled-back group gives the next node the same session id, term and first revision. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void twoNodesNeverShareASession(boolean isGreeted) {
+    group.await(group.join("first").on(CoordinationClient::close));
+    group.run(200);
+    Runnable rollBack = group.snapshotVolumes();
+    rollBack.run();
+    group.run(3_000);
+    SimGroup.Node a = group.launch("a");
+    group.until(() -> isGreeted ? a.client.sessionId() != 0 : !a.commands.isEmpty());
+    a.requestsLost = true;
+    a.repliesLost = true;
+
+    rollBack.run();
+    group.run(3_000);
+    SimGroup.Node b = group.join("b");
+    assertThat(b.commands.get(0).sessionId()).isEqualTo(a.commands.get(0).sessionId());
+    Grant held = isGreeted ? group.await(b.lock("l", 0)) : null;
+    long session = b.client.sessionId();
+    a.requestsLost = false;
+    a.repliesLost = false;
+    group.run(15_000);
+
+    assertThat(b.client.sessionId()).isEqualTo(session);
+    assertThat(a.client.sessionId()).isNotIn(0L, session);
+    assertThat(held == null || held.isValid()).isTrue();
+  }
+
+  @Test
+  void aNodeThatNoticesARollbackWaitsUntilTheForgottenGrantsHaveEnded() {
+    SimGroup.Node a = group.join("a");
+    SimGroup.Node b = group.join("b");
+    group.run(200);
+    Runnable rollBack = group.snapshotVolumes();
+    Grant held = group.await(a.lock("l", 0));
+    Future<Grant> next = b.lock("l", 60_000);
+    group.run(1_000);
+    a.requestsLost = true;
+    group.always("one holder", () -> !(held.isValid() && next.succeeded()));
+
+    rollBack.run();
+
+    assertThat(group.await(next).token()).isGreaterThan(held.token());
   }
 }
