@@ -230,4 +230,20 @@ class RegistrationTest extends ClusterTestBase {
       stopped.forEach(voters::start);
     }
   }
+
+  @Test
+  void anUndeploymentDoesNotWaitForASilentGroup() {
+    TestNode node = node();
+    String id =
+        await(
+            node.vertx.deployVerticle(
+                context -> node.vertx.eventBus().consumer("orders", message -> {}).completion()));
+    node.channel.hold(Kind.COMMAND, Kind.COMMANDS);
+
+    await(node.vertx.undeploy(id));
+
+    assertThat(node.channel.isHolding(Kind.COMMAND) || node.channel.isHolding(Kind.COMMANDS))
+        .isTrue();
+    node.channel.hold();
+  }
 }

@@ -467,4 +467,40 @@ class CoordinationTest {
                         .orElse(null)))
         .isEqualTo(JobOutcome.SUCCEEDED);
   }
+
+  @Test
+  void aRunThatTheUndeploymentOfAChildVerticleBreaksIsRepeated() {
+    ScheduledJob job = a.job("report").cron("0 0 29 2 *", "UTC");
+    Promise<Void> work = Promise.promise();
+    Promise<Void> childStopped = Promise.promise();
+    VerticleBase child =
+        new VerticleBase() {
+          @Override
+          public Future<?> stop() {
+            work.fail("the child is gone");
+            return childStopped.future();
+          }
+        };
+    Deployable parent =
+        context ->
+            vertx
+                .deployVerticle(child)
+                .compose(
+                    id ->
+                        job.run(
+                            run -> {
+                              events.add("started");
+                              return work.future();
+                            }));
+    String deployment = result(vertx.deployVerticle(parent));
+    result(job.runNow());
+    until(() -> events.size() == 1);
+
+    Future<Void> undeployed = vertx.undeploy(deployment);
+
+    until(() -> result(job.lastRuns()).get(0).outcome() != JobOutcome.RUNNING);
+    assertThat(result(job.lastRuns()).get(0).outcome()).isEqualTo(JobOutcome.INTERRUPTED);
+    childStopped.complete();
+    result(undeployed);
+  }
 }

@@ -79,10 +79,11 @@ public final class OwnRegistrations implements ClientListener {
   }
 
   /**
-   * Removes a consumer. Succeeds when the group has done so, or when singletons are told to stop:
-   * verticles must be able to stop without a quorum. The removal is still sent then.
+   * Removes a consumer. Succeeds when the group has done so, but a singleton or an undeployment
+   * does not wait for that: verticles must be able to stop without a quorum. The removal is still
+   * sent then.
    */
-  public Future<Void> remove(String address, RegistrationInfo info) {
+  public Future<Void> remove(String address, RegistrationInfo info, boolean isUndeploying) {
     if (!forget(address, info) || closed != null) {
       return Future.succeededFuture();
     }
@@ -90,7 +91,9 @@ public final class OwnRegistrations implements ClientListener {
     if (info.localOnly()) {
       return seenHere;
     }
-    return client.unlessStopping(enqueue(false, address, info).future()).compose(done -> seenHere);
+    return client
+        .unlessStopping(enqueue(false, address, info).future(), isUndeploying)
+        .compose(done -> seenHere);
   }
 
   private boolean forget(String address, RegistrationInfo info) {

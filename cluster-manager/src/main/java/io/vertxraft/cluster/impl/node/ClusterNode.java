@@ -30,6 +30,7 @@ import io.vertxraft.coordination.impl.api.CoordinationImpl;
 import io.vertxraft.coordination.impl.client.CoordinationClient;
 import io.vertxraft.coordination.impl.client.Grant;
 import io.vertxraft.coordination.impl.codec.Bytes;
+import io.vertxraft.coordination.impl.host.Callers;
 import io.vertxraft.coordination.impl.host.CoordinationHost;
 import io.vertxraft.coordination.impl.host.LockCall;
 import io.vertxraft.impl.context.Contexts;
@@ -241,7 +242,8 @@ public final class ClusterNode {
 
   public void unregister(String address, RegistrationInfo registration, Completable<Void> promise) {
     if (calls.refusal() == null) {
-      run(promise, client -> own.remove(address, registration));
+      boolean isUndeploying = Callers.isClosing();
+      run(promise, client -> own.remove(address, registration, isUndeploying));
     } else {
       promise.succeed();
     }

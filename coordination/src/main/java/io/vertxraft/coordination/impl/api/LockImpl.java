@@ -9,6 +9,7 @@ import io.vertxraft.coordination.CoordinationException;
 import io.vertxraft.coordination.CoordinationException.Reason;
 import io.vertxraft.coordination.CoordinationLock;
 import io.vertxraft.coordination.impl.client.Grant;
+import io.vertxraft.coordination.impl.host.Callers;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.spi.RaftScheduler;
 
@@ -54,9 +55,10 @@ final class LockImpl implements CoordinationLock {
 
   Future<Void> release(long timeoutMs) {
     released = true;
+    boolean isUndeploying = Callers.isClosing();
     return owner.run(
         client -> {
-          Future<Void> freed = client.unlessStopping(grant.release());
+          Future<Void> freed = client.unlessStopping(grant.release(), isUndeploying);
           if (freed.isComplete()) {
             return freed;
           }

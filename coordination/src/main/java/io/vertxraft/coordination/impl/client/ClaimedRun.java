@@ -107,7 +107,10 @@ final class ClaimedRun {
 
   private void timedOut() {
     warn("has exceeded timeoutMs = " + job.timeoutMs(), null);
-    stop(JobOutcome.TIMED_OUT);
+    // An undeployment cancels the timers of a run, which then hangs through no fault of its own.
+    boolean isInterrupted = stoppedAs == JobOutcome.INTERRUPTED || task.isStopping();
+    stop(isInterrupted ? JobOutcome.INTERRUPTED : JobOutcome.TIMED_OUT);
+    grant.revoke();
   }
 
   /**

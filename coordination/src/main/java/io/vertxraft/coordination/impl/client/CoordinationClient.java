@@ -303,10 +303,10 @@ public final class CoordinationClient {
 
   /**
    * Succeeds with the group's answer to a removal or release, or as soon as waiting for it would
-   * use up the time that a singleton has to stop.
+   * use up the time that a singleton has to stop, or would delay an undeployment.
    */
-  public Future<Void> unlessStopping(Future<?> answer) {
-    return waits.add(answer);
+  public Future<Void> unlessStopping(Future<?> answer, boolean isUndeploying) {
+    return waits.add(answer, isUndeploying);
   }
 
   /**

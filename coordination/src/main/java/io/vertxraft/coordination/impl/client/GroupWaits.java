@@ -10,6 +10,9 @@ import java.util.Set;
  * Waits for acknowledgements that a stopping verticle can do without, such as that of a release.
  */
 final class GroupWaits implements ClientListener {
+  /** Enough for a working group, so that others stop using what the verticle has given up. */
+  private static final long UNDEPLOYING_MS_MAX = 250;
+
   private final CoordinationClient client;
   private final Set<Promise<Void>> waits = new LinkedHashSet<>();
   private int stopping;
@@ -18,12 +21,15 @@ final class GroupWaits implements ClientListener {
     this.client = client;
   }
 
-  Future<Void> add(Future<?> answer) {
+  Future<Void> add(Future<?> answer, boolean isUndeploying) {
     if (stopping > 0 || !client.hasTimeToStop()) {
       return Future.succeededFuture();
     }
     Promise<Void> wait = Promise.promise();
     waits.add(wait);
+    if (isUndeploying) {
+      client.after(UNDEPLOYING_MS_MAX, wait::tryComplete);
+    }
     answer.onComplete(
         done -> {
           waits.remove(wait);

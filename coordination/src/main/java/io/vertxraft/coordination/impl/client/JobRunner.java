@@ -54,6 +54,9 @@ public final class JobRunner implements ClientListener, Activity {
   /** The due time of the last run that has succeeded here, which the group may not have heard. */
   private long succeededMs = -1;
 
+  /** The due time up to which the group had settled the job before it lost its history. */
+  private long forgottenMs = -1;
+
   private boolean claiming;
 
   /** Whether a run may have been requested, interrupted or ended since the last claim was sent. */
@@ -167,6 +170,8 @@ public final class JobRunner implements ClientListener, Activity {
             });
     if (timeMs == succeededMs && !requested) {
       run.end(JobOutcome.SUCCEEDED);
+    } else if (timeMs <= forgottenMs && !requested) {
+      run.end(JobOutcome.SKIPPED);
     } else if (closing) {
       run.end(JobOutcome.INTERRUPTED);
     } else {
@@ -246,6 +251,13 @@ public final class JobRunner implements ClientListener, Activity {
     if (run != null) {
       run.sessionLost();
     }
+  }
+
+  /** Claims the last due time again, which restores the job's record and its progress. */
+  @Override
+  public void groupReplaced() {
+    forgottenMs = Math.max(forgottenMs, settledMs);
+    settledMs = -1;
   }
 
   @Override

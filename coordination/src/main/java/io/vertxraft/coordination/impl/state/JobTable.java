@@ -76,7 +76,10 @@ final class JobTable {
     long claimedMs = isDue && !requested ? claim.dueMs() : job.claimedMs();
     if (!requested && !job.owes(claimedMs)) {
       String former = found.details().schedule();
-      boolean skips = job.owes(claim.dueMs()) && !former.equals(op.schedule());
+      boolean skips =
+          job.owes(claim.dueMs())
+              && claim.dueMs() > found.details().startMs()
+              && !former.equals(op.schedule());
       return new Reply(Status.UNMET, 0, 0, skips ? Bytes.of(former) : null);
     }
     if (job.sessionId() != 0) {
@@ -96,13 +99,16 @@ final class JobTable {
     return new Reply(Status.GRANTED, token, 0, out.toBytes());
   }
 
-  /** Nodes with the former schedule are not refused, because a deployment may be rolled back. */
+  /**
+   * Stores the schedule of the node that has started last. Nodes with the former one are not
+   * refused, because a deployment may be rolled back.
+   */
   private Item.Job reschedule(Key key, Item.Job job, Op.StartRun op) {
     String stored = job.details().schedule();
-    if (stored.equals(op.schedule()) || (!stored.isEmpty() && op.claim().dueMs() == 0)) {
+    if (stored.equals(op.schedule()) || (!stored.isEmpty() && !op.claim().catchUp())) {
       return job;
     }
-    long startMs = !stored.isEmpty() && op.claim().catchUp() ? op.claim().dueMs() : 0;
+    long startMs = stored.isEmpty() ? 0 : op.claim().dueMs();
     Item.Job changed = job.with(job.details().withSchedule(op.schedule(), startMs));
     store.nextRevision();
     store.put(key, changed);

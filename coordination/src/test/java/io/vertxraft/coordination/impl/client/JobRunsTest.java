@@ -231,4 +231,55 @@ class JobRunsTest {
     group.until(() -> !first.grant.isValid());
     assertThat(group.until(() -> calls.size() == 2)).isGreaterThan(900);
   }
+
+  @Test
+  void aTimeLimitThatPassesWhileARunStopsDoesNotLoseIt() {
+    timeoutMs = 1_000;
+    Call first = cancelledRun(1);
+
+    assertThat(group.until(() -> !first.grant.isValid())).isLessThan(1_000);
+    assertThat(call(1).second).isEqualTo(60);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void runningNodesRestoreTheProgressThatTheGroupHasLost(boolean isWiped) {
+    SimGroup.Node a = schedule("a", "0 * * * *");
+    Runnable loss = isWiped ? group::recreate : group.snapshotVolumes();
+    group.run(3_590_000);
+    call(0).succeed();
+    group.run(1_000);
+
+    loss.run();
+    group.run(30_000);
+    assertThat(group.read(new Query.Runs(null, "j"))).hasSize(1);
+    group.await(a.on(CoordinationClient::close));
+    schedule("b", "0 * * * *");
+    group.run(5_000);
+
+    assertThat(calls).hasSize(1);
+  }
+
+  @Test
+  void aSecondChangeOfTheScheduleRunsNoTimeThatTheFirstHasSkipped() {
+    group.await(schedule("a", "0 0 * * * *").on(CoordinationClient::close));
+    group.run(90_000);
+    group.await(schedule("b", "0 1 * * * *").on(CoordinationClient::close));
+    schedule("c", "0 1,2 * * * *");
+
+    assertThat(call(0).second).isEqualTo(120);
+  }
+
+  @Test
+  void theLastRunOfAnOldNodeDoesNotRestoreItsSchedule() {
+    SimGroup.Node old = schedule("a", "0 1 * * * *");
+    SimGroup.Node next = schedule("b", "0 2 * * * *");
+    call(0).succeed();
+    group.await(old.on(CoordinationClient::close));
+    group.await(next.on(CoordinationClient::close));
+    group.run(70_000);
+    schedule("c", "0 2 * * * *");
+
+    assertThat(call(1).second).isEqualTo(120);
+  }
 }

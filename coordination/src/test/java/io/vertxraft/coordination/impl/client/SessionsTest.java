@@ -184,7 +184,7 @@ class SessionsTest {
     SimGroup.Node node = group.join("a");
     node.requestsLost = true;
 
-    group.await(node.on(client -> client.unlessStopping(client.submit(new Op.Unlock(0)))));
+    group.await(node.on(client -> client.unlessStopping(client.submit(new Op.Unlock(0)), false)));
 
     assertThat(node.client.hasTimeToStop()).isFalse();
     assertThat(node.client.isSuspended()).isFalse();
