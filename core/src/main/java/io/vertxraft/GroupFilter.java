@@ -28,6 +28,7 @@ public class GroupFilter {
   private List<GroupState> states = new ArrayList<>();
   private String nodeId;
   private String leaderId;
+  private boolean readOnly;
   private boolean local;
   private boolean worstFirst;
   private String after;
@@ -45,6 +46,7 @@ public class GroupFilter {
     states = new ArrayList<>(other.states);
     nodeId = other.nodeId;
     leaderId = other.leaderId;
+    readOnly = other.readOnly;
     local = other.local;
     worstFirst = other.worstFirst;
     after = other.after;
@@ -64,6 +66,7 @@ public class GroupFilter {
         .forEach(name -> states.add(GroupState.parse(name)));
     nodeId = values.getString("nodeId", nodeId);
     leaderId = values.getString("leaderId", leaderId);
+    readOnly = values.getBoolean("readOnly", readOnly);
     local = values.getBoolean("local", local);
     worstFirst = values.getBoolean("worstFirst", worstFirst);
     after = values.getString("after", after);
@@ -79,6 +82,7 @@ public class GroupFilter {
             .put("states", JsonLists.array(states, GroupState::name))
             .put("nodeId", nodeId)
             .put("leaderId", leaderId)
+            .put("readOnly", readOnly)
             .put("local", local)
             .put("worstFirst", worstFirst)
             .put("after", after)
@@ -155,6 +159,17 @@ public class GroupFilter {
   /** Sets {@linkplain #getLeaderId() the leader}. */
   public GroupFilter setLeaderId(String leaderId) {
     this.leaderId = leaderId;
+    return this;
+  }
+
+  /** Returns whether to list only the groups in read-only mode. */
+  public boolean isReadOnly() {
+    return readOnly;
+  }
+
+  /** Sets {@linkplain #isReadOnly() whether to list only those groups}. */
+  public GroupFilter setReadOnly(boolean readOnly) {
+    this.readOnly = readOnly;
     return this;
   }
 

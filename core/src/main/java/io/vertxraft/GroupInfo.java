@@ -1,8 +1,14 @@
 package io.vertxraft;
 
+import static java.util.stream.Collectors.toMap;
+
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.impl.json.JsonLists;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * One group in a {@link GroupPage}, as its leader sees it, or otherwise its most advanced replica.
@@ -18,6 +24,7 @@ import java.util.List;
  * @param inSync the voters that have answered, follow the leader and keep up with it, including the
  *     leader; empty if no leader has answered or the members are changing. In a {@linkplain
  *     GroupFilter#isLocal() local} listing, a follower knows only of itself
+ * @param quorum the facts that decide whether the group is available
  */
 public record GroupInfo(
     String groupId,
@@ -28,12 +35,31 @@ public record GroupInfo(
     List<String> learners,
     long commitIndex,
     String detail,
-    List<String> inSync) {
-  /** Copies the collections. */
+    List<String> inSync,
+    Quorum quorum) {
+  /** Copies the collections. A null quorum is derived from the voters that are in sync. */
   public GroupInfo {
     voters = List.copyOf(voters);
     learners = List.copyOf(learners);
     inSync = List.copyOf(inSync);
+    if (quorum == null) {
+      Map<String, String> up = inSync.stream().distinct().collect(toMap(id -> id, id -> "UP"));
+      quorum = new Quorum(List.of(voters), voters, up, state == GroupState.MOVING, true, false);
+    }
+  }
+
+  /** Creates a group whose quorum is derived from the voters that are in sync. */
+  public GroupInfo(
+      String groupId,
+      GroupState state,
+      String leaderId,
+      long term,
+      List<String> voters,
+      List<String> learners,
+      long commitIndex,
+      String detail,
+      List<String> inSync) {
+    this(groupId, state, leaderId, term, voters, learners, commitIndex, detail, inSync, null);
   }
 
   /** Creates a group of which no voter is known to be in sync. */
@@ -60,7 +86,10 @@ public record GroupInfo(
         JsonLists.strings(json.getJsonArray("learners")),
         json.getLong("commitIndex", 0L),
         json.getString("detail"),
-        JsonLists.strings(json.getJsonArray("inSync")));
+        JsonLists.strings(json.getJsonArray("inSync")),
+        json.getJsonObject("quorum") == null
+            ? null
+            : Quorum.fromJson(json.getJsonObject("quorum")));
   }
 
   /** Returns the JSON form. */
@@ -74,6 +103,58 @@ public record GroupInfo(
         .put("learners", JsonLists.array(learners, id -> id))
         .put("commitIndex", commitIndex)
         .put("detail", detail)
-        .put("inSync", JsonLists.array(inSync, id -> id));
+        .put("inSync", JsonLists.array(inSync, id -> id))
+        .put("quorum", quorum.toJson());
+  }
+
+  /**
+   * The facts that decide whether a group is available.
+   *
+   * @param voterSets the sets of which a quorum needs a majority; several during a change
+   * @param nextVoters the voters once pending changes and recoveries have finished
+   * @param conditions the condition of each member of which it is known, such as {@code UP}, {@code
+   *     BEHIND} or {@code DOWN}. Only a voter that is {@code UP} counts for the quorum
+   * @param changing whether a membership change is in progress
+   * @param leaderReady whether the leader has applied an entry of its term
+   * @param readOnly whether the group is in {@linkplain RaftNode#setReadOnly read-only mode}
+   */
+  public record Quorum(
+      List<List<String>> voterSets,
+      List<String> nextVoters,
+      Map<String, String> conditions,
+      boolean changing,
+      boolean leaderReady,
+      boolean readOnly) {
+    /** Copies the collections. Unknown voters are one empty set. */
+    public Quorum {
+      voterSets =
+          voterSets.isEmpty() ? List.of(List.of()) : voterSets.stream().map(List::copyOf).toList();
+      nextVoters = List.copyOf(nextVoters);
+      conditions = Collections.unmodifiableMap(new TreeMap<>(conditions));
+    }
+
+    /** Reads the JSON form. */
+    public static Quorum fromJson(JsonObject json) {
+      return new Quorum(
+          json.getJsonArray("voterSets", new JsonArray()).stream()
+              .map(set -> JsonLists.strings((JsonArray) set))
+              .toList(),
+          JsonLists.strings(json.getJsonArray("nextVoters")),
+          JsonLists.texts(json.getJsonObject("conditions")),
+          json.getBoolean("changing", false),
+          json.getBoolean("leaderReady", false),
+          json.getBoolean("readOnly", false));
+    }
+
+    /** Returns the JSON form. */
+    public JsonObject toJson() {
+      return new JsonObject()
+          .put("voterSets", JsonLists.array(voterSets, set -> JsonLists.array(set, id -> id)))
+          .put("nextVoters", JsonLists.array(nextVoters, id -> id))
+          .put("conditions", JsonLists.object(conditions))
+          .put("changing", changing)
+          .put("leaderReady", leaderReady)
+          .put("readOnly", readOnly);
+    }
   }
 }

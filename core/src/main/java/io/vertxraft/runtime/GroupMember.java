@@ -188,7 +188,9 @@ final class GroupMember {
     this.fencing = new Fencing(parts, opened.metadata(), this::fenced, failureSink);
     this.handshake =
         new StartupHandshake(parts, identity, foreignGroups, fencing::claimedBy, failureSink);
-    this.views = new ViewPublisher(parts, identity, versions::hasOlderFormat);
+    this.views =
+        new ViewPublisher(
+            parts, identity, versions::hasOlderFormat, () -> applier.sessions().isReadOnly());
     this.hosted = new HostedMember(parts, health, replicas, views);
     this.turns =
         new TurnSequence(

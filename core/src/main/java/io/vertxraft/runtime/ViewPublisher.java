@@ -21,11 +21,17 @@ final class ViewPublisher {
   private final Supervision supervision;
   private final MemberIdentity identity;
   private final BooleanSupplier hasOlderFormat;
+  private final BooleanSupplier isReadOnly;
   private ReplicaView view = ReplicaView.STARTING;
   private String failure;
   private boolean hasEnded;
 
-  ViewPublisher(MemberContext parts, MemberIdentity identity, BooleanSupplier hasOlderFormat) {
+  ViewPublisher(
+      MemberContext parts,
+      MemberIdentity identity,
+      BooleanSupplier hasOlderFormat,
+      BooleanSupplier isReadOnly) {
+    this.isReadOnly = isReadOnly;
     this.hasOlderFormat = hasOlderFormat;
     this.core = parts.core();
     this.scheduler = parts.scheduler();
@@ -52,6 +58,7 @@ final class ViewPublisher {
         || view.committed() != memberships.at(core.commitIndex())
         || (view.shortage() != null) != storage.room().low()
         || view.hasOlderFormat() != hasOlderFormat.getAsBoolean()
+        || view.readOnly() != isReadOnly.getAsBoolean()
         || view.identity() != identity.origin().groupId();
   }
 
@@ -79,7 +86,8 @@ final class ViewPublisher {
             core.leadership().laggingFollowers(scheduler.nanoTime()),
             failure,
             room.low() ? room.reason() : null,
-            hasOlderFormat.getAsBoolean());
+            hasOlderFormat.getAsBoolean(),
+            isReadOnly.getAsBoolean());
     if (!next.equals(view)) {
       supervision.publish(next);
     }

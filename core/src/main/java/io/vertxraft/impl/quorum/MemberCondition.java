@@ -1,5 +1,10 @@
 package io.vertxraft.impl.quorum;
 
+import static java.util.stream.Collectors.toMap;
+
+import java.util.Arrays;
+import java.util.Map;
+
 /** The condition of a member. Only a voter that is {@link #UP} counts for the quorum. */
 public enum MemberCondition {
   /** Reachable and in sync. */
@@ -30,6 +35,14 @@ public enum MemberCondition {
   NEVER_CONNECTED,
   /** The reports do not reveal its condition. */
   UNKNOWN;
+
+  private static final Map<String, MemberCondition> BY_NAME =
+      Arrays.stream(values()).collect(toMap(MemberCondition::name, condition -> condition));
+
+  /** Returns the condition with a name; {@link #UNKNOWN} for null or one of a later release. */
+  public static MemberCondition parse(String name) {
+    return name == null ? UNKNOWN : BY_NAME.getOrDefault(name, UNKNOWN);
+  }
 
   /** Returns whether the member is known to be out of contact. */
   public boolean isAbsent() {

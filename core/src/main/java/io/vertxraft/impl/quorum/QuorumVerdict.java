@@ -4,7 +4,6 @@ import io.vertxraft.FollowerStatus;
 import io.vertxraft.Member;
 import io.vertxraft.NodeState;
 import io.vertxraft.RaftStatus;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -19,8 +18,8 @@ import java.util.function.Predicate;
 
 /**
  * Decides from the members' status reports whether a group has a quorum, how many failures it
- * tolerates, and which members may be stopped. A pure function of the reports. A member whose
- * condition is unknown never counts.
+ * tolerates, and which members may be stopped. A pure function of the reports, which it reduces to
+ * a {@link QuorumSummary}. A member whose condition is unknown never counts.
  */
 public final class QuorumVerdict {
   /** The state of the group, as seen by the observer. */
@@ -84,6 +83,7 @@ public final class QuorumVerdict {
   private final VoterSets voters;
   private final Observation leader;
   private final Observation witness;
+  private final QuorumSummary summary;
 
   private QuorumVerdict(
       String seenFrom,
@@ -106,6 +106,31 @@ public final class QuorumVerdict {
     if (!leads) {
       judgeAll(null);
     }
+    summary = summarize();
+  }
+
+  private QuorumSummary summarize() {
+    List<VoterSets> earlier =
+        ids(MemberVerdict::counts).stream()
+            .map(this::observation)
+            .filter(member -> member.fresh() && member.status().getConfiguration() != null)
+            .map(member -> VoterSets.of(member.status()))
+            .toList();
+    return new QuorumSummary(
+        voters,
+        earlier,
+        membership != null
+            && membership.getConfiguration() != null
+            && membership.getConfiguration().isChanging(),
+        List.copyOf(members.values()),
+        ids(member -> !member.voter() && listed(member.nodeId()).isPresent()),
+        leader == null
+            ? null
+            : new QuorumSummary.Leader(
+                leader.nodeId(), leader.status().isLeaderReady(), leader.status().isReadOnly()),
+        witness != null,
+        Set.copyOf(ids(this::isStuck)),
+        Set.copyOf(ids(member -> !mayLead(member.nodeId()))));
   }
 
   /**
@@ -170,7 +195,7 @@ public final class QuorumVerdict {
 
   private boolean reachesQuorum(Observation claimant) {
     judgeAll(claimant);
-    return voters.tally(ids(member -> !member.condition().isAbsent())).isQuorum();
+    return QuorumSummary.isReached(voters, members.values());
   }
 
   private void judgeAll(Observation by) {
@@ -189,7 +214,7 @@ public final class QuorumVerdict {
 
   /** Returns the verdicts on all members, and on the observer if it is none. */
   public List<MemberVerdict> members() {
-    return List.copyOf(members.values());
+    return summary.members();
   }
 
   /** Returns the verdict on one member. */
@@ -209,7 +234,7 @@ public final class QuorumVerdict {
 
   /** Returns the ids of the members that receive the log but do not vote. */
   public List<String> learners() {
-    return ids(member -> !member.voter() && listed(member.nodeId()).isPresent());
+    return summary.learners();
   }
 
   private Optional<Member> listed(String nodeId) {
@@ -221,12 +246,12 @@ public final class QuorumVerdict {
 
   /** Returns the ids of the voters that count for the quorum now. */
   public List<String> counted() {
-    return ids(MemberVerdict::counts);
+    return summary.counted();
   }
 
   /** Returns the count of the voters that count now, in the set with the smallest margin. */
   public Tally tally() {
-    return voters.tally(counted());
+    return summary.tally();
   }
 
   /** Returns the report of a leader that reaches a quorum. */
@@ -241,9 +266,7 @@ public final class QuorumVerdict {
 
   /** Returns how many more voters may fail; empty if that is unknown or there is no quorum. */
   public OptionalInt faultTolerance() {
-    return leader != null && tally().isQuorum()
-        ? OptionalInt.of(tally().spare())
-        : OptionalInt.empty();
+    return summary.faultTolerance();
   }
 
   /** Returns the state of the group. */
@@ -251,80 +274,22 @@ public final class QuorumVerdict {
     if (isOutside()) {
       return isObserver(NodeState.REMOVED) ? State.REMOVED : State.WAITING;
     }
-    if (leader != null) {
-      if (!isQuorum(member -> acknowledges(member) || mayAcknowledgeSoon(member))) {
-        return State.QUORUM_LOST;
-      }
-      boolean inOrder = members.values().stream().allMatch(this::isInOrder);
-      return inOrder && leader.status().isLeaderReady() ? State.HEALTHY : State.DEGRADED;
-    }
-    if (witness != null) {
-      return State.DEGRADED;
-    }
-    if (tally().isQuorum()) {
-      return State.ELECTING;
-    }
-    return isQuorum(member -> member.counts() || member.condition().isUncertain())
-        ? State.UNKNOWN
-        : State.QUORUM_LOST;
+    return summary.state();
   }
 
-  private boolean isQuorum(Predicate<MemberVerdict> test) {
-    return voters.tally(ids(test)).isQuorum();
-  }
-
-  private static boolean mayAcknowledgeSoon(MemberVerdict member) {
-    return member.condition().isLagging() || member.condition() == MemberCondition.UNKNOWN;
-  }
-
-  private static boolean isServing(MemberVerdict member) {
-    return member.condition() == MemberCondition.UP
-        || member.condition() == MemberCondition.STOPPING;
-  }
-
-  /** A member whose state machine has stopped at an entry still replicates. */
-  private boolean acknowledges(MemberVerdict member) {
-    return isServing(member)
-        || (member.condition() == MemberCondition.FAILED
-            && observation(member.nodeId()).status().getStuckIndex() > 0);
-  }
-
-  /** Returns whether a member is up, or is a learner that is catching up or leaving as planned. */
+  /** See {@link QuorumSummary#isInOrder}. */
   public boolean isInOrder(MemberVerdict member) {
-    if (member.voter()) {
-      return member.counts();
-    }
-    if (isRecovering(member)) {
-      return false;
-    }
-    return switch (member.condition()) {
-      case UP, CATCHING_UP, WAITING, REMOVED, UNKNOWN -> true;
-      default -> listed(member.nodeId()).isEmpty();
-    };
+    return summary.isInOrder(member);
   }
 
-  /** Returns whether a voter was demoted until its replaced directory has caught up. */
+  /** See {@link QuorumSummary#isRecovering}. */
   public boolean isRecovering(MemberVerdict member) {
-    return !member.voter()
-        && voters.target().contains(member.nodeId())
-        && !membership.getConfiguration().isChanging();
+    return summary.isRecovering(member);
   }
 
   /** Returns whether writes can commit. */
   public Writes writes() {
-    return switch (state()) {
-      case ELECTING, QUORUM_LOST -> Writes.UNAVAILABLE;
-      case UNKNOWN, REMOVED, WAITING -> Writes.UNKNOWN;
-      case HEALTHY, DEGRADED -> leader == null ? Writes.UNKNOWN : writesOfLeader();
-    };
-  }
-
-  private Writes writesOfLeader() {
-    boolean accepts = leader.status().isLeaderReady() && isServing(members.get(leader.nodeId()));
-    if (!accepts || !isQuorum(this::acknowledges)) {
-      return Writes.UNAVAILABLE;
-    }
-    return isReadOnly() ? Writes.READ_ONLY : Writes.AVAILABLE;
+    return isOutside() ? Writes.UNKNOWN : summary.writes();
   }
 
   /** Returns whether the group is in read-only mode, according to the leader or the observer. */
@@ -335,48 +300,13 @@ public final class QuorumVerdict {
 
   /** Returns the effect of stopping the given members now. */
   public Stop without(Collection<String> stopped) {
-    List<String> left = ids(member -> member.counts() && !stopped.contains(member.nodeId()));
-    Tally tally = voters.tally(left);
-    if (leader == null) {
-      boolean isLost = state() == State.QUORUM_LOST || state() == State.ELECTING;
-      return isLost && !tally.isQuorum()
-          ? new Stop(Safety.UNSAFE, Risk.QUORUM, tally)
-          : new Stop(Safety.UNKNOWN, Risk.NO_LEADER_REPORT, tally);
-    }
-    if (!tally.isQuorum()) {
-      return new Stop(Safety.UNSAFE, Risk.QUORUM, tally);
-    }
-    Tally later = duringChange(stopped);
-    if (!later.isQuorum()) {
-      return new Stop(Safety.UNSAFE, Risk.PENDING_CHANGE, later);
-    }
-    if (stopped.contains(leader.nodeId()) && left.stream().noneMatch(this::mayLead)) {
-      return new Stop(Safety.UNSAFE, Risk.NO_SUCCESSOR, tally);
-    }
-    return new Stop(Safety.SAFE, Risk.NONE, tally);
+    Stop stop = summary.without(stopped);
+    return isOutside() ? new Stop(Safety.UNKNOWN, Risk.NO_LEADER_REPORT, stop.tally()) : stop;
   }
 
-  /**
-   * Returns the weakest count among the target voters and the configurations that followers still
-   * have, which apply if the leader fails before it has replicated its own.
-   */
-  private Tally duringChange(Collection<String> stopped) {
-    // A learner is promoted only once it has caught up.
-    List<String> promotable = ids(member -> !member.voter() || member.counts());
-    List<Tally> tallies = new ArrayList<>();
-    tallies.add(Tally.of(voters.target(), minus(promotable, stopped)));
-    List<String> up = minus(ids(member -> member.condition() == MemberCondition.UP), stopped);
-    for (String id : counted()) {
-      Observation member = observation(id);
-      if (member.fresh() && member.status().getConfiguration() != null) {
-        tallies.add(VoterSets.of(member.status()).tally(up));
-      }
-    }
-    return tallies.stream().min(Comparator.comparingInt(Tally::spare)).orElseThrow();
-  }
-
-  private static List<String> minus(List<String> ids, Collection<String> others) {
-    return ids.stream().filter(id -> !others.contains(id)).toList();
+  private boolean isStuck(MemberVerdict member) {
+    return member.condition() == MemberCondition.FAILED
+        && observation(member.nodeId()).status().getStuckIndex() > 0;
   }
 
   private boolean mayLead(String nodeId) {

@@ -15,6 +15,11 @@ public record Tally(int up, int voters) {
 
   /** Returns the size of a majority. */
   public int required() {
+    return majorityOf(voters);
+  }
+
+  /** Returns the size of a majority of so many voters. */
+  public static int majorityOf(int voters) {
     return voters / 2 + 1;
   }
 

@@ -22,6 +22,7 @@ import java.util.List;
  * @param failure why the replica has failed, or null
  * @param shortage why its disk accepts no entries, or null
  * @param hasOlderFormat whether it supports a newer format version than it has applied
+ * @param readOnly whether it has applied read-only mode
  */
 public record ReplicaView(
     NodeState state,
@@ -39,7 +40,8 @@ public record ReplicaView(
     List<String> lagging,
     String failure,
     String shortage,
-    boolean hasOlderFormat) {
+    boolean hasOlderFormat,
+    boolean readOnly) {
   /** The view of a replica that has not started yet. */
   public static final ReplicaView STARTING =
       new ReplicaView(
@@ -58,6 +60,7 @@ public record ReplicaView(
           List.of(),
           null,
           null,
+          false,
           false);
 
   /** Returns the view after the replica has stopped or failed. */
@@ -78,6 +81,7 @@ public record ReplicaView(
         List.of(),
         why,
         null,
-        false);
+        false,
+        readOnly);
   }
 }

@@ -4,13 +4,18 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.GroupInfo;
 import io.vertxraft.GroupState;
+import io.vertxraft.impl.quorum.MemberCondition;
+import io.vertxraft.impl.quorum.QuorumSummary;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Combines what the replicas of one group know. */
 final class GroupMerge {
@@ -40,50 +45,102 @@ final class GroupMerge {
             .max(INFORMED)
             .map(ReplicaRow::identity)
             .orElse(0L);
-    GroupInfo best =
+    ReplicaRow best =
         rows.values().stream()
             .filter(row -> led == 0 || row.identity() == led)
             .max(INFORMED)
-            .orElseThrow()
-            .info();
+            .orElseThrow();
+    Map<String, String> details = new HashMap<>();
+    return GroupJudge.judge(
+        stated(withOwnReports(best, rows, answered, details), rows, answered, isDuplicate),
+        details);
+  }
+
+  /** Applies what the best informed replica cannot know about the group as a whole. */
+  private static GroupInfo stated(
+      GroupInfo best, Map<String, ReplicaRow> rows, Set<String> answered, boolean isDuplicate) {
     String leaderId = best.leaderId();
     if (isDuplicate) {
       return with(best, GroupState.FAILED, leaderId, duplicates(rows));
     }
+    GroupInfo group = best;
     if (leaderId != null
         && answered.contains(leaderId)
         && !(rows.containsKey(leaderId) && rows.get(leaderId).leads())) {
-      best = with(best, GroupState.NO_LEADER, null, leaderId + " no longer leads");
+      group = with(best, GroupState.NO_LEADER, null, leaderId + " no longer leads");
     } else if (leaderId == null && best.state() == GroupState.MOVING) {
-      best = with(best, GroupState.NO_LEADER, null, "no member has answered");
+      group = with(best, GroupState.NO_LEADER, null, "no member has answered");
     }
-    best = withInSync(best, inSync(best, rows));
     for (Map.Entry<String, ReplicaRow> each : rows.entrySet()) {
       GroupInfo own = each.getValue().info();
       if (own.state() == GroupState.FAILED
           && (best.voters().isEmpty() || ReplicaRow.hasMember(best, each.getKey()))) {
-        return with(best, GroupState.FAILED, best.leaderId(), each.getKey() + ": " + own.detail());
+        String detail = each.getKey() + ": " + own.detail();
+        return with(group, GroupState.FAILED, group.leaderId(), detail);
       }
     }
-    if (best.leaderId() == null || best.state() == GroupState.MOVING) {
-      return best;
-    }
-    for (String node : answered) {
+    return group;
+  }
+
+  /**
+   * Corrects the conditions by the members' own reports. A member is up only if both it and the
+   * leader say so, because the leader notices a stopped or emptied one late or not at all.
+   *
+   * @param details receives the reasons that the members give
+   */
+  private static GroupInfo withOwnReports(
+      ReplicaRow best,
+      Map<String, ReplicaRow> rows,
+      Set<String> answered,
+      Map<String, String> details) {
+    GroupInfo group = best.info();
+    Map<String, String> conditions = new TreeMap<>();
+    for (String node : Stream.concat(group.voters().stream(), group.learners().stream()).toList()) {
       ReplicaRow row = rows.get(node);
-      if ((row == null || !row.runs()) && ReplicaRow.hasMember(best, node)) {
-        String detail =
-            format("the replica on %s is %s", node, row == null ? "missing" : "stopped");
-        return with(best, GroupState.DEGRADED, best.leaderId(), detail);
+      MemberCondition seen = QuorumSummary.conditionOf(node, group);
+      MemberCondition own = row == null ? MemberCondition.UNKNOWN : row.own(node);
+      if (answered.contains(node) && (row == null || own == MemberCondition.DOWN)) {
+        own = MemberCondition.DOWN;
+        details.put(
+            node, format("the replica on %s is %s", node, row == null ? "missing" : "stopped"));
+      } else if (row != null && row.info().state() == GroupState.DEGRADED && own.isLagging()) {
+        details.put(node, row.info().detail());
       }
-      // A member knows why it is out of sync, which its leader sees late or not at all.
-      if (row != null
-          && row.info().state() == GroupState.DEGRADED
-          && row.info().inSync().isEmpty()
-          && best.voters().contains(node)) {
-        return with(best, GroupState.DEGRADED, best.leaderId(), row.info().detail());
+      boolean follows =
+          row != null
+              && row.identity() == best.identity()
+              && row.info().term() == group.term()
+              && row.info().leaderId() != null;
+      MemberCondition condition = own;
+      if (own == MemberCondition.UP && group.leaderId() != null) {
+        boolean isConfirmed = best.leads() && follows;
+        condition = isConfirmed || seen != MemberCondition.UP ? seen : MemberCondition.UNKNOWN;
+      } else if (own == MemberCondition.UNKNOWN && seen != MemberCondition.UP) {
+        condition = seen;
+      }
+      if (condition != MemberCondition.UNKNOWN) {
+        conditions.put(node, condition.name());
       }
     }
-    return best;
+    return conditions.equals(group.quorum().conditions())
+        ? group
+        : new GroupInfo(
+            group.groupId(),
+            group.state(),
+            group.leaderId(),
+            group.term(),
+            group.voters(),
+            group.learners(),
+            group.commitIndex(),
+            group.detail(),
+            group.inSync(),
+            new GroupInfo.Quorum(
+                group.quorum().voterSets(),
+                group.quorum().nextVoters(),
+                conditions,
+                group.quorum().changing(),
+                group.quorum().leaderReady(),
+                group.quorum().readOnly()));
   }
 
   /**
@@ -117,49 +174,6 @@ final class GroupMerge {
   }
 
   private static GroupInfo with(GroupInfo group, GroupState state, String leaderId, String detail) {
-    return new GroupInfo(
-        group.groupId(),
-        state,
-        leaderId,
-        group.term(),
-        group.voters(),
-        group.learners(),
-        group.commitIndex(),
-        detail,
-        group.inSync());
-  }
-
-  /**
-   * Returns the voters that both the leader and they themselves consider in sync. The leader alone
-   * notices a stopped or emptied member only after an election timeout.
-   */
-  private static List<String> inSync(GroupInfo group, Map<String, ReplicaRow> rows) {
-    ReplicaRow leader = group.leaderId() == null ? null : rows.get(group.leaderId());
-    if (leader == null) {
-      return List.of();
-    }
-    return leader.info().inSync().stream()
-        .filter(
-            id -> {
-              ReplicaRow own = rows.get(id);
-              return own != null
-                  && own.identity() == leader.identity()
-                  && own.info().term() == leader.info().term()
-                  && own.info().inSync().contains(id);
-            })
-        .toList();
-  }
-
-  private static GroupInfo withInSync(GroupInfo group, List<String> inSync) {
-    return new GroupInfo(
-        group.groupId(),
-        group.state(),
-        group.leaderId(),
-        group.term(),
-        group.voters(),
-        group.learners(),
-        group.commitIndex(),
-        group.detail(),
-        inSync);
+    return GroupJudge.with(group, state, leaderId, detail, List.of());
   }
 }

@@ -69,6 +69,7 @@ final class GroupPager {
     return (filter.getGroupId() == null || filter.getGroupId().equals(group.groupId()))
         && (filter.getIdContains() == null || group.groupId().contains(filter.getIdContains()))
         && (filter.getLeaderId() == null || filter.getLeaderId().equals(group.leaderId()))
+        && (!filter.isReadOnly() || group.quorum().readOnly())
         && (filter.getNodeId() == null || ReplicaRow.hasMember(group, filter.getNodeId()));
   }
 }

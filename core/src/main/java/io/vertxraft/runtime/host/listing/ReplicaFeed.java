@@ -3,6 +3,9 @@ package io.vertxraft.runtime.host.listing;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.GroupInfo;
+import io.vertxraft.consensus.NodeLiveness;
+import io.vertxraft.impl.event.EventCodes;
+import io.vertxraft.impl.quorum.MemberCondition;
 import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.host.liveness.PeerHost;
 import io.vertxraft.runtime.host.replica.HostParts;
@@ -34,7 +37,7 @@ public final class ReplicaFeed {
   private final BooleanSupplier stopping;
   private final Map<String, Version> byGroup = new TreeMap<>();
   private final NavigableMap<Long, Version> byNumber = new TreeMap<>();
-  private List<String> downNodes = List.of();
+  private Map<String, MemberCondition> downNodes = Map.of();
   private boolean wasStopping;
   private long epoch;
   private long latest;
@@ -62,7 +65,7 @@ public final class ReplicaFeed {
         removed.add(change.groupId());
         chars += change.groupId().length();
       } else {
-        JsonArray row = change.row().toJson();
+        JsonArray row = RowCodec.encode(change.row());
         rows.add(row);
         chars +=
             row.stream()
@@ -91,11 +94,7 @@ public final class ReplicaFeed {
 
   /** Describes the replicas whose view has changed, or all if the state of a node has. */
   private void refresh() {
-    List<String> down =
-        parts.liveness().peers().stream()
-            .map(PeerHost::nodeId)
-            .filter(id -> ReplicaRow.isDown(id, parts))
-            .toList();
+    Map<String, MemberCondition> down = downNodes();
     boolean isStopping = stopping.getAsBoolean();
     boolean areNodesSame = down.equals(downNodes) && isStopping == wasStopping;
     wasStopping = isStopping;
@@ -106,7 +105,10 @@ public final class ReplicaFeed {
       Version known = byGroup.get(replica.groupId());
       ReplicaView view = replica.view();
       if (known == null || known.view() != view || !areNodesSame) {
-        update(replica.groupId(), view, ReplicaRow.of(replica.groupId(), view, parts, isStopping));
+        update(
+            replica.groupId(),
+            view,
+            ReplicaRow.of(replica, parts.nodeId(), view, down, isStopping));
       }
     }
     if (byGroup.size() - present > REMOVALS_MAX) {
@@ -120,6 +122,19 @@ public final class ReplicaFeed {
         }
       }
     }
+  }
+
+  /** A node that runs no host sends no pings, so only its groups can tell whether it works. */
+  private Map<String, MemberCondition> downNodes() {
+    Map<String, MemberCondition> down = new TreeMap<>();
+    for (PeerHost peer : parts.liveness().peers()) {
+      if (peer.state() == NodeLiveness.State.DOWN) {
+        String trouble = parts.endpoint().trouble(peer.nodeId());
+        boolean isRefused = trouble != null && EventCodes.isConnectionRefused(trouble);
+        down.put(peer.nodeId(), isRefused ? MemberCondition.DOWN : MemberCondition.UNREACHABLE);
+      }
+    }
+    return down;
   }
 
   private void update(String groupId, ReplicaView view, ReplicaRow row) {

@@ -101,9 +101,9 @@ public final class ReplicaMirror {
       rows.keySet().forEach(changed);
       rows.clear();
     }
-    Map<String, List<String>> lists = new TreeMap<>();
+    RowCodec codec = new RowCodec();
     for (Object json : page.getJsonArray("rows")) {
-      ReplicaRow row = ReplicaRow.fromJson((JsonArray) json, lists);
+      ReplicaRow row = codec.decode((JsonArray) json);
       rows.put(row.info().groupId(), row);
       changed.accept(row.info().groupId());
     }

@@ -1,22 +1,19 @@
 package io.vertxraft.runtime.host.listing;
 
-import io.vertx.core.json.JsonArray;
 import io.vertxraft.GroupInfo;
 import io.vertxraft.GroupState;
 import io.vertxraft.NodeState;
-import io.vertxraft.consensus.NodeLiveness;
-import io.vertxraft.consensus.Quorum;
+import io.vertxraft.impl.quorum.MemberCondition;
+import io.vertxraft.impl.quorum.QuorumSummary;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.context.ReplicaView;
-import io.vertxraft.runtime.host.liveness.PeerHost;
-import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.Replica;
 import io.vertxraft.runtime.host.replica.ReplicaRecord;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What one replica knows of its group, for listings.
@@ -27,8 +24,18 @@ import java.util.function.Function;
 public record ReplicaRow(GroupInfo info, long identity, boolean leads) {
   private static final int DETAIL_CHARS_MAX = 500;
 
-  /** Describes a local replica without touching it. */
-  static ReplicaRow of(String groupId, ReplicaView view, HostParts parts, boolean isStopping) {
+  /**
+   * Describes a local replica without touching it.
+   *
+   * @param down the nodes that do not answer
+   * @param isStopping whether its host has begun to shut down
+   */
+  static ReplicaRow of(
+      Replica replica,
+      String self,
+      ReplicaView view,
+      Map<String, MemberCondition> down,
+      boolean isStopping) {
     List<String> voters = new ArrayList<>();
     List<String> learners = new ArrayList<>();
     // A member counts until its removal is committed.
@@ -41,103 +48,134 @@ public record ReplicaRow(GroupInfo info, long identity, boolean leads) {
         }
       }
     }
-    Condition condition = condition(groupId, view, parts);
-    String leader = condition.state() == GroupState.NO_LEADER ? null : view.leaderId();
-    String detail = condition.detail();
-    if (detail != null && detail.length() > DETAIL_CHARS_MAX) {
-      detail = detail.substring(0, DETAIL_CHARS_MAX) + "...";
+    boolean isEmpty =
+        !view.configuration().isKnown() && replica.record().stage() == ReplicaRecord.Stage.JOINER;
+    Map<String, String> conditions = new TreeMap<>();
+    for (String id : Stream.concat(voters.stream(), learners.stream()).toList()) {
+      conditions.put(id, down.getOrDefault(id, asFollower(id, voters, view)).name());
     }
+    conditions.put(self, own(self, view, isEmpty, isStopping).name());
+    conditions.values().removeIf(MemberCondition.UNKNOWN.name()::equals);
+
+    Condition condition = condition(self, view, down, isEmpty);
+    String detail = condition.detail();
     GroupInfo info =
         new GroupInfo(
-            groupId,
+            replica.groupId(),
             condition.state(),
-            leader,
+            condition.state() == GroupState.NO_LEADER ? null : view.leaderId(),
             view.term(),
             voters,
             learners,
             view.commitIndex(),
-            detail,
-            leader == null ? List.of() : inSync(view, voters, parts, isStopping));
-    return new ReplicaRow(info, view.identity(), view.leads());
+            detail != null && detail.length() > DETAIL_CHARS_MAX
+                ? detail.substring(0, DETAIL_CHARS_MAX) + "..."
+                : detail,
+            List.of(),
+            quorum(view, conditions));
+    return new ReplicaRow(GroupJudge.judge(info, Map.of()), view.identity(), view.leads());
   }
 
-  /**
-   * A leader judges all voters, unless they are changing. A follower vouches only for its own
-   * directory. A host that is shutting down omits itself.
-   */
-  private static List<String> inSync(
-      ReplicaView view, List<String> voters, HostParts parts, boolean isStopping) {
-    if (view.failure() != null
-        || view.shortage() != null
-        || (view.leads() && (view.configuration().isChanging() || view.committed().isChanging()))
-        || !view.configuration().counts(parts.nodeId(), view.incarnation())) {
-      return List.of();
+  private static boolean isChanging(ReplicaView view) {
+    return view.configuration().isChanging() || view.committed().isChanging();
+  }
+
+  private static GroupInfo.Quorum quorum(ReplicaView view, Map<String, String> conditions) {
+    List<List<String>> sets =
+        Stream.of(view.configuration(), view.committed())
+            .filter(MembershipEntry::isKnown)
+            .map(MembershipEntry::configuration)
+            .flatMap(each -> Stream.of(each.outgoing(), each.voters()))
+            .filter(set -> !set.isEmpty())
+            .distinct()
+            .map(List::copyOf)
+            .toList();
+    List<String> next =
+        view.configuration().members().stream()
+            .filter(member -> member.wish() == MembershipEntry.Seat.VOTER)
+            .map(MembershipEntry.Member::id)
+            .toList();
+    return new GroupInfo.Quorum(
+        sets, next, conditions, isChanging(view), view.ready(), view.readOnly());
+  }
+
+  /** Only a leader knows whether a member keeps up. */
+  private static MemberCondition asFollower(String id, List<String> voters, ReplicaView view) {
+    if (!view.leads()) {
+      return MemberCondition.UNKNOWN;
     }
-    return voters.stream()
-        .filter(id -> view.leads() ? !view.lagging().contains(id) : id.equals(parts.nodeId()))
-        .filter(id -> !(isStopping && id.equals(parts.nodeId())))
-        .toList();
+    if (!view.lagging().contains(id)) {
+      return MemberCondition.UP;
+    }
+    boolean isJoining = isChanging(view) && !voters.contains(id);
+    return isJoining ? MemberCondition.CATCHING_UP : MemberCondition.BEHIND;
+  }
+
+  private static MemberCondition own(
+      String self, ReplicaView view, boolean isEmpty, boolean isStopping) {
+    MembershipEntry.Member listed = view.configuration().member(self);
+    if (view.state() == NodeState.STOPPED) {
+      return MemberCondition.DOWN;
+    } else if (view.state() == NodeState.FAILED || view.failure() != null) {
+      return MemberCondition.FAILED;
+    } else if (view.state() == NodeState.STARTING) {
+      return MemberCondition.STARTING;
+    } else if (view.shortage() != null) {
+      return MemberCondition.DISK_FULL;
+    } else if (isEmpty) {
+      return MemberCondition.CATCHING_UP;
+    } else if (listed != null && listed.votes() && !listed.matches(view.incarnation())) {
+      return MemberCondition.DATA_LOST;
+    }
+    return isStopping ? MemberCondition.STOPPING : MemberCondition.UP;
   }
 
   /** A replica's state, and its reason or null. */
   private record Condition(GroupState state, String detail) {}
 
-  private static Condition condition(String groupId, ReplicaView view, HostParts parts) {
-    if (view.state() == NodeState.FAILED
-        || (view.failure() != null && view.state() != NodeState.STOPPED)) {
-      return new Condition(GroupState.FAILED, view.failure());
-    }
+  /** Returns what the replica itself does. {@link GroupJudge} adds the state of the others. */
+  private static Condition condition(
+      String self, ReplicaView view, Map<String, MemberCondition> down, boolean isEmpty) {
     if (view.state() == NodeState.STOPPED) {
       return new Condition(GroupState.STOPPED, "the replica is stopped");
+    }
+    if (view.state() == NodeState.FAILED || view.failure() != null) {
+      return new Condition(GroupState.FAILED, view.failure());
     }
     if (view.state() == NodeState.STARTING) {
       return new Condition(GroupState.NO_LEADER, "the replica is starting");
     }
-    MembershipEntry members = view.configuration();
     if (view.leaderId() == null) {
-      return members.member(parts.nodeId()) == null
+      return view.configuration().member(self) == null
           ? new Condition(GroupState.MOVING, "the replica is joining or leaving the group")
           : new Condition(GroupState.NO_LEADER, "no leader is elected");
     }
-    if (isDown(view.leaderId(), parts)) {
+    if (down.containsKey(view.leaderId())) {
       return new Condition(
           GroupState.NO_LEADER, "the last leader, " + view.leaderId() + ", is down");
     }
-    if (view.leads()
-        && view.quiescent()
-        && !Quorum.reached(members.configuration(), id -> !isDown(id, parts))) {
-      // The leader steps down only when its turn to wake comes.
-      return new Condition(GroupState.NO_LEADER, "the nodes of a quorum are down");
-    }
-    if (members.isChanging() || view.committed().isChanging()) {
+    if (isChanging(view)) {
       return new Condition(GroupState.MOVING, "the members are changing");
     }
-    if (view.shortage() != null) {
-      return new Condition(GroupState.DEGRADED, "the disk of " + parts.nodeId() + " is full");
-    }
-    if (!members.isKnown() && isJoiner(parts.replicas().get(groupId))) {
+    if (isEmpty) {
       return new Condition(
-          GroupState.DEGRADED, "the replica on " + parts.nodeId() + " is empty and will be filled");
-    }
-    for (MembershipEntry.Member member : members.members()) {
-      if (!members.hasLeft(member) && isDown(member.id(), parts)) {
-        return new Condition(GroupState.DEGRADED, member.id() + " is down");
-      }
-    }
-    if (!view.lagging().isEmpty()) {
-      return new Condition(GroupState.DEGRADED, view.lagging().get(0) + " is not keeping up");
+          GroupState.DEGRADED, "the replica on " + self + " is empty and will be filled");
     }
     return new Condition(view.quiescent() ? GroupState.QUIESCENT : GroupState.ACTIVE, null);
   }
 
-  private static boolean isJoiner(Replica replica) {
-    return replica != null && replica.record().stage() == ReplicaRecord.Stage.JOINER;
-  }
-
-  /** A node that runs no host sends no pings, so only its groups can tell whether it works. */
-  static boolean isDown(String nodeId, HostParts parts) {
-    PeerHost peer = parts.liveness().peer(nodeId);
-    return peer != null && peer.state() == NodeLiveness.State.DOWN;
+  /** Returns the condition of the replica itself. An earlier release reports only its state. */
+  MemberCondition own(String nodeId) {
+    MemberCondition reported = QuorumSummary.conditionOf(nodeId, info);
+    if (reported != MemberCondition.UNKNOWN) {
+      return reported;
+    }
+    return switch (info.state()) {
+      case FAILED -> MemberCondition.FAILED;
+      case STOPPED -> MemberCondition.DOWN;
+      case DEGRADED -> info.learners().contains(nodeId) ? reported : MemberCondition.BEHIND;
+      default -> reported;
+    };
   }
 
   public boolean runs() {
@@ -146,47 +184,5 @@ public record ReplicaRow(GroupInfo info, long identity, boolean leads) {
 
   public static boolean hasMember(GroupInfo group, String nodeId) {
     return group.voters().contains(nodeId) || group.learners().contains(nodeId);
-  }
-
-  /** Returns the compact form for {@link ReplicaFeed}. Later versions may only append fields. */
-  JsonArray toJson() {
-    return new JsonArray()
-        .add(info.groupId())
-        .add(info.state().name())
-        .add(info.leaderId())
-        .add(info.term())
-        .add(String.join(",", info.voters()))
-        .add(String.join(",", info.learners()))
-        .add(info.commitIndex())
-        .add(info.detail())
-        .add(identity)
-        .add(leads)
-        .add(String.join(",", info.inSync()));
-  }
-
-  /** Reads the compact form; {@code lists} shares the member lists, of which there are few. */
-  static ReplicaRow fromJson(JsonArray json, Map<String, List<String>> lists) {
-    Function<String, List<String>> split =
-        ids -> ids.isEmpty() ? List.of() : List.of(ids.split(","));
-    GroupInfo info =
-        new GroupInfo(
-            json.getString(0),
-            state(json.getString(1)),
-            json.getString(2),
-            json.getLong(3),
-            lists.computeIfAbsent(json.getString(4), split),
-            lists.computeIfAbsent(json.getString(5), split),
-            json.getLong(6),
-            json.getString(7),
-            json.size() > 10 ? lists.computeIfAbsent(json.getString(10), split) : List.of());
-    return new ReplicaRow(info, json.getLong(8), json.getBoolean(9));
-  }
-
-  /** A state that a later release has added must not fail the whole listing. */
-  private static GroupState state(String name) {
-    return Arrays.stream(GroupState.values())
-        .filter(state -> state.name().equals(name))
-        .findFirst()
-        .orElse(GroupState.DEGRADED);
   }
 }

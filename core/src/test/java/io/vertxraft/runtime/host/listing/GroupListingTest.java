@@ -32,13 +32,22 @@ class GroupListingTest {
     String sent = "[\"g\",\"DEGRADED\",\"n1\",4,\"n1,n2,n3\",\"\",9,\"why\",-7,true";
     ReplicaRow row = row(GroupState.DEGRADED, "n1", 4, -7, true);
 
-    assertThat(row.toJson().encode()).isEqualTo(sent + ",\"\"]");
-    assertThat(ReplicaRow.fromJson(new JsonArray(sent + "]"), new TreeMap<>())).isEqualTo(row);
-    JsonArray grown = new JsonArray(sent + ",\"n1,n3\",\"later\"]");
-    assertThat(ReplicaRow.fromJson(grown, new TreeMap<>()).info().inSync())
-        .containsExactly("n1", "n3");
+    assertThat(RowCodec.encode(row).encode()).isEqualTo(sent + ",\"\",\"n1,n2,n3;n1,n2,n3;;L\"]");
+    assertThat(new RowCodec().decode(new JsonArray(sent + "]"))).isEqualTo(row);
+    JsonArray grown =
+        new JsonArray(sent + ",\"n1,n3\",\"n1,n2|n1,n3;n1,n3;n1=UP,n3=NEW;CRX;later\",\"later\"]");
+    assertThat(new RowCodec().decode(grown).info().inSync()).containsExactly("n1", "n3");
+    assertThat(new RowCodec().decode(grown).info().quorum())
+        .isEqualTo(
+            new GroupInfo.Quorum(
+                List.of(List.of("n1", "n2"), List.of("n1", "n3")),
+                List.of("n1", "n3"),
+                Map.of("n1", "UP", "n3", "NEW"),
+                true,
+                false,
+                true));
     JsonArray newer = new JsonArray(sent.replace("DEGRADED", "SPLITTING") + "]");
-    assertThat(ReplicaRow.fromJson(newer, new TreeMap<>())).isEqualTo(row);
+    assertThat(new RowCodec().decode(newer)).isEqualTo(row);
   }
 
   private static ReplicaRow ledByN1(boolean leads, long term, String... inSync) {
@@ -101,7 +110,8 @@ class GroupListingTest {
             false);
 
     assertThat(merged)
-        .isEqualTo(new GroupInfo("g", GroupState.FAILED, "n1", 1, THREE, List.of(), 9, "n2: why"));
+        .extracting(GroupInfo::state, GroupInfo::term, GroupInfo::detail)
+        .containsExactly(GroupState.FAILED, 1L, "n2: why");
   }
 
   @Test

@@ -82,6 +82,7 @@ class PingTest {
             List.of(),
             null,
             null,
+            false,
             false);
 
     assertThat(LeaderDigests.key("t42", view)).isEqualTo(4756673254522552307L);
