@@ -4,6 +4,8 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertxraft.console.AccessControl;
 import io.vertxraft.server.impl.config.HttpOptions;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The credentials and certificates of the HTTP port. They are loaded before the member starts, so
@@ -52,6 +54,14 @@ public final class HttpSecurity {
   /** Returns the certificate, or null for plain text. */
   HttpsCertificate certificate() {
     return certificate;
+  }
+
+  /** Returns the problems with the files and with the certificate in use. */
+  List<String> warnings() {
+    return Stream.concat(
+            access.warnings().stream(),
+            certificate == null ? Stream.empty() : certificate.warnings().stream())
+        .toList();
   }
 
   /** Stops watching; completes when no file is being read. */

@@ -31,6 +31,8 @@ public final class HttpVerticle extends VerticleBase {
   /** Requests in flight at shutdown are aborted after this time. */
   private static final long SHUTDOWN_GRACE_MS = 5_000;
 
+  private static final long WARNING_INTERVAL_MS = 1_000;
+
   private final HttpOptions options;
   private final String nodeId;
   private final Path auditFile;
@@ -41,7 +43,9 @@ public final class HttpVerticle extends VerticleBase {
   private final PrometheusMeterRegistry registry;
   private final Responses responses;
   private final HttpBudget budget;
-  private Consumer<List<String>> overloadHandler = warnings -> {};
+  private Consumer<List<String>> warningHandler = current -> {};
+  private List<String> warnings = List.of();
+  private long warningTimer = -1;
   private BlockingWork blocking;
   private RoleCheck roles;
   private HealthRoutes health;
@@ -73,7 +77,7 @@ public final class HttpVerticle extends VerticleBase {
             options.connectionsMax(),
             (options.idleTimeoutMs() + 999) / 1_000,
             alarm -> alarm.replace(limit, options.kind().option(limit)),
-            this::overloadChanged);
+            this::publishWarnings);
     this.responses = new Responses(backend::leaderId, budget);
   }
 
@@ -92,6 +96,7 @@ public final class HttpVerticle extends VerticleBase {
             .invalidRequestHandler(this::invalid)
             .requestHandler(checked(routes()));
     budget.bind(registry);
+    warningTimer = vertx.setPeriodic(0, WARNING_INTERVAL_MS, id -> publishWarnings());
     return backend
         .start(vertx, registry)
         .compose(started -> blocking.run(() -> OwnHost.listenable(options.host())))
@@ -105,13 +110,18 @@ public final class HttpVerticle extends VerticleBase {
                     : security.certificate().attach(listening));
   }
 
-  /** Sets the receiver of the current overload warnings. Call it before the start. */
-  public void overloadHandler(Consumer<List<String>> handler) {
-    overloadHandler = handler;
+  /** Sets the receiver of this port's current warnings. Call it before the start. */
+  public void warningHandler(Consumer<List<String>> handler) {
+    warningHandler = handler;
   }
 
-  private void overloadChanged() {
-    overloadHandler.accept(budget.warnings());
+  private void publishWarnings() {
+    List<String> current = new ArrayList<>(budget.warnings());
+    current.addAll(security.warnings());
+    if (!current.equals(warnings)) {
+      warnings = current;
+      warningHandler.accept(current);
+    }
   }
 
   /**
@@ -138,6 +148,7 @@ public final class HttpVerticle extends VerticleBase {
   @Override
   public Future<?> stop() {
     backend.stop();
+    vertx.cancelTimer(warningTimer);
     if (server == null) {
       // Building the routes has failed.
       return Future.succeededFuture();

@@ -68,7 +68,7 @@ public final class OperationsPort {
             security,
             backend,
             registry);
-    http.overloadHandler(member::publishWarnings);
+    http.warningHandler(member::publishWarnings);
     return (application.sharesMemberContext() ? startInline(http) : deploy(http))
         .map(
             listening -> {

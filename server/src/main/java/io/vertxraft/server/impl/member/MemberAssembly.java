@@ -56,6 +56,9 @@ public final class MemberAssembly {
   /** A leadership transfer and the wait for the last commands take at most this many. */
   private static final int PATIENCE_ELECTION_TIMEOUTS = 3;
 
+  /** An attribute may have 2,000 characters with its name. The log has the whole text. */
+  private static final int WARNING_CHARS_MAX = 1_900;
+
   private record Part(String name, Supplier<Future<Void>> close) {}
 
   private final Vertx vertx;
@@ -194,7 +197,8 @@ public final class MemberAssembly {
       portWarnings.put(port, current);
       Stream<String> ofPorts = portWarnings.values().stream().flatMap(List::stream);
       String text = Stream.concat(warnings.stream(), ofPorts).distinct().collect(joining(" "));
-      advertise(RaftStatus.WARNING, text.isEmpty() ? null : text);
+      String shown = text.substring(0, Math.min(text.length(), WARNING_CHARS_MAX));
+      advertise(RaftStatus.WARNING, shown.isEmpty() ? null : shown);
     }
   }
 
