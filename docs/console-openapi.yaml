@@ -381,6 +381,7 @@ paths:
           description: On a host, comma-separated values of GroupState.
         - {name: node, in: query, schema: {type: string}, description: 'On a host, only groups with a replica there.'}
         - {name: leader, in: query, schema: {type: string}, description: 'On a host, only groups that it leads.'}
+        - {name: readOnly, in: query, schema: {type: boolean}, description: 'On a host, only read-only groups.'}
       responses:
         '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Groups'}}}}
         default: {$ref: '#/components/responses/Error'}
@@ -902,16 +903,17 @@ components:
       type: object
       properties:
         epoch: {type: string}
-        source: {type: string}
+        source: {type: [string, 'null']}
         newest: {type: integer}
         entries:
           type: array
-          description: Oldest first; the newest 200 are kept.
+          description: Oldest first; the newest 200 of the node are kept. A group's console lists its own.
           items:
             type: object
             properties:
               sequence: {type: integer}
               timeMs: {type: integer}
+              groupId: {type: [string, 'null'], description: Null for an action on a node.}
               durationMs: {type: integer}
               who:
                 type: string
@@ -1181,6 +1183,7 @@ components:
         voters: {$ref: '#/components/schemas/Ids', description: Only on a host.}
         learners: {$ref: '#/components/schemas/Ids', description: Only on a host.}
         inSync: {$ref: '#/components/schemas/Ids', description: Only on a host.}
+        readOnly: {type: boolean, description: Only on a host.}
         clusterId: {type: string, description: 'Not on a host, like the following fields.'}
         nodeId: {type: string, description: 'Not on a host, like the following fields.'}
         banner: {$ref: '#/components/schemas/Banner'}
@@ -1197,12 +1200,24 @@ components:
         clusterId: {type: string}
         headline: {type: string}
         health: {$ref: '#/components/schemas/Health'}
+        banner: {$ref: '#/components/schemas/Banner', description: Its state and writes are those of the worst group.}
+        availability:
+          type: object
+          description: The groups by whether they accept writes.
+          properties:
+            writable: {type: integer}
+            readOnly: {type: integer}
+            unavailable: {type: integer}
+            unknown: {type: integer}
+            faultTolerance: {type: [integer, 'null'], description: How many more nodes may fail.}
         total: {type: integer}
         counts: {$ref: '#/components/schemas/Counts'}
         states: {type: object, additionalProperties: {type: integer}, description: Groups by GroupState.}
         unreachable: {$ref: '#/components/schemas/Ids'}
         timeMs: {type: integer}
         ageMs: {type: integer}
+        access: {$ref: '#/components/schemas/Access'}
+        warnings: {type: array, items: {$ref: '#/components/schemas/Warning'}}
         nodes:
           type: array
           description: The Javadoc of io.vertxraft.NodeInfo and HostStatus defines the fields.
@@ -1217,7 +1232,7 @@ components:
               decommissioning: {type: boolean}
               contactAgeMs: {type: integer}
               replicas: {type: integer}
-              leaders: {type: integer}
+              leaders: {type: integer, description: 0 for a node that is down.}
               budget: {type: [object, 'null'], additionalProperties: {type: integer}}
         finalizationsPending: {type: integer, description: The groups that await the action finalize-upgrade.}
         operations:

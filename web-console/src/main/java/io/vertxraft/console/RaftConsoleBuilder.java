@@ -12,7 +12,6 @@ import io.vertxraft.console.impl.http.ConsoleImpl;
 import io.vertxraft.console.impl.http.ConsoleSecurity;
 import io.vertxraft.console.impl.http.ConsoleSetup;
 import io.vertxraft.console.impl.http.GroupsConsole;
-import io.vertxraft.console.impl.http.HostConsole;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -50,11 +49,11 @@ public final class RaftConsoleBuilder {
   }
 
   static RaftConsoleBuilder ofGroups(Vertx vertx, Supplier<? extends Collection<RaftNode>> groups) {
-    return new RaftConsoleBuilder(setup -> new GroupsConsole(vertx, groups, setup));
+    return new RaftConsoleBuilder(setup -> GroupsConsole.of(vertx, groups, setup));
   }
 
   static RaftConsoleBuilder ofHost(Vertx vertx, RaftHost host) {
-    return new RaftConsoleBuilder(setup -> new HostConsole(vertx, host, setup));
+    return new RaftConsoleBuilder(setup -> GroupsConsole.of(vertx, host, setup));
   }
 
   /** Sets the limits and intervals. The options are copied. */

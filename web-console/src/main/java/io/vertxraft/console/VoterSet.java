@@ -2,6 +2,7 @@ package io.vertxraft.console;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.impl.quorum.Tally;
 import java.util.Collection;
 import java.util.List;
 
@@ -20,7 +21,7 @@ public record VoterSet(String name, List<String> voters) {
 
   /** Returns the size of a majority. */
   public int majority() {
-    return voters.size() / 2 + 1;
+    return Tally.majorityOf(voters.size());
   }
 
   /** Returns the voters that are in {@code up}, in this set's order. */

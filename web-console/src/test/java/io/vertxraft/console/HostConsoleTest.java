@@ -15,7 +15,7 @@ import io.vertx.ext.web.Router;
 import io.vertxraft.GroupState;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.console.ConsoleServer.Answer;
-import io.vertxraft.console.impl.http.HostConsole;
+import io.vertxraft.console.impl.http.GroupsConsole;
 import io.vertxraft.examples.harness.Await;
 import io.vertxraft.impl.context.PausingClock;
 import java.io.IOException;
@@ -40,7 +40,7 @@ class HostConsoleTest {
   private final Context clientContext = vertx.getOrCreateContext();
   private final HttpClient client = vertx.createHttpClient();
   private ScriptedHost host;
-  private HostConsole console;
+  private GroupsConsole console;
   private int port;
 
   @AfterEach
@@ -51,7 +51,7 @@ class HostConsoleTest {
 
   private void serve(int groups, UnaryOperator<RaftConsoleBuilder> setup) {
     host = new ScriptedHost(groups);
-    console = (HostConsole) setup.apply(RaftConsole.builder(vertx, host.host())).build();
+    console = (GroupsConsole) setup.apply(RaftConsole.builder(vertx, host.host())).build();
     Router router = Router.router(vertx);
     router.route("/raft/*").subRouter(console.router());
     port =
@@ -149,6 +149,73 @@ class HostConsoleTest {
         .isEqualTo("n4 is down; n3 does not answer as a host");
   }
 
+  private JsonObject banner() {
+    send(action("cancel-rebalance"), "{}");
+    return get("api/v1/nodes").json().getJsonObject("banner");
+  }
+
+  @Test
+  void theBannerSaysWhatCanBeWrittenAndHowManyNodesMayFail() {
+    serveWithActions();
+    assertThat(banner().getString("effect"))
+        .isEqualTo("Every group can be read and written. 1 more node may fail.");
+
+    host.readOnly.add("g00003");
+    assertThat(banner().encode())
+        .contains("HEALTHY", "READ_ONLY", "1 of 10 groups can be read, but not written");
+    assertThat(ids("readOnly=true")).containsExactly("g00003");
+
+    host.down.add("n3");
+    assertThat(banner().encode())
+        .contains("WARNING", "n3 is down", "One more node failure", "Start n3 at n3:7101");
+    assertThat(column(get("api/v1/nodes").json(), "nodes", "leaders"))
+        .containsExactly(2, 2, 0, 2, 2);
+
+    host.down.add("n4");
+    assertThat(banner().encode())
+        .contains("QUORUM_LOST", "CRITICAL", "4 of 10 groups cannot be read or written");
+  }
+
+  @Test
+  void theWarningsOfAllNodesAreShownOnce() {
+    serve(1, builder -> builder.securityWarnings(() -> List.of("own")));
+    host.warnings.putAll(Map.of("n2", "no TLS", "n4", "no TLS"));
+
+    JsonObject nodes = get("api/v1/nodes").json();
+
+    assertThat(nodes.getJsonArray("warnings").encode())
+        .isEqualTo("[{\"text\":\"no TLS\",\"nodeIds\":[\"n2\",\"n4\"]}]");
+    assertThat(nodes.getJsonObject("access").getJsonArray("warnings")).containsExactly("own");
+  }
+
+  @Test
+  void theNodeHasOneAuditLogOfWhichEachGroupShowsItsPart(@TempDir Path directory)
+      throws IOException {
+    Path earlier = directory.resolve("g00000-audit.jsonl");
+    String old = "{\"sequence\":7,\"action\":\"old\"}\n";
+    Files.writeString(earlier, old);
+    serve(
+        10,
+        builder ->
+            builder
+                .auditFile(directory.resolve("audit.jsonl"))
+                .enableActions((request, action) -> Future.succeededFuture("ana")));
+
+    for (String id : List.of("g00005", "g00000")) {
+      send(action("snapshot").setURI("/raft/groups/" + id + "/api/v1/actions/snapshot"), "{}");
+    }
+    send(action("cancel-rebalance"), "{}");
+
+    assertThat(column(get("api/v1/audit").json(), "entries", "groupId"))
+        .containsExactly("g00005", "g00000", null);
+    JsonObject own = get("groups/g00000/api/v1/audit").json();
+    assertThat(column(own, "entries", "action")).containsExactly("old", "snapshot");
+    assertThat(column(own, "entries", "sequence")).containsExactly(7, 9);
+    console.close().await();
+    assertThat(Files.readAllLines(directory.resolve("audit.jsonl"))).hasSize(3);
+    assertThat(earlier).hasContent(old);
+  }
+
   private String safeToStop(String nodes) {
     Answer answer = get("api/v1/safe-to-stop?nodes=" + nodes);
     return answer.status() + " " + answer.json().getString("text", answer.body());
@@ -169,7 +236,7 @@ class HostConsoleTest {
     assertThat(safeToStop("n2")).startsWith("200");
 
     host.down.clear();
-    host.set("g00001", GroupState.MOVING, null);
+    host.nextVoters.put("g00001", List.of("n2", "n3"));
     host.set("g00002", GroupState.NO_LEADER, null);
     assertThat(safeToStop("n1")).startsWith("200");
     assertThat(safeToStop("n2")).startsWith("409").contains("g00001: its members are changing");

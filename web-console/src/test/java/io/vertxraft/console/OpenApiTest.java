@@ -224,6 +224,7 @@ class OpenApiTest {
     ScriptedHost host = new ScriptedHost(10);
     host.set("g00001", GroupState.DEGRADED, "n3 is down");
     host.down.add("n3");
+    host.warnings.put("n2", "no TLS");
     RaftAlarm alarm = new RaftAlarm().setCode(RaftAlarm.PEER_UNREACHABLE).setPeerId("n3");
     host.alarms.put("n1", List.of(alarm.setText("n3 is silent")));
     serve("host", full(RaftConsole.builder(vertx, host.host())));

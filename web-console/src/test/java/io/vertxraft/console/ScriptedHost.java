@@ -27,6 +27,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -48,6 +49,12 @@ public final class ScriptedHost {
 
   /** The nodes that are up and run no host. */
   final Set<String> plain = ConcurrentHashMap.newKeySet();
+
+  public final Set<String> readOnly = ConcurrentHashMap.newKeySet();
+  public final Map<String, String> warnings = new ConcurrentHashMap<>();
+
+  /** The voters that a pending change of a group leads to. */
+  final Map<String, List<String>> nextVoters = new ConcurrentHashMap<>();
 
   final AtomicInteger listings = new AtomicInteger();
   final Map<String, ScriptedNode> replicas = new ConcurrentHashMap<>();
@@ -141,6 +148,11 @@ public final class ScriptedHost {
                         operations.stream().anyMatch(o -> o.nodeId().equals(id)),
                         false))
             .toList();
+    Map<String, String> attributes = new TreeMap<>();
+    attributes.put(
+        RaftStatus.CONSOLE_URL,
+        nodeId.equals("n5") ? "javascript:alert(1)" : "http://" + nodeId + ".invalid/raft/");
+    attributes.compute(RaftStatus.WARNING, (name, none) -> warnings.get(nodeId));
     return new HostStatus(
         nodeId,
         NodeState.RUNNING,
@@ -152,9 +164,7 @@ public final class ScriptedHost {
         alarms.getOrDefault(nodeId, List.of()),
         nodeId.equals("n1") ? operations : List.of(),
         nodes,
-        Map.of(
-            RaftStatus.CONSOLE_URL,
-            nodeId.equals("n5") ? "javascript:alert(1)" : "http://" + nodeId + ".invalid/raft/"));
+        attributes);
   }
 
   private GroupPage list(GroupFilter filter) {
@@ -165,6 +175,7 @@ public final class ScriptedHost {
             .filter(g -> filter.getGroupId() == null || g.groupId().equals(filter.getGroupId()))
             .filter(
                 g -> filter.getIdContains() == null || g.groupId().contains(filter.getIdContains()))
+            .filter(g -> !filter.isReadOnly() || readOnly.contains(g.groupId()))
             .filter(g -> member == null || g.voters().contains(member))
             .toList();
     List<GroupInfo> matching =
@@ -189,13 +200,21 @@ public final class ScriptedHost {
     return new GroupInfo(
         g.groupId(),
         g.state(),
-        g.leaderId(),
+        inSync.isEmpty() || inSync.contains(g.leaderId()) ? g.leaderId() : inSync.get(0),
         g.term(),
         g.voters(),
         g.learners(),
         g.commitIndex(),
         g.detail(),
-        inSync);
+        inSync,
+        new GroupInfo.Quorum(
+            List.of(g.voters()),
+            nextVoters.getOrDefault(g.groupId(), g.voters()),
+            g.voters().stream()
+                .collect(Collectors.toMap(id -> id, id -> down.contains(id) ? "DOWN" : "UP")),
+            nextVoters.containsKey(g.groupId()),
+            true,
+            readOnly.contains(g.groupId())));
   }
 
   private DrainReport operate(String name, DrainOptions options) {

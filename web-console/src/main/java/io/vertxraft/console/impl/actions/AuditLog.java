@@ -21,7 +21,8 @@ import java.util.List;
 
 /**
  * Records actions: the newest in memory, more in a file if there is one, and all of them in the
- * process log. Confined to the console's context, unless stated otherwise.
+ * process log. A node has one log, of which the console of each group sees {@linkplain #ofGroup its
+ * part}. Confined to the console's context, unless stated otherwise.
  */
 public final class AuditLog {
   public static final int ENTRIES_MAX = 200;
@@ -30,7 +31,13 @@ public final class AuditLog {
 
   private final Deque<JsonObject> entries = new ArrayDeque<>();
   private final Context context;
+  private final Path path;
   private final AuditFile file;
+
+  /** The log of the node and the group that is shown of it; both null for that log itself. */
+  private final AuditLog whole;
+
+  private final String shownGroup;
   private final Future<Void> loaded;
   private List<String> unwritten = new ArrayList<>();
   private Future<Void> written;
@@ -43,7 +50,14 @@ public final class AuditLog {
    * @param path null to keep entries only in memory
    */
   public AuditLog(Context context, Path path) {
+    this(context, path, null, null);
+  }
+
+  private AuditLog(Context context, Path path, AuditLog whole, String shownGroup) {
     this.context = context;
+    this.path = path;
+    this.whole = whole;
+    this.shownGroup = shownGroup;
     this.file = path == null ? null : new AuditFile(path);
     this.loaded =
         file == null
@@ -53,6 +67,20 @@ public final class AuditLog {
                 .onSuccess(this::restore)
                 .transform(read -> noted("read", read.cause()));
     this.written = loaded;
+  }
+
+  /**
+   * Returns the view of one group. It begins with the entries that earlier releases have written to
+   * a file of that group, and numbers the later ones after them. Call it once this log is loaded.
+   */
+  public AuditLog ofGroup(String groupId) {
+    Path earlier = path == null ? null : path.resolveSibling(groupId + "-" + path.getFileName());
+    return new AuditLog(context, earlier, this, groupId);
+  }
+
+  /** Returns the context to which this log is confined. Thread-safe. */
+  public Context context() {
+    return context;
   }
 
   private void restore(List<JsonObject> stored) {
@@ -107,12 +135,12 @@ public final class AuditLog {
 
   /** Returns why the file is incomplete, or null. Thread-safe. */
   public String warning() {
-    return warning;
+    return warning == null && whole != null ? whole.warning() : warning;
   }
 
   /** Completes when the entries so far have been written. */
   public Future<Void> close() {
-    return written;
+    return whole == null ? written : whole.close();
   }
 
   /**
@@ -137,11 +165,15 @@ public final class AuditLog {
 
   /** Records an entry and returns its sequence number. The group is null for a whole node. */
   public long add(String groupId, String nodeId, Entry entry) {
+    if (whole != null) {
+      return newest + whole.add(shownGroup, nodeId, entry);
+    }
     newest++;
     JsonObject json =
         new JsonObject()
             .put("sequence", newest)
             .put("timeMs", System.currentTimeMillis())
+            .put("groupId", groupId)
             .put("who", cut(entry.who()))
             .put("action", entry.action())
             .put("parameters", cutParameters(entry.parameters()))
@@ -189,13 +221,19 @@ public final class AuditLog {
 
   /** Returns the newest sequence number, or 0 if there is no entry. */
   public long newest() {
-    return newest;
+    return whole == null ? newest : newest + whole.newest;
   }
 
   /** Returns the entries after {@code sequence}, oldest first. */
   public JsonArray since(long sequence) {
     JsonArray found = new JsonArray();
     entries.stream().filter(e -> e.getLong("sequence") > sequence).forEach(found::add);
+    for (JsonObject entry : whole == null ? List.<JsonObject>of() : whole.entries) {
+      long number = newest + entry.getLong("sequence");
+      if (number > sequence && shownGroup.equals(entry.getValue("groupId"))) {
+        found.add(entry.copy().put("sequence", number));
+      }
+    }
     return found;
   }
 }

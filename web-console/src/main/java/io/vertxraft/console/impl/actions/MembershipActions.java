@@ -12,6 +12,7 @@ import io.vertxraft.console.ActionCall;
 import io.vertxraft.console.ActionEffect;
 import io.vertxraft.console.ActionParameter;
 import io.vertxraft.console.ConsoleAction;
+import io.vertxraft.impl.quorum.Tally;
 import io.vertxraft.impl.text.Words;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -130,8 +131,8 @@ final class MembershipActions {
               tolerance(after)),
           now.getVoters().size(),
           after.getVoters().size(),
-          now.getVoters().size() / 2 + 1,
-          after.getVoters().size() / 2 + 1,
+          Tally.majorityOf(now.getVoters().size()),
+          Tally.majorityOf(after.getVoters().size()),
           now.isAble() ? now.getMayFail() : -1,
           after.isAble() ? after.getMayFail() : -1,
           null,

@@ -67,7 +67,7 @@ public final class ClusterFrame {
         .put("seenFrom", view.seenFrom())
         .put("banner", banner.toJson())
         .put("quorum", banner.quorum())
-        .put("warnings", overview.warnings());
+        .put("warnings", overview.warnings().toJson());
   }
 
   public ClusterView view() {
@@ -118,7 +118,7 @@ public final class ClusterFrame {
         .put("change", PendingChange.of(overview.verdict()).map(PendingChange::toJson).orElse(null))
         .put("nodes", overview.nodes(consoles))
         .put("alerts", overview.alerts())
-        .put("warnings", overview.warnings())
+        .put("warnings", overview.warnings().toJson())
         .put("leaderId", explanation.leaderId())
         .put("noLeaderForMs", view.noLeaderForMs())
         .put("outage", outage)

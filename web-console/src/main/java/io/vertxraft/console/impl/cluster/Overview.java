@@ -16,14 +16,13 @@ import io.vertxraft.console.FollowerReport;
 import io.vertxraft.console.MemberReport;
 import io.vertxraft.console.Sentence;
 import io.vertxraft.console.impl.explain.ResourceUse;
+import io.vertxraft.console.impl.text.AdvertisedWarnings;
 import io.vertxraft.console.impl.text.Conditions;
 import io.vertxraft.impl.quorum.MemberVerdict;
 import io.vertxraft.impl.quorum.QuorumVerdict;
-import io.vertxraft.impl.text.Words;
 import io.vertxraft.options.OptionText;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -177,14 +176,16 @@ record Overview(ClusterView view, QuorumVerdict verdict, Explanation explanation
   List<Sentence> notices() {
     List<Sentence> alerts = new ArrayList<>();
     view.fresh().forEach(member -> alerts.addAll(ResourceUse.alerts(member)));
-    advertisedWarnings()
+    warnings()
+        .byText()
         .forEach(
-            (text, members) ->
+            (text, ids) ->
                 alerts.add(
                     new Sentence(
                         Sentence.Severity.WARNING,
                         text,
-                        members.stream()
+                        ids.stream()
+                            .flatMap(id -> view.member(id).stream())
                             .map(m -> new Sentence.Evidence(m.nodeId(), m.ageMs(), "in its status"))
                             .toList())));
     return alerts;
@@ -203,29 +204,10 @@ record Overview(ClusterView view, QuorumVerdict verdict, Explanation explanation
             .toList());
   }
 
-  private Map<String, List<MemberReport>> advertisedWarnings() {
-    Map<String, List<MemberReport>> warnings = new LinkedHashMap<>();
-    for (MemberReport member : view.fresh()) {
-      String text = member.status().getAttributes().get(RaftStatus.WARNING);
-      if (text != null) {
-        warnings.computeIfAbsent(Words.plain(text), key -> new ArrayList<>()).add(member);
-      }
-    }
-    return warnings;
-  }
-
-  /** Returns the warnings that members advertise, each once. */
-  JsonArray warnings() {
-    JsonArray warnings = new JsonArray();
-    advertisedWarnings()
-        .forEach(
-            (text, members) ->
-                warnings.add(
-                    new JsonObject()
-                        .put("text", text)
-                        .put(
-                            "nodeIds",
-                            new JsonArray(members.stream().map(MemberReport::nodeId).toList()))));
+  /** Returns the warnings that members advertise. */
+  AdvertisedWarnings warnings() {
+    AdvertisedWarnings warnings = new AdvertisedWarnings();
+    view.fresh().forEach(member -> warnings.add(member.nodeId(), member.status().getAttributes()));
     return warnings;
   }
 }

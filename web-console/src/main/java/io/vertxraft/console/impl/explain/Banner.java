@@ -37,18 +37,6 @@ public final class Banner {
     this.state = explanation.health() == ClusterHealth.DEGRADED ? State.DEGRADED : verdict.state();
   }
 
-  private String title() {
-    return switch (state) {
-      case HEALTHY -> "Healthy";
-      case DEGRADED -> "Degraded";
-      case ELECTING -> "Electing a leader";
-      case QUORUM_LOST -> "Quorum lost";
-      case UNKNOWN -> "No quorum reachable";
-      case REMOVED -> "Removed";
-      case WAITING -> "Waiting";
-    };
-  }
-
   private Optional<Sentence> worst() {
     return Stream.concat(explanation.disagreements().stream(), explanation.sentences().stream())
         .filter(sentence -> sentence.severity() != Severity.INFO)
@@ -57,14 +45,6 @@ public final class Banner {
 
   private boolean isCritical() {
     return worst().filter(sentence -> sentence.severity() == Severity.CRITICAL).isPresent();
-  }
-
-  private String severity() {
-    if (state == State.HEALTHY) {
-      return "OK";
-    }
-    boolean isMild = state == State.WAITING || (state == State.DEGRADED && !isCritical());
-    return isMild ? "WARNING" : "CRITICAL";
   }
 
   private List<MemberVerdict> missingVoters() {
@@ -130,12 +110,10 @@ public final class Banner {
   private String nextStep() {
     return switch (state) {
       case HEALTHY ->
-          verdict.writes() == QuorumVerdict.Writes.READ_ONLY
-              ? "Turn read-only mode off to accept writes."
-              : null;
+          verdict.writes() == QuorumVerdict.Writes.READ_ONLY ? BannerText.END_READ_ONLY : null;
       case REMOVED -> "Shut it down, and use the console of a current member.";
       case WAITING -> "Add it with 'raftctl members add', run against a member of the group.";
-      case ELECTING -> "Wait for the election. If it does not end, check the network.";
+      case ELECTING -> BannerText.AWAIT_ELECTION;
       case UNKNOWN -> format("Check %s and its network, and ask another member.", view.seenFrom());
       case QUORUM_LOST -> restoreQuorum();
       case DEGRADED -> repair();
@@ -178,23 +156,7 @@ public final class Banner {
   }
 
   private String remedy(MemberVerdict member) {
-    String id = member.nodeId();
-    return switch (member.condition()) {
-      case DOWN -> format("Start %s, or replace it.", place(id));
-      case UNREACHABLE, NEVER_CONNECTED ->
-          format("Check that %s is running, and check the network.", place(id));
-      case STOPPING -> format("Wait until %s has restarted before stopping another member.", id);
-      case DISK_FULL -> format("Free disk space on %s.", id);
-      case FAILED -> format("Fix the cause in the log of %s, then restart it.", id);
-      case BEHIND -> format("Check the disk and the network of %s.", id);
-      case DATA_LOST ->
-          verdict.leader().isPresent()
-              ? format("Keep the other members running until %s has caught up.", id)
-              : format("Restore the directory of %s, or start the members that have data.", id);
-      case REMOVED, WAITING -> format("Check the member list and the directory of %s.", id);
-      case UP, CATCHING_UP, STARTING, UNKNOWN ->
-          format("Wait until %s is in sync before stopping another member.", id);
-    };
+    return Conditions.remedy(member, place(member.nodeId()), verdict.leader().isPresent());
   }
 
   private String place(String nodeId) {
@@ -205,23 +167,16 @@ public final class Banner {
   }
 
   public JsonObject toJson() {
-    return new JsonObject()
-        .put("health", explanation.health().name())
-        .put("headline", explanation.headline())
-        .put("state", state.name())
-        .put("title", title())
-        .put("severity", severity())
-        .put("cause", cause() + ".")
-        .put("writes", verdict.writes().name())
-        .put("effect", effect())
-        .put("nextStep", nextStep())
-        .put(
-            "exitCode",
-            switch (explanation.health()) {
-              case HEALTHY -> 0;
-              case DEGRADED -> 1;
-              case NO_LEADER -> 3;
-            });
+    return new BannerText(
+            state,
+            explanation.health(),
+            explanation.headline(),
+            isCritical(),
+            cause(),
+            verdict.writes(),
+            effect(),
+            nextStep())
+        .toJson();
   }
 
   /** Returns the figures behind the banner. */

@@ -7,6 +7,8 @@ import io.vertxraft.GroupPage;
 import io.vertxraft.GroupState;
 import io.vertxraft.RaftHost;
 import io.vertxraft.console.ClusterHealth;
+import io.vertxraft.console.impl.explain.BannerText;
+import io.vertxraft.impl.quorum.QuorumSummary;
 import io.vertxraft.impl.text.Words;
 import java.util.Arrays;
 
@@ -15,7 +17,7 @@ public final class GroupRows {
   private GroupRows() {}
 
   /** Returns the health that a state counts as. */
-  static ClusterHealth health(GroupState state) {
+  private static ClusterHealth health(GroupState state) {
     return switch (state) {
       case NO_LEADER, STOPPED -> ClusterHealth.NO_LEADER;
       case FAILED, DEGRADED -> ClusterHealth.DEGRADED;
@@ -52,10 +54,14 @@ public final class GroupRows {
     boolean isLocal = host.replica(group.groupId()) != null;
     JsonObject row = group.toJson();
     row.remove("detail");
-    return row.put("health", health(group.state()).name())
-        .put(
-            "headline",
-            group.detail() == null ? headline(group.state()) : Words.plain(group.detail()))
+    row.remove("quorum");
+    QuorumSummary summary = QuorumSummary.of(group);
+    String headline =
+        group.detail() == null ? headline(group.state()) : Words.plain(group.detail());
+    boolean isReadOnly = group.quorum().readOnly();
+    return row.put("health", BannerText.healthOf(GroupTotals.stateOf(group, summary)).name())
+        .put("headline", isReadOnly ? headline + "; read-only" : headline)
+        .put("readOnly", isReadOnly)
         .put("role", isLocal ? role(group, host.nodeId()) : null)
         .put("href", isLocal ? "groups/" + group.groupId() + "/" : null);
   }

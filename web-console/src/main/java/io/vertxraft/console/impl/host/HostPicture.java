@@ -1,36 +1,34 @@
 package io.vertxraft.console.impl.host;
 
-import static io.vertxraft.impl.text.Text.format;
-
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.DrainReport;
 import io.vertxraft.GroupPage;
-import io.vertxraft.GroupState;
 import io.vertxraft.HostStatus;
 import io.vertxraft.NodeInfo;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.console.ClusterHealth;
-import io.vertxraft.impl.text.Words;
-import java.util.ArrayList;
-import java.util.Comparator;
+import io.vertxraft.console.impl.text.AdvertisedWarnings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The nodes of a cluster and the counts of its groups at one moment.
  *
  * @param statuses the local host's status, then those of the peers that answered
  * @param groups any page of the unfiltered listing
+ * @param totals the verdicts on all groups
  * @param consoles the configured URLs of the nodes' consoles
  */
 public record HostPicture(
-    String clusterId, List<HostStatus> statuses, GroupPage groups, Map<String, String> consoles) {
+    String clusterId,
+    List<HostStatus> statuses,
+    GroupPage groups,
+    GroupTotals totals,
+    Map<String, String> consoles) {
   private static final int STEPS_MAX = 10;
-  private static final int NAMES_MAX = 5;
 
   HostStatus own() {
     return statuses.get(0);
@@ -51,86 +49,23 @@ public record HostPicture(
     return consoles.getOrDefault(nodeId, advertised);
   }
 
-  private List<String> down() {
-    return own().nodes().stream().filter(node -> !node.up()).map(NodeInfo::nodeId).toList();
-  }
-
-  /** Returns the nodes that are up and have not listed their groups, such as plain nodes. */
-  private List<String> unlisted() {
-    return own().nodes().stream()
-        .filter(node -> node.up() && groups.unreachable().contains(node.nodeId()))
-        .map(NodeInfo::nodeId)
-        .toList();
-  }
-
   /** Returns the health of the worst group; at best degraded while a node does not answer. */
   public ClusterHealth health() {
-    boolean isComplete = down().isEmpty() && unlisted().isEmpty() && !lacksRegistry();
-    return Stream.concat(
-            Stream.of(isComplete ? ClusterHealth.HEALTHY : ClusterHealth.DEGRADED),
-            groups.counts().entrySet().stream()
-                .filter(count -> count.getValue() > 0)
-                .map(count -> GroupRows.health(count.getKey())))
-        .max(Comparator.naturalOrder())
-        .orElseThrow();
+    return new ClusterBanner(this).health();
   }
 
-  private boolean lacksRegistry() {
-    return statuses.stream()
-        .flatMap(status -> status.alarms().stream())
-        .anyMatch(alarm -> RaftAlarm.REGISTRY_UNAVAILABLE.equals(alarm.getCode()));
-  }
-
-  private String headline() {
-    List<String> problems = new ArrayList<>();
-    name(problems, down(), " is down", " are down");
-    name(problems, unlisted(), " does not answer as a host", " do not answer as hosts");
-    count(problems, GroupState.FAILED, "has a failed replica", "have a failed replica");
-    count(problems, GroupState.NO_LEADER, "has no leader", "have no leader");
-    count(problems, GroupState.DEGRADED, "is degraded", "are degraded");
-    count(problems, GroupState.STOPPED, "is stopped", "are stopped");
-    if (lacksRegistry()) {
-      problems.add("the registry is unavailable");
-    }
-    String condition =
-        problems.isEmpty()
-            ? format(
-                "%s on %s",
-                Words.count(GroupRows.total(groups), "group", "groups"),
-                Words.count(own().nodes().size(), "node", "nodes"))
-            : String.join("; ", problems);
-    int pending = finalizationsPending();
-    return pending == 0
-        ? condition
-        : format(
-            "%s; the upgrade of %s awaits finalization",
-            condition, Words.count(pending, "group", "groups"));
-  }
-
-  private int finalizationsPending() {
+  int finalizationsPending() {
     return statuses.stream().mapToInt(HostStatus::finalizationsPending).sum();
-  }
-
-  private static void name(List<String> problems, List<String> nodes, String one, String many) {
-    if (!nodes.isEmpty()) {
-      problems.add(
-          (nodes.size() > NAMES_MAX ? nodes.size() + " nodes" : Words.list(nodes))
-              + (nodes.size() == 1 ? one : many));
-    }
-  }
-
-  private void count(List<String> problems, GroupState state, String one, String many) {
-    int count = groups.counts().get(state);
-    if (count > 0) {
-      problems.add(Words.count(count, "group " + one, "groups " + many));
-    }
   }
 
   /** Returns the body of the {@code health} endpoint. */
   public JsonObject healthJson() {
+    ClusterBanner banner = new ClusterBanner(this);
     return new JsonObject()
-        .put("health", health().name())
-        .put("headline", headline())
+        .put("health", banner.health().name())
+        .put("headline", banner.headline())
+        .put("banner", banner.toJson())
+        .put("availability", banner.availability())
         .put("clusterId", clusterId)
         .put("seenFrom", own().nodeId())
         .mergeIn(GroupRows.counts(groups));
@@ -155,7 +90,10 @@ public record HostPicture(
         }
       }
     }
+    AdvertisedWarnings warnings = new AdvertisedWarnings();
+    statuses.forEach(status -> warnings.add(status.nodeId(), status.attributes()));
     return healthJson()
+        .put("warnings", warnings.toJson())
         .put("finalizationsPending", finalizationsPending())
         .put("nodes", nodes)
         .put("operations", operations)
@@ -173,7 +111,7 @@ public record HostPicture(
             .orElse(node);
     return node.toJson()
         .put("replicas", self.replicas())
-        .put("leaders", self.leaders())
+        .put("leaders", node.up() ? self.leaders() : 0)
         .put("draining", node.draining() || self.draining())
         .put("decommissioning", node.decommissioning() || self.decommissioning())
         .put("consoleUrl", consoleOf(node.nodeId()))

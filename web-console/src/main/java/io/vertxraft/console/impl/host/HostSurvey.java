@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertxraft.GroupFilter;
+import io.vertxraft.GroupInfo;
 import io.vertxraft.GroupPage;
 import io.vertxraft.HostStatus;
 import io.vertxraft.NodeInfo;
@@ -15,6 +16,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -93,21 +96,46 @@ public final class HostSurvey {
   /** Returns a recent picture of all nodes. */
   public Future<Timed<HostPicture>> picture() {
     if (!isUsable(picture)) {
-      // The first page of the list, so that a viewer causes one listing and not two.
-      Future<Timed<GroupPage>> first =
-          groups(new GroupFilter().setWorstFirst(true).setLimit(PAGE_DEFAULT));
+      Future<GroupPage> listed = all(host);
       picture =
           host.status()
               .compose(this::withPeers)
-              .compose(
-                  all ->
-                      first.map(
-                          page ->
-                              new HostPicture(
-                                  clusterId, all, page.value(), options.getMemberConsoles())))
-              .map(taken -> Timed.now(taken, FRESH_MS_PER_NODE * taken.own().nodes().size()));
+              .compose(statuses -> listed.map(page -> pictureOf(statuses, page)))
+              .map(
+                  taken ->
+                      Timed.now(
+                          taken,
+                          Math.max(
+                              FRESH_MS_PER_NODE * taken.own().nodes().size(),
+                              GroupRows.total(taken.groups()) / GROUPS_PER_FRESH_MS)));
     }
     return picture;
+  }
+
+  private HostPicture pictureOf(List<HostStatus> statuses, GroupPage all) {
+    GroupPage counts = new GroupPage(List.of(), null, all.total(), all.counts(), all.unreachable());
+    return new HostPicture(
+        clusterId, statuses, counts, GroupTotals.of(all.groups()), options.getMemberConsoles());
+  }
+
+  /** Lists all groups now, as one page. A node that has missed any part of it is unreachable. */
+  static Future<GroupPage> all(RaftHost host) {
+    return rest(host, null, new ArrayList<>(), new TreeSet<>());
+  }
+
+  private static Future<GroupPage> rest(
+      RaftHost host, String after, List<GroupInfo> groups, Set<String> unreachable) {
+    return host.listGroups(new GroupFilter().setLimit(GroupFilter.LIMIT_MAX).setAfter(after))
+        .compose(
+            page -> {
+              groups.addAll(page.groups());
+              unreachable.addAll(page.unreachable());
+              return page.next() != null
+                  ? rest(host, page.next(), groups, unreachable)
+                  : Future.succeededFuture(
+                      new GroupPage(
+                          groups, null, page.total(), page.counts(), List.copyOf(unreachable)));
+            });
   }
 
   /** Returns a status followed by those of the peers that answer. */

@@ -3,22 +3,20 @@ package io.vertxraft.console.impl.host;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import io.vertxraft.GroupFilter;
 import io.vertxraft.GroupInfo;
-import io.vertxraft.GroupPage;
-import io.vertxraft.GroupState;
 import io.vertxraft.HostStatus;
 import io.vertxraft.NodeInfo;
 import io.vertxraft.RaftHost;
+import io.vertxraft.impl.quorum.MemberVerdict;
+import io.vertxraft.impl.quorum.QuorumSummary;
+import io.vertxraft.impl.quorum.QuorumVerdict.Risk;
+import io.vertxraft.impl.quorum.QuorumVerdict.Stop;
 import io.vertxraft.impl.text.Words;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * Decides whether every group keeps its quorum if some nodes are stopped now.
@@ -32,10 +30,9 @@ public final class StopCheck {
 
   private final RaftHost host;
   private final List<String> stopped;
-  private final Promise<JsonObject> answer = Promise.promise();
-  private final Set<String> unreachable = new TreeSet<>();
   private final List<JsonObject> named = new ArrayList<>();
   private List<String> running;
+  private List<String> unreachable;
   private int affected;
   private int atRisk;
 
@@ -64,23 +61,13 @@ public final class StopCheck {
       }
     }
     running = status.nodes().stream().filter(NodeInfo::up).map(NodeInfo::nodeId).toList();
-    list(null);
-    return answer.future();
-  }
-
-  private void list(String after) {
-    GroupFilter filter = new GroupFilter().setLimit(GroupFilter.LIMIT_MAX).setAfter(after);
-    host.listGroups(filter).onSuccess(this::listed).onFailure(answer::fail);
-  }
-
-  private void listed(GroupPage page) {
-    unreachable.addAll(page.unreachable());
-    page.groups().forEach(this::check);
-    if (page.next() == null) {
-      answer.complete(toJson());
-    } else {
-      list(page.next());
-    }
+    return HostSurvey.all(host)
+        .map(
+            page -> {
+              unreachable = page.unreachable();
+              page.groups().forEach(this::check);
+              return toJson();
+            });
   }
 
   private void check(GroupInfo group) {
@@ -98,34 +85,36 @@ public final class StopCheck {
 
   /** Returns why a group needs the stopped nodes, or null if it does not. */
   private String risk(GroupInfo group) {
-    if (group.state() == GroupState.MOVING) {
-      return "its members are changing";
-    }
     if (group.voters().isEmpty()) {
       return "its voters are unknown, so check it by itself with --group";
     }
-    if (group.inSync().isEmpty()) {
-      return "no leader reports which of its voters are in sync";
-    }
-    long remaining = group.inSync().stream().filter(id -> !stopped.contains(id)).count();
-    int required = group.voters().size() / 2 + 1;
-    if (remaining >= required) {
-      return null;
-    }
+    QuorumSummary summary = QuorumSummary.of(group);
+    Stop stop = summary.without(stopped);
     List<String> missing =
-        group.voters().stream()
-            .filter(id -> !stopped.contains(id) && !group.inSync().contains(id))
+        summary.members().stream()
+            .filter(member -> member.voter() && !member.counts())
+            .map(MemberVerdict::nodeId)
+            .filter(id -> !stopped.contains(id))
             .toList();
-    return format(
-        "%s%d of %s would remain, and it requires %d",
+    String cause =
         missing.isEmpty()
             ? ""
-            : Words.list(missing)
-                + (missing.size() == 1 ? " is" : " are")
-                + " down or not in sync, so ",
-        remaining,
-        Words.count(group.voters().size(), "voter", "voters"),
-        required);
+            : format(
+                "%s %s down or not in sync, so ",
+                Words.list(missing), missing.size() == 1 ? "is" : "are");
+    return switch (summary.leader() == null ? Risk.NO_LEADER_REPORT : stop.risk()) {
+      case NONE -> null;
+      case NO_LEADER_REPORT -> "no leader reports which of its voters are in sync";
+      case PENDING_CHANGE -> "its members are changing";
+      case NO_SUCCESSOR -> "no other voter may become the leader";
+      case QUORUM ->
+          format(
+              "%s%d of %s would remain, and it requires %d",
+              cause,
+              stop.tally().up(),
+              Words.count(stop.tally().voters(), "voter", "voters"),
+              stop.tally().required());
+    };
   }
 
   /** The listing lacks the groups that only silent nodes hold, which matters if one still runs. */
@@ -148,7 +137,7 @@ public final class StopCheck {
         ? format(
             "Not safe: %s has no answer from %s, so it cannot tell which groups they hold. Retry,"
                 + " or ask another node.",
-            host.nodeId(), Words.list(List.copyOf(unreachable)))
+            host.nodeId(), Words.list(unreachable))
         : format(
             "Safe: stopping %s affects %s, and none loses its quorum.",
             Words.list(stopped), Words.count(affected, "group", "groups"));
@@ -164,7 +153,7 @@ public final class StopCheck {
         .put("affected", affected)
         .put("atRisk", atRisk)
         .put("groups", new JsonArray(named))
-        .put("unreachable", new JsonArray(List.copyOf(unreachable)))
+        .put("unreachable", new JsonArray(unreachable))
         .put("text", text());
   }
 }

@@ -68,12 +68,17 @@ public final class ConsoleImpl implements RaftConsole {
   private ReadStream<RaftEvent> eventStream;
 
   public ConsoleImpl(Vertx vertx, RaftNode node, ConsoleSetup setup) {
+    this(vertx, node, setup, new AuditLog(Contexts.longLived(vertx), setup.security().auditFile()));
+  }
+
+  /** Creates a console on the context of its audit log. */
+  ConsoleImpl(Vertx vertx, RaftNode node, ConsoleSetup setup, AuditLog audit) {
     RaftConsoleOptions options = setup.options();
     this.vertx = vertx;
     this.setup = setup;
     this.node = node;
-    this.context = Contexts.longLived(vertx);
-    this.audit = new AuditLog(context, setup.security().auditFile());
+    this.context = audit.context();
+    this.audit = audit;
     this.events = new EventRing(options.getEventsMax());
     this.history = new HistoryRing(options.getHistoryMs(), options.getHistoryBytesMax());
     this.hub = new StreamHub(vertx, options, events, audit::newest);

@@ -21,14 +21,6 @@ import java.util.stream.Stream;
  */
 public record ConsoleSecurity(
     AccessControl access, Path auditFile, Supplier<List<String>> warnings) {
-  /** Returns a copy for one group of a multi-group console, with that group's audit file. */
-  ConsoleSecurity ofGroup(String groupId) {
-    return auditFile == null
-        ? this
-        : new ConsoleSecurity(
-            access, auditFile.resolveSibling(groupId + "-" + auditFile.getFileName()), warnings);
-  }
-
   Caller caller(RoutingContext request) {
     if (access != null) {
       return access.identify(request.request());

@@ -34,17 +34,9 @@ public record ConsoleSetup(
     String groupsHref) {
 
   /** Returns a copy for one group of a multi-group console. */
-  ConsoleSetup within(String groupsHref, String groupId) {
+  ConsoleSetup within(String groupsHref) {
     return new ConsoleSetup(
-        options,
-        authorizer,
-        actions,
-        backups,
-        decoder,
-        settings,
-        tables,
-        security.ofGroup(groupId),
-        groupsHref);
+        options, authorizer, actions, backups, decoder, settings, tables, security, groupsHref);
   }
 
   /** Returns a copy with other options. */

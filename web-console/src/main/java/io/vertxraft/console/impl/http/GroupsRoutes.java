@@ -1,28 +1,40 @@
 package io.vertxraft.console.impl.http;
 
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import io.vertxraft.console.impl.actions.AuditLog;
 import io.vertxraft.console.impl.text.WrongParameter;
+import io.vertxraft.spi.GroupIdentity;
 
-/** The routes of a multi-group console, relative to its mount path. */
+/** The routes that every console of many groups has, relative to its mount path. */
 final class GroupsRoutes {
   static final String GROUPS = "/groups/";
+  static final String API = "/api/v1/";
 
   private final GroupsConsole console;
+  private final GroupSource source;
   private final Router router;
 
   GroupsRoutes(Vertx vertx, GroupsConsole console) {
+    ConsoleSetup setup = console.setup();
     this.console = console;
+    this.source = console.source();
     this.router = Router.router(vertx);
-    RequestGuard guard = new RequestGuard(console.setup().options().getAllowedHosts());
-    router.route().handler(guard::handle);
-    RoleGuard.protectList(router, console.setup().security().access());
+    router.route().handler(new RequestGuard(setup.options().getAllowedHosts())::handle);
+    RoleGuard.protectGroups(router, setup.security().access(), source::denied);
     router.route().handler(this::unlessClosed);
-    Pages.get(router, "/", Pages::page);
-    Pages.get(router, "/assets/:hash/:file", Pages::asset);
-    Pages.get(router, "/api/v1/capabilities", r -> Responses.json(r, 200, console.capabilities(r)));
-    Pages.get(router, "/api/v1/groups", this::list);
+    get("/", Pages::page);
+    get("/assets/:hash/:file", Pages::asset);
+    get(API + "capabilities", r -> Responses.json(r, 200, console.capabilities(r)));
+    get(API + "groups", request -> console.ok(request, source.list(request)));
+    if (setup.hasActions()) {
+      get(API + "audit", this::audit);
+    }
+    source.addRoutes(this);
     router.route(GROUPS + "*").handler(this::group);
     router.route().handler(Pages::mountOrNotFound);
   }
@@ -31,46 +43,81 @@ final class GroupsRoutes {
     return router;
   }
 
+  void get(String path, Handler<RoutingContext> handler) {
+    Handler<RoutingContext> checked =
+        request -> {
+          try {
+            handler.handle(request);
+          } catch (WrongParameter wrong) {
+            Responses.badRequest(request, wrong);
+          }
+        };
+    Pages.get(router, path, checked);
+  }
+
+  void post(String path, Handler<RoutingContext> handler) {
+    router.post(path).handler(handler);
+    router.route(path).handler(request -> Pages.notAllowed(request, "POST"));
+  }
+
   private void unlessClosed(RoutingContext request) {
     if (console.isClosed()) {
-      Responses.error(request, 503, "the console of the groups is closed");
+      Responses.error(request, 503, GroupsConsole.CLOSED);
     } else {
       request.next();
     }
   }
 
-  private void list(RoutingContext request) {
-    try {
-      console.list(request, GroupsConsole.ListQuery.of(request));
-    } catch (WrongParameter wrong) {
-      Responses.badRequest(request, wrong);
-    }
+  private void audit(RoutingContext request) {
+    long since = QueryParameters.number(request, "since", 0, 0, Long.MAX_VALUE);
+    AuditLog audit = console.audit();
+    console.ok(
+        request,
+        () ->
+            Future.succeededFuture(
+                new JsonObject()
+                    .put("source", source.nodeId())
+                    .put("newest", audit.newest())
+                    .put("entries", audit.since(since))));
   }
 
   /** Pauses the request, so that its body is not lost during the asynchronous group lookup. */
   private void group(RoutingContext request) {
+    String groupId = groupId(request);
+    try {
+      GroupIdentity.requireId("group", groupId);
+    } catch (IllegalArgumentException e) {
+      Pages.notFound(request);
+      return;
+    }
     if (!request.request().isEnded()) {
       request.request().pause();
     }
-    console.withGroup(
-        request,
-        groupId(request),
-        mount -> {
-          mount.handleContext(request);
-          // Any body handler is installed by now.
-          resume(request);
-        });
+    console
+        .onContext(() -> source.member(groupId).map(node -> console.open().mountOf(groupId, node)))
+        .onComplete(
+            done -> {
+              if (done.failed()) {
+                GroupsConsole.fail(request, done.cause());
+              } else if (done.result() != null) {
+                done.result().handleContext(request);
+              } else {
+                source.absent(request, groupId);
+              }
+              // Any body handler is installed by now.
+              resume(request);
+            });
   }
 
   /** Resumes a paused request, which would otherwise block its connection. */
-  static void resume(RoutingContext request) {
+  private static void resume(RoutingContext request) {
     if (!request.request().isEnded()) {
       request.request().resume();
     }
   }
 
   /** Returns the path segment after {@code groups/}. */
-  static String groupId(RoutingContext request) {
+  private static String groupId(RoutingContext request) {
     String path = request.normalizedPath();
     String mount = request.mountPoint() == null ? "" : request.mountPoint();
     int from = path.indexOf(GROUPS, Math.max(0, mount.length() - 1)) + GROUPS.length();

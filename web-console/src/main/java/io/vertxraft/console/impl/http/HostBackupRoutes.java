@@ -10,6 +10,7 @@ import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftHost;
 import io.vertxraft.RaftNode;
 import io.vertxraft.console.impl.actions.ActionRuns;
+import io.vertxraft.console.impl.actions.AuditLog;
 import io.vertxraft.console.impl.text.WrongParameter;
 import io.vertxraft.impl.backup.ClusterDescription;
 import io.vertxraft.impl.text.Words;
@@ -18,6 +19,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 
 /** Serves the parts of a cluster's backup: the list of its groups, and each local replica. */
@@ -25,12 +27,12 @@ final class HostBackupRoutes {
   private static final String GROUP = "group";
   private static final String IDENTITY = "clusterIdentity";
 
-  private final HostConsole console;
+  private final BiConsumer<String, AuditLog.Entry> auditLog;
   private final RaftHost host;
 
-  HostBackupRoutes(HostConsole console) {
-    this.console = console;
-    this.host = console.host();
+  HostBackupRoutes(RaftHost host, BiConsumer<String, AuditLog.Entry> auditLog) {
+    this.auditLog = auditLog;
+    this.host = host;
   }
 
   /** Returns the description and all group ids, or fails if some may be missing. */
@@ -114,7 +116,11 @@ final class HostBackupRoutes {
               ClusterDescription.OVERRIDES_HEADER,
               Base64.getEncoder().encodeToString(overrides.toBuffer().getBytes()));
       AuditedRequest audit =
-          new AuditedRequest(console::audit, BackupRoute.ACTION, call.parameters(), call.who());
+          new AuditedRequest(
+              entry -> auditLog.accept(groupId, entry),
+              BackupRoute.ACTION,
+              call.parameters(),
+              call.who());
       new BackupRoute(node, request, parameters, audit).respond();
     }
   }

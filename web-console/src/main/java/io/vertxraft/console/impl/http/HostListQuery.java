@@ -21,14 +21,14 @@ import java.util.Locale;
  *
  * @param filter selects the page and the {@code offset} groups before it
  */
-record HostListQuery(GroupsConsole.ListQuery common, GroupFilter filter) {
+record HostListQuery(ListQuery common, GroupFilter filter) {
   /**
    * Reads the query parameters.
    *
    * @throws WrongParameter if one is invalid
    */
   static HostListQuery of(RoutingContext request) {
-    GroupsConsole.ListQuery common = GroupsConsole.ListQuery.of(request);
+    ListQuery common = ListQuery.of(request);
     if (common.offset() + common.limit() > GroupFilter.LIMIT_MAX) {
       throw new WrongParameter(
           "offset",
@@ -43,6 +43,7 @@ record HostListQuery(GroupsConsole.ListQuery common, GroupFilter filter) {
             .setLimit((int) common.offset() + common.limit())
             .setNodeId(text(request, "node"))
             .setLeaderId(text(request, "leader"))
+            .setReadOnly(isReadOnly(request))
             .setAfter(text(request, "after"));
     QueryParameters.list(request, "state").stream()
         .map(HostListQuery::state)
@@ -53,6 +54,15 @@ record HostListQuery(GroupsConsole.ListQuery common, GroupFilter filter) {
 
   private static String text(RoutingContext request, String name) {
     return QueryParameters.has(request, name) ? request.request().getParam(name) : null;
+  }
+
+  private static boolean isReadOnly(RoutingContext request) {
+    String text = text(request, "readOnly");
+    if (text != null && !text.equals("true") && !text.equals("false")) {
+      throw new WrongParameter(
+          "readOnly", format("readOnly is '%s': it must be true or false", Words.plain(text)));
+    }
+    return "true".equals(text);
   }
 
   private static GroupState state(String name) {

@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
 import io.vertxraft.RaftNode;
+import io.vertxraft.console.impl.actions.AuditLog;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -18,6 +19,7 @@ import java.util.function.Function;
 final class OpenGroups {
   private final Vertx vertx;
   private final ConsoleSetup setup;
+  private final AuditLog audit;
 
   /** By group, the least recently used first. */
   private final Map<String, Open> open = new LinkedHashMap<>(16, 0.75f, true);
@@ -29,7 +31,8 @@ final class OpenGroups {
    */
   private record Open(RaftNode node, ConsoleImpl console, Router mount) {}
 
-  OpenGroups(Vertx vertx, ConsoleSetup setup) {
+  OpenGroups(Vertx vertx, ConsoleSetup setup, AuditLog audit) {
+    this.audit = audit;
     this.vertx = vertx;
     this.setup = setup;
   }
@@ -89,7 +92,8 @@ final class OpenGroups {
    * Ids of groups need no escaping: {@code GroupIdentity} allows letters, digits and . _ - only.
    */
   private Open open(RaftNode node, String groupId) {
-    ConsoleImpl console = new ConsoleImpl(vertx, node, setup.within("../../", groupId));
+    ConsoleImpl console =
+        new ConsoleImpl(vertx, node, setup.within("../../"), audit.ofGroup(groupId));
     Router mount = Router.router(vertx);
     mount.route("/" + groupId + "/*").subRouter(console.router());
     return new Open(node, console, mount);

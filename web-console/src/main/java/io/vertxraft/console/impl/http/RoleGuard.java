@@ -37,19 +37,12 @@ final class RoleGuard {
 
   private RoleGuard() {}
 
-  /** Protects the routes of a multi-group console. Each group's console adds its own guard. */
-  static void protectList(Router router, AccessControl access) {
-    if (access != null) {
-      router.route().handler(access.require(AccessRole.MONITOR));
-    }
-  }
-
   /**
    * Protects the routes of a host's console. Each group's console adds its own guard.
    *
    * @param denials audits an action request of a known user who lacks the admin role
    */
-  static void protectHost(Router router, AccessControl access, ActionRequests.Denials denials) {
+  static void protectGroups(Router router, AccessControl access, ActionRequests.Denials denials) {
     if (access == null) {
       return;
     }
@@ -65,7 +58,7 @@ final class RoleGuard {
         };
     router.post(API + "actions/:name").handler(auditDenial);
     router.route(API + "backup*").handler(auditDenial);
-    protectList(router, access);
+    router.route().handler(access.require(AccessRole.MONITOR));
     router
         .route(API + "*")
         .handler(request -> access.require(roleOfMethod(request)).handle(request));

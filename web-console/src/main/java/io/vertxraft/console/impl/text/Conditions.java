@@ -77,6 +77,31 @@ public final class Conditions {
     return String.join("; ", clauses);
   }
 
+  /**
+   * Returns what an operator should do about a member.
+   *
+   * @param place its id, with its address if that is known
+   */
+  public static String remedy(MemberVerdict member, String place, boolean hasLeader) {
+    String id = member.nodeId();
+    return switch (member.condition()) {
+      case DOWN -> format("Start %s, or replace it.", place);
+      case UNREACHABLE, NEVER_CONNECTED ->
+          format("Check that %s is running, and check the network.", place);
+      case STOPPING -> format("Wait until %s has restarted before stopping another member.", id);
+      case DISK_FULL -> format("Free disk space on %s.", id);
+      case FAILED -> format("Fix the cause in the log of %s, then restart it.", id);
+      case BEHIND -> format("Check the disk and the network of %s.", id);
+      case DATA_LOST ->
+          hasLeader
+              ? format("Keep the other members running until %s has caught up.", id)
+              : format("Restore the directory of %s, or start the members that have data.", id);
+      case REMOVED, WAITING -> format("Check the member list and the directory of %s.", id);
+      case UP, CATCHING_UP, STARTING, UNKNOWN ->
+          format("Wait until %s is in sync before stopping another member.", id);
+    };
+  }
+
   private static String predicate(MemberVerdict member, boolean plural) {
     String is = plural ? "are " : "is ";
     String has = plural ? "have " : "has ";

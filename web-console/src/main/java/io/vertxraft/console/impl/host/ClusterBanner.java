@@ -1,0 +1,209 @@
+package io.vertxraft.console.impl.host;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.GroupState;
+import io.vertxraft.HostStatus;
+import io.vertxraft.NodeInfo;
+import io.vertxraft.RaftAlarm;
+import io.vertxraft.console.ClusterHealth;
+import io.vertxraft.console.impl.explain.BannerText;
+import io.vertxraft.console.impl.text.Conditions;
+import io.vertxraft.impl.quorum.MemberCondition;
+import io.vertxraft.impl.quorum.MemberVerdict;
+import io.vertxraft.impl.quorum.Observation;
+import io.vertxraft.impl.quorum.QuorumVerdict.State;
+import io.vertxraft.impl.quorum.QuorumVerdict.Writes;
+import io.vertxraft.impl.text.Words;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Puts the verdict on a cluster into words, in the form of a group's banner. */
+final class ClusterBanner {
+  private static final int NAMES_MAX = 5;
+
+  private final HostPicture picture;
+  private final GroupTotals totals;
+  private final List<NodeInfo> down;
+
+  /** The nodes that are up and have not listed their groups, such as plain nodes. */
+  private final List<NodeInfo> unlisted;
+
+  private final boolean lacksRegistry;
+  private final State state;
+
+  ClusterBanner(HostPicture picture) {
+    this.picture = picture;
+    this.totals = picture.totals();
+    this.down = nodes(node -> !node.up());
+    this.unlisted =
+        nodes(node -> node.up() && picture.groups().unreachable().contains(node.nodeId()));
+    this.lacksRegistry =
+        picture.statuses().stream()
+            .flatMap(status -> status.alarms().stream())
+            .anyMatch(alarm -> RaftAlarm.REGISTRY_UNAVAILABLE.equals(alarm.getCode()));
+    this.state =
+        totals.state() == State.HEALTHY && !problems().isEmpty() ? State.DEGRADED : totals.state();
+  }
+
+  private List<NodeInfo> nodes(Predicate<NodeInfo> test) {
+    return picture.own().nodes().stream().filter(test).toList();
+  }
+
+  private List<String> problems() {
+    List<String> problems = new ArrayList<>();
+    name(problems, down.stream().map(NodeInfo::nodeId).toList(), " is down", " are down");
+    name(
+        problems,
+        unlisted.stream().map(NodeInfo::nodeId).toList(),
+        " does not answer as a host",
+        " do not answer as hosts");
+    name(
+        problems,
+        picture.statuses().stream()
+            .filter(status -> status.attributes().containsKey(Observation.STOPPING))
+            .map(HostStatus::nodeId)
+            .toList(),
+        " is shutting down",
+        " are shutting down");
+    count(problems, GroupState.FAILED, "has a failed replica", "have a failed replica");
+    count(problems, GroupState.NO_LEADER, "has no leader", "have no leader");
+    count(problems, GroupState.DEGRADED, "is degraded", "are degraded");
+    count(problems, GroupState.STOPPED, "is stopped", "are stopped");
+    if (lacksRegistry) {
+      problems.add("the registry is unavailable");
+    }
+    if (problems.isEmpty() && totals.worstId() != null) {
+      problems.add(format("group %s is not in sync yet", totals.worstId()));
+    }
+    return problems;
+  }
+
+  private static void name(List<String> problems, List<String> nodes, String one, String many) {
+    if (!nodes.isEmpty()) {
+      problems.add(
+          (nodes.size() > NAMES_MAX ? nodes.size() + " nodes" : Words.list(nodes))
+              + (nodes.size() == 1 ? one : many));
+    }
+  }
+
+  private void count(List<String> problems, GroupState counted, String one, String many) {
+    int count = picture.groups().counts().get(counted);
+    if (count > 0) {
+      problems.add(Words.count(count, "group " + one, "groups " + many));
+    }
+  }
+
+  private String cause() {
+    return state == State.HEALTHY
+        ? format(
+            "%s on %s",
+            Words.count(GroupRows.total(picture.groups()), "group", "groups"),
+            Words.count(picture.own().nodes().size(), "node", "nodes"))
+        : String.join("; ", problems());
+  }
+
+  String headline() {
+    List<String> parts = new ArrayList<>(List.of(cause()));
+    if (totals.count(Writes.READ_ONLY) > 0) {
+      parts.add(
+          Words.count(totals.count(Writes.READ_ONLY), "group is", "groups are") + " read-only");
+    }
+    int pending = picture.finalizationsPending();
+    if (pending > 0) {
+      parts.add(
+          format("the upgrade of %s awaits finalization", Words.count(pending, "group", "groups")));
+    }
+    return String.join("; ", parts);
+  }
+
+  ClusterHealth health() {
+    return BannerText.healthOf(state);
+  }
+
+  private String effect() {
+    int total = GroupRows.total(picture.groups());
+    List<String> sentences = new ArrayList<>();
+    share(sentences, Writes.UNAVAILABLE, total, "cannot be read or written");
+    share(sentences, Writes.UNKNOWN, total, "cannot be judged from " + picture.own().nodeId());
+    share(sentences, Writes.READ_ONLY, total, "can be read, but not written");
+    if (sentences.isEmpty() && total > 0) {
+      sentences.add(
+          picture.groups().unreachable().size() > 1
+              ? "Every group of the nodes that answer can be read and written."
+              : "Every group can be read and written.");
+    }
+    totals
+        .faultTolerance()
+        .ifPresent(
+            spare ->
+                sentences.add(
+                    spare == 0
+                        ? "One more node failure can lose a quorum."
+                        : Words.count(spare, "more node", "more nodes") + " may fail."));
+    return String.join(" ", sentences);
+  }
+
+  private void share(List<String> sentences, Writes answer, int total, String predicate) {
+    if (totals.count(answer) > 0) {
+      sentences.add(
+          format(
+              "%,d of %s %s.",
+              totals.count(answer), Words.count(total, "group", "groups"), predicate));
+    }
+  }
+
+  private String nextStep() {
+    MemberVerdict culprit = totals.culprit();
+    if (!down.isEmpty()) {
+      List<String> places =
+          down.stream()
+              .limit(NAMES_MAX)
+              .map(node -> node.nodeId() + " at " + node.address())
+              .toList();
+      return format(
+          "Start %s, or check the network. Decommission a node that is lost.", Words.list(places));
+    } else if (!unlisted.isEmpty()) {
+      return format("Check that %s runs as a host, and retry.", unlisted.get(0).nodeId());
+    } else if (culprit != null) {
+      String remedy =
+          culprit.condition() == MemberCondition.DOWN
+              ? format("Start its replica on %s, or move it.", culprit.nodeId())
+              : Conditions.remedy(culprit, culprit.nodeId(), state == State.DEGRADED);
+      return format("Group %s: %s", totals.worstId(), remedy);
+    } else if (state != State.HEALTHY) {
+      return state == State.ELECTING
+          ? BannerText.AWAIT_ELECTION
+          : "See the warnings and the groups.";
+    }
+    return totals.count(Writes.READ_ONLY) > 0 ? BannerText.END_READ_ONLY : null;
+  }
+
+  JsonObject toJson() {
+    boolean isCritical = totals.count(Writes.UNAVAILABLE) > 0;
+    return new BannerText(
+            state,
+            health(),
+            headline(),
+            isCritical,
+            cause(),
+            totals.worstWrites(),
+            effect(),
+            nextStep())
+        .toJson();
+  }
+
+  /** Returns the figures behind the banner. */
+  JsonObject availability() {
+    return new JsonObject()
+        .put("writable", totals.count(Writes.AVAILABLE))
+        .put("readOnly", totals.count(Writes.READ_ONLY))
+        .put("unavailable", totals.count(Writes.UNAVAILABLE))
+        .put("unknown", totals.count(Writes.UNKNOWN))
+        .put(
+            "faultTolerance",
+            totals.faultTolerance().isPresent() ? totals.faultTolerance().getAsInt() : null);
+  }
+}
