@@ -31,13 +31,15 @@ public final class AuditedRequest {
   /** Begins an admitted request, for the audit log of the console of one group or of a host. */
   public static AuditedRequest begin(RaftConsole console, RoutingContext request, String action) {
     Consumer<AuditLog.Entry> log =
-        console instanceof HostConsole host ? host::audit : ((ConsoleImpl) console)::audit;
+        console instanceof GroupsConsole many
+            ? entry -> many.audit(null, entry)
+            : ((ConsoleImpl) console)::audit;
     return new AuditedRequest(log, action, new JsonObject(), caller(console, request).toString());
   }
 
   private static Caller caller(RaftConsole console, RoutingContext request) {
     ConsoleSetup setup =
-        console instanceof HostConsole host ? host.setup() : ((ConsoleImpl) console).setup();
+        console instanceof GroupsConsole many ? many.setup() : ((ConsoleImpl) console).setup();
     return setup.security().caller(request);
   }
 
