@@ -126,6 +126,11 @@ public final class GroupsConsole implements RaftConsole {
     return audit;
   }
 
+  /** Adds an audit entry; the group is null for the whole node. Thread-safe. */
+  void audit(String groupId, AuditLog.Entry entry) {
+    audit.whenLoaded(v -> audit.add(groupId, source.nodeId(), entry));
+  }
+
   OpenGroups open() {
     return open;
   }

@@ -67,7 +67,7 @@ final class HostGroups implements GroupSource {
       routes.post(API + "actions/:name", this::act);
     }
     if (setup.backups()) {
-      HostBackupRoutes backups = new HostBackupRoutes(host, this::audit);
+      HostBackupRoutes backups = new HostBackupRoutes(host, console::audit);
       routes.get(API + "backup/contents", request -> console.ok(request, backups::contents));
       routes.post(
           API + "backup",
@@ -132,12 +132,8 @@ final class HostGroups implements GroupSource {
     if (setup.hasActions()
         && (actions.names().contains(action) || action.equals(BackupRoute.ACTION))) {
       String who = setup.security().caller(request).toString();
-      audit(null, new AuditLog.Entry(who, action, new JsonObject(), "", "DENIED", why, 0));
+      console.audit(null, new AuditLog.Entry(who, action, new JsonObject(), "", "DENIED", why, 0));
     }
-  }
-
-  private void audit(String groupId, AuditLog.Entry entry) {
-    console.audit().whenLoaded(v -> console.audit().add(groupId, host.nodeId(), entry));
   }
 
   private JsonObject outages(int limit) {
