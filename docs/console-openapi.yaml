@@ -279,6 +279,7 @@ paths:
         | `destroy-group` | `group`, and `confirm` with the same value; optionally `force`, and with it `node` |
         | `rebuild-registry` | optionally `lost` (`n4,n5`) |
         | `drain`, `undrain`, `decommission` | `node` |
+        | `read-only` | `enabled`; applies to all groups |
         | `rebalance`, `cancel-rebalance`, `finalize-upgrade` | none |
       parameters:
         - {name: name, in: path, required: true, schema: {type: string}}

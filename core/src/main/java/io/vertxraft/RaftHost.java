@@ -264,4 +264,16 @@ public interface RaftHost {
     return Future.failedFuture(
         new UnsupportedOperationException("this host cannot finalize an upgrade"));
   }
+
+  /**
+   * Calls {@link RaftNode#setReadOnly} for every running group, on all nodes. Groups that are
+   * created later accept writes.
+   *
+   * @return fails with {@link RaftException.Unknown} and the first group or node that did not
+   *     answer; other groups may have switched, and it is safe to retry
+   */
+  default Future<Void> setReadOnly(boolean readOnly) {
+    return Future.failedFuture(
+        new UnsupportedOperationException("this host does not support read-only mode"));
+  }
 }

@@ -366,6 +366,7 @@ class HostConsoleTest {
     requests.put("cancel-rebalance", "{}");
     requests.put("finalize-upgrade", "{}");
     requests.put("rebuild-registry", "{'lost':'n4, n5'}");
+    requests.put("read-only", "{'enabled':true}");
 
     requests.forEach(
         (name, body) ->
@@ -388,7 +389,8 @@ class HostConsoleTest {
             "rebalance[n1]",
             "cancelRebalance[]",
             "finalizeUpgrade[]",
-            "rebuildRegistry[[n4, n5]]");
+            "rebuildRegistry[[n4, n5]]",
+            "setReadOnly[true]");
     assertThat(column(get("api/v1/audit").json(), "entries", "action"))
         .containsExactlyElementsOf(requests.keySet());
     assertThat(column(get("api/v1/nodes").json(), "operations", "kind"))

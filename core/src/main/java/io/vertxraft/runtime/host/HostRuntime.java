@@ -445,6 +445,11 @@ public final class HostRuntime implements RaftHost {
     return whileRunning(host -> host.operations().finalizeUpgrade());
   }
 
+  @Override
+  public Future<Void> setReadOnly(boolean readOnly) {
+    return whileRunning(host -> host.operations().setReadOnly(readOnly));
+  }
+
   private <T> Future<T> whileRunning(Function<Running, Future<T>> call) {
     return onContext(
         scheduler,

@@ -1,5 +1,7 @@
 package io.vertxraft.runtime.host.balancing;
 
+import static io.vertxraft.impl.text.Text.format;
+
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.DrainOptions;
@@ -12,6 +14,7 @@ import io.vertxraft.HostStatus;
 import io.vertxraft.Member;
 import io.vertxraft.NodeInfo;
 import io.vertxraft.NodeState;
+import io.vertxraft.RaftException.Unknown;
 import io.vertxraft.consensus.NodeLiveness;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.Attributes;
@@ -30,6 +33,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Lists groups, balances leaders and drains nodes. Confined to the host's context. */
 public final class HostOperations {
+  private static final String ENABLED = "enabled";
   private static final String STATUS = "status";
 
   private final HostParts parts;
@@ -42,6 +46,7 @@ public final class HostOperations {
   private final NodeDuties duties;
   private final OperationCalls operations;
   private final HostUpgrade upgrade;
+  private final ReplicaSweep readOnly;
   private RaftScheduler.Timer timer;
 
   public HostOperations(HostParts parts, GroupLifecycle lifecycle, Attributes attributes) {
@@ -61,6 +66,12 @@ public final class HostOperations {
             step -> lifecycle.moveReplica(step.groupId(), step.from(), step.to()));
     this.operations = new OperationCalls(parts);
     this.upgrade = new HostUpgrade(parts, lifecycle);
+    this.readOnly =
+        new ReplicaSweep(
+            parts,
+            "readOnly",
+            (request, view) -> view.readOnly() != request.getBoolean(ENABLED),
+            (request, node) -> node.setReadOnly(request.getBoolean(ENABLED)));
     parts
         .calls()
         .handle(ReplicaFeed.KIND, (from, request) -> Future.succeededFuture(feed.page(request)));
@@ -169,6 +180,22 @@ public final class HostOperations {
 
   public Future<DrainReport> rebalance(DrainOptions options) {
     return operations.begin(Kind.REBALANCE, options);
+  }
+
+  public Future<Void> setReadOnly(boolean enabled) {
+    return readOnly
+        .run(JsonObject.of(ENABLED, enabled))
+        .compose(
+            failures ->
+                failures.isEmpty()
+                    ? Future.succeededFuture()
+                    : Future.failedFuture(
+                        new Unknown(
+                            Unknown.Reason.FORWARD_LOST,
+                            format(
+                                "not every group may have switched (%s): list the read-only groups, or retry",
+                                failures.get(0)),
+                            null)));
   }
 
   public Future<Void> finalizeUpgrade() {

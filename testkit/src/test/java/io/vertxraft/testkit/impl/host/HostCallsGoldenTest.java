@@ -190,6 +190,7 @@ class HostCallsGoldenTest {
   private void useTheRegistry(RaftHost caller) {
     hosts.startAll().run(3_000);
     hosts.await(caller.finalizeUpgrade());
+    hosts.await(caller.setReadOnly(false));
     hosts.await(call("n4", "n1", "registry.check", new JsonObject()));
     RaftHost outsider = hosts.api("n2");
     hosts.await(outsider.undrain());

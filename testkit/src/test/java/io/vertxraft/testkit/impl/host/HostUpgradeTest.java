@@ -1,8 +1,13 @@
 package io.vertxraft.testkit.impl.host;
 
+import static io.vertxraft.testkit.impl.host.LifecycleFixture.assertRejected;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertxraft.DelegatingStateMachine;
+import io.vertxraft.GroupFilter;
+import io.vertxraft.RaftException;
+import io.vertxraft.RaftException.Rejected.Reason;
+import io.vertxraft.RaftHost;
 import io.vertxraft.StateMachine;
 import java.util.HashSet;
 import java.util.List;
@@ -11,7 +16,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Hosts whose new release supports a format version. No group has a replica on n4. */
+/**
+ * The calls that switch all groups, on hosts whose new release supports a format version. No group
+ * has a replica on n4.
+ */
 class HostUpgradeTest {
   /** More than one batch. */
   private static final List<String> GROUPS = IntStream.range(0, 70).mapToObj(i -> "g" + i).toList();
@@ -73,6 +81,35 @@ class HostUpgradeTest {
 
     assertThat(pending()).isZero();
     assertThat(GROUPS).allMatch(group -> formatOf(group) == 1);
+  }
+
+  @Test
+  void anyHostSwitchesAllIdleGroupsToReadOnlyModeAndBack() {
+    upgrade();
+    RaftHost outsider = hosts.api("n4");
+    GroupFilter readOnly = new GroupFilter().setReadOnly(true);
+
+    hosts.await(outsider.setReadOnly(true));
+
+    upgrade("n1", "n2", "n3");
+    assertThat(hosts.await(outsider.listGroups(readOnly)).groups()).hasSize(GROUPS.size());
+    assertRejected(hosts, outsider.group("g69").apply(hosts.nextCommand()), Reason.READ_ONLY, "");
+
+    hosts.await(outsider.setReadOnly(false));
+
+    GROUPS.forEach(group -> hosts.write("n4", group));
+    assertThat(hosts.await(outsider.listGroups(readOnly)).groups()).isEmpty();
+  }
+
+  @Test
+  void readOnlyModeReportsANodeWhoseGroupsAreUnknown() {
+    hosts.host("n3").kill();
+    hosts.require(
+        () -> GROUPS.stream().allMatch(hosts::hasConverged), 10_000, "all groups have leaders");
+
+    assertThat(hosts.failureOf(hosts.api("n1").setReadOnly(true)))
+        .isInstanceOf(RaftException.Unknown.class)
+        .hasMessageContaining("n3");
   }
 
   @Test

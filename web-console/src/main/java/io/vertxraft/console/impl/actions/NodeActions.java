@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * The actions that drain, decommission and rebalance nodes, and finalize an upgrade. Each operation
- * on nodes ends, and is audited, as soon as the host has stored the operation; the {@code nodes}
+ * The actions that drain, decommission and rebalance nodes, or switch all groups. Each operation on
+ * nodes ends, and is audited, as soon as the host has stored the operation; the {@code nodes}
  * endpoint reports its progress.
  */
 final class NodeActions {
@@ -86,7 +86,21 @@ final class NodeActions {
                     allow(
                         "all groups switch to the newest format version, which rules out a rollback")),
             p -> done(host.finalizeUpgrade(), "the upgrade of all groups is finalized")),
-        rebuildRegistry());
+        rebuildRegistry(),
+        readOnly());
+  }
+
+  private HostAction readOnly() {
+    Function<JsonObject, String> effect =
+        p -> p.getBoolean("enabled") ? "all groups reject writes" : "all groups accept writes";
+    return new HostAction(
+        "read-only",
+        "Read-only mode",
+        "Makes all groups reject writes, or accept them again. The mode survives restarts.",
+        "node",
+        List.of(RuntimeActions.READ_ONLY),
+        p -> Future.succeededFuture(allow(effect.apply(p))),
+        p -> done(host.setReadOnly(p.getBoolean("enabled")), effect.apply(p)));
   }
 
   private HostAction rebuildRegistry() {

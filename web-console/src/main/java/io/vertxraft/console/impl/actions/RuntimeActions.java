@@ -17,6 +17,16 @@ import java.util.function.ToIntFunction;
 
 /** The actions for read-only mode, elections, runtime settings and upgrades. */
 final class RuntimeActions {
+  static final ActionParameter READ_ONLY =
+      new ActionParameter(
+          "enabled",
+          "Reject writes",
+          ActionParameter.Type.FLAG,
+          true,
+          List.of(),
+          null,
+          "true turns read-only mode on, and false turns it off");
+
   private RuntimeActions() {}
 
   static List<ConsoleAction> all() {
@@ -52,15 +62,7 @@ final class RuntimeActions {
 
     @Override
     public List<ActionParameter> parameters() {
-      return List.of(
-          new ActionParameter(
-              "enabled",
-              "Reject writes",
-              ActionParameter.Type.FLAG,
-              true,
-              List.of(),
-              null,
-              "true turns read-only mode on, and false turns it off"));
+      return List.of(READ_ONLY);
     }
 
     @Override
