@@ -167,8 +167,22 @@ groups:
         annotations:
           summary: "{{ $labels.node }} of {{ $labels.group }} reports {{ $labels.code }}"
           description: "The manual explains each alarm code. The member's log has the full message."
+      - alert: RaftWarning
+        expr: max by (cluster, node) (raft_warning == 1 or raft_host_warning == 1)
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} warns about its credentials, certificates or ports"
+          description: "'raftctl status' shows the warning."
   - name: vertx-raft-hosts
     rules:
+      - alert: RaftHostQuorumNotInSync
+        expr: min by (cluster) (raft_host_fault_tolerance < 0)
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: "A group of {{ $labels.cluster }} has a leader, but no quorum that is in sync"
+          description: "Too many voters are down, far behind or unable to store entries. 'raftctl status' names them."
       - alert: RaftHostFailed
         expr: raft_host_failed == 1
         labels: {severity: critical}

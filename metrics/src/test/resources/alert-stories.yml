@@ -438,3 +438,26 @@ tests:
             exp_annotations:
               summary: "No host of shop reports metrics"
               description: "All hosts are down, or Prometheus cannot reach them."
+
+  - name: a warning and a quorum that is not in sync fire on hosts too
+    interval: 1m
+    input_series:
+      - {series: 'raft_warning{cluster="shop", group="g", node="n1"}', values: '0x20'}
+      - {series: 'raft_host_warning{cluster="shop", node="n2"}', values: '1x20'}
+      - {series: 'raft_host_fault_tolerance{cluster="shop", node="n1"}', values: '1x20'}
+      - {series: 'raft_host_fault_tolerance{cluster="shop", node="n2"}', values: '-1x20'}
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: RaftWarning
+        exp_alerts:
+          - exp_labels: {cluster: shop, node: n2, severity: warning}
+            exp_annotations:
+              summary: "n2 warns about its credentials, certificates or ports"
+              description: "'raftctl status' shows the warning."
+      - eval_time: 15m
+        alertname: RaftHostQuorumNotInSync
+        exp_alerts:
+          - exp_labels: {cluster: shop, severity: critical}
+            exp_annotations:
+              summary: "A group of shop has a leader, but no quorum that is in sync"
+              description: "Too many voters are down, far behind or unable to store entries. 'raftctl status' names them."

@@ -67,6 +67,10 @@ final class Catalogue {
               "1 while the group is in read-only mode, else 0",
               status -> flag(status.isReadOnly())),
           gauge(
+              "raft.warning",
+              "1 while this member advertises a warning, else 0",
+              status -> flag(status.getAttributes().containsKey(RaftStatus.WARNING))),
+          gauge(
               "raft.membership.changing",
               "1 during a membership change, else 0",
               status ->

@@ -32,6 +32,10 @@ final class HostMeters {
               "raft.host.failed",
               "1 if this host as a whole has failed, else 0",
               s -> flag(s.state() == NodeState.FAILED)),
+          gauge(
+              "raft.host.warning",
+              "1 while this host advertises a warning, else 0",
+              s -> flag(s.attributes().containsKey(RaftStatus.WARNING))),
           gauge("raft.host.leaders", "Groups that this host leads", HostStatus::leaders),
           gauge("raft.host.replicas.max", "The limit groupsMax", s -> s.budget().groupsMax()),
           gauge(
@@ -82,6 +86,17 @@ final class HostMeters {
                       s.nodes().stream()
                           .anyMatch(n -> n.draining() && n.nodeId().equals(s.nodeId())))));
 
+  private static final List<Metric<LedGroups>> LED =
+      List.of(
+          gauge(
+              "raft.host.read.only",
+              "Groups in read-only mode that this host leads",
+              LedGroups::readOnly),
+          gauge(
+              "raft.host.fault.tolerance",
+              "The lowest raft.fault.tolerance of the groups that this host leads",
+              LedGroups::faultTolerance));
+
   private final MeterRegistry registry;
   private final Tags tags;
   private final List<Meter> fixed = new ArrayList<>();
@@ -94,6 +109,7 @@ final class HostMeters {
   /** The status of any replica, or null if none runs. */
   private volatile RaftStatus replica;
 
+  private volatile LedGroups led = LedGroups.NONE;
   private boolean removed;
 
   HostMeters(MeterRegistry registry, String clusterId, HostStatus first) {
@@ -128,6 +144,7 @@ final class HostMeters {
                       .sum());
       fixed.add(add(steps, tags.and("operation", kind.name())));
     }
+    LED.forEach(metric -> fixed.add(metric.register(registry, tags, this, meters -> meters.led)));
     Catalogue.RESOURCES.forEach(
         (resource, used) -> {
           Metric<HostStatus> ratio =
@@ -157,6 +174,10 @@ final class HostMeters {
   private double ofReplica(ToDoubleFunction<RaftStatus> value) {
     RaftStatus known = replica;
     return known == null ? Double.NaN : value.applyAsDouble(known);
+  }
+
+  void takeLed(LedGroups groups) {
+    led = groups;
   }
 
   void takeProcess(RaftStatus anyReplica) {

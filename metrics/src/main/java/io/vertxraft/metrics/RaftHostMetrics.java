@@ -102,7 +102,10 @@ public final class RaftHostMetrics {
               }
               meters.take(status);
               followGroups();
-              return sampleProcess();
+              return LedGroups.of(host, status.nodeId())
+                  .otherwise(LedGroups.NONE)
+                  .onSuccess(meters::takeLed)
+                  .compose(led -> sampleProcess());
             });
   }
 

@@ -8,8 +8,10 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.ext.healthchecks.Status;
+import io.vertxraft.GroupInfo;
 import io.vertxraft.GroupState;
 import io.vertxraft.NodeState;
+import io.vertxraft.RaftStatus;
 import io.vertxraft.impl.context.PausingClock;
 import java.util.List;
 import java.util.Map;
@@ -73,6 +75,40 @@ class HostMetricsTest {
     host.state = NodeState.STOPPED;
     metrics.refresh().await();
     assertThat(registry.getMeters()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "UP,     UP,       false, 1",
+    "UP,     UP,       true,  1",
+    "DOWN,   UP,       false, 0",
+    "UP,     STOPPING, false, 0",
+    "BEHIND, DOWN,     false, -1"
+  })
+  void the_worst_group_decides_the_fault_tolerance(
+      String n2, String n3, boolean readOnly, int tolerance) {
+    ScriptedHost host = new ScriptedHost(10);
+    List<String> voters = ScriptedHost.VOTERS;
+    Map<String, String> conditions = Map.of("n1", "UP", "n2", n2, "n3", n3);
+    host.quorums.put(
+        "g7", new GroupInfo.Quorum(List.of(voters), voters, conditions, false, true, readOnly));
+
+    bind(host, registry);
+
+    assertThat(value("raft.host.fault.tolerance")).isEqualTo(tolerance);
+    assertThat(value("raft.host.read.only")).isEqualTo(readOnly ? 1 : 0);
+  }
+
+  @Test
+  void an_advertised_warning_is_a_metric() {
+    ScriptedHost host = new ScriptedHost(1);
+    RaftHostMetrics metrics = bind(host, registry);
+    assertThat(value("raft.host.warning")).isZero();
+
+    host.attributes.put(RaftStatus.WARNING, "no TLS");
+    metrics.refresh().await();
+
+    assertThat(value("raft.host.warning")).isOne();
   }
 
   @Test

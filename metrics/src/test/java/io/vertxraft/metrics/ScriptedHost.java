@@ -19,6 +19,10 @@ import java.util.stream.IntStream;
 
 /** The host n1, whose status a test writes by hand. Its groups are g0, g1 and so on. */
 final class ScriptedHost {
+  static final List<String> VOTERS = List.of("n1", "n2", "n3");
+
+  final Map<String, GroupInfo.Quorum> quorums = new ConcurrentHashMap<>();
+  final Map<String, String> attributes = new ConcurrentHashMap<>();
   final Map<String, RaftNode> replicas = new ConcurrentHashMap<>();
   final Map<GroupState, Integer> states = new ConcurrentHashMap<>();
   volatile NodeState state = NodeState.RUNNING;
@@ -64,7 +68,7 @@ final class ScriptedHost {
         List.of(),
         List.of(),
         nodes,
-        Map.of());
+        attributes);
   }
 
   private GroupPage list(GroupFilter filter) {
@@ -73,7 +77,17 @@ final class ScriptedHost {
             .limit(filter.getLimit())
             .map(
                 id ->
-                    new GroupInfo(id, GroupState.QUIESCENT, "n1", 7, List.of(), List.of(), 0, null))
+                    new GroupInfo(
+                        id,
+                        GroupState.QUIESCENT,
+                        "n1",
+                        7,
+                        VOTERS,
+                        List.of(),
+                        0,
+                        null,
+                        VOTERS,
+                        quorums.get(id)))
             .toList();
     return new GroupPage(groups, null, replicas.size(), states, List.of());
   }
