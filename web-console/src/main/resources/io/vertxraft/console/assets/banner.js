@@ -43,26 +43,24 @@ export function bannerOf(kind, title, headline, lines, buttons) {
   ];
 }
 
+/** The server's verdict on a group or a cluster. */
+export function verdictOf({ title, severity, cause, effect, nextStep, writes }, lines, buttons) {
+  return bannerOf(kindOf(severity), title,
+    [h('b', {}, cause), effect && [' ', effect]],
+    [nextStep && h('p', { class: 'next' }, h('b', {}, 'Next step: '), nextStep), lines],
+    [writes === 'READ_ONLY' && h('span', { class: 'tag role' }, 'Read-only mode'), buttons]);
+}
+
 /**
- * The server's verdict.
+ * The banner of a group.
  *
  * @param meta the time and source of a frame that is not live, or null
  */
 export function verdictBanner(frame, meta, consoles, extraButton) {
-  const { state, title, severity, cause, effect, nextStep, writes } = frame.banner;
   const topic = topicOf(frame);
-  return bannerOf(kindOf(severity), title,
-    [h('b', {}, cause), effect && [' ', effect]],
-    [
-      nextStep && h('p', { class: 'next' }, h('b', {}, 'Next step: '), nextStep),
-      UNINFORMED.includes(state) && consoleLinks(consoles),
-      meta && h('p', { class: 'meta' }, meta),
-    ],
-    [
-      writes === 'READ_ONLY' && h('span', { class: 'tag role' }, 'Read-only mode'),
-      topic && h('a', { class: 'button', href: href({ tab: 'runbook', item: topic }) }, 'Runbook'),
-      extraButton,
-    ]);
+  return verdictOf(frame.banner,
+    [UNINFORMED.includes(frame.banner.state) && consoleLinks(consoles), meta && h('p', { class: 'meta' }, meta)],
+    [topic && h('a', { class: 'button', href: href({ tab: 'runbook', item: topic }) }, 'Runbook'), extraButton]);
 }
 
 const PHASES = { CATCHING_UP: 'Step 1 of 3: catch up', JOINT: 'Step 2 of 3: joint consensus', FINISHING: 'Step 3 of 3: finish' };
@@ -80,6 +78,7 @@ export function changeStrip({ text, phase, percent, cancellable }, cancelButton)
 
 /** Permanent warnings, such as open access: the serving member's own, and those that members advertise. */
 export function warningStrips(own, advertised) {
-  return [...own.map((text) => ({ text })), ...advertised].map(({ text, nodeIds = [] }) => h('p', { class: 'strip warning' },
+  const unshared = own.filter((text) => !advertised.some((warning) => warning.text.includes(text)));
+  return [...unshared.map((text) => ({ text })), ...advertised].map(({ text, nodeIds = [] }) => h('p', { class: 'strip warning' },
     sign('warning', 18), h('span', {}, h('b', {}, nodeIds.length > 0 ? `Warning (${nodeIds.join(', ')}): ` : 'Warning: '), text)));
 }

@@ -57,7 +57,7 @@ export const FORMS = {
   'read-only:off': {
     action: 'read-only',
     title: 'Leave read-only mode',
-    description: 'The group accepts writes again.',
+    description: 'All members accept writes again.',
     request: () => ({ enabled: false }),
   },
   'settings:one': {

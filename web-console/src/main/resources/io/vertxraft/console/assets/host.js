@@ -2,9 +2,9 @@
 
 import { auditCard } from './admin.js';
 import { get } from './api.js';
-import { sign, warningStrips } from './banner.js';
+import { bannerOf, kindOf, verdictOf, warningStrips } from './banner.js';
 import { byId, h, show, table, webAddress } from './dom.js';
-import { duration } from './format.js';
+import { count, duration } from './format.js';
 import { drawLink, drawUser } from './header.js';
 import { HostGroups } from './hostgroups.js';
 import { nodeItems, nodesCard, operationStrips } from './hostnodes.js';
@@ -14,12 +14,15 @@ import { when } from './time.js';
 
 const REFRESH_MS = 2000;
 const ROWS_MAX = 20;
-const HEALTH = { HEALTHY: ['Healthy', 'ok'], DEGRADED: ['Degraded', 'warning'], NO_LEADER: ['Groups unavailable', 'critical'] };
 const DANGEROUS = ['destroy-group', 'decommission', 'stop-replica'];
 
 function outagesCard(outages) {
   return [h('h2', {}, 'Node outages'), table('Outages, ongoing ones first', [['Start'], ['Duration', 'number'], ['Summary', 'wrap']],
     outages.map((outage) => ({ key: outage.id, cells: [when(outage.fromMs), duration(outage.durationMs), outage.headline] })))];
+}
+
+function upgradeNote({ finalizationsPending }) {
+  return finalizationsPending > 0 && h('p', { class: 'meta' }, `Groups whose upgrade awaits finalization: ${count(finalizationsPending)}`);
 }
 
 export class HostPage {
@@ -47,6 +50,7 @@ export class HostPage {
     show(byId('group'), document.createTextNode(`${capabilities.clusterId} via ${capabilities.nodeId}`));
     drawUser(capabilities.access);
     byId('host').hidden = false;
+    byId('host-banner').hidden = false;
     document.addEventListener('visibilitychange', () => this.read());
     setInterval(() => this.read(), REFRESH_MS);
   }
@@ -91,7 +95,7 @@ export class HostPage {
 
   draw() {
     const { newest, problem, capabilities } = this;
-    const [title, kind] = problem === null ? HEALTH[newest.health] : ['Disconnected', 'lost'];
+    const [title, kind] = problem === null ? [newest.banner.title, kindOf(newest.banner.severity)] : ['Disconnected', 'lost'];
     drawLink(problem === null ? 'live' : 'lost');
     document.body.classList.toggle('cut', problem !== null);
     document.title = `${title} · ${capabilities.clusterId} · Raft console`;
@@ -99,9 +103,10 @@ export class HostPage {
       byId('announce').textContent = title;
     }
     byId('host-banner').className = `banner ${kind}`;
-    show(byId('host-banner'), h('p', { class: 'banner-state' }, problem === null && sign(kind, 26), h('b', {}, title)),
-      h('p', { class: 'banner-text headline' }, problem ?? newest.headline));
-    show(byId('warnings'), warningStrips([...capabilities.access?.warnings ?? [], ...(newest?.alarms ?? []).map(({ text }) => text)], []));
+    show(byId('host-banner'), problem !== null ? bannerOf(kind, title, problem)
+      : verdictOf(newest.banner, upgradeNote(newest), newest.availability.readOnly > 0 && this.actions.button('read-only:off')));
+    const own = (newest?.access ?? capabilities.access)?.warnings ?? [];
+    show(byId('warnings'), warningStrips([...own, ...(newest?.alarms ?? []).map(({ text }) => text)], newest?.warnings ?? []));
     if (newest !== null) {
       show(byId('host-operations'), operationStrips(this));
       show(byId('host-nodes'), nodesCard(this));

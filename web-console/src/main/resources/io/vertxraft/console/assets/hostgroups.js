@@ -16,6 +16,9 @@ const STATES = {
   MOVING: ['Moving', 'ok'], ACTIVE: ['Active', 'ok'], QUIESCENT: ['Quiescent', 'ok'],
 };
 
+/** A filter among the states, although a group in any state can be read-only. */
+const READ_ONLY = 'READ_ONLY';
+
 const membersOf = (group) => [...group.voters, ...group.learners];
 
 export class HostGroups {
@@ -59,7 +62,7 @@ export class HostGroups {
     const first = (this.cursors.length - 1) * PAGE;
     const result = await get('groups', {
       search: byId('host-search').value.trim(), node: byId('host-node').value, sort: byId('host-sort').value,
-      state: this.state, after: this.cursors.at(-1), limit: PAGE,
+      ...this.state === READ_ONLY ? { readOnly: true } : { state: this.state }, after: this.cursors.at(-1), limit: PAGE,
     }).then((answer) => ({ answer: { ...answer, first }, problem: null }), (problem) => ({ problem: problem.message }));
     if (number === this.requests) {
       Object.assign(this, result, { isTurning: false });
@@ -114,8 +117,10 @@ export class HostGroups {
     const button = (state, ...content) => h('button', {
       class: 'button', type: 'button', 'data-key': state || 'all', 'data-act': 'host-state', 'data-state': state,
       'aria-pressed': String(state === this.state) }, content);
+    const readOnly = this.page.newest?.availability.readOnly ?? 0;
     show(byId('host-states'), button('', `All ${count(total)}`), Object.entries(STATES).map(([state, [word, kind]]) =>
-      button(state, states[state] > 0 && sign(kind, 14), `${word} ${count(states[state])}`)));
+      button(state, states[state] > 0 && sign(kind, 14), `${word} ${count(states[state])}`)),
+    (readOnly > 0 || this.state === READ_ONLY) && button(READ_ONLY, `Read-only ${count(readOnly)}`));
     show(byId('host-node'), h('option', { value: '' }, 'Any'),
       (this.page.newest?.nodes ?? []).map(({ nodeId }) => h('option', { value: nodeId, 'data-key': nodeId }, nodeId)));
   }

@@ -23,7 +23,7 @@ function row(page, node, canAct) {
   return {
     key: nodeId,
     cells: [
-      url ? h('a', { href: url }, nodeId) : nodeId, status(node), node.address, count(node.replicas), count(node.leaders),
+      url ? h('a', { href: url }, nodeId) : nodeId, status(node), node.address, count(node.replicas), node.up ? count(node.leaders) : '–',
       budget ? `${bytes(budget.proposalBytes + budget.cacheBytes)} of ${bytes(budget.memoryBytesMax)}` : '–',
       nodeId === page.capabilities.nodeId ? 'this node' : contact,
       ...canAct ? [menuButton(`Actions for node ${nodeId}`, { 'data-act': 'host-node-menu', 'data-node': nodeId })] : [],
@@ -37,7 +37,8 @@ export function nodesCard(page) {
   const nodes = page.newest.nodes.toSorted((a, b) => Number(a.up) - Number(b.up));
   return [
     h('div', { class: 'card-head' }, h('h2', {}, 'Nodes'),
-      page.newest.finalizationsPending > 0 && page.actions.button('finalize-upgrade'), page.actions.button('rebalance')),
+      page.newest.finalizationsPending > 0 && page.actions.button('finalize-upgrade'), page.actions.button('rebalance'),
+      page.actions.button('read-only:on')),
     table('Node list', canAct ? [...COLUMNS, ['Actions', 'row-menu']] : COLUMNS, nodes.map((node) => row(page, node, canAct))),
   ];
 }

@@ -57,6 +57,24 @@ class HostTest {
   }
 
   @Test
+  void theBannerNamesTheNextStepAndReadOnlyGroupsCanBeListed(Visitor visitor, PageServer server) {
+    host.readOnly.addAll(List.of("g00007", "g00008"));
+    open(visitor, server, "host-read-only");
+    assertThat(visitor.at("#host-banner")).containsText("Next step: Start n4");
+    assertThat(visitor.at("#host-banner")).containsText("2 of 10,000 groups can be read, but not");
+    assertThat(visitor.at("#host-nodes [data-key=n4] > :nth-child(5)")).hasText("–");
+
+    visitor.at("#host-states [data-state=READ_ONLY]").click();
+    assertThat(visitor.at("#host-place")).hasText("1 to 2 of 2");
+    visitor.photographs("host-read-only");
+    visitor.at("#host-banner [data-action='read-only:off']").click();
+    visitor.at("#action-confirm").click();
+
+    assertThat(visitor.at("#action-outcome")).containsText("Done: all groups accept writes");
+    Assertions.assertThat(host.changes).containsExactly("setReadOnly[false]");
+  }
+
+  @Test
   void aGroupIsDestroyedAndANodeDrainedWithTheKeyboard(Visitor visitor, PageServer server) {
     open(visitor, server, "host-actions");
     Keyboard keys = visitor.page().keyboard();
