@@ -67,7 +67,7 @@ abstract class HttpStory {
             await(HttpSecurity.open(vertx, port, () -> {})),
             new MemberBackend(node),
             new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
-    verticle.overloadHandler(
+    verticle.warningHandler(
         warnings -> node.advertise(RaftStatus.WARNING, String.join(" ", warnings)));
     await(vertx.deployVerticle(verticle));
     http = new Http(verticle.port());
