@@ -10,7 +10,7 @@ import java.util.List;
 enum InjectedBug {
   DEADLINE_FROM_THE_ANSWER(
       Rule.EXCLUSION,
-      20,
+      28,
       edit("client.SessionDeadline", "proven = sending;", "proven = Sending.now(scheduler);")),
 
   TIMEOUT_DECIDED_BY_THE_CLIENT(
@@ -36,7 +36,7 @@ enum InjectedBug {
 
   NO_RESYNC_AFTER_A_SNAPSHOT(
       Rule.VIEW,
-      22,
+      23,
       edit(
           "coordination.impl.state.CoordinationStateMachine",
           "events.reset(reader.lastIndex());",
@@ -69,11 +69,11 @@ enum InjectedBug {
       edit("coordination.impl.state.Revisions", "IndexGap.counterFloor(op.wallMs())", "0")),
 
   SESSION_CLOSES_UNDER_A_LOCK(
-      Rule.STOP, 8, edit("coordination.impl.client.Locks", "holders.put(work, grant);", "")),
+      Rule.STOP, 20, edit("coordination.impl.client.Locks", "holders.put(work, grant);", "")),
 
   INTERRUPTED_RUN_COUNTS_AS_FAILED(
       Rule.STOP,
-      1,
+      2,
       edit(
           "coordination.impl.client.ClaimedRun",
           "stoppedAs != null || task.isStopping()",
