@@ -79,6 +79,23 @@ enum InjectedBug {
           "stoppedAs != null || task.isStopping()",
           "task.isStopping()")),
 
+  /** The sequence stays legal, so only the comparison with the grants finds this. */
+  LISTENER_MISSES_A_SUSPENSION(
+      Rule.LISTENER,
+      1,
+      edit(
+          "coordination.impl.client.StateTracker",
+          "state = next;",
+          "if (next == ConnectionState.SUSPENDED || next == state) { return; } state = next;")),
+
+  LISTENER_MISSES_A_RESUMPTION(
+      Rule.LISTENER,
+      1,
+      edit(
+          "coordination.impl.client.StateTracker",
+          "@Override\n  public void resumed()",
+          "void unused()")),
+
   /** The TTLs are static, so that replicas still agree after one has loaded a snapshot. */
   TTL_RESTARTS_WITH_EACH_LEADER(
       Rule.TTL,

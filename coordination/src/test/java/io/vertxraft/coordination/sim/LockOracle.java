@@ -120,6 +120,7 @@ final class LockOracle {
 
   /** Notes that a client starts to act on a grant. */
   void delivered(SimClient client, String resource, Grant grant) {
+    client.oracles.listeners.delivered(client, grant);
     Trust last = delivered.put(resource, new Trust(client, resource, grant));
     run.check(
         grant.isValid() && new Owner(client.id, grant.token()).equals(owners.get(resource)),

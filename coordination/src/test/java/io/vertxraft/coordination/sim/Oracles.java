@@ -14,6 +14,7 @@ import java.util.function.BooleanSupplier;
 final class Oracles {
   final Replay replay;
   final SessionOracle sessions;
+  final ListenerOracle listeners;
   final LockOracle locks;
   final MapOracle maps;
   final JobOracle jobs;
@@ -27,6 +28,7 @@ final class Oracles {
     this.run = run;
     replay = new Replay(run);
     sessions = new SessionOracle(run);
+    listeners = new ListenerOracle(run);
     locks = new LockOracle(run, replay, sessions);
     maps = new MapOracle(run, replay);
     jobs = new JobOracle(run);
@@ -45,6 +47,7 @@ final class Oracles {
     return run.cluster.runUntil(
         () -> {
           locks.afterStep();
+          listeners.afterStep();
           return condition.getAsBoolean();
         },
         limitMs);

@@ -8,6 +8,8 @@ enum Rule {
   TIMEOUT,
   /** No session ends whose keep-alives arrive. */
   SESSION,
+  /** A state listener sees a legal sequence, which agrees with the validity of the grants. */
+  LISTENER,
   /** A watcher's view is the state at its revision. */
   VIEW,
   /** No registration is left after its removal. */

@@ -67,6 +67,7 @@ final class SimClient {
     scheduler.execute(
         () -> {
           client.addListener(new Observer());
+          oracles.listeners.listen(this);
           client.start();
           LockUser locks = new LockUser(this);
           repeat(250, locks::round);
