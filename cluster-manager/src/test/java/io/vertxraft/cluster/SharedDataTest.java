@@ -82,7 +82,21 @@ class SharedDataTest extends ClusterTestBase {
     assertThatThrownBy(() -> await(same.remove("tea")))
         .hasMessageStartingWith("map 'prices' was changed, but");
     assertThat(await(same.size())).isZero();
-    await(same.put(new Price(1), "a key need not be read"));
+  }
+
+  @Test
+  void anUnlistedKeyWorksUntilTheKeysAreListed() {
+    AsyncMap<Price, String> map = await(node().vertx.sharedData().getAsyncMap("byPrice"));
+    await(map.put(new Price(1), "tea"));
+
+    assertThat(await(map.get(new Price(1)))).isEqualTo("tea");
+    assertThat(await(map.values())).containsExactly("tea");
+    for (Future<?> listing : List.of(map.keys(), map.entries())) {
+      assertThatThrownBy(() -> await(listing))
+          .hasMessage(
+              "map 'byPrice' has an unreadable key: class %s may not be read: add it to serializableClasses",
+              Price.class.getName());
+    }
   }
 
   @Test

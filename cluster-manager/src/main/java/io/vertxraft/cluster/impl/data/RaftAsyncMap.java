@@ -83,9 +83,17 @@ public final class RaftAsyncMap<K, V> implements AsyncMap<K, V> {
     return () -> Condition.equalTo(codec.encode(value));
   }
 
+  /** Only listings decode keys, so a write accepts a key that fails here. */
   @SuppressWarnings("unchecked")
   private K key(Bytes bytes) {
-    return (K) codec.decode(bytes);
+    try {
+      return (K) codec.decode(bytes);
+    } catch (CoordinationException e) {
+      throw new CoordinationException(
+          CoordinationException.Reason.INVALID,
+          format("map '%s' has an unreadable key: %s", name, e.getMessage()),
+          e);
+    }
   }
 
   @SuppressWarnings("unchecked")
