@@ -18,6 +18,10 @@ import java.util.List;
  * the last problem, and whether another group has taken the place of the pinned one.
  */
 final class Connection implements ClientChannel {
+  /** Replaces the voter's rejection, which suits a client that never changes its group. */
+  static final String OTHER_GROUP =
+      "another group has answered: either the voters' data was deleted or restored, or members lists the wrong voters";
+
   private static final String READ_ONLY = RaftException.Rejected.Reason.READ_ONLY.name();
 
   private final RaftScheduler scheduler;
@@ -47,6 +51,9 @@ final class Connection implements ClientChannel {
 
   /** Returns why the last request was not served, or null if it was. */
   String problem() {
+    if (foreign) {
+      return OTHER_GROUP + "; the node joins that group after sessionTimeoutMs";
+    }
     return check.isLost() ? HistoryCheck.LOSS : problem;
   }
 

@@ -304,7 +304,7 @@ final class SessionKeeper implements HistoryCheck.Results {
       // The group has forgotten the grants of other nodes, which stay valid up to their deadlines.
       reconnect(HISTORY_LOST, settings.sessionTimeoutMs());
     } else if (connection.isReplaced(settings.sessionTimeoutMs())) {
-      reconnect(HISTORY_LOST, 0);
+      reconnect(Connection.OTHER_GROUP, 0);
     }
     long remainingMs = checkDeadline();
     long now = scheduler.nanoTime();

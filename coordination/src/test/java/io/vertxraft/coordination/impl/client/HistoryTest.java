@@ -120,4 +120,14 @@ class HistoryTest {
 
     assertThat(group.await(next).token()).isGreaterThan(held.token());
   }
+
+  @Test
+  void aNodeThatMeetsAnotherGroupNamesBothCauses() {
+    SimGroup.Node a = group.join("a");
+
+    group.recreate();
+    group.until(a.client::isSuspended);
+
+    assertThat(a.client.problem()).contains("data was deleted", "members lists the wrong voters");
+  }
 }
