@@ -57,6 +57,9 @@ public final class JobRunner implements ClientListener, Activity {
   /** The due time up to which the group had settled the job before it lost its history. */
   private long forgottenMs = -1;
 
+  /** Whether the group has answered a claim, and so has seen this node's schedule. */
+  private boolean announced;
+
   private boolean claiming;
 
   /** Whether a run may have been requested, interrupted or ended since the last claim was sent. */
@@ -105,7 +108,8 @@ public final class JobRunner implements ClientListener, Activity {
     RaftSession session = client.session();
     Op.Claim claim = new Op.Claim(job.name(), dueMs, job.atMostOnce(), catchUp);
     client
-        .submit(isFormat0 ? claim : new Op.StartRun(claim, job.scheduleText()))
+        .submit(
+            isFormat0 ? claim : new Op.StartRun(claim, job.scheduleText(), catchUp || !announced))
         .onComplete(
             (reply, cause) -> {
               claiming = false;
@@ -125,6 +129,7 @@ public final class JobRunner implements ClientListener, Activity {
   }
 
   private void answered(long dueMs, Reply reply) {
+    announced = true;
     if (reply.status() != Reply.Status.GRANTED) {
       if (reply.bytes() != null && dueMs <= scheduledMs && isDue(reply.bytes().text(), dueMs)) {
         // The former schedule had this time too, so it is a missed run.

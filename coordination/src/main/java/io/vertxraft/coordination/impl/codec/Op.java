@@ -84,7 +84,9 @@ public sealed interface Op {
       case 22 -> new ForgetCluster(in.text());
       case 23 ->
           new StartRun(
-              new Claim(in.text(), in.upTo(Long.MAX_VALUE), in.flag(), in.flag()), in.text());
+              new Claim(in.text(), in.upTo(Long.MAX_VALUE), in.flag(), in.flag()),
+              in.text(),
+              in.flag());
       case 24 ->
           new FinishRun(
               in.text(),
@@ -438,12 +440,13 @@ public sealed interface Op {
    * @param claim its due time is 0 if the node knows of no run that is due
    * @param schedule if it differs from the stored one, the job catches up as little as a new one.
    *     If that skips a time, UNMET has the former schedule as its bytes
+   * @param first whether the node has just started the job; later claims replace no schedule
    */
-  record StartRun(Claim claim, String schedule) implements OfFormat1 {
+  record StartRun(Claim claim, String schedule, boolean first) implements OfFormat1 {
     @Override
     public void write(Out out) {
       out.u8(23).text(claim.job).number(claim.dueMs).flag(claim.atMostOnce).flag(claim.catchUp);
-      out.text(schedule);
+      out.text(schedule).flag(first);
     }
 
     @Override

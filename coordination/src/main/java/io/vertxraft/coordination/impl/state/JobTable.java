@@ -105,10 +105,10 @@ final class JobTable {
    */
   private Item.Job reschedule(Key key, Item.Job job, Op.StartRun op) {
     String stored = job.details().schedule();
-    if (stored.equals(op.schedule()) || (!stored.isEmpty() && !op.claim().catchUp())) {
+    if (stored.equals(op.schedule()) || (!stored.isEmpty() && !op.first())) {
       return job;
     }
-    long startMs = stored.isEmpty() ? 0 : op.claim().dueMs();
+    long startMs = !stored.isEmpty() && op.claim().catchUp() ? op.claim().dueMs() : 0;
     Item.Job changed = job.with(job.details().withSchedule(op.schedule(), startMs));
     store.nextRevision();
     store.put(key, changed);

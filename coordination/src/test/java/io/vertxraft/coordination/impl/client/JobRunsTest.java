@@ -36,7 +36,10 @@ class JobRunsTest {
   private JobRunner runner;
 
   private SimGroup.Node schedule(String name, String cron) {
-    SimGroup.Node node = group.join(name);
+    return schedule(group.join(name), cron);
+  }
+
+  private SimGroup.Node schedule(SimGroup.Node node, String cron) {
     JobSettings job =
         new JobSettings(
             "j",
@@ -281,5 +284,18 @@ class JobRunsTest {
     schedule("c", "0 2 * * * *");
 
     assertThat(call(1).second).isEqualTo(120);
+  }
+
+  @Test
+  void aNodeThatConnectsAfterItsFirstDueTimeStoresItsSchedule() {
+    group.await(schedule("a", "0 0 * * * *").on(CoordinationClient::close));
+    SimGroup.Node late = group.launch("b");
+    late.requestsLost = true;
+    schedule(late, "* * * * * *");
+    group.run(2_000);
+    late.requestsLost = false;
+    call(0).succeed();
+
+    assertThat(group.read(new Query.Runs(null, "j")).get(0).schedule()).startsWith("* * * * * *");
   }
 }

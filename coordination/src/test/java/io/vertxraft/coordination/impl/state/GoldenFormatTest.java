@@ -182,7 +182,7 @@ class GoldenFormatTest {
             JobOutcome.ENDED,
             JobOutcome.SKIPPED,
             JobOutcome.INTERRUPTED)) {
-      apply(4, new Op.StartRun(new Op.Claim("k", ++dueMs, false, false), "first"));
+      apply(4, new Op.StartRun(new Op.Claim("k", ++dueMs, false, false), "first", false));
       apply(
           4,
           new Op.FinishRun(
@@ -191,7 +191,7 @@ class GoldenFormatTest {
     apply(
         4,
         new Op.RequestRun("c", "k", 77),
-        new Op.StartRun(new Op.Claim("k", 50, true, true), "second"),
+        new Op.StartRun(new Op.Claim("k", 50, true, true), "second", true),
         new Op.EndRun("c", "k", 0),
         new Op.RequestRun("c", "k", 88));
   }
