@@ -282,10 +282,18 @@ final class Store {
     } else if (key.table() == Key.Table.GARBAGE) {
       garbage.remove(key);
     }
-    if (key.table().isData() && !key.name().equals(Protocol.HA_INFO)) {
+    if (key.table().isData() && !isOfHaInfo(key)) {
       dataBytes.merge(key.cluster(), more, (sum, added) -> sum + added == 0 ? null : sum + added);
     } else {
       controlBytes += more;
     }
+  }
+
+  private static boolean isOfHaInfo(Key key) {
+    return switch (key.table()) {
+      case MAP -> key.name().equals(Protocol.HA_INFO);
+      case ENTRY, LATER_ENTRY -> Generations.mapOf(key).equals(Protocol.HA_INFO);
+      default -> false;
+    };
   }
 }

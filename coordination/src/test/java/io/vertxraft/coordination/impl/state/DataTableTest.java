@@ -151,4 +151,17 @@ class DataTableTest {
     assertThat(fill(Protocol.HA_INFO)).contains("stateBytesMax");
     assertThat(entries(Protocol.HA_INFO)).hasSizeBetween(25, 40);
   }
+
+  @Test
+  void theMapOfVertxHaStaysWithinTheReserveAfterASlicedClear() {
+    replica.apply(0, new Op.SetLimits(new Limits(400_000, 0)));
+    fill(Protocol.HA_INFO);
+    replica.apply(1, new Op.Clear(Protocol.HA_INFO));
+    replica.apply(
+        1, new Op.Put(Protocol.HA_INFO, Bytes.EMPTY, Bytes.EMPTY, 0, Condition.ALWAYS, false));
+    fill("m");
+
+    assertThat(fill(Protocol.HA_INFO)).contains("stateBytesMax");
+    assertThat(replica.summary().stateBytes()).isLessThan(460_000);
+  }
 }
