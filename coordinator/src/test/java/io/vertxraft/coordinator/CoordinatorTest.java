@@ -15,6 +15,7 @@ import io.vertxraft.coordination.Coordination;
 import io.vertxraft.coordination.CoordinationLock;
 import io.vertxraft.coordination.CoordinationMap;
 import io.vertxraft.coordination.CoordinationOptions;
+import io.vertxraft.coordination.PutOptions;
 import io.vertxraft.examples.harness.Await;
 import io.vertxraft.server.impl.RaftServer;
 import io.vertxraft.server.impl.ServerMain;
@@ -241,5 +242,23 @@ class CoordinatorTest {
     eventually(() -> succeeds("runs", "--filter", "export"), "RUNNING +web-1");
     succeeds("end-run", "export");
     eventually(() -> succeeds("runs", "--filter", "export"), "ENDED +web-1");
+  }
+
+  @Test
+  void anEphemeralEntryIsShownWithItsOwner() throws Exception {
+    CoordinationOptions options =
+        new CoordinationOptions().setMembers(List.of(voter)).setNodeName("owner");
+    Coordination owner = Coordination.create(vertx, options);
+    CoordinationMap<String, String> map = owner.map("services", Codec.string(), Codec.string());
+    map.put("own", "a", new PutOptions().setEphemeral(true)).await();
+    map.put("lasting", "b").await();
+
+    assertThat(succeeds("entry", "services", "own"))
+        .contains("ends with the session of node 'owner'");
+    assertThat(succeeds("entry", "services", "lasting")).doesNotContain("session");
+    assertThat(succeeds("nodes")).containsPattern("owner .* default +1 +services");
+    map.clear().await();
+    assertThat(succeeds("nodes")).doesNotContain("services");
+    owner.close().await();
   }
 }

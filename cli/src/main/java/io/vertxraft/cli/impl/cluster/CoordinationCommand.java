@@ -67,7 +67,8 @@ public final class CoordinationCommand implements Runnable {
 
   @Command(
       name = "nodes",
-      description = "Lists the application processes that have a session.",
+      description =
+          "Lists the application processes that have a session, and their ephemeral entries.",
       mixinStandardHelpOptions = true)
   static final class Nodes extends Listing {}
 

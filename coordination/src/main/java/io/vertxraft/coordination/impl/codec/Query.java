@@ -47,6 +47,8 @@ public sealed interface Query<T> {
       case 13 -> new Counters(in.optionalText());
       case 14 -> new Quotas(in.optionalText());
       case 15 -> new Runs(in.optionalText(), in.optionalText());
+      case 16 -> new Owners();
+      case 17 -> new Inspect(new Get(in.text(), in.text(), in.bytes()));
       default -> throw in.malformed("unknown query " + kind);
     };
   }
@@ -281,6 +283,32 @@ public sealed interface Query<T> {
     @Override
     public Views.Runs readItem(In in) {
       return Views.Runs.read(in);
+    }
+  }
+
+  /** The nodes of all clusters, with the entries that end with their sessions. */
+  record Owners() implements Query<Views.Owner> {
+    @Override
+    public void write(Out out) {
+      out.u8(16);
+    }
+
+    @Override
+    public Views.Owner readItem(In in) {
+      return Views.Owner.read(in);
+    }
+  }
+
+  /** Like {@link Get}, with the entry's owner. */
+  record Inspect(Get get) implements Query<Views.OwnedEntry> {
+    @Override
+    public void write(Out out) {
+      out.u8(17).text(get.cluster()).text(get.map()).bytes(get.key());
+    }
+
+    @Override
+    public Views.OwnedEntry readItem(In in) {
+      return Views.OwnedEntry.read(in);
     }
   }
 }

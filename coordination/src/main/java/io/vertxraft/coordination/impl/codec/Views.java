@@ -255,4 +255,38 @@ public final class Views {
           in.text(), in.text(), in.text(), in.number(), in.list(Protocol.JOB_RUNS_MAX, Run::read));
     }
   }
+
+  /**
+   * A node, and the number of entries that end with its session.
+   *
+   * @param maps the first {@link #MAPS_MAX} of the maps that have such entries
+   */
+  public record Owner(Node node, long entries, List<String> maps) {
+    public static final int MAPS_MAX = 10;
+
+    public void write(Out out) {
+      node.write(out);
+      out.number(entries).list(maps, (map, same) -> same.text(map));
+    }
+
+    static Owner read(In in) {
+      return new Owner(Node.read(in), in.number(), in.list(MAPS_MAX, In::text));
+    }
+  }
+
+  /**
+   * An entry of a map.
+   *
+   * @param nodeName the node with whose session it ends, or null
+   */
+  public record OwnedEntry(Entry entry, String nodeName) {
+    public void write(Out out) {
+      entry.write(out);
+      out.optionalText(nodeName);
+    }
+
+    static OwnedEntry read(In in) {
+      return new OwnedEntry(Entry.read(in), in.optionalText());
+    }
+  }
 }

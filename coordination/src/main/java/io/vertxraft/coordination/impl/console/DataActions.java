@@ -19,6 +19,7 @@ import io.vertxraft.coordination.impl.codec.Bytes;
 import io.vertxraft.coordination.impl.codec.Page;
 import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.codec.Reply;
+import io.vertxraft.coordination.impl.codec.Views;
 import io.vertxraft.coordination.impl.console.StateActions.Action;
 import java.util.HexFormat;
 import java.util.List;
@@ -65,7 +66,7 @@ final class DataActions {
       new ShowEntry(
           "entry",
           "Show entry",
-          "Previews the version and the start of the value of one entry.",
+          "Previews the version, the owner and the start of the value of one entry.",
           List.of(
               NAME,
               parameter(
@@ -131,16 +132,21 @@ final class DataActions {
     return group(call)
         .read(
             Consistency.LINEARIZABLE,
-            new Query.Get(call.text("cluster"), call.text("name"), encoded),
+            new Query.Inspect(new Query.Get(call.text("cluster"), call.text("name"), encoded)),
             null)
         .map(Page::first)
-        .map(
-            entry ->
-                entry == null
-                    ? "There is no entry with this key."
-                    : format(
-                        "Version %d, %d bytes: %s",
-                        entry.version(), entry.value().length(), shown(entry.value())));
+        .map(found -> found == null ? "There is no entry with this key." : describe(found));
+  }
+
+  private static String describe(Views.OwnedEntry found) {
+    Views.Entry entry = found.entry();
+    String owner =
+        found.nodeName() == null
+            ? ""
+            : format(", ends with the session of node '%s'", found.nodeName());
+    return format(
+        "Version %d%s, %d bytes: %s",
+        entry.version(), owner, entry.value().length(), shown(entry.value()));
   }
 
   private static String shown(Bytes value) {

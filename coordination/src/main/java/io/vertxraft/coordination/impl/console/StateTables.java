@@ -64,24 +64,32 @@ public final class StateTables {
     return new StateTable<>(
         "nodes",
         "Nodes",
-        "The application processes that have a session.",
-        new Query.Nodes(null, null),
+        "The application processes that have a session, and the map entries that end with it.",
+        new Query.Owners(),
         List.of(
             text("name", "Name"),
             text("nodeId", "Node id"),
             text("kind", "Kind"),
             text("session", "Session"),
             duration("connectedMs", "Connected for"),
-            CLUSTER),
+            CLUSTER,
+            number("ephemeralEntries", "Ephemeral entries"),
+            text("ephemeralMaps", "In maps")),
         one(
-            (Views.Node node, Long nowMs) ->
-                new JsonObject()
-                    .put("name", node.nodeName())
-                    .put("nodeId", node.nodeId())
-                    .put("kind", node.clustered() ? "clustered Vert.x" : "client")
-                    .put("session", Long.toString(node.sessionId()))
-                    .put("connectedMs", nowMs - node.sinceMs())
-                    .put("cluster", node.cluster())),
+            (Views.Owner owner, Long nowMs) -> {
+              Views.Node node = owner.node();
+              return new JsonObject()
+                  .put("name", node.nodeName())
+                  .put("nodeId", node.nodeId())
+                  .put("kind", node.clustered() ? "clustered Vert.x" : "client")
+                  .put("session", Long.toString(node.sessionId()))
+                  .put("connectedMs", nowMs - node.sinceMs())
+                  .put("cluster", node.cluster())
+                  .put("ephemeralEntries", owner.entries())
+                  .put(
+                      "ephemeralMaps",
+                      owner.maps().isEmpty() ? null : String.join(", ", owner.maps()));
+            }),
         List.of(),
         List.of());
   }

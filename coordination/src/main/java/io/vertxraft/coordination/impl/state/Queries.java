@@ -10,6 +10,8 @@ import io.vertxraft.coordination.impl.codec.Protocol;
 import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.codec.Views;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /** Answers queries in pages. A cursor is the encoded key of the last item of the previous page. */
@@ -38,8 +40,9 @@ final class Queries {
     Out out = new Out();
     Bytes next = null;
     if (query instanceof Query.Get get) {
-      entry(
-          new Generations(store).entries(get.cluster(), get.map()).withSub(get.key()), false, out);
+      entry(keyOf(get), false, out);
+    } else if (query instanceof Query.Inspect inspect) {
+      ownedEntry(keyOf(inspect.get()), out);
     } else if (query instanceof Query.Counter counter) {
       out.number(store.number(Key.of(counter.cluster(), Key.Table.COUNTER, counter.name())));
     } else if (query instanceof Query.History history) {
@@ -86,6 +89,8 @@ final class Queries {
     } else if (query instanceof Query.Nodes nodes) {
       Range range = Range.of(nodes.cluster(), Key.Table.NODE, nodes.nodeId());
       return page(range, after, out, key -> store.get(key, Item.Node.class).view(key).write(out));
+    } else if (query instanceof Query.Owners) {
+      return page(Range.of(null, Key.Table.NODE, null), after, out, key -> owner(key).write(out));
     } else if (query instanceof Query.Holders holders) {
       Range range = Range.of(holders.cluster(), Key.Table.LOCK, holders.name());
       return page(range, after, out, key -> holder(key).write(out));
@@ -178,6 +183,42 @@ final class Queries {
       new Views.Entry(key.sub(), keyOnly ? Bytes.EMPTY : entry.value(), entry.revision())
           .write(out);
     }
+  }
+
+  private Key keyOf(Query.Get get) {
+    return new Generations(store).entries(get.cluster(), get.map()).withSub(get.key());
+  }
+
+  private void ownedEntry(Key key, Out out) {
+    Item.Entry entry = store.get(key, Item.Entry.class);
+    if (entry != null) {
+      new Views.OwnedEntry(
+              new Views.Entry(key.sub(), entry.value(), entry.revision()), nodeName(entry))
+          .write(out);
+    }
+  }
+
+  private Views.Owner owner(Key key) {
+    Item.Node node = store.get(key, Item.Node.class);
+    Set<String> maps = new TreeSet<>();
+    long entries = 0;
+    Key current = null;
+    for (Key owned : store.session(node.sessionId()).others) {
+      if (owned.table() != Key.Table.ENTRY && owned.table() != Key.Table.LATER_ENTRY) {
+        continue;
+      }
+      String map = Generations.mapOf(owned);
+      if (current == null || !map.equals(Generations.mapOf(current))) {
+        current = new Generations(store).entries(key.cluster(), map);
+      }
+      // The entries of a cleared generation are still stored.
+      if (owned.isBelow(current)) {
+        entries++;
+        maps.add(map);
+      }
+    }
+    return new Views.Owner(
+        node.view(key), entries, maps.stream().limit(Views.Owner.MAPS_MAX).toList());
   }
 
   private Views.Subscriber subscriber(Key key) {

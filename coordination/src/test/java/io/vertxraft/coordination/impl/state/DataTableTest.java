@@ -164,4 +164,17 @@ class DataTableTest {
     assertThat(fill(Protocol.HA_INFO)).contains("stateBytesMax");
     assertThat(replica.summary().stateBytes()).isLessThan(460_000);
   }
+
+  @Test
+  void aNodeOwnsNoEntryOfAClearedGeneration() {
+    for (int i = 0; i < 3 * Generations.SLICE_ENTRIES; i++) {
+      replica.apply(1, ephemeral(put("m", i, 0)));
+    }
+    replica.apply(1, new Op.Clear("m"));
+    replica.apply(1, ephemeral(put("m", 0, 0)));
+
+    assertThat(replica.read(new Query.Owners()))
+        .extracting(Views.Owner::entries)
+        .containsExactly(1L, 0L);
+  }
 }

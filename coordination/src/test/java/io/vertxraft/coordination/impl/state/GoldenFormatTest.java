@@ -231,6 +231,8 @@ class GoldenFormatTest {
             new Query.History(4_000),
             new Query.Counters(null),
             new Query.Quotas("c"),
+            new Query.Owners(),
+            new Query.Inspect(new Query.Get("c", "own", KEY)),
             new Query.Entries("c", Protocol.LEADERS, Protocol.leaderKey("e"), false),
             new Query.Entries("c", "l", Bytes.EMPTY, false),
             new Query.Jobs(null, null),
