@@ -10,7 +10,7 @@ import java.util.List;
 enum InjectedBug {
   DEADLINE_FROM_THE_ANSWER(
       Rule.EXCLUSION,
-      20,
+      28,
       edit("client.SessionDeadline", "proven = sending;", "proven = Sending.now(scheduler);")),
 
   TIMEOUT_DECIDED_BY_THE_CLIENT(
@@ -36,7 +36,7 @@ enum InjectedBug {
 
   NO_RESYNC_AFTER_A_SNAPSHOT(
       Rule.VIEW,
-      22,
+      23,
       edit(
           "coordination.impl.state.CoordinationStateMachine",
           "events.reset(reader.lastIndex());",
@@ -69,15 +69,32 @@ enum InjectedBug {
       edit("coordination.impl.state.Revisions", "IndexGap.counterFloor(op.wallMs())", "0")),
 
   SESSION_CLOSES_UNDER_A_LOCK(
-      Rule.STOP, 8, edit("coordination.impl.client.Locks", "holders.put(work, grant);", "")),
+      Rule.STOP, 20, edit("coordination.impl.client.Locks", "holders.put(work, grant);", "")),
 
   INTERRUPTED_RUN_COUNTS_AS_FAILED(
       Rule.STOP,
-      1,
+      2,
       edit(
           "coordination.impl.client.ClaimedRun",
           "stoppedAs != null || task.isStopping()",
           "task.isStopping()")),
+
+  /** The sequence stays legal, so only the comparison with the grants finds this. */
+  LISTENER_MISSES_A_SUSPENSION(
+      Rule.LISTENER,
+      1,
+      edit(
+          "coordination.impl.client.StateTracker",
+          "state = next;",
+          "if (next == ConnectionState.SUSPENDED || next == state) { return; } state = next;")),
+
+  LISTENER_MISSES_A_RESUMPTION(
+      Rule.LISTENER,
+      1,
+      edit(
+          "coordination.impl.client.StateTracker",
+          "@Override\n  public void resumed()",
+          "void unused()")),
 
   /** The TTLs are static, so that replicas still agree after one has loaded a snapshot. */
   TTL_RESTARTS_WITH_EACH_LEADER(

@@ -151,4 +151,30 @@ class DataTableTest {
     assertThat(fill(Protocol.HA_INFO)).contains("stateBytesMax");
     assertThat(entries(Protocol.HA_INFO)).hasSizeBetween(25, 40);
   }
+
+  @Test
+  void theMapOfVertxHaStaysWithinTheReserveAfterASlicedClear() {
+    replica.apply(0, new Op.SetLimits(new Limits(400_000, 0)));
+    fill(Protocol.HA_INFO);
+    replica.apply(1, new Op.Clear(Protocol.HA_INFO));
+    replica.apply(
+        1, new Op.Put(Protocol.HA_INFO, Bytes.EMPTY, Bytes.EMPTY, 0, Condition.ALWAYS, false));
+    fill("m");
+
+    assertThat(fill(Protocol.HA_INFO)).contains("stateBytesMax");
+    assertThat(replica.summary().stateBytes()).isLessThan(460_000);
+  }
+
+  @Test
+  void aNodeOwnsNoEntryOfAClearedGeneration() {
+    for (int i = 0; i < 3 * Generations.SLICE_ENTRIES; i++) {
+      replica.apply(1, ephemeral(put("m", i, 0)));
+    }
+    replica.apply(1, new Op.Clear("m"));
+    replica.apply(1, ephemeral(put("m", 0, 0)));
+
+    assertThat(replica.read(new Query.Owners()))
+        .extracting(Views.Owner::entries)
+        .containsExactly(1L, 0L);
+  }
 }
