@@ -54,7 +54,7 @@ public final class JobRunner implements ClientListener, Activity {
   /** The due time of the last run that has succeeded here, which the group may not have heard. */
   private long succeededMs = -1;
 
-  /** The due time up to which the group had settled the job before it lost its history. */
+  /** The due time up to which the group may have settled the job before it lost its history. */
   private long forgottenMs = -1;
 
   /** Whether the group has answered a claim, and so has seen this node's schedule. */
@@ -262,6 +262,10 @@ public final class JobRunner implements ClientListener, Activity {
   @Override
   public void groupReplaced() {
     forgottenMs = Math.max(forgottenMs, settledMs);
+    if (job.atMostOnce()) {
+      // Any node may have started a run that was due, and the group no longer knows.
+      forgottenMs = Math.max(forgottenMs, job.schedule().lastMs(client.wallMillis()));
+    }
     settledMs = -1;
   }
 

@@ -263,6 +263,24 @@ class JobRunsTest {
     assertThat(calls).hasSize(1);
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anAtMostOnceRunThatTheGroupForgetsIsNotRepeated(boolean isWiped) {
+    atMostOnce = true;
+    schedule("a", "0 * * * *");
+    schedule("b", "0 * * * *");
+    Runnable loss = isWiped ? group::recreate : group.snapshotVolumes();
+    group.run(3_590_000);
+    Call first = call(0);
+
+    loss.run();
+    group.until(first.grant::hasEnded);
+    first.fail();
+    group.run(3_590_000);
+
+    assertThat(call(1).second).isEqualTo(7_200);
+  }
+
   @Test
   void aSecondChangeOfTheScheduleRunsNoTimeThatTheFirstHasSkipped() {
     group.await(schedule("a", "0 0 * * * *").on(CoordinationClient::close));
