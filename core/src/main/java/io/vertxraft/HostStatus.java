@@ -23,6 +23,9 @@ import java.util.TreeMap;
  * @param attributes what it {@linkplain RaftHost#advertise advertises}
  * @param finalizationsPending the number of groups that it leads and whose upgrade awaits {@link
  *     RaftHost#finalizeUpgrade()}
+ * @param zone its {@linkplain RaftHostOptions#getZone() zone}, or null
+ * @param process the version and resource usage of its process, without start time and pauses; null
+ *     if it is not running, or runs an earlier release
  */
 public record HostStatus(
     String nodeId,
@@ -36,7 +39,9 @@ public record HostStatus(
     List<DrainReport> operations,
     List<NodeInfo> nodes,
     Map<String, String> attributes,
-    int finalizationsPending) {
+    int finalizationsPending,
+    String zone,
+    ProcessStatus process) {
   /** Copies the collections. */
   public HostStatus {
     replicas = GroupState.withAll(replicas);
@@ -47,7 +52,7 @@ public record HostStatus(
     attributes = Collections.unmodifiableMap(new TreeMap<>(attributes));
   }
 
-  /** Creates the status of a host on which no upgrade awaits finalization. */
+  /** Creates a status without pending finalizations, a zone or a process. */
   public HostStatus(
       String nodeId,
       NodeState state,
@@ -72,7 +77,9 @@ public record HostStatus(
         operations,
         nodes,
         attributes,
-        0);
+        0,
+        null,
+        null);
   }
 
   /** Reads the JSON form. */
@@ -89,7 +96,11 @@ public record HostStatus(
         JsonLists.objects(json.getJsonArray("operations"), DrainReport::fromJson),
         JsonLists.objects(json.getJsonArray("nodes"), NodeInfo::fromJson),
         JsonLists.texts(json.getJsonObject("attributes")),
-        json.getInteger("finalizationsPending", 0));
+        json.getInteger("finalizationsPending", 0),
+        json.getString("zone"),
+        json.getJsonObject("process") == null
+            ? null
+            : new ProcessStatus(json.getJsonObject("process")));
   }
 
   /** Returns the JSON form. */
@@ -106,7 +117,9 @@ public record HostStatus(
         .put("operations", JsonLists.array(operations, DrainReport::toJson))
         .put("nodes", JsonLists.array(nodes, NodeInfo::toJson))
         .put("attributes", JsonLists.object(attributes))
-        .put("finalizationsPending", finalizationsPending);
+        .put("finalizationsPending", finalizationsPending)
+        .put("zone", zone)
+        .put("process", process == null ? null : process.toJson());
   }
 
   /** Returns the number of the host's replicas in all states. */

@@ -14,7 +14,6 @@ import io.vertxraft.runtime.context.PauseMeter;
 import io.vertxraft.runtime.context.PauseMeter.Pause;
 import io.vertxraft.runtime.context.StageMeter;
 import io.vertxraft.runtime.context.Supervision;
-import io.vertxraft.spi.ProcessUse;
 import io.vertxraft.spi.RaftScheduler;
 import io.vertxraft.spi.Room;
 import java.util.ArrayList;
@@ -241,20 +240,8 @@ final class MemberVitals implements StageMeter.PaceListener {
   // --- status -----------------------------------------------------------------------------------
 
   ProcessStatus describe(Room room, long now) {
-    ProcessUse use = scheduler.processUse();
     ProcessStatus status =
-        new ProcessStatus()
-            .setCpuPercent(use.cpuPercent())
-            .setHeapUsedBytes(use.heapUsedBytes())
-            .setHeapMaxBytes(use.heapMaxBytes())
-            .setHeapLiveBytes(use.heapLiveBytes())
-            .setDiskTotalBytes(room.totalBytes())
-            .setStartTimeMs(startTimeMs)
-            .setVersion(ProcessStatus.class.getPackage().getImplementationVersion())
-            .setCollectorMs(use.collectorMs())
-            .setOpenFiles(use.openFiles())
-            .setOpenFilesMax(use.openFilesMax())
-            .setDiskFreeBytes(room.usableBytes() == Long.MAX_VALUE ? -1 : room.usableBytes());
+        ProcessReports.of(scheduler.processUse(), room).setStartTimeMs(startTimeMs);
     Iterable<Pause> recent = pauses == null ? supervision.pauses(now) : pauses.recent(now);
     for (Pause pause : recent) {
       status

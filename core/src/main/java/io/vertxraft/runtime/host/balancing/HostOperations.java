@@ -18,6 +18,7 @@ import io.vertxraft.RaftException.Unknown;
 import io.vertxraft.consensus.NodeLiveness;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.Attributes;
+import io.vertxraft.runtime.health.ProcessReports;
 import io.vertxraft.runtime.host.lifecycle.GroupLifecycle;
 import io.vertxraft.runtime.host.listing.GroupCensus;
 import io.vertxraft.runtime.host.listing.NodeAlarms;
@@ -136,7 +137,9 @@ public final class HostOperations {
         duties.reports(),
         parts.nodes().all().stream().map(node -> describe(node, now)).toList(),
         attributes.all(),
-        upgrade.pending());
+        upgrade.pending(),
+        parts.options().getZone(),
+        ProcessReports.of(parts.scheduler().processUse(), parts.catalog().room()));
   }
 
   private NodeInfo describe(Member node, long now) {
