@@ -1235,6 +1235,22 @@ components:
               replicas: {type: integer}
               leaders: {type: integer, description: 0 for a node that is down.}
               budget: {type: [object, 'null'], additionalProperties: {type: integer}}
+              zone: {type: [string, 'null']}
+              process: {type: [object, 'null'], additionalProperties: true, description: See io.vertxraft.ProcessStatus.}
+              groups:
+                type: object
+                properties:
+                  states: {type: object, additionalProperties: {type: integer}, description: The node's groups by GroupState.}
+                  entriesPerSecond: {type: [number, 'null'], description: Of the groups that it leads.}
+                  notable:
+                    type: array
+                    description: >-
+                      Up to three groups that have failed, lack a leader, are stopped or move, and the three busiest that it
+                      leads. Each is a row of the group list, with entriesPerSecond.
+                    items: {type: object, additionalProperties: true}
+        entriesPerSecond:
+          type: [number, 'null']
+          description: Committed by all groups since the previous listing; null if there was none within 30 s.
         finalizationsPending: {type: integer, description: The groups that await the action finalize-upgrade.}
         operations:
           type: array

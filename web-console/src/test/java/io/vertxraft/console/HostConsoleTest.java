@@ -117,7 +117,7 @@ class HostConsoleTest {
     assertThat(ids("state=no-leader,DEGRADED&node=n1")).containsExactly("g09000");
     assertThat(ids("search=0900&sort=name&limit=2")).containsExactly("g00900", "g09000");
     assertThat(first.body().length()).isLessThan(15_000);
-    assertThat(get("api/v1/nodes").body().length()).isLessThan(5_000);
+    assertThat(get("api/v1/nodes").body().length()).isLessThan(8_000);
     assertThat(get("api/v1/health").status()).isEqualTo(503);
     assertThat(host.replicas.values())
         .isNotEmpty()

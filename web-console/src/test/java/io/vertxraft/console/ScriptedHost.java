@@ -13,6 +13,7 @@ import io.vertxraft.HostStatus;
 import io.vertxraft.Member;
 import io.vertxraft.NodeInfo;
 import io.vertxraft.NodeState;
+import io.vertxraft.ProcessStatus;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftHost;
 import io.vertxraft.RaftHostOptions;
@@ -49,6 +50,9 @@ public final class ScriptedHost {
 
   /** The nodes that are up and run no host. */
   final Set<String> plain = ConcurrentHashMap.newKeySet();
+
+  /** The entries that groups commit between two listings. */
+  public final Map<String, Integer> busy = new ConcurrentHashMap<>();
 
   public final Set<String> readOnly = ConcurrentHashMap.newKeySet();
   public final Map<String, String> warnings = new ConcurrentHashMap<>();
@@ -164,7 +168,15 @@ public final class ScriptedHost {
         alarms.getOrDefault(nodeId, List.of()),
         nodeId.equals("n1") ? operations : List.of(),
         nodes,
-        attributes);
+        attributes,
+        0,
+        "zone-" + nodeId,
+        new ProcessStatus()
+            .setVersion("1.2.3")
+            .setCpuPercent(12)
+            .setHeapUsedBytes(1 << 27)
+            .setHeapMaxBytes(1 << 30)
+            .setDiskFreeBytes(1L << 36));
   }
 
   private GroupPage list(GroupFilter filter) {
@@ -204,7 +216,7 @@ public final class ScriptedHost {
         g.term(),
         g.voters(),
         g.learners(),
-        g.commitIndex(),
+        g.commitIndex() + (long) listings.get() * busy.getOrDefault(g.groupId(), 0),
         g.detail(),
         inSync,
         new GroupInfo.Quorum(

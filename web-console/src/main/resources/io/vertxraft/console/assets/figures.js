@@ -16,7 +16,7 @@ function line(data, name) {
 }
 
 /** The course of a series until a time. `least` keeps noise near zero flat. */
-function sparkline(data, name, untilMs, least) {
+export function sparkline(data, name, untilMs, least) {
   const values = line(data, name).map((value, i) => (data.times[i] <= untilMs ? value : null));
   const runs = data ? runsOf(data, values) : [];
   const fromMs = Math.min(runs[0]?.[0][0] ?? untilMs, untilMs - SPAN_LEAST_MS);
@@ -28,14 +28,14 @@ function sparkline(data, name, untilMs, least) {
     s('path', { class: 'area', d: paths.area }), s('path', { class: 'line', d: paths.line }));
 }
 
-function tile(key, target, label, value, below) {
+export function tile(key, target, label, value, below) {
   return h('li', { 'data-key': key }, h('a', { class: 'card figure', href: target },
     h('span', { class: 'figure-label' }, label), h('strong', { class: 'figure-value' }, value), below));
 }
 
 const isOutside = (frame) => ['REMOVED', 'WAITING'].includes(frame.banner.state);
 
-const note = (text) => h('span', { class: 'figure-note' }, text);
+export const note = (text) => h('span', { class: 'figure-note' }, text);
 
 function votersTile(quorum) {
   const { voters, votersUp, required, faultTolerance, learners, joint } = quorum;

@@ -6,8 +6,11 @@ import { bannerOf, kindOf, verdictOf, warningStrips } from './banner.js';
 import { byId, h, show, table, webAddress } from './dom.js';
 import { count, duration } from './format.js';
 import { drawLink, drawUser } from './header.js';
+import { HostFigures } from './hostfigures.js';
 import { HostGroups } from './hostgroups.js';
+import { mapCard } from './hostmap.js';
 import { nodeItems, nodesCard, operationStrips } from './hostnodes.js';
+import { hostRunbook } from './hostrunbook.js';
 import { roveRows } from './rove.js';
 import { delegate } from './shell.js';
 import { when } from './time.js';
@@ -40,10 +43,12 @@ export class HostPage {
     this.audit = null;
     this.isReading = false;
     this.groups = new HostGroups(this);
+    this.figures = new HostFigures(REFRESH_MS);
     this.markNodes = roveRows(byId('host-nodes'));
     delegate({
       'host-node-menu': (source) => shell.menu.toggle(source, nodeItems(this, source.dataset.node)),
       'host-group-menu': (source) => shell.menu.toggle(source, this.groups.items(source.dataset.group)),
+      'host-share': ({ dataset }) => this.groups.showShare(dataset.node, dataset.state),
       'host-state': ({ dataset }) => this.groups.showState(dataset.state),
     });
     document.body.classList.add('many');
@@ -86,6 +91,7 @@ export class HostPage {
         this.capabilities.endpoints.includes('audit') ? get('audit', { since: Math.max(0, (this.audit?.newest ?? 0) - ROWS_MAX) }) : null,
         this.groups.read()]);
       Object.assign(this, { newest: nodes, outages, audit, problem: null });
+      this.figures.add(nodes);
     } catch (problem) {
       this.problem = problem.message;
     }
@@ -108,6 +114,11 @@ export class HostPage {
     const own = (newest?.access ?? capabilities.access)?.warnings ?? [];
     show(byId('warnings'), warningStrips([...own, ...(newest?.alarms ?? []).map(({ text }) => text)], newest?.warnings ?? []));
     if (newest !== null) {
+      const runbook = hostRunbook(newest);
+      byId('host-runbook').hidden = runbook === null;
+      show(byId('host-runbook'), runbook);
+      show(byId('host-figures'), this.figures.tiles(newest));
+      show(byId('host-map'), mapCard(this));
       show(byId('host-operations'), operationStrips(this));
       show(byId('host-nodes'), nodesCard(this));
       this.markNodes();

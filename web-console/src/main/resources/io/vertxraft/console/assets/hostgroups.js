@@ -11,7 +11,7 @@ const PAGE = 50;
 const TYPING_MS = 250;
 const COLUMNS = [['Group'], ['State'], ['Leader'], ['Replicas', 'wrap'], ['Term', 'number'], ['Commit', 'number'], ['Summary', 'wrap']];
 
-const STATES = {
+export const STATES = {
   FAILED: ['Failed', 'critical'], NO_LEADER: ['No leader', 'critical'], DEGRADED: ['Degraded', 'warning'], STOPPED: ['Stopped', 'warning'],
   MOVING: ['Moving', 'ok'], ACTIVE: ['Active', 'ok'], QUIESCENT: ['Quiescent', 'ok'],
 };
@@ -47,6 +47,15 @@ export class HostGroups {
   showState(state) {
     this.state = state === this.state ? '' : state;
     this.turn([null]);
+  }
+
+  /** Lists the groups of a node that are in a state. */
+  showShare(nodeId, state) {
+    byId('host-search').value = '';
+    byId('host-node').value = nodeId;
+    this.state = state;
+    this.turn([null]);
+    byId('host-groups').scrollIntoView();
   }
 
   async turn(cursors) {

@@ -6,7 +6,8 @@ import { ago, bytes, count } from './format.js';
 import { menuButton } from './menu.js';
 
 const COLUMNS = [
-  ['Node'], ['Status'], ['Address'], ['Replicas', 'number'], ['Leaders', 'number'], ['Memory budget', 'number'], ['Last contact', 'number'],
+  ['Node'], ['Status'], ['Address'], ['Zone'], ['Version'], ['Replicas', 'number'], ['Leaders', 'number'],
+  ['CPU', 'number'], ['Heap', 'number'], ['Disk free', 'number'], ['Memory budget', 'number'], ['Last contact', 'number'],
 ];
 
 function status(node) {
@@ -17,13 +18,17 @@ function status(node) {
 }
 
 function row(page, node, canAct) {
-  const { nodeId, budget } = node;
+  const { nodeId, budget, process } = node;
   const url = page.consoleOf(nodeId);
   const contact = node.contactAgeMs < 0 ? 'never' : ago(node.contactAgeMs);
   return {
     key: nodeId,
     cells: [
-      url ? h('a', { href: url }, nodeId) : nodeId, status(node), node.address, count(node.replicas), node.up ? count(node.leaders) : '–',
+      url ? h('a', { href: url }, nodeId) : nodeId, status(node), node.address, node.zone ?? '–', process?.version ?? '–',
+      count(node.replicas), node.up ? count(node.leaders) : '–',
+      process?.cpuPercent >= 0 ? `${count(process.cpuPercent)} %` : '–',
+      process?.heapMaxBytes > 0 ? `${bytes(process.heapUsedBytes)} of ${bytes(process.heapMaxBytes)}` : '–',
+      process?.diskFreeBytes >= 0 ? bytes(process.diskFreeBytes) : '–',
       budget ? `${bytes(budget.proposalBytes + budget.cacheBytes)} of ${bytes(budget.memoryBytesMax)}` : '–',
       nodeId === page.capabilities.nodeId ? 'this node' : contact,
       ...canAct ? [menuButton(`Actions for node ${nodeId}`, { 'data-act': 'host-node-menu', 'data-node': nodeId })] : [],

@@ -114,18 +114,23 @@ export function topicOf({ banner, nodes }) {
   return BY_STATE[banner.state] ?? BY_CONDITION[nodes[0]?.condition] ?? 'other';
 }
 
+/** The steps of a topic. */
+export function procedure({ steps, manual }) {
+  return [
+    h('ol', { class: 'story' }, steps.map((step) => [step].flat()).map(([text, command]) =>
+      h('li', {}, h('span', {}, text, command && h('code', { class: 'command' }, command))))),
+    h('p', { class: 'source muted' }, `Details are in the manual: ${manual}.`),
+  ];
+}
+
 export class Runbook {
   draw() {
     const chosen = Object.keys(TOPICS).find((name) => name === route().item) ?? 'other';
-    const { title, steps, manual } = TOPICS[chosen];
     show(byId('view-runbook'), h('div', { class: 'master-detail runbook' },
       h('nav', { class: 'card flush', 'aria-label': 'Runbook topics' }, h('ul', { class: 'master' },
         Object.entries(TOPICS).map(([item, topic]) =>
           h('li', {}, h('a', { href: href({ item }), 'aria-current': item === chosen && 'true' }, topic.title))))),
       h('section', { class: 'card', 'aria-label': 'Runbook' },
-        h('h2', {}, `Runbook: ${title}`),
-        h('ol', { class: 'story' }, steps.map((step) => [step].flat()).map(([text, command]) =>
-          h('li', {}, h('span', {}, text, command && h('code', { class: 'command' }, command))))),
-        h('p', { class: 'source muted' }, `Details are in the manual: ${manual}.`))));
+        h('h2', {}, `Runbook: ${TOPICS[chosen].title}`), procedure(TOPICS[chosen]))));
   }
 }

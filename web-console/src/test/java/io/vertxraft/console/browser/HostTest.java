@@ -62,7 +62,7 @@ class HostTest {
     open(visitor, server, "host-read-only");
     assertThat(visitor.at("#host-banner")).containsText("Next step: Start n4");
     assertThat(visitor.at("#host-banner")).containsText("2 of 10,000 groups can be read, but not");
-    assertThat(visitor.at("#host-nodes [data-key=n4] > :nth-child(5)")).hasText("–");
+    assertThat(visitor.at("#host-nodes [data-key=n4] > :nth-child(7)")).hasText("–");
 
     visitor.at("#host-states [data-state=READ_ONLY]").click();
     assertThat(visitor.at("#host-place")).hasText("1 to 2 of 2");
@@ -72,6 +72,25 @@ class HostTest {
 
     assertThat(visitor.at("#action-outcome")).containsText("Done: all groups accept writes");
     Assertions.assertThat(host.changes).containsExactly("setReadOnly[false]");
+  }
+
+  @Test
+  void thePictureLeadsToTroubledAndBusyGroups(Visitor visitor, PageServer server) {
+    host.busy.put("g00047", 100);
+    open(visitor, server, "host-map");
+    assertThat(visitor.at("#host-map .map-row").first()).containsText("n4 (down)");
+    assertThat(visitor.at("#host-figures [data-key=nodes]")).containsText("4 of 5");
+    assertThat(visitor.at("#host-nodes [data-key=n2]")).containsText("zone-n21.2.3");
+    visitor.at("#host-runbook summary").click();
+    assertThat(visitor.at("#host-runbook")).containsText("Start the nodes that are down");
+    assertThat(visitor.at("#host-map [data-key=n3] [data-key=g00047]")).containsText("/s");
+    visitor.photographs("host-map");
+
+    visitor.at("#host-map [data-key=n2] [data-state=NO_LEADER]").click();
+    assertThat(visitor.at(ROWS)).hasCount(1);
+    assertThat(visitor.at(ROWS)).containsText("g04001");
+    visitor.at("#host-map [data-key=n1] [data-key=g09995] a").click();
+    assertThat(visitor.at("#group")).containsText("g09995");
   }
 
   @Test

@@ -6,7 +6,9 @@ import io.vertxraft.DrainReport;
 import io.vertxraft.GroupPage;
 import io.vertxraft.HostStatus;
 import io.vertxraft.NodeInfo;
+import io.vertxraft.ProcessStatus;
 import io.vertxraft.RaftAlarm;
+import io.vertxraft.RaftHost;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.console.ClusterHealth;
 import io.vertxraft.console.impl.text.AdvertisedWarnings;
@@ -20,6 +22,7 @@ import java.util.Optional;
  * @param statuses the local host's status, then those of the peers that answered
  * @param groups any page of the unfiltered listing
  * @param totals the verdicts on all groups
+ * @param map the groups of each node
  * @param consoles the configured URLs of the nodes' consoles
  */
 public record HostPicture(
@@ -27,6 +30,7 @@ public record HostPicture(
     List<HostStatus> statuses,
     GroupPage groups,
     GroupTotals totals,
+    ClusterMap map,
     Map<String, String> consoles) {
   private static final int STEPS_MAX = 10;
 
@@ -72,9 +76,17 @@ public record HostPicture(
   }
 
   /** Returns the body of the {@code nodes} endpoint. */
-  public JsonObject toJson() {
+  public JsonObject toJson(RaftHost host) {
     JsonArray nodes = new JsonArray();
-    own().nodes().forEach(node -> nodes.add(row(node)));
+    own()
+        .nodes()
+        .forEach(
+            node ->
+                nodes.add(
+                    row(node)
+                        .put(
+                            "groups",
+                            map.toJson(node.nodeId(), group -> GroupRows.row(group, host)))));
     JsonArray operations = new JsonArray();
     for (HostStatus status : statuses) {
       status.operations().forEach(one -> operations.add(brief(one).put("runsOn", status.nodeId())));
@@ -94,6 +106,7 @@ public record HostPicture(
     statuses.forEach(status -> warnings.add(status.nodeId(), status.attributes()));
     return healthJson()
         .put("warnings", warnings.toJson())
+        .put("entriesPerSecond", map.entriesPerSecond())
         .put("finalizationsPending", finalizationsPending())
         .put("nodes", nodes)
         .put("operations", operations)
@@ -115,6 +128,8 @@ public record HostPicture(
         .put("draining", node.draining() || self.draining())
         .put("decommissioning", node.decommissioning() || self.decommissioning())
         .put("consoleUrl", consoleOf(node.nodeId()))
+        .put("zone", status.map(HostStatus::zone).orElse(null))
+        .put("process", status.map(HostStatus::process).map(ProcessStatus::toJson).orElse(null))
         .put("budget", status.map(reported -> reported.budget().toJson()).orElse(null));
   }
 

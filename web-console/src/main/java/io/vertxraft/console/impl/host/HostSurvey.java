@@ -37,6 +37,7 @@ public final class HostSurvey {
   private final RaftHost host;
   private final RaftConsoleOptions options;
   private final String clusterId;
+  private final GroupLoad load = new GroupLoad();
 
   /** By filter, the least recently used first. */
   private final Map<String, Future<Timed<GroupPage>>> listings =
@@ -96,7 +97,7 @@ public final class HostSurvey {
   /** Returns a recent picture of all nodes. */
   public Future<Timed<HostPicture>> picture() {
     if (!isUsable(picture)) {
-      Future<GroupPage> listed = all(host);
+      Future<Timed<GroupPage>> listed = all(host).map(page -> Timed.now(page, 0));
       picture =
           host.status()
               .compose(this::withPeers)
@@ -112,10 +113,18 @@ public final class HostSurvey {
     return picture;
   }
 
-  private HostPicture pictureOf(List<HostStatus> statuses, GroupPage all) {
-    GroupPage counts = new GroupPage(List.of(), null, all.total(), all.counts(), all.unreachable());
+  private HostPicture pictureOf(List<HostStatus> statuses, Timed<GroupPage> all) {
+    GroupPage page = all.value();
+    GroupPage counts =
+        new GroupPage(List.of(), null, page.total(), page.counts(), page.unreachable());
+    Map<String, Double> rates = load.advance(page.groups(), all.nanos()).orElse(null);
     return new HostPicture(
-        clusterId, statuses, counts, GroupTotals.of(all.groups()), options.getMemberConsoles());
+        clusterId,
+        statuses,
+        counts,
+        GroupTotals.of(page.groups()),
+        new ClusterMap(page.groups(), rates),
+        options.getMemberConsoles());
   }
 
   /** Lists all groups now, as one page. A node that has missed any part of it is unreachable. */

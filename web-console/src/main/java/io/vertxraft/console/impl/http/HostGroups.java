@@ -155,7 +155,7 @@ final class HostGroups implements GroupSource {
                     taken ->
                         taken
                             .value()
-                            .toJson()
+                            .toJson(host)
                             .put("timeMs", taken.timeMs())
                             .put("ageMs", taken.ageMs())
                             .put("access", access)));
