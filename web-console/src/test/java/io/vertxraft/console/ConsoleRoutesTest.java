@@ -363,4 +363,16 @@ class ConsoleRoutesTest {
     Matcher matcher = Pattern.compile(pattern).matcher(text);
     return matcher.results().map(r -> r.group(1)).toList();
   }
+
+  @Test
+  void aMalformedQueryIsABadRequestOnEveryRoute() {
+    for (String route : List.of("", "api/v1/log", "api/v1/state", "api/v1/tables/a", "absent")) {
+      for (String query : List.of("?from=%zz", "?from=1%", "?%2=1")) {
+        ConsoleServer.Answer answer = server.get("/raft/" + route + query);
+        assertThat(answer.status()).as(route + query).isEqualTo(400);
+        assertThat(answer.json().getString("error")).contains("%25");
+      }
+    }
+    assertThat(server.get("/raft/api/v1/state?a=%2f%C3%A9").status()).isEqualTo(200);
+  }
 }

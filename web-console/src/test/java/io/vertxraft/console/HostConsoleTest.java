@@ -486,4 +486,13 @@ class HostConsoleTest {
         .containsExactly("DENIED", "DONE");
     access.close().await();
   }
+
+  @Test
+  void aMalformedQueryIsABadRequestOnEveryRoute() {
+    serveWithActions();
+    for (String route : List.of("api/v1/groups", "api/v1/audit", "groups/g00001/api/v1/log", "")) {
+      assertThat(get(route + "?limit=%zz").status()).as(route).isEqualTo(400);
+    }
+    assertThat(send(action("balance?dryRun=%zz"), "{}").status()).isEqualTo(400);
+  }
 }

@@ -175,6 +175,10 @@ class KvHttpErrorsTest extends HttpStory {
   @CsvSource({
     "GET /x%zz HTTP/1.1,400",
     "GET /raft/%zz HTTP/1.1,400",
+    "GET /raft/api/v1/log?from=%zz HTTP/1.1,400",
+    "GET /health?a=%zz HTTP/1.1,400",
+    "GET /metrics?a=% HTTP/1.1,400",
+    "GET /kv?prefix=%zz HTTP/1.1,400",
     "OPTIONS * HTTP/1.1,400",
     "GET kv/a HTTP/1.1,400",
     "GET http://localhost/kv/absent HTTP/1.1,404",

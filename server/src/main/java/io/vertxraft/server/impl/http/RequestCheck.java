@@ -5,13 +5,14 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.net.HostAndPort;
 import io.vertxraft.impl.net.Hosts;
+import io.vertxraft.impl.net.Queries;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
 /**
  * Rejects requests before routing: those with ambiguous framing or an ambiguous host (RFC 9112, 3.2
- * and 6.1), and DNS rebinding attempts.
+ * and 6.1), those with a malformed query, and DNS rebinding attempts.
  */
 final class RequestCheck {
   private static final Set<String> PROBES = Set.of("/health", "/health/live", "/metrics");
@@ -81,7 +82,9 @@ final class RequestCheck {
               "request target is '%s'; expected a path that starts with '/'",
               request.uri()));
     }
-    return hasHost ? foreign(request) : null;
+    Refusal foreign = hasHost ? foreign(request) : null;
+    String malformed = Queries.problem(request.query());
+    return foreign == null && malformed != null ? Refusal.of(400, malformed) : foreign;
   }
 
   private Refusal foreign(HttpServerRequest request) {

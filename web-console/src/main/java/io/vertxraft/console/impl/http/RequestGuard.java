@@ -6,13 +6,14 @@ import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.net.HostAndPort;
 import io.vertx.ext.web.RoutingContext;
 import io.vertxraft.impl.net.Hosts;
+import io.vertxraft.impl.net.Queries;
 import io.vertxraft.impl.text.Words;
 import java.util.List;
 import java.util.Locale;
 
 /**
- * Sets the security headers and rejects requests with a disallowed {@code Host}. Drops requests
- * that are already closed or answered.
+ * Sets the security headers and rejects requests with a disallowed {@code Host} or a malformed
+ * query. Drops requests that are already closed or answered.
  */
 final class RequestGuard {
   static final String CONTENT_SECURITY_POLICY =
@@ -41,15 +42,18 @@ final class RequestGuard {
         .putHeader("Cache-Control", "no-store");
     HostAndPort authority = context.request().authority();
     String host = authority == null ? "" : authority.host().toLowerCase(Locale.ROOT);
-    if (Hosts.isAllowed(host, allowedHosts, context.request().connection().localAddress())) {
-      context.next();
-    } else {
+    String malformed = Queries.problem(context.request().query());
+    if (!Hosts.isAllowed(host, allowedHosts, context.request().connection().localAddress())) {
       Responses.error(
           context,
           403,
           format(
               "host '%s' is not allowed; add it to the console option allowedHosts",
               Words.plain(host)));
+    } else if (malformed != null) {
+      Responses.error(context, 400, malformed);
+    } else {
+      context.next();
     }
   }
 }
