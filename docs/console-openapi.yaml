@@ -562,8 +562,10 @@ components:
         condition:
           type: string
           enum: [UP, CATCHING_UP, BEHIND, DISK_FULL, DATA_LOST, FAILED, STARTING, STOPPING, WAITING, REMOVED, DOWN,
-            UNREACHABLE, NEVER_CONNECTED, UNKNOWN]
-          description: DOWN means closed, or that connections are refused.
+            UNREACHABLE, NEVER_CONNECTED, OTHER_GROUP, UNKNOWN]
+          description: >-
+            DOWN means closed, or that connections are refused. OTHER_GROUP means ignored, because it has the data
+            of another group.
         conditionText: {type: string}
         severity: {type: string}
         detail: {type: [string, 'null']}

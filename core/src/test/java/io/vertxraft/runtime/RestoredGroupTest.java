@@ -9,6 +9,10 @@ import io.vertxraft.Member;
 import io.vertxraft.MembershipChange;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftOptions;
+import io.vertxraft.impl.quorum.MemberCondition;
+import io.vertxraft.impl.quorum.MemberVerdict;
+import io.vertxraft.impl.quorum.Observation;
+import io.vertxraft.impl.quorum.QuorumVerdict;
 import io.vertxraft.protocol.IndexGap;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.spi.SnapshotFile;
@@ -204,6 +208,10 @@ class RestoredGroupTest {
     assertThat(group.leaders()).isEmpty();
     assertThat(group.alarms("n1")).contains(RaftAlarm.OTHER_GROUP);
     assertThat(group.alarms("n2")).contains(RaftAlarm.OTHER_GROUP);
+    List<Observation> seen = List.of(Observation.of(group.status("n1")));
+    assertThat(QuorumVerdict.of("n1", seen, 3_000, follower -> MemberCondition.UP).member("n2"))
+        .map(MemberVerdict::condition)
+        .contains(MemberCondition.OTHER_GROUP);
   }
 
   @Test

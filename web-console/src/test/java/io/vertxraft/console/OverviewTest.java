@@ -150,4 +150,59 @@ class OverviewTest {
         .contains("orders-ra…ocal-00001")
         .doesNotContain(id);
   }
+
+  private static void ignores(RaftStatus reporter, String peer) {
+    String why = "its storage directory belongs to another group";
+    isRefusedBy(reporter, peer);
+    reporter.getContacts().stream()
+        .filter(contact -> contact.getNodeId().equals(peer))
+        .forEach(contact -> contact.setTrouble(why));
+    reporter
+        .getAlarms()
+        .add(
+            new RaftAlarm()
+                .setCode(RaftAlarm.OTHER_GROUP)
+                .setPeerId(peer)
+                .setText(peer + " is ignored: " + why));
+  }
+
+  @Test
+  void aMemberWithTheDataOfAnotherGroupIsNotCalledUnreachable() {
+    ignores(n2, "n3");
+    RaftStatus stray = Reports.lost("n3", RaftRole.PRE_CANDIDATE, 7);
+    ignores(stray, "n1");
+    ignores(stray, "n2");
+
+    for (Views views :
+        List.of(Views.of(n1, n2, stray), Views.of(n1, n2, n3).silent("n3", 42_000, "x"))) {
+      JsonObject state = frame(views).toJson();
+      assertThat(state.getJsonObject("banner").getMap())
+          .containsEntry("cause", "n3 has the data of another group.")
+          .containsEntry("effect", "Writes are available. One more failure loses the quorum.");
+      assertThat(state.getJsonObject("banner").getString("nextStep"))
+          .startsWith("Check the address and the directory of n3 at 127.0.0.1:7003");
+      assertThat(all(state, "nodes").get(0).getMap()).containsEntry("conditionText", "Other group");
+    }
+  }
+
+  @Test
+  void theConsoleOfTheIgnoredMemberDoesNotBlameTheNetwork() {
+    RaftStatus alone = Reports.lost("n1", RaftRole.PRE_CANDIDATE, 7);
+    ignores(alone, "n2");
+    ignores(alone, "n3");
+    Views views = Views.of(alone, n2, n3).silent("n2", 42_000, "x").silent("n3", 42_000, "x");
+
+    JsonObject banner = frame(views).toJson().getJsonObject("banner");
+    assertThat(banner.getString("cause")).isEqualTo("n2 and n3 have the data of another group.");
+    assertThat(banner.getString("nextStep")).contains("directory").doesNotContain("network");
+  }
+
+  @Test
+  void aStrangerWithTheIdOfAMemberThatIsDownDoesNotHideThat() {
+    n2.getAlarms()
+        .add(new RaftAlarm().setCode(RaftAlarm.OTHER_GROUP).setPeerId("n3").setText("a stranger"));
+
+    assertThat(all(frame(withN3Down()).toJson(), "nodes").get(0).getMap())
+        .containsEntry("condition", "DOWN");
+  }
 }

@@ -33,6 +33,8 @@ public enum MemberCondition {
   UNREACHABLE,
   /** No reporting member has ever heard from it. */
   NEVER_CONNECTED,
+  /** Has the data of another group of the same name, so its messages are ignored. */
+  OTHER_GROUP,
   /** The reports do not reveal its condition. */
   UNKNOWN;
 
@@ -46,7 +48,7 @@ public enum MemberCondition {
 
   /** Returns whether the member is known to be out of contact. */
   public boolean isAbsent() {
-    return this == DOWN || this == UNREACHABLE || this == NEVER_CONNECTED;
+    return this == DOWN || this == UNREACHABLE || this == NEVER_CONNECTED || this == OTHER_GROUP;
   }
 
   /** Returns whether the member responds to the leader but lacks entries. */
@@ -56,6 +58,6 @@ public enum MemberCondition {
 
   /** Returns whether the member might be in sync with a leader that the observer cannot see. */
   boolean isUncertain() {
-    return this == UNREACHABLE || this == NEVER_CONNECTED || this == UNKNOWN;
+    return this == UNREACHABLE || this == NEVER_CONNECTED || this == OTHER_GROUP || this == UNKNOWN;
   }
 }

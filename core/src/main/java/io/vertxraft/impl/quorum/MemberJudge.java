@@ -35,6 +35,9 @@ record MemberJudge(
    */
   MemberVerdict judge(Observation member, boolean voter, Observation leader) {
     Finding found = member.fresh() ? ownProblem(member.status()) : null;
+    if (found == null && ignores(leader == null ? observer : leader, member.nodeId())) {
+      found = new Finding(MemberCondition.OTHER_GROUP, null);
+    }
     if (found == null) {
       boolean follows = leader != null && !leader.nodeId().equals(member.nodeId());
       found = follows ? asFollower(member, leader) : alone(member);
@@ -44,6 +47,26 @@ record MemberJudge(
     }
     return new MemberVerdict(
         member.nodeId(), voter, found.condition(), found.detail(), silenceMs(member));
+  }
+
+  /**
+   * Returns whether a reporter drops a member's messages. A stranger that only shares the member's
+   * id raises the same alarm, but that alarm does not quote the trouble of the member's contact.
+   */
+  private static boolean ignores(Observation reporter, String nodeId) {
+    if (!reporter.isRunning()) {
+      return false;
+    }
+    List<String> alarms =
+        reporter.status().getAlarms().stream()
+            .filter(alarm -> RaftAlarm.OTHER_GROUP.equals(alarm.getCode()))
+            .filter(alarm -> nodeId.equals(alarm.getPeerId()))
+            .map(RaftAlarm::getText)
+            .filter(Objects::nonNull)
+            .toList();
+    return reporter.status().getContacts().stream()
+        .filter(contact -> nodeId.equals(contact.getNodeId()) && contact.getTrouble() != null)
+        .anyMatch(contact -> alarms.stream().anyMatch(text -> text.endsWith(contact.getTrouble())));
   }
 
   private static Finding ownProblem(RaftStatus status) {

@@ -12,7 +12,7 @@ const COLUMNS = [
 ];
 
 const ROLES = { LEADER: 'Leader', FOLLOWER: 'Follower', CANDIDATE: 'Candidate', PRE_CANDIDATE: 'Pre-candidate', LEARNER: 'Learner' };
-const DOWN = ['DOWN', 'UNREACHABLE', 'NEVER_CONNECTED'];
+const DOWN = ['DOWN', 'UNREACHABLE', 'NEVER_CONNECTED', 'OTHER_GROUP'];
 
 export const isDown = (node) => DOWN.includes(node.condition);
 

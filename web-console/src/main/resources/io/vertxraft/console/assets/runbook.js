@@ -72,6 +72,15 @@ const TOPICS = {
         + 'the Log tab.',
     ],
   },
+  'other-group': {
+    title: 'A node has the data of another group',
+    manual: 'Recovery, “Wrong volume”',
+    steps: [
+      'Check that its address does not lead to another deployment.',
+      ['Compare the group identities. A volume from another environment or another backup has its own:', 'raftctl storage info DIR'],
+      'Mount the right volume. Or move the wrong directory away, keep it, and start the node with bootstrap set to never.',
+    ],
+  },
   'not-member': {
     title: 'This node is not a member',
     manual: 'Membership changes',
@@ -103,7 +112,7 @@ const TOPICS = {
 const BY_STATE = { QUORUM_LOST: 'quorum-lost', ELECTING: 'election', REMOVED: 'not-member', WAITING: 'not-member', UNKNOWN: 'other' };
 const BY_CONDITION = {
   DOWN: 'node-down', UNREACHABLE: 'node-down', NEVER_CONNECTED: 'node-down', CATCHING_UP: 'lagging', BEHIND: 'lagging',
-  DISK_FULL: 'disk-full', FAILED: 'node-failed', DATA_LOST: 'node-failed',
+  DISK_FULL: 'disk-full', FAILED: 'node-failed', DATA_LOST: 'node-failed', OTHER_GROUP: 'other-group',
 };
 
 /** The topic for the server's verdict, or null if nothing needs to be done. */

@@ -159,7 +159,8 @@ record Overview(ClusterView view, QuorumVerdict verdict, Explanation explanation
     return switch (member.condition()) {
       case UP -> "OK";
       case CATCHING_UP, BEHIND, STARTING, STOPPING, WAITING, REMOVED, UNKNOWN -> "WARNING";
-      case DISK_FULL, DATA_LOST, FAILED, DOWN, UNREACHABLE, NEVER_CONNECTED -> "CRITICAL";
+      case DISK_FULL, DATA_LOST, FAILED, DOWN, UNREACHABLE, NEVER_CONNECTED, OTHER_GROUP ->
+          "CRITICAL";
     };
   }
 

@@ -114,10 +114,24 @@ public final class Banner {
       case REMOVED -> "Shut it down, and use the console of a current member.";
       case WAITING -> "Add it with 'raftctl members add', run against a member of the group.";
       case ELECTING -> BannerText.AWAIT_ELECTION;
-      case UNKNOWN -> format("Check %s and its network, and ask another member.", view.seenFrom());
-      case QUORUM_LOST -> restoreQuorum();
+      case UNKNOWN ->
+          compareDirectories()
+              .orElse(format("Check %s and its network, and ask another member.", view.seenFrom()));
+      case QUORUM_LOST -> compareDirectories().orElseGet(this::restoreQuorum);
       case DEGRADED -> repair();
     };
+  }
+
+  /** Without a leader, the observer's own directory may be the wrong one. */
+  private Optional<String> compareDirectories() {
+    return missingVoters().stream()
+        .filter(member -> member.condition() == MemberCondition.OTHER_GROUP)
+        .findFirst()
+        .map(
+            member ->
+                format(
+                    "Run 'raftctl storage info' on %s and %s to find the wrong directory.",
+                    view.seenFrom(), place(member.nodeId())));
   }
 
   private String restoreQuorum() {

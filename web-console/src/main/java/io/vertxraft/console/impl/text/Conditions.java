@@ -30,6 +30,7 @@ public final class Conditions {
       case DOWN -> "Down" + since;
       case UNREACHABLE -> "Unreachable" + since;
       case NEVER_CONNECTED -> "Never connected";
+      case OTHER_GROUP -> "Other group";
       case UNKNOWN -> "Unknown";
     };
   }
@@ -88,6 +89,8 @@ public final class Conditions {
       case DOWN -> format("Start %s, or replace it.", place);
       case UNREACHABLE, NEVER_CONNECTED ->
           format("Check that %s is running, and check the network.", place);
+      case OTHER_GROUP ->
+          format("Check the address and the directory of %s with 'raftctl storage info'.", place);
       case STOPPING -> format("Wait until %s has restarted before stopping another member.", id);
       case DISK_FULL -> format("Free disk space on %s.", id);
       case FAILED -> format("Fix the cause in the log of %s, then restart it.", id);
@@ -119,6 +122,7 @@ public final class Conditions {
       case DOWN -> is + "down";
       case UNREACHABLE -> is + "unreachable";
       case NEVER_CONNECTED -> has + "never connected";
+      case OTHER_GROUP -> has + "the data of another group";
       case UNKNOWN -> is + "in an unknown state";
     };
   }
