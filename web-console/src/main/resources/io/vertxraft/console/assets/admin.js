@@ -1,7 +1,7 @@
 // The Admin tab.
 
 import { byId, h, show, table } from './dom.js';
-import { count, duration } from './format.js';
+import { duration } from './format.js';
 import { membership } from './membership.js';
 import { Polled } from './polled.js';
 import { when, zone } from './time.js';
@@ -12,6 +12,12 @@ const AUDIT_MS = 30000;
 const KINDS = { raft: 'Operations', app: 'Application', demo: 'Fault injection (demo)' };
 /** These have their own controls elsewhere. */
 const PLACED = ['members', 'cancel-members', 'read-only', 'settings', 'skip-entry'];
+/** The units that a setting's name implies, largest first. */
+const UNITS = [
+  [/Ms$/, [['d', 86400000], ['h', 3600000], ['min', 60000], ['s', 1000], ['ms', 1]]],
+  [/Bytes/, [['GiB', 2 ** 30], ['MiB', 2 ** 20], ['KiB', 2 ** 10], ['B', 1]]],
+  [/Percent$/, [['%', 1]]],
+];
 const AUDIT_COLUMNS = [['Time'], ['User', 'wrap'], ['Action', 'wrap'], ['Outcome'], ['Result', 'wrap'], ['Took', 'number']];
 
 function operation(key, title, description, button) {
@@ -42,13 +48,23 @@ function flattened(settings, prefix) {
     (value !== null && typeof value === 'object' ? flattened(value, `${prefix}${name}.`) : [[prefix + name, value]]));
 }
 
+/** A value in the largest unit that keeps it exact, so that the action accepts the text unchanged. */
+function settingText(name, value) {
+  const units = UNITS.find(([pattern]) => pattern.test(name))?.[1];
+  if (!units || !Number.isSafeInteger(value)) {
+    return String(value);
+  }
+  const [unit, size] = units.find(([, one]) => value >= one && value % one === 0) ?? units.at(-1);
+  return `${value / size} ${unit}`;
+}
+
 /** One row per setting. Members are named only where they differ. */
 function settingRows(members, actions) {
   const holders = new Map();
   for (const [nodeId, settings] of members) {
     for (const [name, value] of flattened(settings, '')) {
       const values = holders.get(name) ?? new Map();
-      const text = typeof value === 'number' && Number.isInteger(value) ? count(value) : String(value);
+      const text = settingText(name, value);
       holders.set(name, values.set(text, [...values.get(text) ?? [], nodeId]));
     }
   }

@@ -66,7 +66,7 @@ export const FORMS = {
     description: 'The value applies until the member restarts. Change its configuration too, to keep it.',
     parameters: [
       { name: 'name', title: 'Setting', type: 'text', required: true },
-      { name: 'value', title: 'New value', type: 'text', required: true, pattern: '[^\\s,;=]+' },
+      { name: 'value', title: 'New value', type: 'text', required: true, pattern: '[^,;=]+' },
       { name: 'member', title: 'Apply to', type: 'member', placeholder: 'All members' }],
     request: (values) => ({ set: `${values.name}=${values.value}`, member: values.member }),
   },
