@@ -81,5 +81,10 @@ public enum RaftEventType {
   /** Storage or the state machine failed. */
   FAULT,
   /** The node was closed. */
-  STOPPED
+  STOPPED,
+  /**
+   * A {@linkplain RaftNode#setReadOnly request to this member} has turned the group's read-only
+   * mode on or off. Details: {@code readOnly}, the new mode.
+   */
+  READ_ONLY_CHANGED
 }

@@ -499,6 +499,14 @@ final class GroupMember {
     return transfers.begin(target);
   }
 
+  void readOnlyChanged(boolean readOnly) {
+    String cause = readOnly ? "writes are rejected" : "writes are accepted";
+    events.publish(
+        events
+            .event(RaftEventType.READ_ONLY_CHANGED, null, cause)
+            .setDetails(new JsonObject().put("readOnly", readOnly)));
+  }
+
   Future<Void> triggerElection() {
     return new ElectionCalls(parts, transfers, peers.calls()).trigger();
   }

@@ -455,6 +455,23 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
 
   @Override
   public Future<Void> setReadOnly(boolean readOnly) {
+    // Not published when the entry is applied, because every replay of the log would repeat it.
+    return submitReadOnly(readOnly)
+        .onSuccess(
+            done ->
+                scheduler.execute(
+                    () -> {
+                      if (life.takesPart()) {
+                        member().readOnlyChanged(readOnly);
+                      }
+                    }));
+  }
+
+  /**
+   * Switches read-only mode without publishing an event. The simulator's plans use it, because the
+   * event would change the traces of recorded seeds.
+   */
+  public Future<Void> submitReadOnly(boolean readOnly) {
     // Submitted like a command, so that it keeps its place among the caller's commands.
     return calls
         .proposals()

@@ -60,7 +60,7 @@ final class LoadTrial {
 
   private void endReadOnlyMode() {
     for (int i = 0; i < WITHIN && run.commands().isReadOnly(); i++) {
-      core.get(i % core.size()).runtime().setReadOnly(false);
+      core.get(i % core.size()).runtime().submitReadOnly(false);
       cluster.run(clock.unitMs());
     }
     clock.require(!run.commands().isReadOnly(), "read-only mode could not be turned off");

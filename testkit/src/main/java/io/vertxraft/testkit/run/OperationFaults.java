@@ -81,7 +81,8 @@ final class OperationFaults {
     switch (fault.kind()) {
       case BACKUP -> backUp(api, fault.value() == 1);
       case SET_READ_ONLY ->
-          api.setReadOnly(fault.value() == 1)
+          node.runtime()
+              .submitReadOnly(fault.value() == 1)
               .onSuccess(
                   done -> {
                     if (cluster.target(node.nodeId()) != null) {

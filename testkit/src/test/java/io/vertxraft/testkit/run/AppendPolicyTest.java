@@ -6,6 +6,7 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Command;
 import io.vertxraft.OverflowPolicy;
+import io.vertxraft.RaftEventType;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftSession;
 import io.vertxraft.SessionOptions;
@@ -70,6 +71,20 @@ class AppendPolicyTest {
     group.await(group.node("n3").setReadOnly(false));
     assertThat(group.await(session.apply(ONE))).hasToString("2");
     assertThat(group.status("n1").isReadOnly()).isFalse();
+  }
+
+  @Test
+  void aSwitchIsOneEventOfTheMemberThatWasAskedEvenAfterARestart() {
+    group.startAll(id -> new Counter());
+    group.await(group.node("n2").setReadOnly(true));
+    group.await(group.node("n2").setReadOnly(false));
+    group.run(10_000);
+    group.restart("n2", new Counter());
+
+    assertThat(group.await(group.node("n2").history()))
+        .filteredOn(event -> event.getType() == RaftEventType.READ_ONLY_CHANGED)
+        .extracting(event -> event.getNodeId() + " " + event.getDetails().getBoolean("readOnly"))
+        .containsExactly("n2 true", "n2 false");
   }
 
   @Test

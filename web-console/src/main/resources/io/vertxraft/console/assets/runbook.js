@@ -94,7 +94,8 @@ const TOPICS = {
     title: 'The group is in read-only mode',
     manual: 'Operations, “Read-only mode”',
     steps: [
-      'An operator has switched writes off. The audit log of the member that received the request names the user.',
+      'An operator has switched writes off. The Events tab names the member that received the request, '
+        + 'and its audit log names the user.',
       'When the reason has passed, select “Leave read-only mode” in the Admin tab.',
     ],
   },

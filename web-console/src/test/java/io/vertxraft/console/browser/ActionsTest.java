@@ -5,8 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.RaftOptions;
 import io.vertxraft.console.PreviewGroup;
 import io.vertxraft.console.RaftConsole;
+import io.vertxraft.options.OptionReader;
+import java.util.regex.Pattern;
+import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
 
 /** Actions on a running group. */
@@ -47,10 +52,13 @@ class ActionsTest {
 
       Locator timeout = visitor.at("#settings [data-key=electionTimeoutMs]");
       timeout.locator("button").click();
-      visitor.at("#parameter-value").fill("1500");
+      visitor.at("#parameter-value").fill("1500 ms");
       visitor.at("#parameter-member").selectOption("n3");
       confirm(visitor);
-      assertThat(timeout).containsText("1,500 (n3)");
+      assertThat(timeout).containsText("1500 ms (n3)");
+      assertThat(visitor.at("#settings")).containsText("256 MiB");
+      assertThat(visitor.at("#settings")).not().containsText(Pattern.compile("\\d,\\d"));
+      assertSettingsCanBeEnteredAsShown(visitor);
 
       assertThat(visitor.at("#audit")).containsText("anatransfer target=" + target);
       visitor.inspects("admin");
@@ -148,5 +156,33 @@ class ActionsTest {
     assertThat(visitor.at("#action-outcome")).containsText("ben may only look");
     assertThat(visitor.at("#action-confirm")).isDisabled();
     assertThat(visitor.at("#audit")).containsText("denied");
+  }
+
+  @Test
+  void a_change_of_read_only_mode_is_an_event_on_the_other_consoles(
+      Visitor visitor, PageServer server) {
+    try (LiveGroup group = start(server, "mode")) {
+      group.leader();
+      visitor.opens(group.pageOf("n2")).opensTab("Admin");
+      visitor.at("[data-action='read-only:on']").click();
+      confirm(visitor);
+
+      visitor.opens(group.pageOf("n3") + "#events");
+      assertThat(visitor.at("#events-body"))
+          .containsText("Read-only mode was turned on through n2");
+    }
+  }
+
+  private static void assertSettingsCanBeEnteredAsShown(Visitor visitor) {
+    JsonObject shown = new JsonObject();
+    for (Locator row : visitor.at("#settings tbody tr").all()) {
+      shown.put(row.getAttribute("data-key"), row.locator("> *").nth(1).textContent());
+    }
+    // LiveGroup sets these; all others have their defaults.
+    shown.remove("electionTimeoutMs");
+    shown.remove("heartbeatIntervalMs");
+    RaftOptions read = new RaftOptions(OptionReader.strict(RaftOptions.class).read(shown));
+    Assertions.assertThat(shown.size()).isPositive();
+    Assertions.assertThat(read.toJson()).isEqualTo(new RaftOptions().toJson());
   }
 }
