@@ -31,7 +31,7 @@ import java.util.function.UnaryOperator;
  * A made-up group that moves, to look at its page in a browser. Scenarios are {@code healthy},
  * {@code degraded}, {@code noleader}, {@code oneway}, {@code failed}, {@code hostile}, {@code
  * conditions}, {@code snapshots}, {@code absent}, {@code election}, {@code adding}, {@code
- * learner}, {@code readonly}, {@code removed}, {@code open} and {@code resources}.
+ * learner}, {@code readonly}, {@code removed}, {@code open}, {@code pauses} and {@code resources}.
  */
 public final class PreviewGroup {
   private static final long START = System.currentTimeMillis();
@@ -440,6 +440,10 @@ public final class PreviewGroup {
           null,
           "log sync failed: No space left on device");
     }
+    if (scenario.equals("pauses")) {
+      emitPauses(sink, 1, 2_000);
+      emitPauses(sink, 3, 300);
+    }
     if (scenario.equals("snapshots")) {
       for (RaftEventType type :
           List.of(
@@ -481,5 +485,16 @@ public final class PreviewGroup {
             .setRole(role)
             .setLeaderId(leader)
             .setCause(cause));
+  }
+
+  private static void emitPauses(EventSink sink, int count, long eachMs) {
+    sink.emit(
+        new RaftEvent()
+            .setType(RaftEventType.PAUSED)
+            .setNodeId("n1")
+            .setTimeMs(START)
+            .setDurationMs(count * eachMs)
+            .setCause(format("paused for %d ms: garbage collection", count * eachMs))
+            .setDetails(JsonObject.of("reason", "COLLECTOR", "count", count, "longestMs", eachMs)));
   }
 }

@@ -6,6 +6,8 @@ import { rove } from './rove.js';
 import { clock, zone } from './time.js';
 
 const SHOWN_MAX = 200;
+/** Half the default election timeout. A shorter pause causes no election. */
+const LONG_PAUSE_MS = 500;
 
 /** Each type's label, colour and filter category. */
 const TYPES = {
@@ -48,6 +50,22 @@ const ROLES = {
 
 const STAGES = { NODE: 'The queue', LOG: 'The disk', STATE_MACHINE: 'The state machine' };
 
+const PAUSE_REASONS = {
+  COLLECTOR: 'garbage collection',
+  CPU: 'CPU starvation',
+  STOPPED: 'suspended by a signal, a debugger or the hypervisor',
+  EVENT_LOOP: 'blocked event loop',
+  SLEPT: 'system sleep',
+  UNKNOWN: 'unknown cause',
+};
+
+function paused({ nodeId, durationMs, details }) {
+  if (details?.count > 1) {
+    return `${nodeId} was paused ${count(details.count)} times, for ${duration(durationMs)} in total`;
+  }
+  return `${nodeId} was paused${durationMs > 0 ? ` for ${duration(durationMs)}` : ''}`;
+}
+
 const of = (event, word) => (event.peerId ? ` ${word} ${event.peerId}` : '');
 
 const WORDS = {
@@ -65,7 +83,7 @@ const WORDS = {
   LEADER_READY: (event) => `${event.nodeId} became ready as leader of term ${event.term}`,
   TRANSFER_ENDED: (event) => `${event.nodeId} could not transfer leadership${of(event, 'to')} and remains the leader`,
   VOTED: (event) => `${event.nodeId} voted for ${event.peerId === event.nodeId ? 'itself' : event.peerId} in term ${event.term}`,
-  PAUSED: (event) => `${event.nodeId} was paused${event.durationMs > 0 ? ` for ${duration(event.durationMs)}` : ''}`,
+  PAUSED: (event) => paused(event),
   STAGE_SLOW: (event) => `${STAGES[event.details?.stage] ?? 'A stage'} of ${event.nodeId} became slow`,
   STAGE_NORMAL: (event) => `${STAGES[event.details?.stage] ?? 'A stage'} of ${event.nodeId} is back to normal speed`,
   COMMANDS_DELAYED: (event) => `Writes through ${event.nodeId} had to wait for a leader`,
@@ -87,9 +105,23 @@ function words(event) {
   return WORDS[event.type]?.(event) ?? `${event.nodeId}: ${event.type}`;
 }
 
+/** Whether an event reports only short pauses. */
+export function isShortPause(event) {
+  return event.type === 'PAUSED' && (event.details?.longestMs ?? event.durationMs) < LONG_PAUSE_MS;
+}
+
+function colour(event) {
+  return isShortPause(event) ? 'note' : TYPES[event.type]?.[1] ?? 'note';
+}
+
+/** The text below the description. The cause of a pause would repeat its duration. */
+function detail(event) {
+  return (event.type === 'PAUSED' && PAUSE_REASONS[event.details?.reason]) || event.cause;
+}
+
 /** An event's colour and description. */
 export function eventWords(event) {
-  return { kind: TYPES[event.type]?.[1] ?? 'note', text: words(event) };
+  return { kind: colour(event), text: words(event) };
 }
 
 /** A timestamp, which opens the status at that time if `isLinked`. */
@@ -100,11 +132,11 @@ export function timestamp(timeMs, isLinked) {
 }
 
 export function eventRow(event, isLinked) {
-  const [word, kind] = TYPES[event.type] ?? [event.type, 'note'];
+  const word = TYPES[event.type]?.[0] ?? event.type;
   return h('li', { 'data-key': String(event.sequence) },
     timestamp(event.timeMs, isLinked),
-    h('span', { class: `tag ${kind}` }, word),
-    h('span', { class: 'what' }, words(event), event.cause && h('span', { class: 'cause muted' }, event.cause)));
+    h('span', { class: `tag ${colour(event)}` }, word),
+    h('span', { class: 'what' }, words(event), detail(event) && h('span', { class: 'cause muted' }, detail(event))));
 }
 
 /** Whether an event matches the filter: a category, 'all', or 'main' for everything except 'data'. */

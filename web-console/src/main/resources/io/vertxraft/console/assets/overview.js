@@ -2,7 +2,7 @@
 
 import { kindOf, sign } from './banner.js';
 import { byId, h, show } from './dom.js';
-import { eventRow, isOfKind } from './eventlog.js';
+import { eventRow, isOfKind, isShortPause } from './eventlog.js';
 import { figures, SPARKLINES } from './figures.js';
 import { ago } from './format.js';
 import { compactGraph, LEGEND } from './graph.js';
@@ -59,7 +59,8 @@ export class Overview {
   drawEvents(frame) {
     const { timeline, travel } = this.page;
     const rows = Math.floor((byId('recent').clientHeight - CARD_PX) / EVENT_PX);
-    const events = timeline.eventsUntil(travel.isLive ? Infinity : frame.timeMs).filter((event) => isOfKind(event, 'main'))
+    const events = timeline.eventsUntil(travel.isLive ? Infinity : frame.timeMs)
+      .filter((event) => isOfKind(event, 'main') && !isShortPause(event))
       .sort((a, b) => b.timeMs - a.timeMs).filter((event, i, all) => !repeats(event, all[i - 1])).slice(0, rows);
     show(byId('recent'), rows > 0 && h('div', { class: 'card' },
       h('div', { class: 'card-head' }, h('h2', {}, 'Recent events'), h('a', { href: href({ tab: 'events' }) }, 'All events')),

@@ -139,4 +139,17 @@ class TabsTest {
     assertThat(visitor.at("#groups-body tbody tr").first()).containsText("shard-0700");
     PageServer.await(console.close());
   }
+
+  @Test
+  void short_pauses_are_neither_red_nor_among_the_recent_events(
+      Visitor visitor, PageServer server) {
+    visitor.opens(server.preview("pauses", 3));
+    assertThat(visitor.at("#recent li:has-text('paused') .what"))
+        .hasText(new String[] {"n1 was paused for 2.0 sgarbage collection"});
+
+    visitor.opensTab("Events");
+    Locator brief = visitor.at("#events-body li:has-text('paused 3 times, for 900 ms in total')");
+    assertThat(brief.locator(".tag")).hasClass("tag note");
+    assertThat(visitor.at("#events-body li:has-text('paused for 2.0 s') .tag")).hasClass("tag bad");
+  }
 }
