@@ -153,7 +153,12 @@ class RealHostTest {
     succeeds("n4", "groups --sort name " + after, "HEADLINE\\Rc ");
     eventually("n4", "status --group a", ExitCodes.UNREACHABLE, "use the console of n1 \\(" + root);
     succeeds("n4,n2", "status --group a", "group a of cluster \\S+, seen from n2");
-    eventually("n1", "status", ExitCodes.USAGE, "choose one with --group");
+    eventually("n1", "log", ExitCodes.USAGE, "choose one with --group");
+    succeeds("n1", "status", "Healthy: 3 groups on 4 nodes");
+    succeeds("n1", "watch --count 1", "Healthy: 3 groups on 4 nodes");
+    succeeds("n1", "read-only on --group c", "");
+    succeeds("n4", "groups --read-only", "HEADLINE\\Rc .*; read-only\\R$");
+    succeeds("n4", "status", "1 of 3 groups can be read, but not written");
 
     succeeds("n1,n3", "groups stop b --node n3", "the replica of b on n3 was stopped");
     assertThat(raftctl("n1", "groups stop b --node n1"))
@@ -221,6 +226,7 @@ class RealHostTest {
     assertThat(raftctl("n1", "safe-to-stop n2")).as("%s%s", out, err).isNotEqualTo(ExitCodes.OK);
     eventually("n1", "safe-to-stop n2", ExitCodes.NO_LEADER, "Group a: n3 is down");
     eventually("n1", "nodes", ExitCodes.UNHEALTHY, "n3 is down; 1 group is degraded");
+    eventually("n1", "status", ExitCodes.UNHEALTHY, "(?s)n3 +down +\\S+ +\\d +- .*\\Ra +degraded");
     eventually("n1", "outages", ExitCodes.NO_LEADER, "n3 has been down for");
     eventually("n1", "why", ExitCodes.NO_LEADER, ": n3 has been down for");
   }
@@ -241,6 +247,8 @@ class RealHostTest {
     return Stream.of(
                 "groups",
                 "nodes",
+                "status",
+                "watch --count 1",
                 "members list --group a",
                 "log --group a",
                 "settings --group a",

@@ -3,9 +3,11 @@ package io.vertxraft.cli.impl.cluster;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.cli.impl.ExitCodes;
 import io.vertxraft.cli.impl.http.ConnectionOptions;
 import io.vertxraft.cli.impl.http.ConsoleClient;
 import io.vertxraft.cli.impl.output.StandardStreams;
+import io.vertxraft.cli.impl.output.StatusReport;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
@@ -68,6 +70,16 @@ abstract class ConsoleCommand implements Callable<Integer> {
     } finally {
       out.flush();
     }
+  }
+
+  /** Prints a status as text or JSON, and returns the exit code for its health. */
+  final int show(StatusReport status, PrintWriter out) {
+    if (json()) {
+      print(status.json(), out);
+    } else {
+      status.lines().forEach(out::println);
+    }
+    return ExitCodes.ofHealth(status.health());
   }
 
   static void print(JsonObject answer, PrintWriter out) {

@@ -7,6 +7,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.cli.impl.ExitCodes;
 import io.vertxraft.cli.impl.http.ConnectionOptions;
 import io.vertxraft.cli.impl.http.ConsoleClient;
+import io.vertxraft.cli.impl.http.ConsoleException;
 import io.vertxraft.cli.impl.output.PlainText;
 import io.vertxraft.cli.impl.output.StatusText;
 import io.vertxraft.cli.impl.output.Table;
@@ -84,6 +85,9 @@ public final class GroupsCommand extends ConsoleCommand {
       description = "Only a host's groups that this node leads.")
   private String leader;
 
+  @Option(names = "--read-only", description = "Only a host's groups that are in read-only mode.")
+  private boolean readOnly;
+
   @Option(
       names = "--after",
       paramLabel = "CURSOR",
@@ -113,7 +117,17 @@ public final class GroupsCommand extends ConsoleCommand {
     if (!isHost && !ofHost.isEmpty()) {
       throw usageError(
           format(
-              "--state, --on-node, --leader and --after need the console of a RaftHost, and %s is none",
+              "--state, --on-node, --leader, --read-only and --after need the console of a RaftHost, and %s is none",
+              console.address()));
+    }
+    // An older host ignores the filter, and would list all groups.
+    if (readOnly
+        && !StatusText.objects(list.getJsonArray("groups")).stream()
+            .allMatch(group -> group.containsKey("readOnly"))) {
+      throw new ConsoleException(
+          ExitCodes.REFUSED,
+          format(
+              "the console at %s is too old for --read-only: upgrade the node, or check a group with 'raftctl status --group'",
               console.address()));
     }
     if (json()) {
@@ -145,6 +159,7 @@ public final class GroupsCommand extends ConsoleCommand {
     query.put("state", states == null ? null : String.join(",", states));
     query.put("node", node);
     query.put("leader", leader);
+    query.put("readOnly", readOnly ? "true" : null);
     query.put("after", after);
     query.values().removeIf(Objects::isNull);
     return query;

@@ -6,6 +6,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.cli.impl.ExitCodes;
 import io.vertxraft.cli.impl.http.ConsoleClient;
 import io.vertxraft.cli.impl.http.ConsoleException;
+import io.vertxraft.cli.impl.output.OperationText;
 import io.vertxraft.cli.impl.output.PlainText;
 import io.vertxraft.cli.impl.output.Progress;
 import io.vertxraft.cli.impl.output.StatusText;
@@ -30,32 +31,6 @@ abstract class NodeOperationCommand extends HostActionCommand {
       description = "Return once the operation has started; 'raftctl nodes' shows its progress.")
   private boolean noWait;
 
-  /** Returns the name of the operation in a report, such as {@code the drain of n2}. */
-  static String subject(JsonObject report) {
-    String kind = PlainText.name(report.getString("kind"));
-    return kind.equals("rebalance")
-        ? "the rebalance"
-        : format("the %s of %s", kind, report.getString("nodeId"));
-  }
-
-  /** Returns a report's progress and its first problem. */
-  static String state(JsonObject report) {
-    int done = report.getInteger("done");
-    String figures =
-        format(
-            "%d of %d %s done",
-            done,
-            done + report.getInteger("remaining"),
-            report.getString("kind").equals("DRAIN") ? "transfers" : "moves");
-    return StatusText.objects(report.getJsonArray("steps")).stream()
-        .filter(step -> step.getString("problem") != null)
-        .findFirst()
-        .map(
-            step ->
-                format("%s; %s: %s", figures, step.getString("groupId"), step.getString("problem")))
-        .orElse(figures);
-  }
-
   @Override
   final JsonObject follow(ConsoleClient console, JsonObject answer, Progress progress) {
     JsonObject report = answer.getJsonObject("result");
@@ -70,23 +45,25 @@ abstract class NodeOperationCommand extends HostActionCommand {
             ExitCodes.UNREACHABLE,
             format(
                 "%s has not finished within %d s and continues: follow it with 'raftctl nodes', or raise --timeout",
-                PlainText.text(subject(report)), console.timeoutSeconds()));
+                PlainText.text(OperationText.subject(report)), console.timeoutSeconds()));
       }
       ConsoleClient.pause(POLL_MS);
       JsonObject newer = poll(console, report);
       if (newer != null) {
         report = newer;
         seenNanos = System.nanoTime();
-        progress.update(() -> state(newer));
+        progress.update(() -> OperationText.state(newer));
       } else if (ConsoleClient.secondsSince(seenNanos) >= GRACE_SECONDS) {
         throw new ConsoleException(
             ExitCodes.UNREACHABLE,
             format(
                 "no node has reported on %s for %d s: it was cancelled, or the node that runs it is down. Check 'raftctl nodes'",
-                PlainText.text(subject(report)), GRACE_SECONDS));
+                PlainText.text(OperationText.subject(report)), GRACE_SECONDS));
       }
     }
-    return answer.put("result", report).put("text", subject(report) + " has finished");
+    return answer
+        .put("result", report)
+        .put("text", OperationText.subject(report) + " has finished");
   }
 
   /** Returns the operation's current report, or null. An unfinished one takes precedence. */

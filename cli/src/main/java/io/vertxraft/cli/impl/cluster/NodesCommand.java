@@ -1,17 +1,13 @@
 package io.vertxraft.cli.impl.cluster;
 
 import io.vertx.core.json.JsonObject;
-import io.vertxraft.cli.impl.ExitCodes;
 import io.vertxraft.cli.impl.http.ConnectionOptions;
 import io.vertxraft.cli.impl.http.ConsoleClient;
 import io.vertxraft.cli.impl.output.PlainText;
-import io.vertxraft.cli.impl.output.StatusText;
-import io.vertxraft.cli.impl.output.Table;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -20,7 +16,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "nodes",
     description = {
-      "Lists the nodes of a cluster of hosts, and the operations in progress.",
+      "Lists the nodes of a cluster of hosts and the operations in progress, as 'raftctl status' does.",
       "The exit code is 0 if all is healthy, 1 if a node is down or a group is degraded, and 3 if a group has no leader."
     },
     subcommands = {
@@ -42,53 +38,7 @@ public final class NodesCommand extends ConsoleCommand {
 
   @Override
   int execute(ConsoleClient console, PrintWriter out) {
-    JsonObject answer = console.get("nodes", Map.of());
-    if (json()) {
-      print(answer, out);
-    } else {
-      out.println(
-          PlainText.name(answer.getString("health")).replace('-', ' ')
-              + ": "
-              + PlainText.text(answer.getString("headline")));
-      table(answer).lines().forEach(out::println);
-      for (JsonObject operation : StatusText.objects(answer.getJsonArray("operations"))) {
-        if (!operation.getBoolean("finished")) {
-          out.println(
-              PlainText.text(
-                  NodeOperationCommand.subject(operation)
-                      + ": "
-                      + NodeOperationCommand.state(operation)));
-        }
-      }
-      StatusText.objects(answer.getJsonArray("alarms"))
-          .forEach(alarm -> out.println("WARNING: " + PlainText.text(alarm.getString("text"))));
-    }
-    return ExitCodes.ofHealth(answer.getString("health"));
-  }
-
-  private static Table table(JsonObject answer) {
-    Table table = new Table("NODE", "STATUS", "ADDRESS", ">REPLICAS", ">LEADERS", ">CONTACT");
-    for (JsonObject node : StatusText.objects(answer.getJsonArray("nodes"))) {
-      long ageMs = node.getLong("contactAgeMs");
-      table.row(
-          node.getString("nodeId"),
-          (node.getBoolean("up") ? "up" : "down") + duty(node),
-          node.getString("address"),
-          node.getInteger("replicas"),
-          node.getInteger("leaders"),
-          ageMs < 0 ? "never" : PlainText.duration(ageMs));
-    }
-    return table;
-  }
-
-  private static String duty(JsonObject node) {
-    if (node.getBoolean("decommissioning")) {
-      return node.getInteger("replicas") == 0 ? ",decommissioned" : ",decommissioning";
-    }
-    if (node.getBoolean("draining")) {
-      return node.getInteger("leaders") == 0 ? ",drained" : ",draining";
-    }
-    return "";
+    return show(ClusterStatus.read(console, !json()), out);
   }
 
   /** Drains a node. */

@@ -7,11 +7,12 @@ import io.vertxraft.cli.impl.output.PlainText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Switches a group's read-only mode. */
+/** Switches the read-only mode of a group, or of all groups of a host's cluster. */
 @Command(
     name = "read-only",
     description = {
       "Turns the group's read-only mode on or off.",
+      "On a host's console it switches all groups, unless --group names one.",
       "In read-only mode all members reject writes. The mode survives restarts; 'raftctl status' shows it."
     },
     mixinStandardHelpOptions = true)

@@ -1,18 +1,18 @@
 package io.vertxraft.cli.impl.cluster;
 
-import io.vertx.core.json.JsonObject;
-import io.vertxraft.cli.impl.ExitCodes;
 import io.vertxraft.cli.impl.http.ConsoleClient;
+import io.vertxraft.cli.impl.http.ConsoleException;
 import io.vertxraft.cli.impl.output.StatusText;
 import java.io.PrintWriter;
 import java.util.Map;
 import picocli.CommandLine.Command;
 
-/** Shows a group's status. */
+/** Shows the status of a group, or of a host's cluster. */
 @Command(
     name = "status",
     description = {
       "Shows a running group's members, leader, replication lag and problems.",
+      "On a host's console it shows the cluster's nodes and worst groups, unless --group names one.",
       "Exit code: 0 healthy, 1 degraded, 3 no leader."
     },
     mixinStandardHelpOptions = true)
@@ -21,13 +21,13 @@ public final class StatusCommand extends ConsoleCommand {
 
   @Override
   int execute(ConsoleClient console, PrintWriter out) {
-    JsonObject state = console.get("state", Map.of());
-    StatusText picture = new StatusText(state);
-    if (json()) {
-      print(state, out);
-    } else {
-      picture.lines().forEach(out::println);
+    try {
+      return show(new StatusText(console.get("state", Map.of())), out);
+    } catch (ConsoleException e) {
+      if (!e.isGroupRouteOfHost()) {
+        throw e;
+      }
+      return show(ClusterStatus.read(console, !json()), out);
     }
-    return ExitCodes.ofHealth(picture.health());
   }
 }

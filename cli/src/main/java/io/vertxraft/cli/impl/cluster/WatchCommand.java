@@ -12,6 +12,7 @@ import io.vertxraft.cli.impl.output.JsonView;
 import io.vertxraft.cli.impl.output.LinesView;
 import io.vertxraft.cli.impl.output.PlainText;
 import io.vertxraft.cli.impl.output.ScreenView;
+import io.vertxraft.cli.impl.output.StatusReport;
 import io.vertxraft.cli.impl.output.StatusText;
 import io.vertxraft.cli.impl.output.Terminal;
 import io.vertxraft.cli.impl.output.WatchView;
@@ -26,11 +27,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Shows a group as it changes. */
+/** Shows a group, or a host's cluster, as it changes. */
 @Command(
     name = "watch",
     description = {
       "Follows the status of a running group until Ctrl-C.",
+      "On a host's console it follows the cluster, unless --group names one group.",
       "Redraws a terminal in place. Otherwise prints one line, or JSON object, per update."
     },
     mixinStandardHelpOptions = true)
@@ -58,6 +60,15 @@ public final class WatchCommand extends ConsoleCommand {
       description = "Reconnect if the stream carries no data or keep-alive for this long.")
   private long silenceMs;
 
+  @Option(
+      names = "--poll-ms",
+      hidden = true,
+      defaultValue = "1000",
+      description = "Delay between two requests for the status of a cluster.")
+  private long pollMs;
+
+  private boolean isCluster;
+  private boolean connected;
   private String newestId;
   private long shown;
   private String health;
@@ -101,17 +112,20 @@ public final class WatchCommand extends ConsoleCommand {
 
   /** Shows updates until {@code --count} is reached. Only the first connection must succeed. */
   private void follow(ConsoleClient console, WatchView view, ScheduledExecutorService watchdog) {
-    boolean connected = false;
     while (!isEnough()) {
       String trouble;
-      try (InputStream bytes = console.open("stream", resume())) {
-        read(bytes, view, watchdog, console);
+      try {
+        if (isCluster) {
+          poll(console, view);
+          return;
+        }
+        trouble = stream(console, view, watchdog);
         connected = true;
-        trouble = "the console closed the stream";
-      } catch (IOException e) {
-        connected = true;
-        trouble = format("connection lost (%s)", PlainText.text(e.getMessage()));
       } catch (ConsoleException e) {
+        if (e.isGroupRouteOfHost() && !connected && !isCluster) {
+          isCluster = true;
+          continue;
+        }
         if (!connected || e.exitCode() != ExitCodes.UNREACHABLE) {
           throw e;
         }
@@ -123,6 +137,34 @@ public final class WatchCommand extends ConsoleCommand {
         console.reselect(null);
       }
     }
+  }
+
+  /** Shows a group's updates until its stream ends, and returns why it has ended. */
+  private String stream(ConsoleClient console, WatchView view, ScheduledExecutorService watchdog) {
+    try (InputStream bytes = console.open("stream", resume())) {
+      read(bytes, view, watchdog, console);
+      return "the console closed the stream";
+    } catch (IOException e) {
+      return format("connection lost (%s)", PlainText.text(e.getMessage()));
+    }
+  }
+
+  /** Shows a cluster, which has no stream, until {@code --count} is reached or a request fails. */
+  private void poll(ConsoleClient console, WatchView view) {
+    while (true) {
+      update(view, ClusterStatus.read(console, view instanceof ScreenView));
+      connected = true;
+      if (isEnough()) {
+        return;
+      }
+      ConsoleClient.pause(pollMs);
+    }
+  }
+
+  private void update(WatchView view, StatusReport status) {
+    health = status.health();
+    view.show(status);
+    shown++;
   }
 
   private Map<String, String> resume() {
@@ -160,10 +202,7 @@ public final class WatchCommand extends ConsoleCommand {
         }
         if (event.type().equals("snapshot") || event.type().equals("frame")) {
           limit.cancel(false);
-          StatusText picture = new StatusText(parse(event.data()));
-          health = picture.health();
-          view.show(picture);
-          shown++;
+          update(view, new StatusText(parse(event.data())));
         }
         if (isEnough()) {
           return;

@@ -8,6 +8,7 @@ public final class ConsoleException extends RuntimeException {
 
   private final int exitCode;
   private boolean outcomeUnknown;
+  private boolean groupRouteOfHost;
 
   public ConsoleException(int exitCode, String message) {
     super(message);
@@ -25,6 +26,18 @@ public final class ConsoleException extends RuntimeException {
 
   static ConsoleException refused(String message) {
     return new ConsoleException(ExitCodes.REFUSED, message);
+  }
+
+  /** Returns the failure of a group's route on a console of several groups. */
+  static ConsoleException groupMissing(String message, boolean isHost) {
+    ConsoleException missing = new ConsoleException(ExitCodes.USAGE, message);
+    missing.groupRouteOfHost = isHost;
+    return missing;
+  }
+
+  /** Returns whether the console is a host's, and has the requested route only for each group. */
+  public boolean isGroupRouteOfHost() {
+    return groupRouteOfHost;
   }
 
   /** Returns whether an action may have run, and so must not be repeated. */

@@ -13,6 +13,7 @@ import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
@@ -21,6 +22,11 @@ import javax.net.ssl.SSLException;
 final class Endpoint {
   private static final int BODY_BYTES_MAX = 64 * 1024 * 1024;
   private static final String CAPABILITIES = "capabilities";
+
+  /** The actions of a group that a host of a newer release runs on all groups. */
+  private static final Set<String> ALL_GROUPS_ROUTES =
+      Set.of("actions/read-only", "actions/finalize-upgrade");
+
   private static final Pattern HOST_ROUTES =
       Pattern.compile(
           "nodes|actions/((create|destroy)-group|(stop|start|move)-replica|(un)?drain|decommission|(cancel-)?rebalance)");
@@ -297,7 +303,7 @@ final class Endpoint {
     boolean needsGroup =
         "groups".equals(console.getString("kind"))
             && !HOST_ROUTES.matcher(route).matches()
-            && !(isHost && route.startsWith("backup"));
+            && !(isHost && (route.startsWith("backup") || ALL_GROUPS_ROUTES.contains(route)));
     if (!needsGroup
         && (route.startsWith("actions/") || route.startsWith("backup"))
         && console.getBoolean("readOnly", true)) {
@@ -312,12 +318,8 @@ final class Endpoint {
               "the console at %s serves no backup of its cluster: call enableBackups(), or upgrade the node",
               address));
     }
-    if (needsGroup) {
-      return new ConsoleException(
-          ExitCodes.USAGE,
-          format(
-              "the console at %s serves several groups: choose one with --group; 'raftctl groups' lists them",
-              address));
+    if (needsGroup || (isHost && ALL_GROUPS_ROUTES.contains(route))) {
+      return groupMissing(route, isHost);
     }
     if (route.equals("groups")) {
       return new ConsoleException(
@@ -337,6 +339,16 @@ final class Endpoint {
       problem = "has no such action" + said;
     }
     return ConsoleException.refused(format("the console at %s %s", address, problem));
+  }
+
+  private ConsoleException groupMissing(String route, boolean isHost) {
+    String problem =
+        isHost && ALL_GROUPS_ROUTES.contains(route)
+            ? "is too old to run this action on all groups: upgrade the node, or choose a group"
+            : "serves several groups: choose one";
+    return ConsoleException.groupMissing(
+        format("the console at %s %s with --group; 'raftctl groups' lists them", address, problem),
+        isHost);
   }
 
   private ConsoleException noConsole() {

@@ -14,7 +14,7 @@ public final class JsonView implements WatchView {
   }
 
   @Override
-  public void show(StatusText picture) {
+  public void show(StatusReport picture) {
     JsonObject state = picture.json();
     out.println(state.encode());
     out.flush();

@@ -16,7 +16,7 @@ public final class LinesView implements WatchView {
   }
 
   @Override
-  public void show(StatusText picture) {
+  public void show(StatusReport picture) {
     boolean first = sequence < 0;
     for (JsonObject event : picture.events()) {
       long number = event.getLong("sequence", 0L);

@@ -26,7 +26,7 @@ public final class ScreenView implements WatchView {
   private final String title;
   private final Deque<JsonObject> events = new ArrayDeque<>();
   private long sequence = -1;
-  private StatusText picture;
+  private StatusReport picture;
   private String note = "";
   private int headlines;
   private boolean opened;
@@ -46,7 +46,7 @@ public final class ScreenView implements WatchView {
   }
 
   @Override
-  public synchronized void show(StatusText newPicture) {
+  public synchronized void show(StatusReport newPicture) {
     picture = newPicture;
     note = "";
     for (JsonObject event : newPicture.events()) {

@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /** Formats a console's status of a group as text. */
-public final class StatusText {
+public final class StatusText implements StatusReport {
   private static final List<JsonObject> NONE = List.of();
 
   private final JsonObject state;
@@ -27,16 +27,19 @@ public final class StatusText {
     this.ids = new ShortIds(objects(state.getJsonArray("members")));
   }
 
+  @Override
   public JsonObject json() {
     return state;
   }
 
+  @Override
   public String health() {
     JsonObject banner = state.getJsonObject("banner", new JsonObject());
     return banner.getString("health", state.getString("health"));
   }
 
-  String headline() {
+  @Override
+  public String headline() {
     return PlainText.text(state.getJsonObject("banner", new JsonObject()).getString("headline"));
   }
 
@@ -44,18 +47,20 @@ public final class StatusText {
     return PlainText.text(state.getString("seenFrom"));
   }
 
-  long timeMs() {
+  @Override
+  public long timeMs() {
     return state.getLong("timeMs", 0L);
   }
 
-  /** Returns the events included in the status, oldest first. */
-  List<JsonObject> events() {
+  @Override
+  public List<JsonObject> events() {
     List<JsonObject> events = new ArrayList<>(objects(state.getJsonArray("events")));
     java.util.Collections.reverse(events);
     return events;
   }
 
   /** Returns the headline, the member table and the findings. */
+  @Override
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
     lines.add(headline());
@@ -65,7 +70,7 @@ public final class StatusText {
     lines.addAll(members().lines());
     List<String> findings = new ArrayList<>();
     for (JsonObject finding : findings()) {
-      findings.add(sentence(finding));
+      findings.add(sentence(finding) + origin(finding));
     }
     findings.addAll(expiries());
     if (!findings.isEmpty()) {
@@ -94,10 +99,19 @@ public final class StatusText {
           "An upgrade awaits finalization: 'raftctl finalize-upgrade' switches to the new format and"
               + " rules out a rollback.");
     }
-    for (Object warning : part("access").getJsonArray("warnings", new JsonArray())) {
-      notices.add("WARNING: " + PlainText.text(warning));
+    for (String warning : Warnings.remaining(part("access"), findings())) {
+      notices.add("WARNING: " + warning);
     }
     return notices;
+  }
+
+  /** Returns a suffix with the members that advertise a finding, if it is such a warning. */
+  private String origin(JsonObject finding) {
+    return objects(state.getJsonArray("warnings")).stream()
+        .filter(warning -> Objects.equals(warning.getString("text"), finding.getString("text")))
+        .map(warning -> " " + Warnings.origin(warning))
+        .findFirst()
+        .orElse("");
   }
 
   private JsonObject part(String key) {

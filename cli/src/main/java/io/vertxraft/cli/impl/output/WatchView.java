@@ -3,7 +3,7 @@ package io.vertxraft.cli.impl.output;
 /** Displays the updates of {@code raftctl watch}. */
 public interface WatchView extends AutoCloseable {
   /** Shows a status, replacing the previous one. */
-  void show(StatusText picture);
+  void show(StatusReport picture);
 
   /** Shows a connection message until the next status. */
   void note(String text);

@@ -1,0 +1,146 @@
+package io.vertxraft.cli.impl.output;
+
+import static io.vertxraft.cli.impl.output.StatusText.objects;
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Formats a console's status of a cluster of hosts as text. The responses of release 4886cf37 have
+ * no banner and no warnings.
+ *
+ * @param json a response of the {@code nodes} endpoint
+ * @param access the console's {@code access} object
+ * @param worst a page of the unhealthy groups; may be empty, or have only an {@code error}
+ */
+public record ClusterText(JsonObject json, JsonObject access, JsonObject worst)
+    implements StatusReport {
+  /** The states of unhealthy groups, as the group list takes them. */
+  public static final String UNHEALTHY_STATES = "failed,no-leader,degraded,stopped";
+
+  @Override
+  public String health() {
+    return json.getString("health");
+  }
+
+  @Override
+  public String headline() {
+    String title =
+        switch (String.valueOf(health())) {
+          case "HEALTHY" -> "Healthy";
+          case "NO_LEADER" -> "No leader";
+          default -> "Degraded";
+        };
+    // The headline is the cause, followed by the modes that are no faults.
+    return PlainText.text(banner().getString("title", title) + ": " + json.getString("headline"));
+  }
+
+  @Override
+  public long timeMs() {
+    return json.getLong("timeMs", 0L);
+  }
+
+  @Override
+  public List<JsonObject> events() {
+    return List.of();
+  }
+
+  @Override
+  public List<String> lines() {
+    List<String> lines = new ArrayList<>();
+    lines.add(headline());
+    lines.add(
+        format(
+            "cluster %s, seen from %s",
+            PlainText.orDash(json.getString("clusterId")),
+            PlainText.orDash(json.getString("seenFrom"))));
+    String effect = PlainText.text(banner().getString("effect"));
+    if (!effect.isEmpty()) {
+      lines.add(effect);
+    }
+    if (banner().getString("nextStep") != null) {
+      lines.add("Next step: " + PlainText.text(banner().getString("nextStep")));
+    }
+    for (List<String> section : List.of(nodes().lines(), operations(), groups(), findings())) {
+      if (!section.isEmpty()) {
+        lines.add("");
+        lines.addAll(section);
+      }
+    }
+    return lines;
+  }
+
+  private JsonObject banner() {
+    return json.getJsonObject("banner", new JsonObject());
+  }
+
+  private Table nodes() {
+    Table table = new Table("NODE", "STATUS", "ADDRESS", ">REPLICAS", ">LEADERS", ">CONTACT");
+    for (JsonObject node : objects(json.getJsonArray("nodes"))) {
+      long ageMs = node.getLong("contactAgeMs");
+      boolean isUp = node.getBoolean("up");
+      table.row(
+          node.getString("nodeId"),
+          (isUp ? "up" : "down") + duty(node),
+          node.getString("address"),
+          node.getInteger("replicas"),
+          isUp ? node.getInteger("leaders") : null,
+          ageMs < 0 ? "never" : PlainText.duration(ageMs));
+    }
+    return table;
+  }
+
+  private static String duty(JsonObject node) {
+    if (node.getBoolean("decommissioning")) {
+      return node.getInteger("replicas") == 0 ? ",decommissioned" : ",decommissioning";
+    }
+    if (node.getBoolean("draining")) {
+      return node.getInteger("leaders") == 0 ? ",drained" : ",draining";
+    }
+    return "";
+  }
+
+  private List<String> operations() {
+    return objects(json.getJsonArray("operations")).stream()
+        .filter(report -> !report.getBoolean("finished"))
+        .map(report -> OperationText.subject(report) + ": " + OperationText.state(report))
+        .map(PlainText::text)
+        .toList();
+  }
+
+  private List<String> groups() {
+    if (worst.containsKey("error")) {
+      return List.of(
+          "The unhealthy groups cannot be listed: " + PlainText.text(worst.getValue("error")));
+    }
+    List<JsonObject> groups = objects(worst.getJsonArray("groups"));
+    if (groups.isEmpty()) {
+      return List.of();
+    }
+    Table table = new Table("GROUP", "STATE", "LEADER", "HEADLINE");
+    for (JsonObject group : groups) {
+      table.row(
+          group.getString("groupId"),
+          PlainText.name(group.getString("state")),
+          group.getString("leaderId"),
+          group.getString("headline"));
+    }
+    List<String> lines = new ArrayList<>(table.lines());
+    long more = worst.getLong("matching", 0L) - groups.size();
+    if (more > 0) {
+      lines.add(format("... and %,d more: raftctl groups --state %s", more, UNHEALTHY_STATES));
+    }
+    return lines;
+  }
+
+  private List<String> findings() {
+    List<String> texts = new ArrayList<>();
+    List<JsonObject> advertised = objects(json.getJsonArray("warnings"));
+    objects(json.getJsonArray("alarms")).forEach(alarm -> texts.add(alarm.getString("text")));
+    advertised.forEach(one -> texts.add(one.getString("text") + " " + Warnings.origin(one)));
+    texts.addAll(Warnings.remaining(access, advertised));
+    return texts.stream().distinct().map(text -> "WARNING: " + PlainText.text(text)).toList();
+  }
+}
