@@ -131,7 +131,9 @@ public final class ReplicaFeed {
       if (peer.state() == NodeLiveness.State.DOWN) {
         String trouble = parts.endpoint().trouble(peer.nodeId());
         boolean isRefused = trouble != null && EventCodes.isConnectionRefused(trouble);
-        down.put(peer.nodeId(), isRefused ? MemberCondition.DOWN : MemberCondition.UNREACHABLE);
+        // As for a member's farewell: a relay accepts connections for a node that has shut down.
+        boolean hasEnded = isRefused || peer.isRestarting();
+        down.put(peer.nodeId(), hasEnded ? MemberCondition.DOWN : MemberCondition.UNREACHABLE);
       }
     }
     return down;

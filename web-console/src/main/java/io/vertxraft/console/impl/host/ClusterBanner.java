@@ -182,7 +182,10 @@ final class ClusterBanner {
   }
 
   JsonObject toJson() {
-    boolean isCritical = totals.count(Writes.UNAVAILABLE) > 0;
+    // A failed replica does not recover by itself, and is critical on its group's banner too.
+    boolean isCritical =
+        totals.count(Writes.UNAVAILABLE) > 0
+            || picture.groups().counts().get(GroupState.FAILED) > 0;
     return new BannerText(
             state,
             health(),
