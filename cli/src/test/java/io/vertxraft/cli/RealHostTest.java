@@ -159,6 +159,10 @@ class RealHostTest {
     succeeds("n1", "read-only on --group c", "");
     succeeds("n4", "groups --read-only", "HEADLINE\\Rc .*; read-only\\R$");
     succeeds("n4", "status", "1 of 3 groups can be read, but not written");
+    succeeds("n4", "read-only on", "");
+    succeeds("n4", "status", "3 of 3 groups can be read, but not written");
+    succeeds("n4", "read-only off", "");
+    succeeds("n4", "status", "Every group can be read and written");
 
     succeeds("n1,n3", "groups stop b --node n3", "the replica of b on n3 was stopped");
     assertThat(raftctl("n1", "groups stop b --node n1"))
