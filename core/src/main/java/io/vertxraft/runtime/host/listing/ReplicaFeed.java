@@ -132,7 +132,7 @@ public final class ReplicaFeed {
         String trouble = parts.endpoint().trouble(peer.nodeId());
         boolean isRefused = trouble != null && EventCodes.isConnectionRefused(trouble);
         // As for a member's farewell: a relay accepts connections for a node that has shut down.
-        boolean hasEnded = isRefused || peer.isRestarting();
+        boolean hasEnded = isRefused || peer.hasEnded();
         down.put(peer.nodeId(), hasEnded ? MemberCondition.DOWN : MemberCondition.UNREACHABLE);
       }
     }

@@ -12,6 +12,7 @@ public final class PeerHost {
   private volatile long since;
   private volatile long lastContact;
   private volatile Ping last;
+  private volatile boolean hasEnded;
 
   /** When the local ping was sent that the peer has last echoed. */
   private long echoed;
@@ -113,6 +114,7 @@ public final class PeerHost {
     }
     lastContact = now;
     last = ping;
+    hasEnded = false;
     if (ping.echoEpoch() == ownEpoch) {
       echoed = ping.echoSentAt();
       hasEchoed = true;
@@ -128,6 +130,12 @@ public final class PeerHost {
   /** Records that the peer's process has ended. */
   void gone() {
     hasEchoed = false;
+    hasEnded = true;
+  }
+
+  /** Returns whether the peer's process has ended since its last ping. */
+  public boolean hasEnded() {
+    return hasEnded;
   }
 
   /**
