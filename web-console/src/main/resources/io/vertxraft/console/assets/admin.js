@@ -13,6 +13,7 @@ const KINDS = { raft: 'Operations', app: 'Application', demo: 'Fault injection (
 /** These have their own controls elsewhere. */
 const PLACED = ['members', 'cancel-members', 'read-only', 'settings', 'skip-entry'];
 /** The units that a setting's name implies, largest first. */
+/** @type {[RegExp, [string, number][]][]} */
 const UNITS = [
   [/Ms$/, [['d', 86400000], ['h', 3600000], ['min', 60000], ['s', 1000], ['ms', 1]]],
   [/Bytes/, [['GiB', 2 ** 30], ['MiB', 2 ** 20], ['KiB', 2 ** 10], ['B', 1]]],
