@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * Stores audit entries as JSON lines. A full file replaces its predecessor, which has the suffix
@@ -29,19 +31,40 @@ final class AuditFile {
     this.previous = file.resolveSibling(file.getFileName() + ".1");
   }
 
-  /** Returns up to {@code count} of the newest entries, oldest first. Skips corrupt lines. */
-  List<JsonObject> readNewest(int count) throws IOException {
-    List<JsonObject> entries = new ArrayList<>();
-    for (Path source : List.of(file, previous)) {
-      List<String> lines = entries.size() < count ? lines(source) : List.of();
-      for (int i = lines.size() - 1; i >= 0 && entries.size() < count; i--) {
-        JsonObject entry = parse(lines.get(i));
-        if (entry != null) {
-          entries.add(0, entry);
-        }
-      }
-    }
+  /** Returns the entries of both files, oldest first. Skips corrupt lines. */
+  List<JsonObject> read() throws IOException {
+    List<JsonObject> entries = new ArrayList<>(entries(previous));
+    entries.addAll(entries(file));
     return entries;
+  }
+
+  private static List<JsonObject> entries(Path source) throws IOException {
+    return lines(source).stream().map(AuditFile::parse).filter(Objects::nonNull).toList();
+  }
+
+  /** Returns whether an entry is a completed backup, of which a cluster makes thousands at once. */
+  static boolean isRoutine(JsonObject entry) {
+    return "backup".equals(entry.getValue("action")) && "DONE".equals(entry.getValue("outcome"));
+  }
+
+  /** Replaces the predecessor, but keeps those of its entries that only backups would displace. */
+  private void rotate() throws IOException {
+    List<JsonObject> newer = entries(file);
+    long routine = newer.stream().filter(AuditFile::isRoutine).count();
+    long room = Math.min(routine, AuditLog.ENTRIES_MAX - (newer.size() - routine));
+    List<String> older =
+        entries(previous).stream()
+            .filter(each -> !isRoutine(each))
+            .map(JsonObject::encode)
+            .toList();
+    List<String> kept = older.stream().skip(Math.max(0, older.size() - room)).toList();
+    if (!kept.isEmpty()) {
+      Path next = file.resolveSibling(file.getFileName() + ".tmp");
+      Files.deleteIfExists(next);
+      write(next, Stream.concat(kept.stream(), lines(file).stream()).toList());
+      Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+    }
+    Files.move(file, previous, StandardCopyOption.REPLACE_EXISTING);
   }
 
   private static List<String> lines(Path source) throws IOException {
@@ -49,7 +72,7 @@ final class AuditFile {
       return List.of();
     }
     try (RandomAccessFile in = new RandomAccessFile(source.toFile(), "r")) {
-      byte[] tail = new byte[(int) Math.min(in.length(), BYTES_MAX)];
+      byte[] tail = new byte[(int) Math.min(in.length(), 2L * BYTES_MAX)];
       in.seek(in.length() - tail.length);
       in.readFully(tail);
       return new String(tail, UTF_8).lines().toList();
@@ -69,13 +92,20 @@ final class AuditFile {
 
   /** Appends lines and fsyncs them. */
   void append(List<String> lines) throws IOException {
-    byte[] bytes = (String.join("\n", lines) + "\n").getBytes(UTF_8);
     if (!Files.exists(file)) {
       Files.createDirectories(file.toAbsolutePath().getParent());
-    } else if (Files.size(file) + bytes.length > BYTES_MAX) {
-      Files.move(file, previous, StandardCopyOption.REPLACE_EXISTING);
+    } else if (Files.size(file) + encode(lines).length > BYTES_MAX) {
+      rotate();
     }
-    try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
+    write(file, lines);
+  }
+
+  private static byte[] encode(List<String> lines) {
+    return (String.join("\n", lines) + "\n").getBytes(UTF_8);
+  }
+
+  private static void write(Path target, List<String> lines) throws IOException {
+    try (RandomAccessFile out = new RandomAccessFile(target.toFile(), "rw")) {
       if (out.length() > 0) {
         out.seek(out.length() - 1);
         if (out.read() != '\n') {
@@ -83,7 +113,7 @@ final class AuditFile {
           out.write('\n');
         }
       }
-      out.write(bytes);
+      out.write(encode(lines));
       out.getFD().sync();
     }
   }

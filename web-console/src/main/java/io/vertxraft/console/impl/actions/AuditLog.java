@@ -63,7 +63,7 @@ public final class AuditLog {
         file == null
             ? Future.succeededFuture()
             : context
-                .executeBlocking(() -> file.readNewest(ENTRIES_MAX), false)
+                .executeBlocking(() -> newestOf(file.read()), false)
                 .onSuccess(this::restore)
                 .transform(read -> noted("read", read.cause()));
     this.written = loaded;
@@ -81,6 +81,22 @@ public final class AuditLog {
   /** Returns the context to which this log is confined. Thread-safe. */
   public Context context() {
     return context;
+  }
+
+  static List<JsonObject> newestOf(List<JsonObject> stored) {
+    Deque<JsonObject> kept = new ArrayDeque<>();
+    stored.forEach(entry -> keep(kept, entry));
+    return List.copyOf(kept);
+  }
+
+  /** Adds an entry. Completed backups displace other entries only up to half of the capacity. */
+  private static void keep(Deque<JsonObject> kept, JsonObject entry) {
+    kept.addLast(entry);
+    if (kept.size() > ENTRIES_MAX) {
+      List<JsonObject> routine = kept.stream().filter(AuditFile::isRoutine).toList();
+      JsonObject dropped = routine.size() > ENTRIES_MAX / 2 ? routine.get(0) : kept.getFirst();
+      kept.removeFirstOccurrence(dropped);
+    }
   }
 
   private void restore(List<JsonObject> stored) {
@@ -181,10 +197,7 @@ public final class AuditLog {
             .put("outcome", entry.outcome())
             .put("text", cut(entry.text()))
             .put("durationMs", entry.durationMs());
-    entries.addLast(json);
-    if (entries.size() > ENTRIES_MAX) {
-      entries.removeFirst();
-    }
+    keep(entries, json);
     if (file != null) {
       persist(json);
     }

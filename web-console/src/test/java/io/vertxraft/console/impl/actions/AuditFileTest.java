@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,8 +28,30 @@ class AuditFileTest {
     assertThat(directory.toFile().listFiles())
         .hasSize(2)
         .allMatch(kept -> kept.length() <= AuditFile.BYTES_MAX);
-    assertThat(file.readNewest(10)).map(e -> e.getInteger("sequence")).containsExactly(4, 5, 6, 7);
-    assertThat(file.readNewest(2)).map(e -> e.getInteger("sequence")).containsExactly(6, 7);
+    assertThat(file.read()).map(e -> e.getInteger("sequence")).containsExactly(4, 5, 6, 7);
+  }
+
+  @Test
+  void backupsDisplaceNoOtherEntry() throws IOException {
+    Path path = directory.resolve("audit");
+    AuditFile file = new AuditFile(path);
+    file.append(line(1, 1));
+    JsonObject backup =
+        JsonObject.of("action", "backup", "outcome", "DONE", "text", "x".repeat(2_000));
+    for (int first = 2; first < 5_000; first += 500) {
+      file.append(
+          IntStream.range(first, first + 500)
+              .mapToObj(i -> backup.put("sequence", i).encode())
+              .toList());
+    }
+
+    assertThat(file.read()).hasSizeLessThan(2_500);
+    assertThat(AuditLog.newestOf(file.read()))
+        .hasSize(AuditLog.ENTRIES_MAX)
+        .map(entry -> entry.getInteger("sequence"))
+        .isSorted()
+        .startsWith(1)
+        .endsWith(5_001);
   }
 
   @Test
@@ -38,6 +61,6 @@ class AuditFileTest {
 
     file.append(line(2, 1));
 
-    assertThat(file.readNewest(10)).map(e -> e.getInteger("sequence")).containsExactly(1, 2);
+    assertThat(file.read()).map(e -> e.getInteger("sequence")).containsExactly(1, 2);
   }
 }
