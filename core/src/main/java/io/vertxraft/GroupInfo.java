@@ -44,7 +44,16 @@ public record GroupInfo(
     inSync = List.copyOf(inSync);
     if (quorum == null) {
       Map<String, String> up = inSync.stream().distinct().collect(toMap(id -> id, id -> "UP"));
-      quorum = new Quorum(List.of(voters), voters, up, state == GroupState.MOVING, true, false);
+      quorum =
+          new Quorum(
+              List.of(voters),
+              voters,
+              up,
+              state == GroupState.MOVING,
+              true,
+              false,
+              List.of(),
+              List.of());
     }
   }
 
@@ -117,6 +126,8 @@ public record GroupInfo(
    * @param changing whether a membership change is in progress
    * @param leaderReady whether the leader has applied an entry of its term
    * @param readOnly whether the group is in {@linkplain RaftNode#setReadOnly read-only mode}
+   * @param stuck the members whose state machine has failed, but that still replicate
+   * @param ineligible the voters that may not become the leader
    */
   public record Quorum(
       List<List<String>> voterSets,
@@ -124,12 +135,16 @@ public record GroupInfo(
       Map<String, String> conditions,
       boolean changing,
       boolean leaderReady,
-      boolean readOnly) {
+      boolean readOnly,
+      List<String> stuck,
+      List<String> ineligible) {
     /** Copies the collections. Unknown voters are one empty set. */
     public Quorum {
       voterSets =
           voterSets.isEmpty() ? List.of(List.of()) : voterSets.stream().map(List::copyOf).toList();
       nextVoters = List.copyOf(nextVoters);
+      stuck = List.copyOf(stuck);
+      ineligible = List.copyOf(ineligible);
       conditions = Collections.unmodifiableMap(new TreeMap<>(conditions));
     }
 
@@ -143,7 +158,9 @@ public record GroupInfo(
           JsonLists.texts(json.getJsonObject("conditions")),
           json.getBoolean("changing", false),
           json.getBoolean("leaderReady", false),
-          json.getBoolean("readOnly", false));
+          json.getBoolean("readOnly", false),
+          JsonLists.strings(json.getJsonArray("stuck")),
+          JsonLists.strings(json.getJsonArray("ineligible")));
     }
 
     /** Returns the JSON form. */
@@ -154,7 +171,9 @@ public record GroupInfo(
           .put("conditions", JsonLists.object(conditions))
           .put("changing", changing)
           .put("leaderReady", leaderReady)
-          .put("readOnly", readOnly);
+          .put("readOnly", readOnly)
+          .put("stuck", JsonLists.array(stuck, id -> id))
+          .put("ineligible", JsonLists.array(ineligible, id -> id));
     }
   }
 }

@@ -266,11 +266,11 @@ public interface RaftHost {
   }
 
   /**
-   * Calls {@link RaftNode#setReadOnly} for every running group, on all nodes. Groups that are
-   * created later accept writes.
+   * Calls {@link RaftNode#setReadOnly} for every group, on all nodes. Groups that are created later
+   * accept writes.
    *
-   * @return fails with {@link RaftException.Unknown} and the first group or node that did not
-   *     answer; other groups may have switched, and it is safe to retry
+   * @return fails with {@link RaftException.Unknown} and the first group or node that is stopped or
+   *     did not answer; other groups may have switched, and it is safe to retry
    */
   default Future<Void> setReadOnly(boolean readOnly) {
     return Future.failedFuture(

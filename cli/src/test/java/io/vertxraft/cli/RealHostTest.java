@@ -137,6 +137,16 @@ class RealHostTest {
     return counts;
   }
 
+  private void switchReadOnlyMode() {
+    succeeds("n1", "read-only on --group c", "");
+    succeeds("n4", "groups --read-only", "HEADLINE\\Rc .*; read-only\\R$");
+    succeeds("n4", "status", "1 of 3 groups can be read, but not written");
+    succeeds("n4", "read-only on", "");
+    succeeds("n4", "status", "3 of 3 groups can be read, but not written");
+    succeeds("n4", "read-only off", "");
+    succeeds("n4", "status", "Every group can be read and written");
+  }
+
   @Test
   void an_operator_manages_groups_and_nodes() {
     succeeds(
@@ -156,13 +166,7 @@ class RealHostTest {
     eventually("n1", "log", ExitCodes.USAGE, "choose one with --group");
     succeeds("n1", "status", "Healthy: 3 groups on 4 nodes");
     succeeds("n1", "watch --count 1", "Healthy: 3 groups on 4 nodes");
-    succeeds("n1", "read-only on --group c", "");
-    succeeds("n4", "groups --read-only", "HEADLINE\\Rc .*; read-only\\R$");
-    succeeds("n4", "status", "1 of 3 groups can be read, but not written");
-    succeeds("n4", "read-only on", "");
-    succeeds("n4", "status", "3 of 3 groups can be read, but not written");
-    succeeds("n4", "read-only off", "");
-    succeeds("n4", "status", "Every group can be read and written");
+    switchReadOnlyMode();
 
     succeeds("n1,n3", "groups stop b --node n3", "the replica of b on n3 was stopped");
     assertThat(raftctl("n1", "groups stop b --node n1"))

@@ -32,7 +32,8 @@ class SameVerdictTest {
     READ_ONLY,
     SHUTTING_DOWN,
     LOW_DISK_SPACE,
-    FAILED_STATE_MACHINE
+    FAILED_STATE_MACHINE,
+    FAILED_FOLLOWERS
   }
 
   /**
@@ -62,7 +63,8 @@ class SameVerdictTest {
     "READ_ONLY,            HEALTHY OK READ_ONLY,             200 HEALTHY,   0, 0, 0",
     "SHUTTING_DOWN,        DEGRADED WARNING AVAILABLE,       429 DEGRADED,  1, 0, 3",
     "LOW_DISK_SPACE,       DEGRADED WARNING AVAILABLE,       429 DEGRADED,  1, 0, 3",
-    "FAILED_STATE_MACHINE, DEGRADED CRITICAL AVAILABLE,      429 DEGRADED,  1, 0, 3"
+    "FAILED_STATE_MACHINE, DEGRADED CRITICAL AVAILABLE,      429 DEGRADED,  1, 0, 3",
+    "FAILED_FOLLOWERS,     DEGRADED CRITICAL AVAILABLE,      429 DEGRADED,  1, 3, 3"
   })
   void a_group_and_a_cluster_get_the_same_verdict(
       Condition condition, String banner, String health, int status, int affected, int other) {
@@ -72,8 +74,10 @@ class SameVerdictTest {
       List<String> ofGroup = arrange(group, condition);
       List<String> ofCluster = arrange(cluster, condition);
 
-      // From the leader, and from the follower that is in order, if that runs.
-      for (int seer = 0; seer < (condition == Condition.QUORUM_DOWN ? 1 : 2); seer++) {
+      // From the leader, and from the follower that is in order, if there is one.
+      boolean areBoth =
+          condition == Condition.QUORUM_DOWN || condition == Condition.FAILED_FOLLOWERS;
+      for (int seer = 0; seer < (areBoth ? 1 : 2); seer++) {
         await("the group", group.url(ofGroup.get(seer)), "state", ofGroup, expected);
         await("the cluster", cluster.url(ofCluster.get(seer)), "nodes", ofCluster, expected);
       }
@@ -91,7 +95,8 @@ class SameVerdictTest {
       case READ_ONLY -> nodes.onLeader(leader -> leader.setReadOnly(true));
       case SHUTTING_DOWN -> nodes.announceShutdown(affected);
       case LOW_DISK_SPACE -> nodes.fillDisk(affected);
-      case FAILED_STATE_MACHINE -> nodes.failStateMachine(affected);
+      case FAILED_STATE_MACHINE -> nodes.failStateMachines(List.of(affected));
+      case FAILED_FOLLOWERS -> nodes.failStateMachines(ids.subList(1, 3));
     }
     return ids;
   }

@@ -41,7 +41,7 @@ final class ThreeNodes implements AutoCloseable {
   private final Map<String, Node> nodes = new HashMap<>();
   private final Router router;
   private final int port;
-  private volatile String failing;
+  private volatile List<String> failing = List.of();
 
   private record Node(
       Supplier<RaftNode> member,
@@ -109,7 +109,7 @@ final class ThreeNodes implements AutoCloseable {
   private StateMachine stateMachine(String id) {
     return StateMachine.of(
         command -> {
-          if (id.equals(failing)) {
+          if (failing.contains(id)) {
             throw new IllegalStateException("the test has failed this state machine");
           }
           return command.payload();
@@ -167,8 +167,8 @@ final class ThreeNodes implements AutoCloseable {
     disks.get(id).fill();
   }
 
-  void failStateMachine(String id) {
-    failing = id;
+  void failStateMachines(List<String> ids) {
+    failing = ids;
     write();
   }
 

@@ -91,7 +91,9 @@ class HostMetricsTest {
     List<String> voters = ScriptedHost.VOTERS;
     Map<String, String> conditions = Map.of("n1", "UP", "n2", n2, "n3", n3);
     host.quorums.put(
-        "g7", new GroupInfo.Quorum(List.of(voters), voters, conditions, false, true, readOnly));
+        "g7",
+        new GroupInfo.Quorum(
+            List.of(voters), voters, conditions, false, true, readOnly, List.of(), List.of()));
 
     bind(host, registry);
 

@@ -420,6 +420,10 @@ public final class PreviewGroup {
         7,
         "n2",
         "n2 sent entries of term 7");
+    eventsOfScenario(sink);
+  }
+
+  private void eventsOfScenario(EventSink sink) {
     if (scenario.equals("noleader")) {
       emit(
           sink,

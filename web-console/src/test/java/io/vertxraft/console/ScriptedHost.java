@@ -226,7 +226,9 @@ public final class ScriptedHost {
                 .collect(Collectors.toMap(id -> id, id -> down.contains(id) ? "DOWN" : "UP")),
             nextVoters.containsKey(g.groupId()),
             true,
-            readOnly.contains(g.groupId())));
+            readOnly.contains(g.groupId()),
+            List.of(),
+            List.of()));
   }
 
   private DrainReport operate(String name, DrainOptions options) {

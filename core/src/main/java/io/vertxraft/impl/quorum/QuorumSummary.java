@@ -69,8 +69,8 @@ public record QuorumSummary(
         group.learners(),
         leads ? new Leader(leaderId, quorum.leaderReady(), quorum.readOnly()) : null,
         hasWitness,
-        Set.of(),
-        Set.of());
+        Set.copyOf(quorum.stuck()),
+        Set.copyOf(quorum.ineligible()));
   }
 
   /** Returns the condition of a member of a listed group. */

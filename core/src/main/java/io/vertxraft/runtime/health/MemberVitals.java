@@ -12,6 +12,7 @@ import io.vertxraft.RaftStage;
 import io.vertxraft.runtime.context.MemberEvents;
 import io.vertxraft.runtime.context.PauseMeter;
 import io.vertxraft.runtime.context.PauseMeter.Pause;
+import io.vertxraft.runtime.context.ProcessReports;
 import io.vertxraft.runtime.context.StageMeter;
 import io.vertxraft.runtime.context.Supervision;
 import io.vertxraft.spi.RaftScheduler;

@@ -1,7 +1,5 @@
 package io.vertxraft.runtime.host.balancing;
 
-import static io.vertxraft.impl.text.Text.format;
-
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.DrainOptions;
@@ -14,11 +12,10 @@ import io.vertxraft.HostStatus;
 import io.vertxraft.Member;
 import io.vertxraft.NodeInfo;
 import io.vertxraft.NodeState;
-import io.vertxraft.RaftException.Unknown;
 import io.vertxraft.consensus.NodeLiveness;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.Attributes;
-import io.vertxraft.runtime.health.ProcessReports;
+import io.vertxraft.runtime.context.ProcessReports;
 import io.vertxraft.runtime.host.lifecycle.GroupLifecycle;
 import io.vertxraft.runtime.host.listing.GroupCensus;
 import io.vertxraft.runtime.host.listing.NodeAlarms;
@@ -34,7 +31,6 @@ import java.util.concurrent.TimeUnit;
 
 /** Lists groups, balances leaders and drains nodes. Confined to the host's context. */
 public final class HostOperations {
-  private static final String ENABLED = "enabled";
   private static final String STATUS = "status";
 
   private final HostParts parts;
@@ -47,7 +43,7 @@ public final class HostOperations {
   private final NodeDuties duties;
   private final OperationCalls operations;
   private final HostUpgrade upgrade;
-  private final ReplicaSweep readOnly;
+  private final HostReadOnly readOnly;
   private RaftScheduler.Timer timer;
 
   public HostOperations(HostParts parts, GroupLifecycle lifecycle, Attributes attributes) {
@@ -67,12 +63,7 @@ public final class HostOperations {
             step -> lifecycle.moveReplica(step.groupId(), step.from(), step.to()));
     this.operations = new OperationCalls(parts);
     this.upgrade = new HostUpgrade(parts, lifecycle);
-    this.readOnly =
-        new ReplicaSweep(
-            parts,
-            "readOnly",
-            (request, view) -> view.readOnly() != request.getBoolean(ENABLED),
-            (request, node) -> node.setReadOnly(request.getBoolean(ENABLED)));
+    this.readOnly = new HostReadOnly(parts, census);
     parts
         .calls()
         .handle(ReplicaFeed.KIND, (from, request) -> Future.succeededFuture(feed.page(request)));
@@ -186,19 +177,7 @@ public final class HostOperations {
   }
 
   public Future<Void> setReadOnly(boolean enabled) {
-    return readOnly
-        .run(JsonObject.of(ENABLED, enabled))
-        .compose(
-            failures ->
-                failures.isEmpty()
-                    ? Future.succeededFuture()
-                    : Future.failedFuture(
-                        new Unknown(
-                            Unknown.Reason.FORWARD_LOST,
-                            format(
-                                "not every group may have switched (%s): list the read-only groups, or retry",
-                                failures.get(0)),
-                            null)));
+    return readOnly.set(enabled);
   }
 
   public Future<Void> finalizeUpgrade() {

@@ -95,6 +95,7 @@ final class GroupMerge {
       Map<String, String> details) {
     GroupInfo group = best.info();
     Map<String, String> conditions = new TreeMap<>();
+    List<String> stuck = new ArrayList<>();
     for (String node : Stream.concat(group.voters().stream(), group.learners().stream()).toList()) {
       ReplicaRow row = rows.get(node);
       MemberCondition seen = QuorumSummary.conditionOf(node, group);
@@ -112,8 +113,13 @@ final class GroupMerge {
               && row.info().term() == group.term()
               && row.info().leaderId() != null;
       MemberCondition condition = own;
-      if (own == MemberCondition.UP && group.leaderId() != null) {
-        boolean isConfirmed = best.leads() && follows;
+      if (own == MemberCondition.FAILED && follows && seen == MemberCondition.UP) {
+        stuck.add(node);
+      } else if (own == MemberCondition.UP && group.leaderId() != null) {
+        boolean isConfirmed =
+            best.leads()
+                && follows
+                && (!group.voters().contains(node) || row.info().voters().contains(node));
         condition = isConfirmed || seen != MemberCondition.UP ? seen : MemberCondition.UNKNOWN;
       } else if (own == MemberCondition.UNKNOWN && seen != MemberCondition.UP) {
         condition = seen;
@@ -122,7 +128,33 @@ final class GroupMerge {
         conditions.put(node, condition.name());
       }
     }
-    return conditions.equals(group.quorum().conditions())
+    GroupInfo.Quorum known = group.quorum();
+    GroupInfo.Quorum informed = best.isEarlier() ? ofCurrentRelease(best, rows) : known;
+    return withQuorum(
+        group,
+        new GroupInfo.Quorum(
+            known.voterSets(),
+            known.nextVoters(),
+            conditions,
+            known.changing(),
+            known.leaderReady(),
+            informed.readOnly(),
+            stuck,
+            informed.ineligible()));
+  }
+
+  /** Returns the facts of the best informed replica that reports any, or else those of the best. */
+  private static GroupInfo.Quorum ofCurrentRelease(ReplicaRow best, Map<String, ReplicaRow> rows) {
+    return rows.values().stream()
+        .filter(row -> !row.isEarlier() && row.identity() == best.identity())
+        .max(INFORMED)
+        .orElse(best)
+        .info()
+        .quorum();
+  }
+
+  private static GroupInfo withQuorum(GroupInfo group, GroupInfo.Quorum quorum) {
+    return quorum.equals(group.quorum())
         ? group
         : new GroupInfo(
             group.groupId(),
@@ -134,13 +166,7 @@ final class GroupMerge {
             group.commitIndex(),
             group.detail(),
             group.inSync(),
-            new GroupInfo.Quorum(
-                group.quorum().voterSets(),
-                group.quorum().nextVoters(),
-                conditions,
-                group.quorum().changing(),
-                group.quorum().leaderReady(),
-                group.quorum().readOnly()));
+            quorum);
   }
 
   /**

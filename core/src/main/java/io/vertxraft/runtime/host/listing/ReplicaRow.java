@@ -20,8 +20,9 @@ import java.util.stream.Stream;
  *
  * @param identity the group's identity, or 0 if it is not known
  * @param leads whether the replica is the leader
+ * @param isEarlier whether it runs an earlier release, which reports no quorum
  */
-public record ReplicaRow(GroupInfo info, long identity, boolean leads) {
+public record ReplicaRow(GroupInfo info, long identity, boolean leads, boolean isEarlier) {
   private static final int DETAIL_CHARS_MAX = 500;
 
   /**
@@ -73,7 +74,7 @@ public record ReplicaRow(GroupInfo info, long identity, boolean leads) {
                 : detail,
             List.of(),
             quorum(view, conditions));
-    return new ReplicaRow(GroupJudge.judge(info, Map.of()), view.identity(), view.leads());
+    return new ReplicaRow(GroupJudge.judge(info, Map.of()), view.identity(), view.leads(), false);
   }
 
   private static boolean isChanging(ReplicaView view) {
@@ -95,8 +96,20 @@ public record ReplicaRow(GroupInfo info, long identity, boolean leads) {
             .filter(member -> member.wish() == MembershipEntry.Seat.VOTER)
             .map(MembershipEntry.Member::id)
             .toList();
+    List<String> ineligible =
+        view.configuration().members().stream()
+            .filter(member -> member.votes() && member.priority() == 0)
+            .map(MembershipEntry.Member::id)
+            .toList();
     return new GroupInfo.Quorum(
-        sets, next, conditions, isChanging(view), view.ready(), view.readOnly());
+        sets,
+        next,
+        conditions,
+        isChanging(view),
+        view.ready(),
+        view.readOnly(),
+        List.of(),
+        ineligible);
   }
 
   /** Only a leader knows whether a member keeps up. */

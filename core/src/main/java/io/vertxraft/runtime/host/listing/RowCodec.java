@@ -36,7 +36,7 @@ final class RowCodec {
         .add(encode(info.quorum()));
   }
 
-  /** Ids contain none of the separators. */
+  /** Ids contain none of the separators. Only a merge knows the stuck members. */
   private static String encode(GroupInfo.Quorum quorum) {
     return String.join(
         ";",
@@ -47,7 +47,8 @@ final class RowCodec {
             .collect(joining(",")),
         (quorum.changing() ? "C" : "")
             + (quorum.leaderReady() ? "L" : "")
-            + (quorum.readOnly() ? "R" : ""));
+            + (quorum.readOnly() ? "R" : ""),
+        String.join(",", quorum.ineligible()));
   }
 
   ReplicaRow decode(JsonArray json) {
@@ -63,7 +64,7 @@ final class RowCodec {
             json.getString(7),
             json.size() > 10 ? list(json.getString(10)) : List.of(),
             json.size() > 11 ? quorums.computeIfAbsent(json.getString(11), this::quorum) : null);
-    return new ReplicaRow(info, json.getLong(8), json.getBoolean(9));
+    return new ReplicaRow(info, json.getLong(8), json.getBoolean(9), json.size() <= 11);
   }
 
   private List<String> list(String text) {
@@ -80,7 +81,9 @@ final class RowCodec {
             .collect(toMap(pair -> pair[0], pair -> pair[1])),
         parts[3].contains("C"),
         parts[3].contains("L"),
-        parts[3].contains("R"));
+        parts[3].contains("R"),
+        List.of(),
+        list(parts[4]));
   }
 
   /** A state that a later release has added must not fail the whole listing. */

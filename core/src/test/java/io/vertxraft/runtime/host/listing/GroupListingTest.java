@@ -24,7 +24,10 @@ class GroupListingTest {
   private static ReplicaRow row(
       GroupState state, String leaderId, long term, long identity, boolean leads) {
     return new ReplicaRow(
-        new GroupInfo("g", state, leaderId, term, THREE, List.of(), 9, "why"), identity, leads);
+        new GroupInfo("g", state, leaderId, term, THREE, List.of(), 9, "why"),
+        identity,
+        leads,
+        false);
   }
 
   @Test
@@ -32,10 +35,11 @@ class GroupListingTest {
     String sent = "[\"g\",\"DEGRADED\",\"n1\",4,\"n1,n2,n3\",\"\",9,\"why\",-7,true";
     ReplicaRow row = row(GroupState.DEGRADED, "n1", 4, -7, true);
 
-    assertThat(RowCodec.encode(row).encode()).isEqualTo(sent + ",\"\",\"n1,n2,n3;n1,n2,n3;;L\"]");
-    assertThat(new RowCodec().decode(new JsonArray(sent + "]"))).isEqualTo(row);
+    assertThat(RowCodec.encode(row).encode()).isEqualTo(sent + ",\"\",\"n1,n2,n3;n1,n2,n3;;L;\"]");
+    assertThat(new RowCodec().decode(new JsonArray(sent + "]"))).isEqualTo(earlier(row));
     JsonArray grown =
-        new JsonArray(sent + ",\"n1,n3\",\"n1,n2|n1,n3;n1,n3;n1=UP,n3=NEW;CRX;later\",\"later\"]");
+        new JsonArray(
+            sent + ",\"n1,n3\",\"n1,n2|n1,n3;n1,n3;n1=UP,n3=NEW;CRX;n3;later\",\"later\"]");
     assertThat(new RowCodec().decode(grown).info().inSync()).containsExactly("n1", "n3");
     assertThat(new RowCodec().decode(grown).info().quorum())
         .isEqualTo(
@@ -45,16 +49,35 @@ class GroupListingTest {
                 Map.of("n1", "UP", "n3", "NEW"),
                 true,
                 false,
-                true));
+                true,
+                List.of(),
+                List.of("n3")));
     JsonArray newer = new JsonArray(sent.replace("DEGRADED", "SPLITTING") + "]");
-    assertThat(new RowCodec().decode(newer)).isEqualTo(row);
+    assertThat(new RowCodec().decode(newer)).isEqualTo(earlier(row));
   }
 
   private static ReplicaRow ledByN1(boolean leads, long term, String... inSync) {
     GroupInfo info =
         new GroupInfo(
             "g", GroupState.ACTIVE, "n1", term, THREE, List.of(), 9, null, List.of(inSync));
-    return new ReplicaRow(info, 1, leads);
+    return new ReplicaRow(info, 1, leads, false);
+  }
+
+  private static ReplicaRow earlier(ReplicaRow row) {
+    return new ReplicaRow(row.info(), row.identity(), row.leads(), true);
+  }
+
+  @Test
+  void aFollowerReportsTheReadOnlyModeThatALeaderOfAnEarlierReleaseOmits() {
+    ReplicaRow leader = ledByN1(true, 4, "n1", "n2", "n3");
+    JsonArray sent = RowCodec.encode(ledByN1(false, 4, "n2"));
+    ReplicaRow n2 = new RowCodec().decode(sent.set(11, sent.getString(11).replace(";L;", ";R;")));
+
+    assertThat(
+            GroupMerge.of(Map.of("n1", earlier(leader), "n2", n2), ALL, false).quorum().readOnly())
+        .isTrue();
+    assertThat(GroupMerge.of(Map.of("n1", leader, "n2", n2), ALL, false).quorum().readOnly())
+        .isFalse();
   }
 
   private static List<String> inSync(Map<String, ReplicaRow> rows) {

@@ -102,6 +102,29 @@ class HostUpgradeTest {
   }
 
   @Test
+  void readOnlyModeEndsAlsoBeforeRestartedGroupsHaveReplayedTheirLogs() {
+    hosts.await(hosts.api("n4").setReadOnly(true));
+    List.of("n1", "n2", "n3").forEach(id -> hosts.host(id).kill());
+    hosts.run(5_000);
+    hosts.startAll();
+
+    hosts.require(
+        () -> hosts.await(hosts.api("n1").setReadOnly(false).map(true).otherwise(false)),
+        60_000,
+        "the switch succeeds");
+
+    GROUPS.forEach(group -> hosts.write("n4", group));
+  }
+
+  @Test
+  void readOnlyModeReportsAStoppedGroup() {
+    List.of("n1", "n2", "n3").forEach(id -> hosts.await(hosts.api(id).stopReplica("g7")));
+
+    assertThat(hosts.failureOf(hosts.api("n1").setReadOnly(true)))
+        .hasMessageContaining("group 'g7' has no leader");
+  }
+
+  @Test
   void readOnlyModeReportsANodeWhoseGroupsAreUnknown() {
     hosts.host("n3").kill();
     hosts.require(

@@ -131,7 +131,7 @@ final class ClusterBanner {
     share(sentences, Writes.READ_ONLY, total, "can be read, but not written");
     if (sentences.isEmpty() && total > 0) {
       sentences.add(
-          picture.groups().unreachable().size() > 1
+          !picture.groups().unreachable().isEmpty()
               ? "Every group of the nodes that answer can be read and written."
               : "Every group can be read and written.");
     }

@@ -1,4 +1,4 @@
-package io.vertxraft.runtime.health;
+package io.vertxraft.runtime.context;
 
 import io.vertxraft.ProcessStatus;
 import io.vertxraft.spi.ProcessUse;

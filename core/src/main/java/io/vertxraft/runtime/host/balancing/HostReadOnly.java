@@ -1,0 +1,81 @@
+package io.vertxraft.runtime.host.balancing;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.GroupInfo;
+import io.vertxraft.RaftException.Unknown;
+import io.vertxraft.RaftHost;
+import io.vertxraft.runtime.context.ReplicaView;
+import io.vertxraft.runtime.host.listing.GroupCensus;
+import io.vertxraft.runtime.host.replica.HostParts;
+
+/** Executes {@link RaftHost#setReadOnly}. Confined to the host's context. */
+final class HostReadOnly {
+  private static final String ENABLED = "enabled";
+
+  /** A sweep misses a leadership that moves to a node which it has visited. */
+  private static final int SWEEPS_MAX = 3;
+
+  private final GroupCensus census;
+  private final ReplicaSweep sweep;
+
+  HostReadOnly(HostParts parts, GroupCensus census) {
+    this.census = census;
+    this.sweep =
+        new ReplicaSweep(
+            parts,
+            "readOnly",
+            (request, view) -> mayDiffer(view, request.getBoolean(ENABLED)),
+            (request, node) -> node.setReadOnly(request.getBoolean(ENABLED)));
+  }
+
+  /** Only a ready leader has certainly applied the last switch. */
+  private static boolean mayDiffer(ReplicaView view, boolean enabled) {
+    return view.readOnly() != enabled || view.leaderId() == null || (view.leads() && !view.ready());
+  }
+
+  Future<Void> set(boolean enabled) {
+    return set(enabled, SWEEPS_MAX);
+  }
+
+  private Future<Void> set(boolean enabled, int sweeps) {
+    return sweep
+        .run(JsonObject.of(ENABLED, enabled))
+        .compose(
+            failures ->
+                failures.isEmpty()
+                    ? census.take().map(all -> missed(all, enabled))
+                    : incomplete(failures.get(0)))
+        .compose(
+            missed -> {
+              if (missed == null) {
+                return Future.succeededFuture();
+              }
+              return sweeps > 1 ? set(enabled, sweeps - 1) : incomplete(missed);
+            });
+  }
+
+  /** Returns why a group may be in the other mode, such as a stopped one, or null. */
+  private static String missed(GroupCensus.Result all, boolean enabled) {
+    for (GroupInfo group : all.groups()) {
+      if (group.leaderId() == null || !group.quorum().leaderReady()) {
+        return format("group '%s' has no leader", group.groupId());
+      } else if (group.quorum().readOnly() != enabled) {
+        return format("group '%s' is in the other mode", group.groupId());
+      }
+    }
+    return all.unreachable().isEmpty() ? null : all.unreachable().get(0) + " does not answer";
+  }
+
+  private static <T> Future<T> incomplete(String cause) {
+    return Future.failedFuture(
+        new Unknown(
+            Unknown.Reason.FORWARD_LOST,
+            format(
+                "not every group may have switched (%s): list the read-only groups, or retry",
+                cause),
+            null));
+  }
+}
