@@ -14,11 +14,15 @@ enum Action {
   HEAL('h', "heal network and disks"),
   ADD('a', "add a member to the group"),
   REMOVE('x', "remove the member that was added last"),
+  DRAIN('d', "with --groups: drain a node, or undrain it"),
   LOAD_UP('+', "double the load"),
   LOAD_DOWN('-', "halve the load"),
   VERIFY('v', "check now that no acknowledged write is lost"),
   HELP('?', "show this help"),
   QUIT('q', "quit");
+
+  private static final int LOAD_FIRST = 100;
+  private static final int LOAD_LAST = 25;
 
   private final char key;
   private final String description;
@@ -31,6 +35,14 @@ enum Action {
   /** Returns the help text. */
   String description() {
     return description;
+  }
+
+  /** Returns the writes per second after {@link #LOAD_UP} or {@link #LOAD_DOWN}. */
+  int changeLoad(int rate) {
+    if (this == LOAD_UP) {
+      return Math.min(DemoOptions.LOAD_MAX, Math.max(LOAD_FIRST, rate * 2));
+    }
+    return rate / 2 < LOAD_LAST ? 0 : rate / 2;
   }
 
   /** The action of a key, upper or lower case. */

@@ -24,7 +24,7 @@ final class ConsoleHost {
   private static final String HOST = "127.0.0.1";
 
   /** The user name in the audit log. The demo listens only on loopback. */
-  private static final String WHO = "local user";
+  static final String WHO = "local user";
 
   private final Vertx vertx;
   private final DemoCluster cluster;
@@ -48,7 +48,17 @@ final class ConsoleHost {
    * @param port the port; 0 picks a free one
    */
   Future<Void> listen(int port) {
-    server = RaftConsoleServer.create(vertx, new HttpServerOptions().setHost(HOST).setPort(port));
+    server = server(vertx, port);
+    return listen(server);
+  }
+
+  /** Creates a server on loopback that does not listen yet. */
+  static RaftConsoleServer server(Vertx vertx, int port) {
+    return RaftConsoleServer.create(vertx, new HttpServerOptions().setHost(HOST).setPort(port));
+  }
+
+  /** Starts a server, or fails with the option to change. */
+  static Future<Void> listen(RaftConsoleServer server) {
     return server
         .listen()
         .recover(

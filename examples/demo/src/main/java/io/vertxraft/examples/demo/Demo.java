@@ -5,7 +5,6 @@ import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertxraft.Member;
 import io.vertxraft.grpc.GrpcTransport;
-import io.vertxraft.grpc.GrpcTransportOptions;
 import io.vertxraft.leveldb.LevelDbOptions;
 import io.vertxraft.leveldb.LevelDbStorage;
 import java.io.PrintStream;
@@ -21,14 +20,12 @@ import java.util.function.Supplier;
  * Runs the demo: starts the members, the load and the status line, executes actions and reports
  * their results. All state is confined to the verticle's context.
  */
-final class Demo extends VerticleBase {
+final class Demo extends VerticleBase implements Playable {
   private static final long FIRST_LEADER_TIMEOUT_MS = 30_000;
   private static final long LEADER_NEWS_TIMEOUT_MS = 1_000;
   private static final long CHECK_TIMEOUT_MS = 10_000;
   private static final long OUTAGE_TIMEOUT_MS = 15_000;
   private static final long DRAIN_TIMEOUT_MS = 3_000;
-  private static final int LOAD_FIRST = 100;
-  private static final int LOAD_LAST = 25;
 
   private final DemoOptions options;
   private final Environment environment;
@@ -79,8 +76,8 @@ final class Demo extends VerticleBase {
     this.environment = environment;
   }
 
-  /** Completes with the exit code when everything is closed. */
-  Future<Integer> ended() {
+  @Override
+  public Future<Integer> ended() {
     return ended.future();
   }
 
@@ -89,8 +86,8 @@ final class Demo extends VerticleBase {
     return console.address();
   }
 
-  /** Prints a message above the status line; on any thread. */
-  void print(String message) {
+  @Override
+  public void print(String message) {
     if (begun) {
       context.runOnContext(v -> screen.print(message));
     } else {
@@ -98,8 +95,8 @@ final class Demo extends VerticleBase {
     }
   }
 
-  /** Ends the demo as soon as it has started; on any thread. */
-  void interrupt() {
+  @Override
+  public void interrupt() {
     interrupted = true;
     if (begun) {
       context.runOnContext(v -> end(false));
@@ -119,7 +116,7 @@ final class Demo extends VerticleBase {
             id ->
                 new DemoMember.Parts(
                     () -> LevelDbStorage.create(new LevelDbOptions().setDirectory(directory(id))),
-                    () -> GrpcTransport.create(vertx, transportOptions()),
+                    () -> GrpcTransport.create(vertx, options.transport()),
                     () -> new DemoStateMachine(runId)));
     load = new LoadGenerator(vertx, cluster, ledger, runId, options.load(), options.valueBytes());
     lossCheck = new LossCheck(cluster, ledger, environment.earlierData(), CHECK_TIMEOUT_MS);
@@ -135,14 +132,6 @@ final class Demo extends VerticleBase {
         .compose(v -> console.listen(options.port()))
         .onSuccess(v -> begin())
         .recover(cause -> close().transform(closed -> Future.failedFuture(cause)));
-  }
-
-  /** A restarted member must reconnect before its election timeout expires. */
-  private GrpcTransportOptions transportOptions() {
-    long delayMaxMs =
-        Math.max(
-            GrpcTransportOptions.DEFAULT_RECONNECT_DELAY_MIN_MS, options.electionTimeoutMs() / 2);
-    return new GrpcTransportOptions().setReconnectDelayMaxMs(delayMaxMs);
   }
 
   private String directory(String id) {
@@ -196,13 +185,8 @@ final class Demo extends VerticleBase {
       screen.print("keys:" + System.lineSeparator() + Action.help());
     }
     load.start();
-    Script script = options.script();
-    if (script != null) {
-      for (Script.Step step : script.steps()) {
-        vertx.setTimer(Math.max(1, step.atMs()), id -> perform(step.action()));
-      }
-      long lastMs = script.steps().get(script.steps().size() - 1).atMs();
-      vertx.setTimer(lastMs + 1, id -> end(true));
+    if (options.script() != null) {
+      options.script().play(vertx, this::perform);
     }
   }
 
@@ -219,8 +203,8 @@ final class Demo extends VerticleBase {
       case HEAL -> heal();
       case ADD -> inTurn(this::add);
       case REMOVE -> inTurn(() -> remove(cluster.members().get(cluster.members().size() - 1)));
-      case LOAD_UP -> setLoad(Math.max(LOAD_FIRST, load.rate() * 2));
-      case LOAD_DOWN -> setLoad(load.rate() / 2 < LOAD_LAST ? 0 : load.rate() / 2);
+      case DRAIN -> screen.print("only the nodes of --groups can be drained");
+      case LOAD_UP, LOAD_DOWN -> setLoad(action.changeLoad(load.rate()));
       case VERIFY -> check();
       case HELP -> screen.print(Action.help());
       case QUIT -> end(true);
@@ -234,8 +218,8 @@ final class Demo extends VerticleBase {
     trackAction(lastChange);
   }
 
-  /** Executes the action of a key; on any thread. */
-  void keyPressed(int key) {
+  @Override
+  public void keyPressed(int key) {
     context.runOnContext(v -> Action.ofKey(key).ifPresent(this::perform));
   }
 
@@ -420,7 +404,7 @@ final class Demo extends VerticleBase {
   }
 
   private void setLoad(int rate) {
-    load.rate(Math.min(rate, DemoOptions.LOAD_MAX));
+    load.rate(rate);
     screen.print(String.format(Locale.ROOT, "load is now %,d writes/s", load.rate()));
   }
 

@@ -29,7 +29,7 @@ public final class DemoMain {
   private final PrintStream err;
   private final CountDownLatch finished = new CountDownLatch(1);
   private volatile int exitCode = EXIT_FAILED;
-  private volatile Demo running;
+  private volatile Playable running;
 
   private DemoMain(PrintStream out, PrintStream err) {
     this.out = out;
@@ -118,7 +118,10 @@ public final class DemoMain {
     // Class path resolving needs a writable temporary directory, and nothing here uses it.
     FileSystemOptions files = new FileSystemOptions().setClassPathResolvingEnabled(false);
     Vertx vertx = Vertx.vertx(new VertxOptions().setFileSystemOptions(files));
-    Demo demo = new Demo(options, environment);
+    Playable demo =
+        options.groups() == 0
+            ? new Demo(options, environment)
+            : new GroupsDemo(options, environment);
     running = demo;
     TerminalLog log = logsToScreen ? TerminalLog.install(demo::print) : null;
     try {
@@ -146,7 +149,7 @@ public final class DemoMain {
     if (finished.getCount() == 0) {
       return;
     }
-    Demo demo = running;
+    Playable demo = running;
     if (demo != null) {
       demo.interrupt();
     }

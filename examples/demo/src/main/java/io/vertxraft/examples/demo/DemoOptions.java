@@ -1,6 +1,7 @@
 package io.vertxraft.examples.demo;
 
 import io.vertxraft.SnapshotOptions;
+import io.vertxraft.grpc.GrpcTransportOptions;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -32,12 +33,14 @@ import picocli.CommandLine.Spec;
     footerHeading = "%nKeys, on a terminal:%n")
 final class DemoOptions {
   static final int MEMBERS_MAX = 7;
+  static final int GROUPS_MAX = 2_000;
   static final int LOAD_MAX = 200_000;
   static final int VALUE_BYTES_MAX = 1024 * 1024;
 
   private static final Map<String, Range> RANGES =
       Map.of(
           "--members", new Range(1, MEMBERS_MAX),
+          "--groups", new Range(0, GROUPS_MAX),
           "--load", new Range(0, LOAD_MAX),
           "--value-bytes", new Range(WriteCommand.BYTES_MIN, VALUE_BYTES_MAX),
           "--port", new Range(0, 65_535),
@@ -61,6 +64,16 @@ final class DemoOptions {
       defaultValue = "3",
       description = "members of the group, 1 to 7 (default: ${DEFAULT-VALUE})")
   private int members;
+
+  @Option(
+      names = "--groups",
+      paramLabel = "N",
+      defaultValue = "0",
+      description = {
+        "run N groups, 1 to 2000, with --members as the number of nodes; the keys",
+        "k, r, a and d then act on nodes. 0 runs one plain group (default)"
+      })
+  private int groups;
 
   @Option(
       names = "--data",
@@ -168,6 +181,7 @@ final class DemoOptions {
    */
   private void validate() {
     range("--members", members);
+    range("--groups", groups);
     range("--load", load);
     range("--value-bytes", valueBytes);
     range("--port", port);
@@ -203,9 +217,15 @@ final class DemoOptions {
     return members;
   }
 
+  /** Returns the number of groups on hosts, or 0 for one plain group. */
+  int groups() {
+    return groups;
+  }
+
   /** Parent of the members' data directories, or null for a temporary one. */
   Path data() {
-    return data;
+    // Hosts would adopt the plain group of an earlier run.
+    return data == null || groups == 0 ? data : data.resolve("hosts");
   }
 
   /** Writes per second at the start. */
@@ -226,6 +246,13 @@ final class DemoOptions {
   /** Election timeout of all members. */
   int electionTimeoutMs() {
     return electionTimeoutMs;
+  }
+
+  /** Returns the transport options, with which a restarted member reconnects before an election. */
+  GrpcTransportOptions transport() {
+    long delayMaxMs =
+        Math.max(GrpcTransportOptions.DEFAULT_RECONNECT_DELAY_MIN_MS, electionTimeoutMs / 2);
+    return new GrpcTransportOptions().setReconnectDelayMaxMs(delayMaxMs);
   }
 
   /** Returns the snapshot options, which trigger only on the number of entries. */

@@ -2,9 +2,13 @@ package io.vertxraft.examples.demo;
 
 import io.vertx.core.Future;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -12,7 +16,8 @@ import java.util.stream.Stream;
  * the highest acknowledged index, and must then contain every write.
  */
 final class LossCheck {
-  private final DemoCluster cluster;
+  private final Supplier<Map<String, DemoStateMachine>> members;
+  private final IntSupplier majority;
   private final AckLedger ledger;
   private final boolean earlierData;
   private final long waitMs;
@@ -84,7 +89,7 @@ final class LossCheck {
   }
 
   /** One member's result; {@code missing} is null if it is behind. */
-  private record Finding(DemoMember member, IdSet missing, long appliedTwice) {}
+  private record Finding(String member, IdSet missing, long appliedTwice) {}
 
   /**
    * Creates a check.
@@ -93,26 +98,43 @@ final class LossCheck {
    * @param waitMs how long a member may take to apply up to the highest acknowledged index
    */
   LossCheck(DemoCluster cluster, AckLedger ledger, boolean earlierData, long waitMs) {
+    this(() -> connected(cluster), cluster::majority, ledger, earlierData, waitMs);
+  }
+
+  /** Creates a check of the state machines that {@code members} returns by node id. */
+  LossCheck(
+      Supplier<Map<String, DemoStateMachine>> members,
+      IntSupplier majority,
+      AckLedger ledger,
+      boolean earlierData,
+      long waitMs) {
     this.earlierData = earlierData;
-    this.cluster = cluster;
+    this.members = members;
+    this.majority = majority;
     this.ledger = ledger;
     this.waitMs = waitMs;
+  }
+
+  private static Map<String, DemoStateMachine> connected(DemoCluster cluster) {
+    Map<String, DemoStateMachine> states = new LinkedHashMap<>();
+    cluster.up().stream()
+        .filter(DemoMember::isConnected)
+        .forEach(member -> states.put(member.id(), member.stateMachine()));
+    return states;
   }
 
   /** Checks all writes acknowledged up to now; never fails. */
   Future<Report> run() {
     AckLedger.Snapshot promises = ledger.snapshot();
     List<Future<Finding>> findings =
-        cluster.up().stream()
-            .filter(DemoMember::isConnected)
-            .map(member -> look(member, promises))
+        members.get().entrySet().stream()
+            .map(member -> look(member.getKey(), member.getValue(), promises))
             .toList();
     return Future.join(findings)
         .transform(done -> Future.succeededFuture(report(promises, findings.stream())));
   }
 
-  private Future<Finding> look(DemoMember member, AckLedger.Snapshot promises) {
-    DemoStateMachine state = member.stateMachine();
+  private Future<Finding> look(String member, DemoStateMachine state, AckLedger.Snapshot promises) {
     return state
         .reached(promises.indexMax())
         .timeout(waitMs, TimeUnit.MILLISECONDS)
@@ -127,9 +149,9 @@ final class LossCheck {
     long appliedTwice = 0;
     for (Finding finding : findings.map(Future::result).toList()) {
       if (finding.missing() == null) {
-        behind.add(finding.member().id());
+        behind.add(finding.member());
       } else {
-        checkedOn.add(finding.member().id());
+        checkedOn.add(finding.member());
         lost.addAll(finding.missing());
         appliedTwice = Math.max(appliedTwice, finding.appliedTwice());
       }
@@ -140,7 +162,7 @@ final class LossCheck {
         appliedTwice,
         checkedOn,
         behind,
-        cluster.majority(),
+        majority.getAsInt(),
         earlierData);
   }
 }

@@ -1,9 +1,11 @@
 package io.vertxraft.examples.demo;
 
+import io.vertx.core.Vertx;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -45,6 +47,14 @@ record Script(List<Step> steps) {
       steps.add(step);
     }
     return new Script(steps);
+  }
+
+  /** Schedules the steps from now, and then the end. */
+  void play(Vertx vertx, Consumer<Action> performer) {
+    for (Step step : steps) {
+      vertx.setTimer(Math.max(1, step.atMs()), id -> performer.accept(step.action()));
+    }
+    vertx.setTimer(steps.get(steps.size() - 1).atMs() + 1, id -> performer.accept(Action.QUIT));
   }
 
   private static Step step(String text) {

@@ -247,20 +247,51 @@ class DemoTest {
     }
   }
 
+  @Test
+  @Tag("long")
+  void withManyGroupsNodesAreKilledAddedAndDrainedWithoutLoss() {
+    Playable demo = groups("1s k, 2s r, 3s a, 4s d, 5s q");
+    vertx.deployVerticle(demo).await();
+    assertThat(demo.ended().await()).as(output()).isZero();
+    assertThat(output())
+        .contains("20 groups are running", "n4 was added")
+        .containsPattern("(?s)(n\\d) was killed.*restarted \\1")
+        .containsPattern("n\\d hands over its leaderships")
+        .containsPattern("lost or repeated: 0 of [1-9][\\d,]*\\R");
+  }
+
+  @Test
+  @Tag("long")
+  void withManyGroupsAndNoQuorumTheDemoEndsAsNotChecked() {
+    Playable demo = groups("3s k, 3s k");
+    vertx.deployVerticle(demo).await();
+    assertThat(demo.ended().await()).as(output()).isEqualTo(1);
+    assertThat(output()).contains("groups that cannot be checked without a quorum");
+  }
+
+  private Playable groups(String script) {
+    return new GroupsDemo(
+        DemoOptions.parse(
+            "--groups", "20", "--load", "100", "--election-timeout-ms", "2000", "--script", script),
+        environment());
+  }
+
   private Demo demo(String... args) throws Exception {
+    return new Demo(DemoOptions.parse(args), environment());
+  }
+
+  private Demo.Environment environment() {
     PrintStream printer = new PrintStream(out, true, StandardCharsets.UTF_8);
-    return new Demo(
-        DemoOptions.parse(args),
-        new Demo.Environment(
-            directory,
-            DemoCluster.addresses(List.of("n1", "n2", "n3")),
-            printer,
-            false,
-            false,
-            false,
-            100,
-            earlierData,
-            0));
+    return new Demo.Environment(
+        directory,
+        DemoCluster.addresses(List.of("n1", "n2", "n3")),
+        printer,
+        false,
+        false,
+        false,
+        100,
+        earlierData,
+        0);
   }
 
   private String output() {

@@ -36,7 +36,7 @@ class ScriptTest {
         "10s k,         | step ''",
         "-1s k          | step '-1s k'",
         "10s kill       | step '10s kill'",
-        "10s z          | key 'z' in step '10s z' is unknown; expected one of k f r c h a x + - v ? q",
+        "10s z          | key 'z' in step '10s z' is unknown; expected one of k f r c h a x d + - v ? q",
         "9999999999s k  | step '9999999999s k'",
         "20s k, 10s r   | step '10s r' is earlier than the one before it",
       })
