@@ -110,7 +110,7 @@ function filesCard({ capabilities: { endpoints } }) {
 }
 
 function auditRow(entry) {
-  const parameters = Object.entries({ group: entry.groupId ?? '', ...entry.parameters }).filter(([, value]) => value !== '')
+  const parameters = Object.entries(entry.parameters ?? {}).filter(([, value]) => value !== '')
     .map(([name, value]) => `${name}=${value}`).join(' ');
   return {
     key: `${entry.sequence} ${entry.timeMs}`,

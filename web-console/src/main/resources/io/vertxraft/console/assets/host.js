@@ -24,6 +24,8 @@ function outagesCard(outages) {
     outages.map((outage) => ({ key: outage.id, cells: [when(outage.fromMs), duration(outage.durationMs), outage.headline] })))];
 }
 
+const withGroup = (entry) => ({ ...entry, parameters: { group: entry.groupId ?? '', ...entry.parameters } });
+
 function upgradeNote({ finalizationsPending }) {
   return finalizationsPending > 0 && h('p', { class: 'meta' }, `Groups whose upgrade awaits finalization: ${count(finalizationsPending)}`);
 }
@@ -127,6 +129,6 @@ export class HostPage {
     byId('host-outages').hidden = this.outages.length === 0;
     show(byId('host-outages'), outagesCard(this.outages));
     byId('host-audit').hidden = this.audit === null;
-    show(byId('host-audit'), auditCard(this.audit?.entries.slice(-ROWS_MAX), null));
+    show(byId('host-audit'), auditCard(this.audit?.entries.slice(-ROWS_MAX).map(withGroup), null));
   }
 }

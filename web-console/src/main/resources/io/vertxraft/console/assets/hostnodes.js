@@ -41,9 +41,9 @@ export function nodesCard(page) {
   const canAct = page.capabilities.actions.length > 0;
   const nodes = page.newest.nodes.toSorted((a, b) => Number(a.up) - Number(b.up));
   return [
-    h('div', { class: 'card-head' }, h('h2', {}, 'Nodes'),
+    h('div', { class: 'card-head' }, h('h2', {}, 'Nodes'), h('div', { class: 'toolbar' },
       page.newest.finalizationsPending > 0 && page.actions.button('finalize-upgrade'), page.actions.button('rebalance'),
-      page.actions.button('read-only:on')),
+      page.actions.button('read-only:on'))),
     table('Node list', canAct ? [...COLUMNS, ['Actions', 'row-menu']] : COLUMNS, nodes.map((node) => row(page, node, canAct))),
   ];
 }
