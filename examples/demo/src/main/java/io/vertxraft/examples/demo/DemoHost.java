@@ -44,7 +44,7 @@ final class DemoHost {
     return host.replica(group) == null ? null : states.get(group);
   }
 
-  /** Ends the node. It disconnects first, so that it hands over no leadership, as in a crash. */
+  /** Ends the node. It disconnects first, so that it transfers no leadership, as in a crash. */
   Future<Void> kill() {
     return Hops.to(context, transport.close())
         .transform(done -> host.close())

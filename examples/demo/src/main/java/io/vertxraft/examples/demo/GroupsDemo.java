@@ -233,7 +233,7 @@ final class GroupsDemo extends VerticleBase implements Playable {
         ? anyHost().undrain(id).map(id + " was undrained")
         : anyHost()
             .drain(new DrainOptions().setNodeId(id).setWaitMs(0))
-            .map(id + " hands over its leaderships");
+            .map(id + " transfers its leaderships");
   }
 
   private Future<GroupsLoad.Report> check() {

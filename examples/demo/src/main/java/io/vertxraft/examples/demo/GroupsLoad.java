@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 
 /**
  * Creates the demo's groups, writes to them and checks the acknowledged writes. A few groups are
- * hot and most are idle, as in a real cluster. Confined to the demo's context.
+ * hot and most are idle. Confined to the demo's context.
  */
 final class GroupsLoad {
   private static final int REPLICAS = 3;

@@ -256,7 +256,7 @@ class DemoTest {
     assertThat(output())
         .contains("20 groups are running", "n4 was added")
         .containsPattern("(?s)(n\\d) was killed.*restarted \\1")
-        .containsPattern("n\\d hands over its leaderships")
+        .containsPattern("n\\d transfers its leaderships")
         .containsPattern("lost or repeated: 0 of [1-9][\\d,]*\\R");
   }
 
