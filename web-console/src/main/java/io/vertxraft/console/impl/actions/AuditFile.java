@@ -44,7 +44,8 @@ final class AuditFile {
 
   /** Returns whether an entry is a completed backup, of which a cluster makes thousands at once. */
   static boolean isRoutine(JsonObject entry) {
-    return "backup".equals(entry.getValue("action")) && "DONE".equals(entry.getValue("outcome"));
+    return AuditLog.BACKUP.equals(entry.getValue("action"))
+        && "DONE".equals(entry.getValue("outcome"));
   }
 
   /** Replaces the predecessor, but keeps those of its entries that only backups would displace. */
@@ -61,7 +62,7 @@ final class AuditFile {
     if (!kept.isEmpty()) {
       Path next = file.resolveSibling(file.getFileName() + ".tmp");
       Files.deleteIfExists(next);
-      write(next, Stream.concat(kept.stream(), lines(file).stream()).toList());
+      write(next, encode(Stream.concat(kept.stream(), lines(file).stream()).toList()));
       Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
     }
     Files.move(file, previous, StandardCopyOption.REPLACE_EXISTING);
@@ -92,19 +93,20 @@ final class AuditFile {
 
   /** Appends lines and fsyncs them. */
   void append(List<String> lines) throws IOException {
+    byte[] bytes = encode(lines);
     if (!Files.exists(file)) {
       Files.createDirectories(file.toAbsolutePath().getParent());
-    } else if (Files.size(file) + encode(lines).length > BYTES_MAX) {
+    } else if (Files.size(file) + bytes.length > BYTES_MAX) {
       rotate();
     }
-    write(file, lines);
+    write(file, bytes);
   }
 
   private static byte[] encode(List<String> lines) {
     return (String.join("\n", lines) + "\n").getBytes(UTF_8);
   }
 
-  private static void write(Path target, List<String> lines) throws IOException {
+  private static void write(Path target, byte[] bytes) throws IOException {
     try (RandomAccessFile out = new RandomAccessFile(target.toFile(), "rw")) {
       if (out.length() > 0) {
         out.seek(out.length() - 1);
@@ -113,7 +115,7 @@ final class AuditFile {
           out.write('\n');
         }
       }
-      out.write(encode(lines));
+      out.write(bytes);
       out.getFD().sync();
     }
   }

@@ -26,6 +26,10 @@ import java.util.List;
  */
 public final class AuditLog {
   public static final int ENTRIES_MAX = 200;
+
+  /** The action under which backups are recorded. */
+  public static final String BACKUP = "backup";
+
   private static final int TEXT_CHARS_MAX = 500;
   private static final Logger LOG = Logs.of("io.vertxraft.console.RaftConsole.audit");
 

@@ -11,6 +11,7 @@ import io.vertxraft.Consistency;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftNode;
 import io.vertxraft.console.impl.actions.ActionRuns;
+import io.vertxraft.console.impl.actions.AuditLog;
 import io.vertxraft.console.impl.text.WrongParameter;
 import io.vertxraft.impl.text.Words;
 import java.util.Set;
@@ -20,7 +21,7 @@ import java.util.function.Consumer;
  * Answers one authorized request for a backup, and audits it. Confined to the request's context.
  */
 final class BackupRoute {
-  static final String ACTION = "backup";
+  static final String ACTION = AuditLog.BACKUP;
   private static final String LOCAL = "local";
 
   private final RaftNode node;
