@@ -60,6 +60,11 @@
         </dependency>
         <dependency>
           <groupId>io.vertxraft</groupId>
+          <artifactId>vertx-raft-metrics</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.vertxraft</groupId>
           <artifactId>vertx-raft-testkit</artifactId>
           <scope>test</scope>
         </dependency>

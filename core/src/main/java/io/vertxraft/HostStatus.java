@@ -26,6 +26,7 @@ import java.util.TreeMap;
  * @param zone its {@linkplain RaftHostOptions#getZone() zone}, or null
  * @param process the version and resource usage of its process, without start time and pauses; null
  *     if it is not running, or runs an earlier release
+ * @param traffic the calls that its replicas have answered; null in the same cases
  */
 public record HostStatus(
     String nodeId,
@@ -41,7 +42,8 @@ public record HostStatus(
     Map<String, String> attributes,
     int finalizationsPending,
     String zone,
-    ProcessStatus process) {
+    ProcessStatus process,
+    Traffic traffic) {
   /** Copies the collections. */
   public HostStatus {
     replicas = GroupState.withAll(replicas);
@@ -52,7 +54,7 @@ public record HostStatus(
     attributes = Collections.unmodifiableMap(new TreeMap<>(attributes));
   }
 
-  /** Creates a status without pending finalizations, a zone or a process. */
+  /** Creates a status without pending finalizations, a zone, a process or traffic. */
   public HostStatus(
       String nodeId,
       NodeState state,
@@ -79,6 +81,7 @@ public record HostStatus(
         attributes,
         0,
         null,
+        null,
         null);
   }
 
@@ -100,7 +103,10 @@ public record HostStatus(
         json.getString("zone"),
         json.getJsonObject("process") == null
             ? null
-            : new ProcessStatus(json.getJsonObject("process")));
+            : new ProcessStatus(json.getJsonObject("process")),
+        json.getJsonObject("traffic") == null
+            ? null
+            : Traffic.fromJson(json.getJsonObject("traffic")));
   }
 
   /** Returns the JSON form. */
@@ -119,12 +125,42 @@ public record HostStatus(
         .put("attributes", JsonLists.object(attributes))
         .put("finalizationsPending", finalizationsPending)
         .put("zone", zone)
-        .put("process", process == null ? null : process.toJson());
+        .put("process", process == null ? null : process.toJson())
+        .put("traffic", traffic == null ? null : traffic.toJson());
   }
 
   /** Returns the number of the host's replicas in all states. */
   public int replicaCount() {
     return replicas.values().stream().mapToInt(Integer::intValue).sum();
+  }
+
+  /**
+   * The successful calls of a host's replicas. A forwarded call counts on one host only.
+   *
+   * @param writes the commands since the host started
+   * @param reads the queries since the host started
+   * @param commitP50Micros the median time from the submission of a command to its reply, in the
+   *     last 10 to 20 seconds and sampled once per batch; -1 if there was no command
+   * @param commitP99Micros the 99th percentile, likewise
+   */
+  public record Traffic(long writes, long reads, long commitP50Micros, long commitP99Micros) {
+    /** Reads the JSON form. */
+    public static Traffic fromJson(JsonObject json) {
+      return new Traffic(
+          json.getLong("writes", 0L),
+          json.getLong("reads", 0L),
+          json.getLong("commitP50Micros", -1L),
+          json.getLong("commitP99Micros", -1L));
+    }
+
+    /** Returns the JSON form. */
+    public JsonObject toJson() {
+      return new JsonObject()
+          .put("writes", writes)
+          .put("reads", reads)
+          .put("commitP50Micros", commitP50Micros)
+          .put("commitP99Micros", commitP99Micros);
+    }
   }
 
   /**

@@ -2,6 +2,7 @@ package io.vertxraft.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -15,6 +16,7 @@ import java.io.StringWriter;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,17 +59,24 @@ class SameVerdictTest {
 
   @ParameterizedTest(name = "{0}")
   @CsvSource({
-    "HEALTHY,              HEALTHY OK AVAILABLE,             200 HEALTHY,   0, 0, 0",
-    "FOLLOWER_DOWN,        DEGRADED WARNING AVAILABLE,       429 DEGRADED,  1, 0, 3",
-    "QUORUM_DOWN,          QUORUM_LOST CRITICAL UNAVAILABLE, 503 NO_LEADER, 3, 3, 3",
-    "READ_ONLY,            HEALTHY OK READ_ONLY,             200 HEALTHY,   0, 0, 0",
-    "SHUTTING_DOWN,        DEGRADED WARNING AVAILABLE,       429 DEGRADED,  1, 0, 3",
-    "LOW_DISK_SPACE,       DEGRADED WARNING AVAILABLE,       429 DEGRADED,  1, 0, 3",
-    "FAILED_STATE_MACHINE, DEGRADED CRITICAL AVAILABLE,      429 DEGRADED,  1, 0, 3",
-    "FAILED_FOLLOWERS,     DEGRADED CRITICAL AVAILABLE,      429 DEGRADED,  1, 3, 3"
+    "HEALTHY,              HEALTHY OK AVAILABLE,             200 HEALTHY,   0, 0, 0, 1, 0",
+    "FOLLOWER_DOWN,        DEGRADED WARNING AVAILABLE,       429 DEGRADED,  1, 0, 3, 0, 0",
+    "QUORUM_DOWN,          QUORUM_LOST CRITICAL UNAVAILABLE, 503 NO_LEADER, 3, 3, 3, NaN, 0",
+    "READ_ONLY,            HEALTHY OK READ_ONLY,             200 HEALTHY,   0, 0, 0, 1, 1",
+    "SHUTTING_DOWN,        DEGRADED WARNING AVAILABLE,       429 DEGRADED,  1, 0, 3, 0, 0",
+    "LOW_DISK_SPACE,       DEGRADED WARNING AVAILABLE,       429 DEGRADED,  1, 0, 3, 0, 0",
+    "FAILED_STATE_MACHINE, DEGRADED CRITICAL AVAILABLE,      429 DEGRADED,  1, 0, 3, 0, 0",
+    "FAILED_FOLLOWERS,     DEGRADED CRITICAL AVAILABLE,      429 DEGRADED,  1, 3, 3, -1, 0"
   })
   void a_group_and_a_cluster_get_the_same_verdict(
-      Condition condition, String banner, String health, int status, int affected, int other) {
+      Condition condition,
+      String banner,
+      String health,
+      int status,
+      int affected,
+      int other,
+      double faultTolerance,
+      double readOnly) {
     Verdict expected = new Verdict(banner, health, status, affected, other);
     try (ThreeNodes group = ThreeNodes.plain(vertx);
         ThreeNodes cluster = ThreeNodes.hosted(vertx)) {
@@ -81,7 +90,18 @@ class SameVerdictTest {
         await("the group", group.url(ofGroup.get(seer)), "state", ofGroup, expected);
         await("the cluster", cluster.url(ofCluster.get(seer)), "nodes", ofCluster, expected);
       }
+      awaitGauges(group.metricsOf(ofGroup.get(0)), "raft.", faultTolerance, readOnly);
+      awaitGauges(cluster.metricsOf(ofCluster.get(0)), "raft.host.", faultTolerance, readOnly);
     }
+  }
+
+  private static void awaitGauges(MeterRegistry meters, String prefix, Double... expected) {
+    Await.untilAsserted(
+        "the leader's " + prefix + "fault.tolerance and read.only",
+        () ->
+            assertThat(Stream.of("fault.tolerance", "read.only"))
+                .map(name -> meters.get(prefix + name).gauge().value())
+                .containsExactly(expected));
   }
 
   /** Returns the ids of the leader, the other follower and the affected follower. */

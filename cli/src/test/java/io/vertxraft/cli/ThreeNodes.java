@@ -2,6 +2,8 @@ package io.vertxraft.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -20,6 +22,8 @@ import io.vertxraft.console.RaftConsoleBuilder;
 import io.vertxraft.console.RaftConsoleOptions;
 import io.vertxraft.examples.harness.Await;
 import io.vertxraft.impl.quorum.Observation;
+import io.vertxraft.metrics.RaftMetrics;
+import io.vertxraft.metrics.RaftMetricsOptions;
 import io.vertxraft.testkit.LocalNetwork;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -35,6 +39,8 @@ final class ThreeNodes implements AutoCloseable {
   private static final List<String> IDS = List.of("n1", "n2", "n3");
   private static final List<Member> MEMBERS =
       IDS.stream().map(id -> new Member(id, "127.0.0.1", 7_000 + IDS.indexOf(id))).toList();
+  private static final RaftMetricsOptions SAMPLING =
+      new RaftMetricsOptions().setSampleIntervalMs(100);
 
   private final LocalNetwork network = new LocalNetwork();
   private final Map<String, FillableStorage> disks = new HashMap<>();
@@ -46,6 +52,7 @@ final class ThreeNodes implements AutoCloseable {
   private record Node(
       Supplier<RaftNode> member,
       BiConsumer<String, String> advertise,
+      Function<MeterRegistry, Future<?>> bindMetrics,
       Supplier<Future<Void>> close) {}
 
   private ThreeNodes(Vertx vertx) {
@@ -67,7 +74,13 @@ final class ThreeNodes implements AutoCloseable {
       vertx.deployVerticle(verticle).await();
       RaftNode node = verticle.node();
       all.add(
-          id, RaftConsole.builder(vertx, node), new Node(() -> node, node::advertise, node::close));
+          id,
+          RaftConsole.builder(vertx, node),
+          new Node(
+              () -> node,
+              node::advertise,
+              meters -> RaftMetrics.bind(vertx, node, meters, SAMPLING),
+              node::close));
     }
     return all;
   }
@@ -96,7 +109,11 @@ final class ThreeNodes implements AutoCloseable {
     add(
         id,
         RaftConsole.builder(vertx, host),
-        new Node(() -> host.replica(GROUP), host::advertise, host::close));
+        new Node(
+            () -> host.replica(GROUP),
+            host::advertise,
+            meters -> RaftMetrics.bind(vertx, host, meters, SAMPLING),
+            host::close));
     return host;
   }
 
@@ -126,6 +143,12 @@ final class ThreeNodes implements AutoCloseable {
 
   String url(String id) {
     return "http://127.0.0.1:" + port + "/" + id + "/";
+  }
+
+  MeterRegistry metricsOf(String id) {
+    MeterRegistry meters = new SimpleMeterRegistry();
+    nodes.get(id).bindMetrics().apply(meters).await();
+    return meters;
   }
 
   /** Waits until all members are ready, and returns their ids, the leader's first. */

@@ -62,9 +62,8 @@ final class NodeCalls {
       Consumer<List<Proposal>> commands,
       Consumer<List<Read>> queries) {
     this.shared = shared;
-    this.proposals =
-        new PendingProposals(scheduler, options, probe, commands::accept, shared.budgets());
-    this.reads = new PendingReads(scheduler, options, queries::accept);
+    this.proposals = new PendingProposals(scheduler, options, probe, commands::accept, shared);
+    this.reads = new PendingReads(scheduler, options, queries::accept, shared.traffic());
     this.feeds = new ChangeFeeds(scheduler, reads);
     this.memberPolls = new MemberPolls(scheduler, options);
   }

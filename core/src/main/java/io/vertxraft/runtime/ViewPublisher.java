@@ -59,6 +59,7 @@ final class ViewPublisher {
         || (view.shortage() != null) != storage.room().low()
         || view.hasOlderFormat() != hasOlderFormat.getAsBoolean()
         || view.readOnly() != isReadOnly.getAsBoolean()
+        || view.isolated() != core.eligibility().isIsolated()
         || view.identity() != identity.origin().groupId();
   }
 
@@ -87,7 +88,8 @@ final class ViewPublisher {
             failure,
             room.low() ? room.reason() : null,
             hasOlderFormat.getAsBoolean(),
-            isReadOnly.getAsBoolean());
+            isReadOnly.getAsBoolean(),
+            core.eligibility().isIsolated());
     if (!next.equals(view)) {
       supervision.publish(next);
     }

@@ -38,6 +38,7 @@ public final class RaftHostMetrics {
   private final MeterRegistry registry;
   private final RaftMetricsOptions options;
   private final HostMeters meters;
+  private final LedGroupsWatch ledGroups;
   private final Map<String, Bound> groups = new HashMap<>();
   private final long timer;
   private final Promise<Void> closed = Promise.promise();
@@ -56,6 +57,7 @@ public final class RaftHostMetrics {
       RaftMetricsOptions options) {
     this.vertx = vertx;
     this.host = host;
+    this.ledGroups = new LedGroupsWatch(host);
     this.registry = registry;
     this.options = options;
     this.meters = new HostMeters(registry, host.options().getClusterId(), first);
@@ -102,7 +104,8 @@ public final class RaftHostMetrics {
               }
               meters.take(status);
               followGroups();
-              return LedGroups.of(host, status.nodeId())
+              return ledGroups
+                  .judge(status)
                   .otherwise(LedGroups.NONE)
                   .onSuccess(meters::takeLed)
                   .compose(led -> sampleProcess());

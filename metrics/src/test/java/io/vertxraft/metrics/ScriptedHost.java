@@ -50,7 +50,7 @@ final class ScriptedHost {
                 switch (method.getName()) {
                   case "options" -> new RaftHostOptions().setClusterId("shop");
                   case "replica" -> replicas.get((String) args[0]);
-                  case "status" -> Future.succeededFuture(status());
+                  case "status", "nodeStatus" -> Future.succeededFuture(status());
                   case "listGroups" -> Future.succeededFuture(list((GroupFilter) args[0]));
                   default -> throw new UnsupportedOperationException(method.getName());
                 });

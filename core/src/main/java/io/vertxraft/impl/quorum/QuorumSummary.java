@@ -119,6 +119,10 @@ public record QuorumSummary(
     if (hasWitness) {
       return State.DEGRADED;
     }
+    if (voters.voters().isEmpty()) {
+      // No replica has read its log yet.
+      return State.UNKNOWN;
+    }
     if (tally().isQuorum()) {
       return State.ELECTING;
     }

@@ -13,6 +13,7 @@ import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.runtime.context.CallQueue;
 import io.vertxraft.runtime.context.Completions;
 import io.vertxraft.runtime.context.Deadlines;
+import io.vertxraft.runtime.context.HostTraffic;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,9 +41,15 @@ public final class PendingReads {
   private final CallQueue<Read> queue = new CallQueue<>();
   private final Deadlines<Read> deadlines;
   private final Completions completions = new Completions();
+  private final HostTraffic traffic;
   private volatile RaftException refusal;
 
-  public PendingReads(RaftScheduler scheduler, RaftOptions options, Sink sink) {
+  /** The successful queries since the previous flush. */
+  private int answered;
+
+  public PendingReads(
+      RaftScheduler scheduler, RaftOptions options, Sink sink, HostTraffic traffic) {
+    this.traffic = traffic;
     this.scheduler = scheduler;
     this.options = options;
     this.sink = sink;
@@ -142,6 +149,7 @@ public final class PendingReads {
 
   void succeed(Read read, Buffer answer) {
     if (read.finish(answer, null)) {
+      answered += read.place == null ? 1 : 0;
       inFlight.decrementAndGet();
       completions.add(read);
     }
@@ -163,6 +171,8 @@ public final class PendingReads {
 
   /** Completes the callers' futures; called once per batch of results. */
   void flush() {
+    traffic.read(answered);
+    answered = 0;
     deadlines.forgetDone();
     completions.flush();
   }

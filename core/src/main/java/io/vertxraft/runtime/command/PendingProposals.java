@@ -19,7 +19,9 @@ import io.vertxraft.protocol.Envelope;
 import io.vertxraft.runtime.context.CallQueue;
 import io.vertxraft.runtime.context.Completions;
 import io.vertxraft.runtime.context.Deadlines;
-import io.vertxraft.runtime.context.HostBudgets;
+import io.vertxraft.runtime.context.HostServices;
+import io.vertxraft.runtime.context.HostTraffic;
+import io.vertxraft.runtime.context.MemoryPool;
 import io.vertxraft.runtime.context.StageMeter;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.ArrayDeque;
@@ -53,6 +55,7 @@ public final class PendingProposals {
   /** Null without a host. */
   private final HostShare hostShare;
 
+  private final HostTraffic traffic;
   private final BacklogPace pace;
   private final Proposal.Conditions usual;
   private final CallQueue<Proposal> queue = new CallQueue<>();
@@ -60,6 +63,9 @@ public final class PendingProposals {
 
   /** The last successful proposal since the previous flush, sampled for latency. */
   private Proposal answered;
+
+  /** The successful commands of local callers since the previous flush. */
+  private int writes;
 
   /** Capacity that the next flush returns to the budget. */
   private int releasedCount;
@@ -81,12 +87,12 @@ public final class PendingProposals {
   private long rejectedCount;
 
   public PendingProposals(RaftScheduler scheduler, RaftOptions options, Probe probe, Sink sink) {
-    this(scheduler, options, probe, sink, HostBudgets.NONE);
+    this(scheduler, options, probe, sink, HostServices.NONE);
   }
 
   /** Creates the proposals of a replica that shares its host's memory. */
   public PendingProposals(
-      RaftScheduler scheduler, RaftOptions options, Probe probe, Sink sink, HostBudgets host) {
+      RaftScheduler scheduler, RaftOptions options, Probe probe, Sink sink, HostServices host) {
     this.scheduler = scheduler;
     this.options = options;
     this.probe = probe;
@@ -94,8 +100,9 @@ public final class PendingProposals {
     this.budget =
         new ProposalBudget(
             options.getProposalsInFlightMax(), options.getProposalBytesInFlightMax());
-    this.hostShare =
-        host.memory() == null ? null : new HostShare(host.memory(), scheduler, options, budget);
+    MemoryPool memory = host.budgets().memory();
+    this.hostShare = memory == null ? null : new HostShare(memory, scheduler, options, budget);
+    this.traffic = host.traffic();
     this.deadlines =
         new Deadlines<>(
             scheduler, () -> budget.count() + keepAlives.count(), this::expired, this::flush);
@@ -398,6 +405,7 @@ public final class PendingProposals {
       releaseUnlessAppended(proposal);
       completions.add(proposal);
       answered = proposal;
+      writes += proposal.isCheck || proposal.isKeepAlive || proposal.conditions.passedOn() ? 0 : 1;
     }
   }
 
@@ -443,7 +451,9 @@ public final class PendingProposals {
     if (answered != null) {
       long now = scheduler.nanoTime();
       meter.left(now - answered.takenAt(), now);
+      traffic.wrote(writes, now - answered.takenAt(), now);
       answered = null;
+      writes = 0;
     }
     deadlines.forgetDone();
     completions.flush();

@@ -23,6 +23,7 @@ import java.util.List;
  * @param shortage why its disk accepts no entries, or null
  * @param hasOlderFormat whether it supports a newer format version than it has applied
  * @param readOnly whether it has applied read-only mode
+ * @param isolated whether its state has diverged, so that it must not lead
  */
 public record ReplicaView(
     NodeState state,
@@ -41,7 +42,8 @@ public record ReplicaView(
     String failure,
     String shortage,
     boolean hasOlderFormat,
-    boolean readOnly) {
+    boolean readOnly,
+    boolean isolated) {
   /** The view of a replica that has not started yet. */
   public static final ReplicaView STARTING =
       new ReplicaView(
@@ -60,6 +62,7 @@ public record ReplicaView(
           List.of(),
           null,
           null,
+          false,
           false,
           false);
 
@@ -82,6 +85,7 @@ public record ReplicaView(
         why,
         null,
         false,
-        readOnly);
+        readOnly,
+        isolated);
   }
 }

@@ -23,6 +23,7 @@ import io.vertxraft.SessionOptions;
 import io.vertxraft.StateMachine;
 import io.vertxraft.client.Replies;
 import io.vertxraft.impl.context.CallerFutures;
+import io.vertxraft.impl.quorum.GroupOverview;
 import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
@@ -65,7 +66,7 @@ import java.util.function.Function;
  * Implements the host API by moving each call to the host's context and passing it to a component.
  * It depends on neither Vert.x contexts nor real time, so the simulator runs the same code.
  */
-public final class HostRuntime implements RaftHost {
+public final class HostRuntime implements RaftHost, GroupOverview.Source {
   /** The components of a host that has opened its catalogue and listens. */
   private record Running(
       HostParts parts, GroupRouter router, GroupLifecycle lifecycle, HostOperations operations) {}
@@ -405,6 +406,11 @@ public final class HostRuntime implements RaftHost {
   public Future<GroupPage> listGroups(GroupFilter filter) {
     GroupFilter copy = new GroupFilter(filter);
     return whileRunning(host -> host.operations().listGroups(copy));
+  }
+
+  @Override
+  public Future<GroupOverview> overview(boolean isLocal) {
+    return whileRunning(host -> host.operations().overview(isLocal));
   }
 
   @Override

@@ -13,6 +13,8 @@ import io.vertxraft.Member;
 import io.vertxraft.NodeInfo;
 import io.vertxraft.NodeState;
 import io.vertxraft.consensus.NodeLiveness;
+import io.vertxraft.impl.quorum.GroupIndex;
+import io.vertxraft.impl.quorum.GroupOverview;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.runtime.Attributes;
 import io.vertxraft.runtime.context.ProcessReports;
@@ -64,10 +66,8 @@ public final class HostOperations {
     this.operations = new OperationCalls(parts);
     this.upgrade = new HostUpgrade(parts, lifecycle);
     this.readOnly = new HostReadOnly(parts, census);
-    parts
-        .calls()
-        .handle(ReplicaFeed.KIND, (from, request) -> Future.succeededFuture(feed.page(request)));
-    parts.calls().handle(STATUS, (from, request) -> Future.succeededFuture(status().toJson()));
+    parts.calls().handle(ReplicaFeed.KIND, (from, request) -> feed.page(request));
+    parts.calls().handle(STATUS, (from, request) -> status().map(HostStatus::toJson));
   }
 
   public Future<Void> start() {
@@ -102,17 +102,29 @@ public final class HostOperations {
 
   public Future<HostStatus> nodeStatus(String nodeId) {
     if (parts.nodeId().equals(nodeId)) {
-      return Future.succeededFuture(status());
+      return status();
     }
     operations.requireKnown(nodeId);
     operations.requireUp(nodeId);
     return parts.calls().call(nodeId, STATUS, new JsonObject()).map(HostStatus::fromJson);
   }
 
-  private HostStatus status() {
+  public Future<GroupOverview> overview(boolean isLocal) {
+    return census.overview(isLocal);
+  }
+
+  private Future<HostStatus> status() {
+    return feed.groups().map(this::status);
+  }
+
+  private HostStatus status(GroupIndex replicas) {
     long now = parts.scheduler().nanoTime();
     Map<GroupState, Integer> counts = new EnumMap<>(GroupState.class);
-    feed.groups().forEach(group -> counts.merge(group.state(), 1, Integer::sum));
+    replicas
+        .cohorts()
+        .forEach(
+            cohort ->
+                counts.merge(cohort.firstEntry().getValue().state(), cohort.size(), Integer::sum));
     boolean hasFailed = parts.catalog().stalledNanos() == Long.MAX_VALUE;
     return new HostStatus(
         parts.nodeId(),
@@ -128,9 +140,10 @@ public final class HostOperations {
         duties.reports(),
         parts.nodes().all().stream().map(node -> describe(node, now)).toList(),
         attributes.all(),
-        upgrade.pending(),
+        upgrade.pending(feed),
         parts.options().getZone(),
-        ProcessReports.of(parts.scheduler().processUse(), parts.catalog().room()));
+        ProcessReports.of(parts.scheduler().processUse(), parts.catalog().room()),
+        parts.nodeFactory().traffic().describe(now));
   }
 
   private NodeInfo describe(Member node, long now) {

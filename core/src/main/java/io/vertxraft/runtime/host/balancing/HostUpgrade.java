@@ -5,8 +5,8 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftHost;
 import io.vertxraft.runtime.host.lifecycle.GroupLifecycle;
+import io.vertxraft.runtime.host.listing.ReplicaFeed;
 import io.vertxraft.runtime.host.replica.HostParts;
-import io.vertxraft.runtime.host.replica.Replica;
 import java.util.List;
 
 /** Executes {@link RaftHost#finalizeUpgrade}. Confined to the host's context. */
@@ -27,13 +27,8 @@ final class HostUpgrade {
   }
 
   /** Returns the number of groups that this node leads and whose upgrade awaits finalization. */
-  int pending() {
-    return (int)
-        parts.replicas().all().values().stream()
-            .map(Replica::view)
-            .filter(
-                view -> view.ready() && (view.hasOlderFormat() || lifecycle.awaitsFinalization()))
-            .count();
+  int pending(ReplicaFeed feed) {
+    return lifecycle.awaitsFinalization() ? feed.readyLeaders() : feed.readyLeadersOfOlderFormat();
   }
 
   Future<Void> run() {

@@ -5,6 +5,8 @@ import io.vertxraft.GroupFilter;
 import io.vertxraft.GroupInfo;
 import io.vertxraft.GroupPage;
 import io.vertxraft.Member;
+import io.vertxraft.impl.quorum.GroupIndex;
+import io.vertxraft.impl.quorum.GroupOverview;
 import io.vertxraft.runtime.host.replica.HostParts;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,6 +24,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class GroupCensus {
   private static final long KEPT_NANOS = TimeUnit.MINUTES.toNanos(5);
+  private static final long BUSY_NANOS = TimeUnit.SECONDS.toNanos(15);
 
   /**
    * The groups of the cluster. Valid only within the task that delivers it.
@@ -38,8 +41,9 @@ public final class GroupCensus {
   private final HostParts parts;
   private final ReplicaFeed feed;
   private final Map<String, ReplicaMirror> mirrors = new TreeMap<>();
-  private final Map<String, GroupInfo> merged = new TreeMap<>();
   private final Set<String> changed = new TreeSet<>();
+  private GroupIndex merged = new GroupIndex();
+  private long agedAt;
   private Set<String> mergedFrom = Set.of();
   private volatile List<String> duplicates = List.of();
   private long usedAt;
@@ -48,15 +52,23 @@ public final class GroupCensus {
   public GroupCensus(HostParts parts, ReplicaFeed feed) {
     this.feed = feed;
     this.parts = parts;
+    this.agedAt = parts.scheduler().nanoTime();
   }
 
   /** Lists a page; see {@link RaftHost#listGroups}. */
   public Future<GroupPage> list(GroupFilter filter) {
     GroupPager pager = new GroupPager(filter.validate());
     if (!filter.isLocal()) {
-      return take().map(result -> pager.page(result.groups(), result.unreachable()));
+      return take().map(result -> pager.page(merged, result.unreachable()));
     }
-    return Future.succeededFuture(pager.page(feed.groups(), List.of()));
+    return feed.groups().map(local -> pager.page(local, List.of()));
+  }
+
+  /** Summarizes the local replicas, or the groups of all nodes. */
+  public Future<GroupOverview> overview(boolean isLocal) {
+    return isLocal
+        ? feed.groups().map(local -> local.overview(List.of()))
+        : take().map(result -> merged.overview(result.unreachable()));
   }
 
   /** Asks every node that is up, and does not wait for the others. */
@@ -89,7 +101,7 @@ public final class GroupCensus {
     inFlight--;
     if (!answered.keySet().equals(mergedFrom)) {
       mergedFrom = answered.keySet();
-      merged.clear();
+      merged.all().forEach(group -> changed.add(group.groupId()));
       answered.values().forEach(mirror -> changed.addAll(mirror.rows().keySet()));
     }
     changed.addAll(duplicates);
@@ -102,10 +114,9 @@ public final class GroupCensus {
       if (GroupMerge.hasRivals(rows)) {
         found.add(groupId);
       }
-      merged.compute(
+      merged.set(
           groupId,
-          (key, old) ->
-              rows.isEmpty() ? null : GroupMerge.of(rows, mergedFrom, found.contains(groupId)));
+          rows.isEmpty() ? null : GroupMerge.of(rows, mergedFrom, found.contains(groupId)));
     }
     changed.clear();
     duplicates = List.copyOf(found);
@@ -114,14 +125,19 @@ public final class GroupCensus {
             .map(Member::getNodeId)
             .filter(id -> !answered.containsKey(id))
             .toList();
-    return new Result(merged.values(), answered, unreachable);
+    return new Result(merged.all(), answered, unreachable);
   }
 
   /** Frees the copies if they are no longer polled. */
   public void tick(long now) {
+    if (now - agedAt >= BUSY_NANOS) {
+      agedAt = now;
+      merged.age();
+      feed.age();
+    }
     if (inFlight == 0 && now - usedAt > KEPT_NANOS) {
       mirrors.clear();
-      merged.clear();
+      merged = new GroupIndex();
       changed.clear();
       mergedFrom = Set.of();
     }

@@ -140,7 +140,15 @@ final class GroupMerge {
             known.leaderReady(),
             informed.readOnly(),
             stuck,
-            informed.ineligible()));
+            ineligible(informed, rows)));
+  }
+
+  /** Only a member itself knows that it is isolated. */
+  private static List<String> ineligible(GroupInfo.Quorum informed, Map<String, ReplicaRow> rows) {
+    Stream<String> own =
+        rows.keySet().stream()
+            .filter(node -> rows.get(node).info().quorum().ineligible().contains(node));
+    return Stream.concat(informed.ineligible().stream(), own).distinct().toList();
   }
 
   /** Returns the facts of the best informed replica that reports any, or else those of the best. */

@@ -6,12 +6,15 @@ import io.vertxraft.GroupFilter;
 import io.vertxraft.GroupInfo;
 import io.vertxraft.GroupPage;
 import io.vertxraft.GroupState;
+import io.vertxraft.impl.quorum.GroupIndex;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /** Filters and orders groups, and cuts out one page. */
 final class GroupPager {
@@ -35,24 +38,31 @@ final class GroupPager {
     this.afterId = after.substring(colon + 1);
   }
 
-  /** Returns the page of groups that are ordered by id. */
-  GroupPage page(Collection<GroupInfo> groups, List<String> unreachable) {
+  /** Returns the page. Only a search for a part of the id visits every group. */
+  GroupPage page(GroupIndex groups, List<String> unreachable) {
     Map<GroupState, Integer> counts = new EnumMap<>(GroupState.class);
     List<GroupInfo> rest = new ArrayList<>();
     int total = 0;
-    for (GroupInfo group : groups) {
-      if (matches(group)) {
-        counts.merge(group.state(), 1, Integer::sum);
-        if (filter.getStates().isEmpty() || filter.getStates().contains(group.state())) {
-          total++;
-          if (rank(group) > afterRank
-              || (rank(group) == afterRank && group.groupId().compareTo(afterId) > 0)) {
-            rest.add(group);
+    for (NavigableMap<String, GroupInfo> cohort : groups.cohorts()) {
+      GroupInfo sample = cohort.firstEntry().getValue();
+      if (!matches(sample)) {
+        continue;
+      }
+      NavigableMap<String, GroupInfo> found = withId(cohort);
+      counts.merge(sample.state(), found.size(), Integer::sum);
+      if (filter.getStates().isEmpty() || filter.getStates().contains(sample.state())) {
+        total += found.size();
+        if (rank(sample) >= afterRank) {
+          // A stream would count the whole tail first.
+          Iterator<GroupInfo> later =
+              found.tailMap(rank(sample) == afterRank ? afterId : "", false).values().iterator();
+          for (int i = 0; i <= filter.getLimit() && later.hasNext(); i++) {
+            rest.add(later.next());
           }
         }
       }
     }
-    rest.sort(Comparator.comparingInt(this::rank));
+    rest.sort(Comparator.comparingInt(this::rank).thenComparing(GroupInfo::groupId));
     if (rest.size() <= filter.getLimit()) {
       return new GroupPage(rest, null, total, counts, unreachable);
     }
@@ -65,10 +75,21 @@ final class GroupPager {
     return filter.isWorstFirst() ? group.state().ordinal() : 0;
   }
 
+  private NavigableMap<String, GroupInfo> withId(NavigableMap<String, GroupInfo> cohort) {
+    String id = filter.getGroupId();
+    String part = filter.getIdContains();
+    if (id == null && part == null) {
+      return cohort;
+    }
+    NavigableMap<String, GroupInfo> found =
+        new TreeMap<>(id == null ? cohort : cohort.subMap(id, true, id, true));
+    found.keySet().removeIf(each -> part != null && !each.contains(part));
+    return found;
+  }
+
+  /** Applies the conditions on which all groups of a cohort agree. */
   private boolean matches(GroupInfo group) {
-    return (filter.getGroupId() == null || filter.getGroupId().equals(group.groupId()))
-        && (filter.getIdContains() == null || group.groupId().contains(filter.getIdContains()))
-        && (filter.getLeaderId() == null || filter.getLeaderId().equals(group.leaderId()))
+    return (filter.getLeaderId() == null || filter.getLeaderId().equals(group.leaderId()))
         && (!filter.isReadOnly() || group.quorum().readOnly())
         && (filter.getNodeId() == null || ReplicaRow.hasMember(group, filter.getNodeId()));
   }

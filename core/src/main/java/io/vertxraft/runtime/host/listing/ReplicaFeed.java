@@ -1,19 +1,23 @@
 package io.vertxraft.runtime.host.listing;
 
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import io.vertxraft.GroupInfo;
 import io.vertxraft.consensus.NodeLiveness;
 import io.vertxraft.impl.event.EventCodes;
+import io.vertxraft.impl.quorum.GroupIndex;
 import io.vertxraft.impl.quorum.MemberCondition;
 import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.host.liveness.PeerHost;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.Replica;
-import java.util.List;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
@@ -29,6 +33,7 @@ public final class ReplicaFeed {
   static final int REMOVALS_MAX = 1_000;
 
   private static final int PAGE_CHARS = 48 * 1024;
+  private static final int SLICE = 200;
 
   /** A version of a replica's row, and the view that it describes; both null after a removal. */
   private record Version(String groupId, long number, ReplicaView view, ReplicaRow row) {}
@@ -37,6 +42,13 @@ public final class ReplicaFeed {
   private final BooleanSupplier stopping;
   private final Map<String, Version> byGroup = new TreeMap<>();
   private final NavigableMap<Long, Version> byNumber = new TreeMap<>();
+  private final GroupIndex index = new GroupIndex();
+
+  /** The replicas whose row may be outdated, in the order of their first change. */
+  private final Set<String> changed = new LinkedHashSet<>();
+
+  private int readyLeaders;
+  private int readyLeadersOfOlderFormat;
   private Map<String, MemberCondition> downNodes = Map.of();
   private boolean wasStopping;
   private long epoch;
@@ -46,12 +58,16 @@ public final class ReplicaFeed {
     this.stopping = stopping;
     this.parts = parts;
     this.epoch = 1 + parts.scheduler().random(1L << 52);
+    parts.replicas().onChange(changed::add);
   }
 
-  public JsonObject page(JsonObject request) {
-    if (request.getBoolean("first")) {
-      refresh();
-    }
+  public Future<JsonObject> page(JsonObject request) {
+    return request.getBoolean("first")
+        ? groups().map(described -> changesSince(request))
+        : Future.succeededFuture(changesSince(request));
+  }
+
+  private JsonObject changesSince(JsonObject request) {
     long upTo = request.getLong("epoch") == epoch ? request.getLong("since") : 0;
     JsonArray rows = new JsonArray();
     JsonArray removed = new JsonArray();
@@ -82,46 +98,52 @@ public final class ReplicaFeed {
         .put("removed", removed);
   }
 
-  /** Returns the present state of the local replicas, ordered by id. */
-  public List<GroupInfo> groups() {
-    refresh();
-    return byGroup.values().stream()
-        .map(Version::row)
-        .filter(Objects::nonNull)
-        .map(ReplicaRow::info)
-        .toList();
-  }
-
-  /** Describes the replicas whose view has changed, or all if the state of a node has. */
-  private void refresh() {
+  /** Returns the local replicas, once the changes up to now are described. */
+  public Future<GroupIndex> groups() {
     Map<String, MemberCondition> down = downNodes();
     boolean isStopping = stopping.getAsBoolean();
-    boolean areNodesSame = down.equals(downNodes) && isStopping == wasStopping;
+    if (!down.equals(downNodes) || isStopping != wasStopping) {
+      changed.addAll(parts.replicas().all().keySet());
+    }
     wasStopping = isStopping;
     downNodes = down;
-    int present = 0;
-    for (Replica replica : parts.replicas().all().values()) {
-      present++;
-      Version known = byGroup.get(replica.groupId());
-      ReplicaView view = replica.view();
-      if (known == null || known.view() != view || !areNodesSame) {
-        update(
-            replica.groupId(),
-            view,
-            ReplicaRow.of(replica, parts.nodeId(), view, down, isStopping));
-      }
+    Promise<GroupIndex> described = Promise.promise();
+    describe(changed.size(), described);
+    return described.future();
+  }
+
+  /** Returns how many of the described replicas are ready leaders. */
+  public int readyLeaders() {
+    return readyLeaders;
+  }
+
+  /** Returns how many of those support a newer format than they have applied. */
+  public int readyLeadersOfOlderFormat() {
+    return readyLeadersOfOlderFormat;
+  }
+
+  /** Starts a new period of {@link GroupIndex#age}. */
+  void age() {
+    index.age();
+  }
+
+  /** Describes the oldest changes in slices, so that messages are handled in between. */
+  private void describe(int due, Promise<GroupIndex> described) {
+    Iterator<String> oldestFirst = changed.iterator();
+    for (int i = 0; i < Math.min(due, SLICE) && oldestFirst.hasNext(); i++) {
+      update(oldestFirst.next());
+      oldestFirst.remove();
     }
-    if (byGroup.size() - present > REMOVALS_MAX) {
+    if (due > SLICE && !changed.isEmpty()) {
+      parts.scheduler().execute(() -> describe(due - SLICE, described));
+      return;
+    }
+    if (byGroup.size() - index.all().size() > REMOVALS_MAX) {
       epoch++;
-      byGroup.keySet().removeIf(id -> parts.replicas().get(id) == null);
-      byNumber.values().removeIf(version -> !byGroup.containsKey(version.groupId()));
-    } else if (byGroup.size() > present) {
-      for (String id : List.copyOf(byGroup.keySet())) {
-        if (byGroup.get(id).row() != null && parts.replicas().get(id) == null) {
-          update(id, null, null);
-        }
-      }
+      byGroup.values().removeIf(version -> version.row() == null);
+      byNumber.values().removeIf(version -> version.row() == null);
     }
+    described.complete(index);
   }
 
   /** A node that runs no host sends no pings, so only its groups can tell whether it works. */
@@ -139,14 +161,33 @@ public final class ReplicaFeed {
     return down;
   }
 
-  private void update(String groupId, ReplicaView view, ReplicaRow row) {
+  private void update(String groupId) {
+    Replica replica = parts.replicas().get(groupId);
     Version old = byGroup.get(groupId);
+    if (replica == null && old == null) {
+      return;
+    }
+    ReplicaView view = replica == null ? null : replica.view();
+    ReplicaRow row =
+        replica == null
+            ? null
+            : ReplicaRow.of(replica, parts.nodeId(), view, downNodes, wasStopping);
+    boolean isSame = old != null && Objects.equals(old.row(), row);
     if (old != null) {
       byNumber.remove(old.number());
+      count(old.view(), -1);
     }
-    long number = old != null && Objects.equals(old.row(), row) ? old.number() : ++latest;
-    Version next = new Version(groupId, number, view, row);
+    Version next = new Version(groupId, isSame ? old.number() : ++latest, view, row);
     byGroup.put(groupId, next);
-    byNumber.put(number, next);
+    byNumber.put(next.number(), next);
+    count(view, 1);
+    index.set(groupId, row == null ? null : row.info());
+  }
+
+  private void count(ReplicaView view, int sign) {
+    if (view != null && view.ready()) {
+      readyLeaders += sign;
+      readyLeadersOfOlderFormat += view.hasOlderFormat() ? sign : 0;
+    }
   }
 }

@@ -73,7 +73,7 @@ public record ReplicaRow(GroupInfo info, long identity, boolean leads, boolean i
                 ? detail.substring(0, DETAIL_CHARS_MAX) + "..."
                 : detail,
             List.of(),
-            quorum(view, conditions));
+            quorum(self, view, conditions));
     return new ReplicaRow(GroupJudge.judge(info, Map.of()), view.identity(), view.leads(), false);
   }
 
@@ -81,7 +81,8 @@ public record ReplicaRow(GroupInfo info, long identity, boolean leads, boolean i
     return view.configuration().isChanging() || view.committed().isChanging();
   }
 
-  private static GroupInfo.Quorum quorum(ReplicaView view, Map<String, String> conditions) {
+  private static GroupInfo.Quorum quorum(
+      String self, ReplicaView view, Map<String, String> conditions) {
     List<List<String>> sets =
         Stream.of(view.configuration(), view.committed())
             .filter(MembershipEntry::isKnown)
@@ -98,7 +99,9 @@ public record ReplicaRow(GroupInfo info, long identity, boolean leads, boolean i
             .toList();
     List<String> ineligible =
         view.configuration().members().stream()
-            .filter(member -> member.votes() && member.priority() == 0)
+            .filter(MembershipEntry.Member::votes)
+            .filter(
+                member -> member.priority() == 0 || (view.isolated() && member.id().equals(self)))
             .map(MembershipEntry.Member::id)
             .toList();
     return new GroupInfo.Quorum(

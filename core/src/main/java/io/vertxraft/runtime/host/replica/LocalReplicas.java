@@ -146,7 +146,8 @@ public final class LocalReplicas {
             stored.groupId(),
             stored.incarnation(),
             stored.groupIdentity(),
-            ReplicaRecord.of(stored, parts.nodeId()));
+            ReplicaRecord.of(stored, parts.nodeId()),
+            table);
     table.add(replica);
     return replica;
   }

@@ -5,6 +5,7 @@ import io.vertxraft.StateMachine;
 import io.vertxraft.runtime.NodeRuntime;
 import io.vertxraft.runtime.context.HostBudgets;
 import io.vertxraft.runtime.context.HostServices;
+import io.vertxraft.runtime.context.HostTraffic;
 import io.vertxraft.runtime.context.ReplicaFate;
 import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.context.StateMachineContext;
@@ -26,6 +27,7 @@ public final class NodeFactory {
   private final Transport transport;
   private final HostLiveness liveness;
   private final HostBudgets budgets;
+  private final HostTraffic traffic = new HostTraffic();
   private int nextLoop;
 
   public NodeFactory(
@@ -49,6 +51,11 @@ public final class NodeFactory {
   /** Returns the limits that the nodes share. */
   public HostBudgets budgets() {
     return budgets;
+  }
+
+  /** Returns the counts of the calls that the nodes have answered. */
+  public HostTraffic traffic() {
+    return traffic;
   }
 
   /** Returns a context for the last call of a closed node's state machine; the node may be null. */
@@ -83,6 +90,7 @@ public final class NodeFactory {
         transport,
         scheduler,
         contexts.probe(options.getGroupId()),
-        new HostServices(supervision, budgets, fate));
+        new HostServices(
+            supervision, budgets, fate, fate.servesClients() ? traffic : HostTraffic.NONE));
   }
 }

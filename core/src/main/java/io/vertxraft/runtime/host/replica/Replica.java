@@ -8,6 +8,7 @@ import io.vertxraft.runtime.context.ReplicaView;
 public final class Replica {
   private final String groupId;
   private final long incarnation;
+  private final ReplicaTable table;
 
   /** The identity that the storage held at the start, or 0. A forced recovery changes only this. */
   private final long storedIdentity;
@@ -28,7 +29,13 @@ public final class Replica {
   /** A digest of what the registry was last told about the replica. */
   private long reported;
 
-  Replica(String groupId, long incarnation, long storedIdentity, ReplicaRecord record) {
+  Replica(
+      String groupId,
+      long incarnation,
+      long storedIdentity,
+      ReplicaRecord record,
+      ReplicaTable table) {
+    this.table = table;
     this.storedIdentity = storedIdentity;
     this.groupId = groupId;
     this.incarnation = incarnation;
@@ -80,6 +87,7 @@ public final class Replica {
 
   public void view(ReplicaView newView) {
     view = newView;
+    table.changed(groupId);
   }
 
   ReplicaControl.Standing lastStanding() {

@@ -8,6 +8,7 @@ import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 
 /**
  * The replicas and tombstones on this host. Written on the host's context; readable from any
@@ -23,6 +24,19 @@ public final class ReplicaTable {
 
   /** Kept apart, because listings, counts and balancing concern only the application's groups. */
   private volatile Replica registry;
+
+  private Consumer<String> changes = groupId -> {};
+
+  /** Sets the listener for the application's replicas that are added, removed or get a new view. */
+  public void onChange(Consumer<String> listener) {
+    changes = listener;
+  }
+
+  void changed(String groupId) {
+    if (!groupId.equals(Roster.REGISTRY)) {
+      changes.accept(groupId);
+    }
+  }
 
   /** Returns the replica of a group, or null. */
   public Replica get(String groupId) {
@@ -64,6 +78,7 @@ public final class ReplicaTable {
       replicas.put(replica.groupId(), replica);
     }
     size = replicas.size();
+    changed(replica.groupId());
   }
 
   void remove(Replica replica) {
@@ -72,6 +87,7 @@ public final class ReplicaTable {
     }
     replicas.remove(replica.groupId(), replica);
     size = replicas.size();
+    changed(replica.groupId());
   }
 
   /** Returns whether the host has or has had a replica. */

@@ -6,6 +6,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertxraft.DrainReport.Step;
 import io.vertxraft.GroupInfo;
 import io.vertxraft.GroupState;
+import io.vertxraft.impl.quorum.QuorumSummary;
 import io.vertxraft.runtime.host.balancing.MovePlan;
 import io.vertxraft.runtime.host.liveness.Placement;
 import java.util.ArrayList;
@@ -97,6 +98,25 @@ class GroupListingTest {
     assertThat(inSync(Map.of("n1", ledByN1(true, 4, "n1", "n2"), "n2", n2, "n3", n3)))
         .containsExactly("n1", "n2");
     assertThat(inSync(Map.of("n2", n2, "n3", n3))).isEmpty();
+  }
+
+  @Test
+  void anIsolatedFollowerCannotSucceedTheLeader() {
+    JsonArray sent = RowCodec.encode(ledByN1(false, 4, "n2"));
+    ReplicaRow n2 = new RowCodec().decode(sent.set(11, sent.getString(11) + "n2"));
+
+    GroupInfo group =
+        GroupMerge.of(Map.of("n1", ledByN1(true, 4, "n1", "n2"), "n2", n2), ALL, false);
+
+    assertThat(QuorumSummary.of(group).ineligible()).containsExactly("n2");
+  }
+
+  @Test
+  void aGroupWhoseReplicasAreAllStartingHasNotLostItsQuorum() {
+    GroupInfo starting =
+        new GroupInfo("g", GroupState.NO_LEADER, null, 0, List.of(), List.of(), 0, "starting");
+
+    assertThat(QuorumSummary.of(starting).state()).hasToString("UNKNOWN");
   }
 
   @Test

@@ -83,6 +83,7 @@ class PingTest {
             null,
             null,
             false,
+            false,
             false);
 
     assertThat(LeaderDigests.key("t42", view)).isEqualTo(4756673254522552307L);

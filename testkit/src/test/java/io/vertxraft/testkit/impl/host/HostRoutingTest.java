@@ -7,6 +7,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertxraft.CommandStream;
 import io.vertxraft.Consistency;
 import io.vertxraft.GroupOptions;
+import io.vertxraft.HostStatus;
 import io.vertxraft.RaftClient;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftException.Unknown;
@@ -20,6 +21,7 @@ import io.vertxraft.spi.ClientRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** Calls to a group from hosts with and without a replica of it. */
@@ -71,6 +73,24 @@ class HostRoutingTest {
 
     assertThat(hosts.write("n5", "g").count()).isEqualTo(5);
     assertThat(routed).isNotEmpty();
+  }
+
+  @Test
+  void eachCallCountsOnOneHostWhereverItEnters() {
+    hosts.create("g", "n1", "n2", "n3");
+    hosts.await(serve("n1", "g"));
+    List<String> nodes = List.of("n1", "n2", "n3", "n4", "n5");
+    Supplier<List<HostStatus.Traffic>> traffic =
+        () -> nodes.stream().map(id -> hosts.await(hosts.api(id).status()).traffic()).toList();
+
+    nodes.forEach(id -> hosts.await(serve(id, "g")));
+    nodes.forEach(id -> hosts.read(id, "g", Consistency.LINEARIZABLE));
+
+    assertThat(traffic.get().stream().mapToLong(HostStatus.Traffic::writes).sum()).isEqualTo(6);
+    assertThat(traffic.get().stream().mapToLong(HostStatus.Traffic::reads).sum()).isEqualTo(5);
+    assertThat(traffic.get()).anyMatch(one -> one.commitP99Micros() > 0);
+    hosts.run(30_000);
+    assertThat(traffic.get()).allMatch(one -> one.commitP99Micros() == -1);
   }
 
   @Test

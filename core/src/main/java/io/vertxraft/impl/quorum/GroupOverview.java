@@ -1,0 +1,76 @@
+package io.vertxraft.impl.quorum;
+
+import io.vertx.core.Future;
+import io.vertxraft.GroupFilter;
+import io.vertxraft.GroupInfo;
+import io.vertxraft.GroupState;
+import io.vertxraft.RaftHost;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * A summary of a host's listing whose size does not grow with idle groups.
+ *
+ * @param cohorts all groups, ordered by the first id of each cohort
+ * @param busy at least the groups that have recently committed entries
+ * @param unreachable the nodes whose replicas are missing
+ */
+public record GroupOverview(List<Cohort> cohorts, List<GroupInfo> busy, List<String> unreachable) {
+  static final int NAMED_MAX = 10;
+
+  /**
+   * Groups that have the same state, members and verdict.
+   *
+   * @param first the first few by id
+   */
+  public record Cohort(List<GroupInfo> first, int size) {
+    /** Returns a group that stands for all of them. */
+    public GroupInfo sample() {
+      return first.get(0);
+    }
+  }
+
+  /** A host that keeps a {@link GroupIndex}. */
+  public interface Source {
+    /** Summarizes the local replicas, or the groups of all nodes. */
+    Future<GroupOverview> overview(boolean isLocal);
+  }
+
+  /** Summarizes a host's groups now. An application's own implementation is listed in full. */
+  public static Future<GroupOverview> of(RaftHost host, boolean isLocal) {
+    return host instanceof Source source
+        ? source.overview(isLocal)
+        : list(
+            host,
+            new GroupFilter().setLocal(isLocal).setLimit(GroupFilter.LIMIT_MAX),
+            new GroupIndex(),
+            new TreeSet<>());
+  }
+
+  private static Future<GroupOverview> list(
+      RaftHost host, GroupFilter filter, GroupIndex index, Set<String> unreachable) {
+    return host.listGroups(filter)
+        .compose(
+            page -> {
+              page.groups().forEach(group -> index.set(group.groupId(), group));
+              unreachable.addAll(page.unreachable());
+              return page.next() != null
+                  ? list(host, new GroupFilter(filter).setAfter(page.next()), index, unreachable)
+                  : Future.succeededFuture(
+                      new GroupOverview(
+                          index.overview(List.of()).cohorts(),
+                          List.copyOf(index.all()),
+                          List.copyOf(unreachable)));
+            });
+  }
+
+  /** Returns the number of groups in each state that has any. */
+  public Map<GroupState, Integer> counts() {
+    Map<GroupState, Integer> counts = new EnumMap<>(GroupState.class);
+    cohorts.forEach(cohort -> counts.merge(cohort.sample().state(), cohort.size(), Integer::sum));
+    return counts;
+  }
+}
