@@ -698,7 +698,21 @@ components:
           description: Changes when the console is recreated, which restarts the sequence numbers.
         source: {type: string}
         newest: {type: integer}
-        events: {type: array, items: {$ref: '#/components/schemas/Event'}, description: Oldest first.}
+        events:
+          type: array
+          items: {anyOf: [{$ref: '#/components/schemas/Event'}, {$ref: '#/components/schemas/ClusterEvent'}]}
+          description: Oldest first.
+    ClusterEvent:
+      description: >-
+        A change of a node of a cluster of hosts, found by comparing the nodes' statuses about every 2 s. The last
+        eventsMax are kept in memory.
+      type: object
+      properties:
+        sequence: {type: integer}
+        timeMs: {type: integer}
+        type: {type: string}
+        nodeId: {type: string}
+        text: {type: string}
     Outages:
       type: object
       properties:
@@ -1006,6 +1020,9 @@ components:
                   Of a member: cpuPercent, heapUsedBytes, gcPercent, pausedMs, diskFreeBytes, openFiles, lagEntries,
                   roundTripMs, syncP99Ms, applyP99Ms, applyBacklog, proposalsInFlight, readsInFlight, queueDepth,
                   oldestWriteAgeMs, logBytes, snapshotBytes.
+                  Of a cluster: those of its summary, nodesUp and unavailableGroups, which during a failure is known
+                  only while nodes or health is polled. Of each of its first 32 nodes: nodeWritesPerSecond, replicas,
+                  leaders, leaderlessReplicas, cpuPercent, heapUsedBytes, diskFreeBytes.
               nodeId: {type: [string, 'null'], description: Null for the group.}
               min: {type: array, items: {type: [number, 'null']}}
               mean: {type: array, items: {type: [number, 'null']}}
@@ -1250,9 +1267,13 @@ components:
                       Up to three groups that have failed, lack a leader, are stopped or move, and the three busiest that it
                       leads. Each is a row of the group list, with entriesPerSecond.
                     items: {type: object, additionalProperties: true}
-        entriesPerSecond:
-          type: [number, 'null']
-          description: Committed by all groups since the previous listing; null if there was none within 30 s.
+        summary:
+          type: object
+          description: >-
+            writesPerSecond, readsPerSecond, commitP50Ms (of the busiest node) and commitP99Ms (the highest), from the
+            nodes that answer; see io.vertxraft.HostStatus.Traffic.
+          additionalProperties: {type: [number, 'null']}
+        events: {type: array, items: {$ref: '#/components/schemas/ClusterEvent'}, description: 'The last 20, oldest first.'}
         finalizationsPending: {type: integer, description: The groups that await the action finalize-upgrade.}
         operations:
           type: array

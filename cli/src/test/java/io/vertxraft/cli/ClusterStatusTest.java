@@ -188,11 +188,14 @@ class ClusterStatusTest extends LiveStory {
     StringWriter screen = new StringWriter();
     try (ScreenView view =
         new ScreenView(new PrintWriter(screen), () -> new Terminal.Size(40, 100), true, "url")) {
-      view.show(new ClusterText(current(), access(), list(group())));
+      JsonObject event = JsonObject.of("sequence", 1, "type", "NODE_DOWN", "text", "n3 is silent");
+      view.show(
+          new ClusterText(current().put("events", JsonArray.of(event)), access(), list(group())));
     }
 
     assertThat(screen.toString())
-        .contains("\u001b[1;33m" + HEADLINE, "Next step: Start n3.", "a      degraded");
+        .contains("\u001b[1;33m" + HEADLINE, "Next step: Start n3.", "a      degraded")
+        .containsPattern("NODE_DOWN +n3 is silent");
   }
 
   @Test

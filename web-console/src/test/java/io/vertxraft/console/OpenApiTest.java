@@ -230,7 +230,8 @@ class OpenApiTest {
     serve("host", full(RaftConsole.builder(vertx, host.host())));
     post("actions/drain?dryRun=true", "{'node': 'n2'}");
     post("actions/drain", "{'node': 'n2'}");
-    List.of("groups", "nodes", "health", "safe-to-stop?nodes=n2", "audit").forEach(this::get);
+    List.of("groups", "nodes", "health", "safe-to-stop?nodes=n2", "audit", "events", "series")
+        .forEach(this::get);
     Await.until(() -> !get("outages").getJsonArray("outages").isEmpty());
     mount += "groups/g00002/";
     get("state");

@@ -32,6 +32,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -65,6 +66,7 @@ public final class ScriptedHost {
   final Map<String, List<RaftAlarm>> alarms = new ConcurrentHashMap<>();
   volatile Future<Void> outcome = Future.succeededFuture();
   volatile List<DrainReport> operations = List.of();
+  private final long createdNanos = System.nanoTime();
   private final Map<String, GroupInfo> groups = new ConcurrentSkipListMap<>();
 
   public ScriptedHost(int count) {
@@ -176,7 +178,12 @@ public final class ScriptedHost {
             .setCpuPercent(12)
             .setHeapUsedBytes(1 << 27)
             .setHeapMaxBytes(1 << 30)
-            .setDiskFreeBytes(1L << 36));
+            .setDiskFreeBytes(1L << 36),
+        new HostStatus.Traffic(elapsedMs(), 3 * elapsedMs(), 1_500, 9_000));
+  }
+
+  private long elapsedMs() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - createdNanos);
   }
 
   private GroupPage list(GroupFilter filter) {

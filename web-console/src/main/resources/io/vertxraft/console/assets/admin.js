@@ -21,7 +21,7 @@ const UNITS = [
 ];
 const AUDIT_COLUMNS = [['Time'], ['User', 'wrap'], ['Action', 'wrap'], ['Outcome'], ['Result', 'wrap'], ['Took', 'number']];
 
-function operation(key, title, description, button) {
+export function operation(key, title, description, button) {
   return h('li', { 'data-key': key }, h('div', {}, h('b', {}, title), h('p', { class: 'muted' }, description)), button);
 }
 
@@ -134,7 +134,7 @@ export function auditCard(entries, problem) {
 }
 
 /** Why the user cannot act, or null. */
-function restriction({ bundle, capabilities: { actions, access }, travel }) {
+export function restriction({ bundle = null, capabilities: { actions, access }, travel = { isLive: true } }) {
   if (bundle) {
     return null;
   }

@@ -12,13 +12,13 @@ const BOTTOM = 20;
 /** The width of the value axis. */
 export const LEFT = 54;
 
-const COUNT = { word: count, least: 10 };
-const TIME = { word: milliseconds, least: 2 };
-const SIZE = { word: bytes, least: 1024, isBinary: true };
-const SHARE = { word: percentage, least: 2 };
+export const COUNT = { word: count, least: 10 };
+export const TIME = { word: milliseconds, least: 2 };
+export const SIZE = { word: bytes, least: 1024, isBinary: true };
+export const SHARE = { word: percentage, least: 2 };
 
 /** `of` maps series names to labels. A chart draws the maximum of each interval, unless low values are the bad ones. */
-const SECTIONS = {
+export const SECTIONS = {
   Workload: [
     { title: 'Writes per second', of: { writesPerSecond: 'Group' }, ...COUNT },
     { title: 'Commit latency', of: { commitP50Ms: 'p50', commitP99Ms: 'p99' }, ...TIME },
@@ -84,11 +84,11 @@ function timeAxis({ fromMs, toMs }, x, width) {
   return ticks.filter(({ left, text }) => left < width - 3.2 * text.length);
 }
 
-/** Computes what does not depend on the pointer. */
-export function layout(data, width) {
+/** Computes what does not depend on the pointer. `contents` has the form of SECTIONS. */
+export function layout(data, width, contents) {
   const nodeIds = [...new Set(data.series.map((series) => series.nodeId).filter(Boolean))].sort();
   const x = (timeMs) => LEFT + Math.max(0, (timeMs - data.fromMs) / (data.toMs - data.fromMs)) * (width - LEFT - 1);
-  const sections = Object.entries(SECTIONS).map(([title, specs]) => ({
+  const sections = Object.entries(contents).map(([title, specs]) => ({
     title,
     charts: specs.map((spec) => {
       const lines = linesOf(spec, data, nodeIds);

@@ -45,6 +45,12 @@ function votersTile(quorum) {
     note(facts.filter(Boolean).join(', ')));
 }
 
+export function latencyTile({ commitP50Ms, commitP99Ms }, data, timeMs) {
+  return tile('latency', href({ tab: 'metrics' }), 'Commit p50 / p99',
+    Number.isFinite(commitP50Ms) ? [milliseconds(commitP50Ms), h('small', {}, ` / ${milliseconds(commitP99Ms)}`)] : '–',
+    sparkline(data, 'commitP99Ms', timeMs, 2));
+}
+
 function incidentTile(outage, timeMs) {
   if (!outage) {
     return tile('incident', href({ tab: 'incidents' }), 'Last incident', 'None', note('No stalled or slow writes'));
@@ -69,15 +75,12 @@ export function figures(frame, data, outage) {
   const rate = summary.writesPerSecond ?? (frame.banner.writes ? null
     : line(data, 'writesPerSecond').findLast((value, i) => data.times[i] <= timeMs));
   const isUninformed = frame.banner.writes === 'UNKNOWN';
-  const hasLatency = Number.isFinite(summary.commitP50Ms);
   return [
     tile('leader', href({ tab: 'replication' }), 'Leader', summary.leaderId ?? (isUninformed ? 'Unknown' : 'None'),
       note(sinceMs >= 0 ? `${term}, for ${duration(sinceMs)}` : term)),
     isOutside(frame) ? tile('voters', href({ tab: 'admin' }), 'Voters up', 'Unknown', note('This node is not a member')) : votersTile(quorum),
     tile('writes', metrics, 'Writes/s', count(rate), sparkline(data, 'writesPerSecond', timeMs, 10)),
-    tile('latency', metrics, 'Commit p50 / p99',
-      hasLatency ? [milliseconds(summary.commitP50Ms), h('small', {}, ` / ${milliseconds(summary.commitP99Ms)}`)] : '–',
-      sparkline(data, 'commitP99Ms', timeMs, 2)),
+    latencyTile(summary, data, timeMs),
     tile('lag', href({ tab: 'replication' }), 'Max lag (entries)', count(summary.maxLagEntries),
       sparkline(data, 'maxLagEntries', timeMs, 50)),
     incidentTile(outage, timeMs),

@@ -9,7 +9,7 @@ import { openBundle } from './bundle.js';
 import { byId, h, show, webAddress } from './dom.js';
 import { EventLog } from './eventlog.js';
 import { ago, duration } from './format.js';
-import { drawHeader, drawLink, offerZones, tabsOf, viaMenu } from './header.js';
+import { drawHeader, drawLink, offerZones, openTab, revealTab, tabsOf, viaMenu } from './header.js';
 import { Keys } from './keys.js';
 import { upgraded } from './legacy.js';
 import { LogView } from './logview.js';
@@ -142,11 +142,7 @@ export class GroupPage {
       m: () => this.frame && this.openReport(this.frame.leaderId ?? this.frame.seenFrom),
       s: () => this.capabilities.endpoints.includes('diagnostics.zip') && h('a', { href: 'api/v1/diagnostics.zip', download: true }).click(),
       o: () => byId('file').click(),
-      tab: (number) => {
-        const link = byId('tabs').children[number - 1];
-        link?.focus();
-        link?.click();
-      },
+      tab: openTab,
     };
   }
 
@@ -380,8 +376,7 @@ export class GroupPage {
       this.tabId = tab.id;
       this.menu.close();
       this.views[name].enter?.();
-      // Not scrollIntoView, which would also move the starting point of the Tab key.
-      byId('tabs').scrollLeft = (byId('tabs').querySelector('[aria-current]')?.offsetLeft ?? 0) - byId('tabs').clientWidth / 2;
+      revealTab();
     }
     if (!byId(`view-${name}`).hidden) {
       this.views[name].draw(frame, tab);

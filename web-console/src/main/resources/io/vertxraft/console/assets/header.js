@@ -67,8 +67,23 @@ export function drawHeader(page, tabs, current) {
   document.title = `${page.isCut ? PILLS.lost : frame.banner.title} · ${group} · Raft console`;
   byId('via').hidden = page.bundle !== null;
   show(byId('via'), h('span', {}, `via ${frame.seenFrom}`));
-  const incidents = page.outages.all.length;
-  show(byId('tabs'), tabs.map(({ id, title }) => h('a', {
-    'data-key': id, href: href({ tab: id, atMs: travel.isMissing ? null : travel.atMs }), 'aria-current': id === current && 'page' },
-  title, id === 'incidents' && incidents > 0 && h('span', { class: 'count' }, incidents))));
+  drawTabs(tabs, current, { incidents: page.outages.all.length }, travel.isMissing ? null : travel.atMs);
+}
+
+/** @param counts the numbers beside some tabs, by id */
+export function drawTabs(tabs, current, counts, atMs) {
+  show(byId('tabs'), tabs.map(({ id, title }) => h('a', { 'data-key': id, href: href({ tab: id, atMs }), 'aria-current': id === current && 'page' },
+    title, counts[id] > 0 && h('span', { class: 'count' }, counts[id]))));
+}
+
+/** Scrolls the current tab into view. Not scrollIntoView, which would also move the starting point of the Tab key. */
+export function revealTab() {
+  byId('tabs').scrollLeft = (byId('tabs').querySelector('[aria-current]')?.offsetLeft ?? 0) - byId('tabs').clientWidth / 2;
+}
+
+/** Opens a tab by its position, from 1. */
+export function openTab(number) {
+  const link = byId('tabs').children[number - 1];
+  link?.focus();
+  link?.click();
 }

@@ -1,30 +1,27 @@
-// The page of a host: the cluster's health, its nodes and operations, and its groups.
+// The page of a host: the cluster's health above all tabs, and its nodes and groups on the first.
 
-import { auditCard } from './admin.js';
 import { get } from './api.js';
 import { bannerOf, kindOf, verdictOf, warningStrips } from './banner.js';
-import { byId, h, show, table, webAddress } from './dom.js';
-import { count, duration } from './format.js';
-import { drawLink, drawUser } from './header.js';
+import { byId, h, show, webAddress } from './dom.js';
+import { count } from './format.js';
+import { drawLink, drawTabs, drawUser, openTab, revealTab } from './header.js';
+import { HostAdmin } from './hostadmin.js';
+import { HostEvents, incidentsCard } from './hostevents.js';
 import { HostFigures } from './hostfigures.js';
 import { HostGroups } from './hostgroups.js';
 import { mapCard } from './hostmap.js';
-import { nodeItems, nodesCard, operationStrips } from './hostnodes.js';
+import { HostMetrics } from './hostmetrics.js';
+import { nodeItems, nodesCard } from './hostnodes.js';
+import { operationsCard, operationStrips } from './hostoperations.js';
 import { hostRunbook } from './hostrunbook.js';
+import { route } from './route.js';
 import { roveRows } from './rove.js';
 import { delegate } from './shell.js';
-import { when } from './time.js';
 
 const REFRESH_MS = 2000;
-const ROWS_MAX = 20;
-const DANGEROUS = ['destroy-group', 'decommission', 'stop-replica'];
-
-function outagesCard(outages) {
-  return [h('h2', {}, 'Node outages'), table('Outages, ongoing ones first', [['Start'], ['Duration', 'number'], ['Summary', 'wrap']],
-    outages.map((outage) => ({ key: outage.id, cells: [when(outage.fromMs), duration(outage.durationMs), outage.headline] })))];
-}
-
-const withGroup = (entry) => ({ ...entry, parameters: { group: entry.groupId ?? '', ...entry.parameters } });
+const OUTAGES_MAX = 50;
+const DANGEROUS = ['destroy-group', 'decommission', 'stop-replica', 'rebuild-registry'];
+const TABS = ['Overview', 'Metrics', 'Incidents', 'Events', 'Operations', 'Admin'].map((title) => ({ id: title.toLowerCase(), title }));
 
 function upgradeNote({ finalizationsPending }) {
   return finalizationsPending > 0 && h('p', { class: 'meta' }, `Groups whose upgrade awaits finalization: ${count(finalizationsPending)}`);
@@ -42,23 +39,37 @@ export class HostPage {
     this.newest = null;
     this.problem = null;
     this.outages = [];
-    this.audit = null;
+    this.tabId = null;
+    this.isScheduled = false;
     this.isReading = false;
     this.groups = new HostGroups(this);
-    this.figures = new HostFigures(REFRESH_MS);
+    this.figures = new HostFigures(this);
+    this.views = {
+      overview: { draw: () => this.drawOverview() },
+      metrics: new HostMetrics(this),
+      incidents: { draw: () => show(byId('host-outages'), incidentsCard(this.outages)) },
+      events: new HostEvents(this),
+      operations: { draw: () => show(byId('host-operation-list'), operationsCard(this)) },
+      admin: new HostAdmin(this),
+    };
     this.markNodes = roveRows(byId('host-nodes'));
     delegate({
       'host-node-menu': (source) => shell.menu.toggle(source, nodeItems(this, source.dataset.node)),
       'host-group-menu': (source) => shell.menu.toggle(source, this.groups.items(source.dataset.group)),
       'host-share': ({ dataset }) => this.groups.showShare(dataset.node, dataset.state),
       'host-state': ({ dataset }) => this.groups.showState(dataset.state),
+      'host-list': () => byId('host-groups').scrollIntoView(),
     });
-    document.body.classList.add('many');
+    shell.keys.onlyTabs(openTab);
+    document.body.classList.add('cluster');
     show(byId('group'), document.createTextNode(`${capabilities.clusterId} via ${capabilities.nodeId}`));
     drawUser(capabilities.access);
     byId('host').hidden = false;
     byId('host-banner').hidden = false;
     document.addEventListener('visibilitychange', () => this.read());
+    addEventListener('hashchange', () => this.schedule());
+    addEventListener('resize', () => this.schedule());
+    byId('zone').addEventListener('change', () => this.schedule());
     setInterval(() => this.read(), REFRESH_MS);
   }
 
@@ -72,6 +83,7 @@ export class HostPage {
   }
 
   acted() {
+    this.views.admin.audit.expire();
     this.read();
   }
 
@@ -88,12 +100,9 @@ export class HostPage {
     }
     this.isReading = true;
     try {
-      const [nodes, { outages }, audit] = await Promise.all([
-        get('nodes'), get('outages', { limit: ROWS_MAX }),
-        this.capabilities.endpoints.includes('audit') ? get('audit', { since: Math.max(0, (this.audit?.newest ?? 0) - ROWS_MAX) }) : null,
-        this.groups.read()]);
-      Object.assign(this, { newest: nodes, outages, audit, problem: null });
-      this.figures.add(nodes);
+      const [nodes, { outages }] = await Promise.all([
+        get('nodes'), get('outages', { limit: OUTAGES_MAX }), this.tab.id === 'overview' && this.groups.read()]);
+      Object.assign(this, { newest: nodes, outages, problem: null });
     } catch (problem) {
       this.problem = problem.message;
     }
@@ -101,7 +110,51 @@ export class HostPage {
     this.draw();
   }
 
+  get tab() {
+    return TABS.find(({ id }) => id === route().tab) ?? TABS[0];
+  }
+
+  schedule() {
+    if (!this.isScheduled && (this.newest ?? this.problem) !== null) {
+      this.isScheduled = true;
+      requestAnimationFrame(() => {
+        this.isScheduled = false;
+        this.draw();
+      });
+    }
+  }
+
   draw() {
+    this.drawBanner();
+    const { newest, tab } = this;
+    drawTabs(TABS, tab.id, { incidents: this.outages.length, operations: newest?.operations.filter((one) => !one.finished).length }, null);
+    TABS.forEach(({ id }) => { byId(`host-view-${id}`).hidden = id !== tab.id || newest === null; });
+    if (tab.id !== this.tabId) {
+      this.shell.menu.close();
+      revealTab();
+      if (tab.id === 'overview' && this.tabId !== null) {
+        this.groups.turn(this.groups.cursors);
+      }
+      this.tabId = tab.id;
+    }
+    if (newest !== null) {
+      const runbook = hostRunbook(newest);
+      byId('host-runbook').hidden = runbook === null;
+      show(byId('host-runbook'), runbook);
+      show(byId('host-operations'), tab.id !== 'operations' && operationStrips(this));
+      this.views[tab.id].draw();
+    }
+  }
+
+  drawOverview() {
+    show(byId('host-figures'), this.figures.tiles(this.newest));
+    show(byId('host-map'), mapCard(this));
+    show(byId('host-nodes'), nodesCard(this));
+    this.markNodes();
+    this.groups.draw();
+  }
+
+  drawBanner() {
     const { newest, problem, capabilities } = this;
     const [title, kind] = problem === null ? [newest.banner.title, kindOf(newest.banner.severity)] : ['Disconnected', 'lost'];
     drawLink(problem === null ? 'live' : 'lost');
@@ -115,20 +168,5 @@ export class HostPage {
       : verdictOf(newest.banner, upgradeNote(newest), newest.availability.readOnly > 0 && this.actions.button('read-only:off')));
     const own = (newest?.access ?? capabilities.access)?.warnings ?? [];
     show(byId('warnings'), warningStrips([...own, ...(newest?.alarms ?? []).map(({ text }) => text)], newest?.warnings ?? []));
-    if (newest !== null) {
-      const runbook = hostRunbook(newest);
-      byId('host-runbook').hidden = runbook === null;
-      show(byId('host-runbook'), runbook);
-      show(byId('host-figures'), this.figures.tiles(newest));
-      show(byId('host-map'), mapCard(this));
-      show(byId('host-operations'), operationStrips(this));
-      show(byId('host-nodes'), nodesCard(this));
-      this.markNodes();
-    }
-    this.groups.draw();
-    byId('host-outages').hidden = this.outages.length === 0;
-    show(byId('host-outages'), outagesCard(this.outages));
-    byId('host-audit').hidden = this.audit === null;
-    show(byId('host-audit'), auditCard(this.audit?.entries.slice(-ROWS_MAX).map(withGroup), null));
   }
 }

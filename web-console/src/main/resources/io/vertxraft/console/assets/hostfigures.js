@@ -1,38 +1,34 @@
-// The key figures of a host's page. Their trends begin when the page is opened.
+// The key figures of a host's page, with their trends.
 
 import { h } from './dom.js';
-import { note, sparkline, tile } from './figures.js';
+import { latencyTile, note, sparkline, tile } from './figures.js';
 import { count } from './format.js';
+import { Polled } from './polled.js';
+import { href } from './route.js';
 
-const SAMPLES_MAX = 150;
+const NAMES = 'writesPerSecond,readsPerSecond,commitP99Ms,unavailableGroups';
+const REFRESH_MS = 2000;
 
 export class HostFigures {
-  /** @param stepMs the usual time between two samples */
-  constructor(stepMs) {
-    this.stepMs = stepMs;
-    this.samples = [];
+  constructor(page) {
+    this.series = new Polled(() => page.schedule());
   }
 
-  add({ timeMs, entriesPerSecond, availability }) {
-    if (timeMs !== this.samples.at(-1)?.timeMs) {
-      this.samples = [...this.samples, { timeMs, entries: entriesPerSecond, unavailable: availability.unavailable }].slice(-SAMPLES_MAX);
-    }
-  }
-
-  trend(name, least) {
-    const times = this.samples.map(({ timeMs }) => timeMs);
-    const series = [{ name, max: this.samples.map((sample) => sample[name]) }];
-    return sparkline({ times, stepMs: this.stepMs, series }, name, times.at(-1) + this.stepMs, least);
-  }
-
-  tiles({ nodes, total, states, entriesPerSecond, availability: { unavailable, unknown, faultTolerance } }) {
+  tiles({ nodes, total, states, summary, timeMs, availability: { unavailable, unknown, faultTolerance } }) {
+    const data = this.series.poll('series', { names: NAMES }, REFRESH_MS).answer;
+    const untilMs = data?.toMs ?? timeMs;
+    const metrics = href({ tab: 'metrics' });
+    const groups = tile('groups', href({}), 'Groups', count(total), note(`${count(states.QUIESCENT)} quiescent`));
+    groups.firstChild.dataset.act = 'host-list';
     return [
-      tile('nodes', '#host-nodes', 'Nodes up', `${count(nodes.filter((node) => node.up).length)} of ${count(nodes.length)}`,
+      tile('nodes', href({ tab: 'incidents' }), 'Nodes up', `${count(nodes.filter((node) => node.up).length)} of ${count(nodes.length)}`,
         Number.isFinite(faultTolerance) && note(`Fault tolerance: ${faultTolerance}`)),
-      tile('groups', '#host-groups', 'Groups', count(total), note(`${count(states.QUIESCENT)} quiescent`)),
-      tile('unavailable', '#host-groups', 'Unavailable groups',
-        [count(unavailable), unknown > 0 && h('small', {}, ` + ${count(unknown)} unknown`)], this.trend('unavailable', 1)),
-      tile('entries', '#host-map', 'Committed entries/s', count(entriesPerSecond), this.trend('entries', 10)),
+      groups,
+      tile('unavailable', metrics, 'Unavailable groups',
+        [count(unavailable), unknown > 0 && h('small', {}, ` + ${count(unknown)} unknown`)], sparkline(data, 'unavailableGroups', untilMs, 1)),
+      tile('writes', metrics, 'Writes/s', count(summary.writesPerSecond), sparkline(data, 'writesPerSecond', untilMs, 10)),
+      tile('reads', metrics, 'Reads/s', count(summary.readsPerSecond), sparkline(data, 'readsPerSecond', untilMs, 10)),
+      latencyTile(summary, data, untilMs),
     ];
   }
 }

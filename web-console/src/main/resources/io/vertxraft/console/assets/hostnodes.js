@@ -1,4 +1,4 @@
-// The node table of a host's page, and the progress of drains, decommissions and rebalances.
+// The node table of a host's page.
 
 import { sign } from './banner.js';
 import { h, table } from './dom.js';
@@ -41,9 +41,7 @@ export function nodesCard(page) {
   const canAct = page.capabilities.actions.length > 0;
   const nodes = page.newest.nodes.toSorted((a, b) => Number(a.up) - Number(b.up));
   return [
-    h('div', { class: 'card-head' }, h('h2', {}, 'Nodes'), h('div', { class: 'toolbar' },
-      page.newest.finalizationsPending > 0 && page.actions.button('finalize-upgrade'), page.actions.button('rebalance'),
-      page.actions.button('read-only:on'))),
+    h('h2', {}, 'Nodes'),
     table('Node list', canAct ? [...COLUMNS, ['Actions', 'row-menu']] : COLUMNS, nodes.map((node) => row(page, node, canAct))),
   ];
 }
@@ -52,19 +50,4 @@ export function nodeItems(page, nodeId) {
   const node = page.newest.nodes.find((known) => known.nodeId === nodeId);
   const item = (name) => page.actions.item(name, { node: nodeId });
   return [item(node.draining || node.decommissioning ? 'undrain' : 'drain'), item('decommission')];
-}
-
-function strip(page, operation) {
-  const { kind, nodeId, done, remaining, steps } = operation;
-  const title = { DRAIN: `Draining ${nodeId}`, DECOMMISSION: `Decommissioning ${nodeId}`, REBALANCE: 'Rebalancing' }[kind];
-  const stuck = steps.find((step) => step.problem);
-  return h('div', { class: 'change', 'data-key': `${kind} ${nodeId} ${operation.runsOn}` },
-    h('p', { class: 'change-text' }, `${title}: ${count(done)} of ${count(done + remaining)} ${kind === 'DRAIN' ? 'transfers' : 'moves'} done`,
-      stuck && h('small', {}, `${stuck.groupId}: ${stuck.problem}`)),
-    h('progress', { class: 'bar', max: Math.max(1, done + remaining), value: done, 'aria-label': title }),
-    kind === 'REBALANCE' ? page.actions.button('cancel-rebalance', 'Cancel') : page.actions.button('undrain', 'Cancel', { node: nodeId }));
-}
-
-export function operationStrips(page) {
-  return page.newest.operations.filter((operation) => !operation.finished).map((operation) => strip(page, operation));
 }

@@ -38,13 +38,23 @@ export class Keys {
       this.isOn = elements.letters.checked;
       store(STORED, this.isOn ? 'on' : 'off');
     });
-    show(elements.list, LIST.map(([keys, what]) => h('div', {}, h('dt', {}, h('kbd', {}, keys)), h('dd', {}, what))));
+    this.list(LIST);
     addEventListener('keydown', (event) => this.pressed(event));
   }
 
   /** Ends all shortcuts, for a page that shows no group. */
   stop() {
     this.commands = null;
+  }
+
+  /** Offers only the shortcuts that open tabs. */
+  onlyTabs(tab) {
+    this.commands = { tab };
+    this.list(LIST.filter(([keys]) => ['?', '1 to 9', 'Esc'].includes(keys)));
+  }
+
+  list(shortcuts) {
+    show(this.elements.list, shortcuts.map(([keys, what]) => h('div', {}, h('dt', {}, h('kbd', {}, keys)), h('dd', {}, what))));
   }
 
   help() {

@@ -8,6 +8,7 @@ import io.vertxraft.GroupState;
 import io.vertxraft.console.RaftConsole;
 import io.vertxraft.console.ScriptedHost;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -37,7 +38,6 @@ class HostTest {
     assertThat(visitor.at(ROWS)).hasCount(50);
     assertThat(visitor.at(ROWS).first()).containsText("<b>the state machine threw</b>");
     assertThat(visitor.at("#host-banner")).containsText("n4 is down; 1 group has a failed replica");
-    assertThat(visitor.at("#host-outages tbody tr")).hasCount(1);
     assertThat(visitor.at(ROWS + "[data-key=g04001] a"))
         .hasAttribute("href", "http://n2.invalid/raft/groups/g04001/");
     Assertions.assertThat(visitor.at("#host *").count()).isLessThan(1_500);
@@ -118,8 +118,30 @@ class HostTest {
     visitor.photographs("host-drain-plan");
     visitor.at("#action-confirm").press("Enter");
     assertThat(visitor.at("#host-operations")).containsText("Draining n2: 500 of 2,499 transfers");
-    assertThat(visitor.at("#host-audit tbody tr")).hasCount(2);
     keys.press("Escape");
-    visitor.photographs("host-draining");
+    keys.press("5");
+    assertThat(visitor.at("#host-operation-list")).containsText("Draining n2: 500 of 2,499");
+    visitor.inspects("host-operations");
+    keys.press("6");
+    assertThat(visitor.at("#host-audit tbody tr")).hasCount(2);
+    visitor.inspects("host-admin");
+  }
+
+  @Test
+  void theTabsShowTrafficIncidentsAndEventsBelowTheBanner(Visitor visitor, PageServer server) {
+    open(visitor, server, "host-tabs");
+    assertThat(visitor.at("#host-figures [data-key=latency]")).containsText("1.5 ms / 9");
+    assertThat(visitor.at("#host-figures [data-key=reads]"))
+        .containsText(Pattern.compile("1\\d,\\d{3}"));
+
+    visitor.opensTab("Metrics");
+    assertThat(visitor.at("#host-charts [data-key=Leaders] .chart-key li")).hasCount(4);
+    visitor.inspects("host-metrics");
+    visitor.opensTab("Incidents");
+    assertThat(visitor.at("#host-outages tbody tr")).containsText("n4 has been down");
+    visitor.opensTab("Events");
+    assertThat(visitor.at("#host-events li")).containsText("n4 is down or unreachable");
+    assertThat(visitor.at("#host-banner")).isInViewport();
+    visitor.inspects("host-events");
   }
 }

@@ -3,6 +3,7 @@ package io.vertxraft.cli.impl.output;
 import static io.vertxraft.cli.impl.output.StatusText.objects;
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +45,9 @@ public record ClusterText(JsonObject json, JsonObject access, JsonObject worst)
 
   @Override
   public List<JsonObject> events() {
-    return List.of();
+    return json.getJsonArray("events", new JsonArray()).stream()
+        .map(JsonObject.class::cast)
+        .toList();
   }
 
   @Override

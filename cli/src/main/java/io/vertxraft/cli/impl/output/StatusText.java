@@ -197,6 +197,14 @@ public final class StatusText implements StatusReport {
 
   /** Formats an event, such as {@code 12:30:01 LEADER_CHANGED n1 term 7 leader n2 cause}. */
   public static String event(JsonObject event) {
+    if (event.containsKey("text")) {
+      // The event of a cluster, which has no term.
+      return format(
+          "%s  %-20s  %s",
+          Timestamps.clock(event.getLong("timeMs", 0L)),
+          PlainText.text(event.getString("type")),
+          PlainText.text(event.getString("text")));
+    }
     return format(
         "%s  %-20s  %s  term %d%s%s%s",
         Timestamps.clock(event.getLong("timeMs", 0L)),

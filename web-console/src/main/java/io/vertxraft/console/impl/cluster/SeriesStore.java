@@ -14,7 +14,10 @@ import java.util.function.Predicate;
  * minimum, mean and maximum of its samples, so spikes survive downsampling. Not thread-safe.
  */
 public final class SeriesStore {
-  /** Enough for 15 members. The series that was updated longest ago makes way for a new one. */
+  /**
+   * Enough for 15 members or 32 hosts. The series that was updated longest ago makes way for a new
+   * one.
+   */
   static final int SERIES_MAX = 300;
 
   /** A period and its resolution. */
@@ -94,7 +97,7 @@ public final class SeriesStore {
    * @param nodeId the member, or null for the group
    * @param value ignored if it is null or negative, which means unknown
    */
-  void add(long timeMs, String name, String nodeId, Number value) {
+  public void add(long timeMs, String name, String nodeId, Number value) {
     if (value == null || value.doubleValue() < 0) {
       return;
     }

@@ -4,6 +4,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.GroupInfo;
 import io.vertxraft.GroupState;
+import io.vertxraft.impl.quorum.GroupOverview;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -38,20 +39,23 @@ public final class ClusterMap {
    *
    * @param rates the entries per second of the groups that have any, or null if unknown
    */
-  ClusterMap(List<GroupInfo> groups, Map<String, Double> rates) {
+  ClusterMap(GroupOverview groups, Map<String, Double> rates) {
     this.rates = rates;
     Comparator<GroupInfo> worst = Comparator.comparing(GroupInfo::state);
     Comparator<GroupInfo> busiest = Comparator.comparingDouble(this::rateOf).reversed();
-    for (GroupInfo group : groups) {
+    for (GroupOverview.Cohort cohort : groups.cohorts()) {
+      GroupInfo group = cohort.sample();
       for (List<String> members : List.of(group.voters(), group.learners())) {
         for (String nodeId : members) {
           Share share = shareOf(nodeId);
-          share.states.merge(group.state(), 1, Integer::sum);
+          share.states.merge(group.state(), cohort.size(), Integer::sum);
           if (TROUBLED.contains(group.state())) {
-            rank(share.troubled, group, worst);
+            cohort.first().forEach(each -> rank(share.troubled, each, worst));
           }
         }
       }
+    }
+    for (GroupInfo group : groups.busy()) {
       if (rateOf(group) > 0) {
         Share share = shareOf(group.leaderId());
         share.rate += rateOf(group);
@@ -78,11 +82,6 @@ public final class ClusterMap {
 
   private Double shown(double rate) {
     return rates == null ? null : Math.round(rate * 10) / 10.0;
-  }
-
-  /** Returns the entries that all groups commit per second, or null if that is unknown. */
-  Double entriesPerSecond() {
-    return shown(shares.values().stream().mapToDouble(share -> share.rate).sum());
   }
 
   /** Describes the groups of a node; {@code row} describes a named one. */

@@ -2,14 +2,15 @@ package io.vertxraft.console.impl.host;
 
 import io.vertxraft.GroupInfo;
 import io.vertxraft.GroupState;
+import io.vertxraft.impl.quorum.GroupOverview;
 import io.vertxraft.impl.quorum.MemberCondition;
 import io.vertxraft.impl.quorum.MemberVerdict;
 import io.vertxraft.impl.quorum.QuorumSummary;
 import io.vertxraft.impl.quorum.QuorumVerdict.State;
 import io.vertxraft.impl.quorum.QuorumVerdict.Writes;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -31,41 +32,33 @@ public record GroupTotals(
     String worstId,
     MemberVerdict culprit) {
 
-  /** What the verdict on a group depends on. Most groups share it with many others. */
-  private record Facts(
-      GroupInfo.Quorum quorum, String leaderId, List<String> learners, boolean hasFailed) {}
-
   private record Verdict(QuorumSummary summary, State state, Writes writes, OptionalInt spare) {}
 
   /** From the best to the worst. */
   private static final List<State> STATES =
       List.of(State.HEALTHY, State.DEGRADED, State.ELECTING, State.UNKNOWN, State.QUORUM_LOST);
 
-  static GroupTotals of(List<GroupInfo> groups) {
-    Map<Facts, Verdict> verdicts = new HashMap<>();
+  static GroupTotals of(List<GroupOverview.Cohort> cohorts) {
+    List<Verdict> verdicts = new ArrayList<>();
     Map<Writes, Integer> writes = new EnumMap<>(Writes.class);
     Verdict worst = null;
     String worstId = null;
-    for (GroupInfo group : groups) {
-      Facts facts =
-          new Facts(
-              group.quorum(),
-              group.leaderId(),
-              group.learners(),
-              group.state() == GroupState.FAILED);
-      Verdict verdict = verdicts.computeIfAbsent(facts, same -> judge(group));
-      writes.merge(verdict.writes(), 1, Integer::sum);
+    for (GroupOverview.Cohort cohort : cohorts) {
+      GroupInfo group = cohort.sample();
+      Verdict verdict = judge(group);
+      verdicts.add(verdict);
+      writes.merge(verdict.writes(), cohort.size(), Integer::sum);
       if (STATES.indexOf(verdict.state()) > (worst == null ? 0 : STATES.indexOf(worst.state()))) {
         worst = verdict;
         worstId = group.groupId();
       }
     }
-    boolean isKnown = verdicts.values().stream().allMatch(each -> each.spare().isPresent());
+    boolean isKnown = verdicts.stream().allMatch(each -> each.spare().isPresent());
     return new GroupTotals(
         worst == null ? State.HEALTHY : worst.state(),
         writes,
         isKnown
-            ? verdicts.values().stream().mapToInt(each -> each.spare().getAsInt()).min()
+            ? verdicts.stream().mapToInt(each -> each.spare().getAsInt()).min()
             : OptionalInt.empty(),
         worstId,
         worst == null ? null : culprit(worst.summary()));

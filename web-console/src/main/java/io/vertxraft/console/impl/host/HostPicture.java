@@ -20,9 +20,10 @@ import java.util.Optional;
  * The nodes of a cluster and the counts of its groups at one moment.
  *
  * @param statuses the local host's status, then those of the peers that answered
- * @param groups any page of the unfiltered listing
+ * @param groups the counts of all groups
  * @param totals the verdicts on all groups
  * @param map the groups of each node
+ * @param figures the rates and the latency of the cluster
  * @param consoles the configured URLs of the nodes' consoles
  */
 public record HostPicture(
@@ -31,6 +32,7 @@ public record HostPicture(
     GroupPage groups,
     GroupTotals totals,
     ClusterMap map,
+    JsonObject figures,
     Map<String, String> consoles) {
   private static final int STEPS_MAX = 10;
 
@@ -106,7 +108,7 @@ public record HostPicture(
     statuses.forEach(status -> warnings.add(status.nodeId(), status.attributes()));
     return healthJson()
         .put("warnings", warnings.toJson())
-        .put("entriesPerSecond", map.entriesPerSecond())
+        .put("summary", figures)
         .put("finalizationsPending", finalizationsPending())
         .put("nodes", nodes)
         .put("operations", operations)

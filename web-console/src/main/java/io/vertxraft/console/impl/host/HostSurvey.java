@@ -4,20 +4,20 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertxraft.GroupFilter;
-import io.vertxraft.GroupInfo;
 import io.vertxraft.GroupPage;
+import io.vertxraft.GroupState;
 import io.vertxraft.HostStatus;
 import io.vertxraft.NodeInfo;
 import io.vertxraft.RaftHost;
 import io.vertxraft.console.RaftConsoleOptions;
+import io.vertxraft.impl.quorum.GroupOverview;
+import io.vertxraft.impl.quorum.QuorumVerdict.Writes;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -31,6 +31,7 @@ public final class HostSurvey {
 
   static final int LISTINGS_MAX = 16;
   private static final long FRESH_MS_MIN = 1_000;
+  private static final long SAMPLE_MS_MIN = 1_500;
   private static final long GROUPS_PER_FRESH_MS = 5;
   private static final long FRESH_MS_PER_NODE = 50;
 
@@ -43,7 +44,9 @@ public final class HostSurvey {
   private final Map<String, Future<Timed<GroupPage>>> listings =
       new LinkedHashMap<>(16, 0.75f, true);
 
+  private final ClusterHistory history;
   private Future<Timed<HostPicture>> picture;
+  private Future<Timed<List<HostStatus>>> sample;
 
   /** A result, when it arrived, and how long it may be reused. */
   public record Timed<T>(T value, long timeMs, long nanos, long freshMs) {
@@ -60,6 +63,7 @@ public final class HostSurvey {
   public HostSurvey(RaftHost host, RaftConsoleOptions options) {
     this.host = host;
     this.options = options;
+    this.history = new ClusterHistory(options);
     this.clusterId = host.options().getClusterId();
   }
 
@@ -88,63 +92,72 @@ public final class HostSurvey {
           format("%d listings are in flight; retry with backoff", LISTINGS_MAX));
     }
     Future<Timed<GroupPage>> listing =
-        host.listGroups(filter)
-            .map(page -> Timed.now(page, GroupRows.total(page) / GROUPS_PER_FRESH_MS));
+        host.listGroups(filter).map(page -> Timed.now(page, freshMs(page)));
     listings.put(key, listing);
     return listing;
+  }
+
+  /** Quiescent groups cost nothing. */
+  private static long freshMs(GroupPage page) {
+    return (GroupRows.total(page) - page.counts().get(GroupState.QUIESCENT)) / GROUPS_PER_FRESH_MS;
+  }
+
+  public ClusterHistory history() {
+    return history;
+  }
+
+  /** Adds the statuses of the nodes to the history, unless they are recent. */
+  public Future<Void> record() {
+    return (isUsable(sample) ? sample : readStatuses()).mapEmpty();
+  }
+
+  private Future<Timed<List<HostStatus>>> readStatuses() {
+    sample =
+        host.status()
+            .compose(this::withPeers)
+            .map(
+                statuses -> {
+                  Timed<List<HostStatus>> taken =
+                      Timed.now(
+                          statuses, Math.max(SAMPLE_MS_MIN, FRESH_MS_PER_NODE * statuses.size()));
+                  history.see(statuses, taken.timeMs(), taken.nanos());
+                  return taken;
+                });
+    return sample;
   }
 
   /** Returns a recent picture of all nodes. */
   public Future<Timed<HostPicture>> picture() {
     if (!isUsable(picture)) {
-      Future<Timed<GroupPage>> listed = all(host).map(page -> Timed.now(page, 0));
+      Future<Timed<GroupOverview>> listed =
+          GroupOverview.of(host, false).map(groups -> Timed.now(groups, 0));
       picture =
-          host.status()
-              .compose(this::withPeers)
-              .compose(statuses -> listed.map(page -> pictureOf(statuses, page)))
+          readStatuses()
+              .compose(statuses -> listed.map(groups -> pictureOf(statuses.value(), groups)))
               .map(
                   taken ->
                       Timed.now(
                           taken,
                           Math.max(
                               FRESH_MS_PER_NODE * taken.own().nodes().size(),
-                              GroupRows.total(taken.groups()) / GROUPS_PER_FRESH_MS)));
+                              freshMs(taken.groups()))));
     }
     return picture;
   }
 
-  private HostPicture pictureOf(List<HostStatus> statuses, Timed<GroupPage> all) {
-    GroupPage page = all.value();
-    GroupPage counts =
-        new GroupPage(List.of(), null, page.total(), page.counts(), page.unreachable());
-    Map<String, Double> rates = load.advance(page.groups(), all.nanos()).orElse(null);
+  private HostPicture pictureOf(List<HostStatus> statuses, Timed<GroupOverview> listed) {
+    GroupOverview groups = listed.value();
+    Map<String, Double> rates = load.advance(groups.busy(), listed.nanos()).orElse(null);
+    GroupTotals totals = GroupTotals.of(groups.cohorts());
+    history.unavailable(totals.count(Writes.UNAVAILABLE), listed.timeMs());
     return new HostPicture(
         clusterId,
         statuses,
-        counts,
-        GroupTotals.of(page.groups()),
-        new ClusterMap(page.groups(), rates),
+        new GroupPage(List.of(), null, 0, groups.counts(), groups.unreachable()),
+        totals,
+        new ClusterMap(groups, rates),
+        history.figures(),
         options.getMemberConsoles());
-  }
-
-  /** Lists all groups now, as one page. A node that has missed any part of it is unreachable. */
-  static Future<GroupPage> all(RaftHost host) {
-    return rest(host, null, new ArrayList<>(), new TreeSet<>());
-  }
-
-  private static Future<GroupPage> rest(
-      RaftHost host, String after, List<GroupInfo> groups, Set<String> unreachable) {
-    return host.listGroups(new GroupFilter().setLimit(GroupFilter.LIMIT_MAX).setAfter(after))
-        .compose(
-            page -> {
-              groups.addAll(page.groups());
-              unreachable.addAll(page.unreachable());
-              return page.next() != null
-                  ? rest(host, page.next(), groups, unreachable)
-                  : Future.succeededFuture(
-                      new GroupPage(
-                          groups, null, page.total(), page.counts(), List.copyOf(unreachable)));
-            });
   }
 
   /** Returns a status followed by those of the peers that answer. */

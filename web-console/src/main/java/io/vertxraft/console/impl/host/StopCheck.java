@@ -9,6 +9,7 @@ import io.vertxraft.GroupInfo;
 import io.vertxraft.HostStatus;
 import io.vertxraft.NodeInfo;
 import io.vertxraft.RaftHost;
+import io.vertxraft.impl.quorum.GroupOverview;
 import io.vertxraft.impl.quorum.MemberVerdict;
 import io.vertxraft.impl.quorum.QuorumSummary;
 import io.vertxraft.impl.quorum.QuorumVerdict.Risk;
@@ -16,6 +17,7 @@ import io.vertxraft.impl.quorum.QuorumVerdict.Stop;
 import io.vertxraft.impl.text.Words;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -61,25 +63,31 @@ public final class StopCheck {
       }
     }
     running = status.nodes().stream().filter(NodeInfo::up).map(NodeInfo::nodeId).toList();
-    return HostSurvey.all(host)
+    return GroupOverview.of(host, false)
         .map(
-            page -> {
-              unreachable = page.unreachable();
-              page.groups().forEach(this::check);
+            groups -> {
+              unreachable = groups.unreachable();
+              groups.cohorts().forEach(this::check);
               return toJson();
             });
   }
 
-  private void check(GroupInfo group) {
+  private void check(GroupOverview.Cohort cohort) {
+    GroupInfo group = cohort.sample();
     if (!group.voters().isEmpty()
         && Collections.disjoint(group.voters(), stopped)
         && Collections.disjoint(group.learners(), stopped)) {
       return;
     }
-    affected++;
+    affected += cohort.size();
     String risk = risk(group);
-    if (risk != null && ++atRisk <= GROUPS_NAMED_MAX) {
-      named.add(new JsonObject().put("groupId", group.groupId()).put("reason", risk));
+    if (risk != null) {
+      atRisk += cohort.size();
+      for (GroupInfo each : cohort.first()) {
+        named.add(new JsonObject().put("groupId", each.groupId()).put("reason", risk));
+      }
+      named.sort(Comparator.comparing(each -> each.getString("groupId")));
+      named.subList(Math.min(named.size(), GROUPS_NAMED_MAX), named.size()).clear();
     }
   }
 

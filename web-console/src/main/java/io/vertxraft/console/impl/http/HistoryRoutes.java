@@ -11,7 +11,6 @@ import io.vertxraft.console.impl.cluster.HistoryRing.Moment;
 import io.vertxraft.console.impl.cluster.MemberPoller;
 import io.vertxraft.console.impl.cluster.OutageLog;
 import io.vertxraft.console.impl.cluster.OutageSpans;
-import io.vertxraft.console.impl.cluster.SeriesStore;
 import io.vertxraft.console.impl.text.WrongParameter;
 import io.vertxraft.impl.text.Words;
 import io.vertxraft.outage.Outage;
@@ -112,24 +111,15 @@ final class HistoryRoutes {
 
   /** {@code series}. */
   void series(RoutingContext request) {
-    String label = request.request().getParam("range", "5m");
-    SeriesStore.Range range = SeriesStore.Range.of(label).orElse(null);
-    if (range == null) {
-      String problem = format("range is '%s': it must be 5m, 1h or 24h", Words.plain(label));
-      Responses.badRequest(request, new WrongParameter("range", problem));
+    SeriesQuery query;
+    try {
+      query = SeriesQuery.of(request);
+    } catch (WrongParameter wrong) {
+      Responses.badRequest(request, wrong);
       return;
     }
-    List<String> names = QueryParameters.list(request, "names");
     console.ask(
-        request,
-        () ->
-            console
-                .series()
-                .toJson(
-                    range,
-                    System.currentTimeMillis(),
-                    name -> names.isEmpty() || names.contains(name)),
-        body -> Responses.json(request, 200, body));
+        request, () -> query.answer(console.series()), body -> Responses.json(request, 200, body));
   }
 
   /** Returns the id of the outage at a time, or null. */

@@ -61,6 +61,8 @@ final class HostGroups implements GroupSource {
     routes.get(API + "nodes", this::nodes);
     routes.get(API + "health", this::health);
     routes.get(API + "outages", this::outages);
+    routes.get(API + "series", this::series);
+    routes.get(API + "events", this::events);
     routes.get(API + "safe-to-stop", this::safeToStop);
     if (setup.hasActions()) {
       routes.get(API + "runs/:id", this::run);
@@ -79,6 +81,7 @@ final class HostGroups implements GroupSource {
   public void describe(JsonObject capabilities) {
     JsonArray endpoints = capabilities.getJsonArray("endpoints");
     endpoints.add("nodes").add("health").add("outages").add("safe-to-stop");
+    endpoints.add("series").add("events");
     if (setup.hasActions()) {
       endpoints.add("actions").add("runs");
       capabilities.put("actions", actions.list());
@@ -97,6 +100,7 @@ final class HostGroups implements GroupSource {
     console.open().retain(host::replica);
     if (setup.options().isRecordAlways() && sampled.isComplete()) {
       sampled = sample();
+      Future<Void> unused = survey.record();
     }
   }
 
@@ -158,6 +162,7 @@ final class HostGroups implements GroupSource {
                             .toJson(host)
                             .put("timeMs", taken.timeMs())
                             .put("ageMs", taken.ageMs())
+                            .put("events", survey.history().events().recent())
                             .put("access", access)));
   }
 
@@ -177,6 +182,18 @@ final class HostGroups implements GroupSource {
     long limit =
         QueryParameters.number(request, "limit", OUTAGES_DEFAULT, 1, NodeOutages.REPORTS_MAX);
     console.ok(request, () -> sample().map(v -> outages((int) limit)));
+  }
+
+  private void series(RoutingContext request) {
+    SeriesQuery query = SeriesQuery.of(request);
+    console.ok(request, () -> survey.record().map(v -> query.answer(survey.history().series())));
+  }
+
+  private void events(RoutingContext request) {
+    long since = QueryParameters.number(request, "since", 0, 0, Long.MAX_VALUE);
+    console.ok(
+        request,
+        () -> survey.record().map(v -> survey.history().events().toJson(host.nodeId(), since)));
   }
 
   private void safeToStop(RoutingContext request) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.GroupInfo;
 import io.vertxraft.GroupState;
+import io.vertxraft.impl.quorum.GroupIndex;
+import io.vertxraft.impl.quorum.GroupOverview;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +25,12 @@ class ClusterMapTest {
 
   private static List<GroupInfo> at(long term, long commitIndex) {
     return List.of(group("g", GroupState.ACTIVE, term, commitIndex));
+  }
+
+  private static GroupOverview overview(List<GroupInfo> groups) {
+    GroupIndex index = new GroupIndex();
+    groups.forEach(group -> index.set(group.groupId(), group));
+    return new GroupOverview(index.overview(List.of()).cohorts(), groups, List.of());
   }
 
   private static JsonObject share(ClusterMap map, String nodeId) {
@@ -53,7 +61,8 @@ class ClusterMapTest {
     groups.add(group("lost", GroupState.NO_LEADER, 1, 1));
 
     ClusterMap map =
-        new ClusterMap(groups, Map.of("g1", 1.0, "g2", 40.0, "g3", 2.0, "g999", 7.0, "m1", 9.0));
+        new ClusterMap(
+            overview(groups), Map.of("g1", 1.0, "g2", 40.0, "g3", 2.0, "g999", 7.0, "m1", 9.0));
 
     assertThat(notable(map, "n1")).containsExactly("lost", "m1", "m2", "g2", "g999");
     assertThat(notable(map, "n3")).containsExactly("lost", "m1", "m2");
@@ -61,7 +70,7 @@ class ClusterMapTest {
         .isEqualTo(JsonObject.of("NO_LEADER", 1, "DEGRADED", 1_000, "MOVING", 3));
     assertThat(share(map, "n1").getDouble("entriesPerSecond")).isEqualTo(59);
     assertThat(share(map, "n2").getDouble("entriesPerSecond")).isZero();
-    assertThat(map.entriesPerSecond()).isEqualTo(59);
-    assertThat(new ClusterMap(groups, null).entriesPerSecond()).isNull();
+    assertThat(share(new ClusterMap(overview(groups), null), "n1").getDouble("entriesPerSecond"))
+        .isNull();
   }
 }

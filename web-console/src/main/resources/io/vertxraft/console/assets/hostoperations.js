@@ -1,0 +1,39 @@
+// The drains, decommissions and rebalances of a cluster: a strip for each running one, and the Operations tab.
+
+import { h, table } from './dom.js';
+import { count } from './format.js';
+
+const TITLES = { DRAIN: ['Draining', 'Drained'], DECOMMISSION: ['Decommissioning', 'Decommissioned'], REBALANCE: ['Rebalancing', 'Rebalanced'] };
+
+const keyOf = ({ kind, nodeId, runsOn }) => `${kind} ${nodeId} ${runsOn}`;
+
+function strip(page, operation) {
+  const { kind, nodeId, done, remaining, steps, finished } = operation;
+  const title = TITLES[kind][Number(finished)] + (kind === 'REBALANCE' ? '' : ` ${nodeId}`);
+  const stuck = steps.find((step) => step.problem);
+  return h('div', { class: 'change', 'data-key': keyOf(operation) },
+    h('p', { class: 'change-text' }, `${title}: ${count(done)} of ${count(done + remaining)} ${kind === 'DRAIN' ? 'transfers' : 'moves'} done`,
+      stuck && h('small', {}, `${stuck.groupId}: ${stuck.problem}`)),
+    h('progress', { class: 'bar', max: Math.max(1, done + remaining), value: finished ? Math.max(1, done + remaining) : done, 'aria-label': title }),
+    kind === 'REBALANCE' ? !finished && page.actions.button('cancel-rebalance', 'Cancel')
+      : page.actions.button('undrain', finished ? 'Return to service' : 'Cancel', { node: nodeId }));
+}
+
+export function operationStrips(page) {
+  return page.newest.operations.filter((operation) => !operation.finished).map((operation) => strip(page, operation));
+}
+
+function stepTable(operation) {
+  const rows = operation.steps.map(({ groupId, from, to, problem }) => ({ key: groupId, cells: [groupId, from, to ?? '–', problem ?? ''] }));
+  return rows.length > 0 && table(`Next steps of ${keyOf(operation).toLowerCase()}`, [['Group'], ['From'], ['To'], ['Problem', 'wrap']], rows, 'compact');
+}
+
+export function operationsCard(page) {
+  const operations = page.newest.operations.toSorted((a, b) => Number(a.finished) - Number(b.finished));
+  return [
+    h('div', { class: 'card-head' }, h('h2', {}, 'Operations'),
+      h('div', { class: 'toolbar' }, ['drain', 'decommission', 'rebalance'].map((name) => page.actions.button(name)))),
+    operations.length === 0 && h('p', { class: 'empty muted' }, 'No drain, decommission or rebalance is running.'),
+    operations.map((operation) => h('div', { 'data-key': keyOf(operation) }, strip(page, operation), stepTable(operation))),
+  ];
+}
