@@ -138,7 +138,7 @@ export class HostPage {
       this.tabId = tab.id;
     }
     if (newest !== null) {
-      const runbook = hostRunbook(newest);
+      const runbook = this.isCurrent ? hostRunbook(newest) : null;
       byId('host-runbook').hidden = runbook === null;
       show(byId('host-runbook'), runbook);
       show(byId('host-operations'), tab.id !== 'operations' && operationStrips(this));

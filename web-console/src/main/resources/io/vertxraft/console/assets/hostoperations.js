@@ -24,7 +24,7 @@ export function operationStrips(page) {
 }
 
 function stepTable(operation) {
-  const rows = operation.steps.map(({ groupId, from, to, problem }) => ({ key: groupId, cells: [groupId, from, to ?? '–', problem ?? ''] }));
+  const rows = operation.steps.map(({ groupId, from, to, problem }) => ({ key: groupId, cells: [groupId, from, to ?? '–', problem ?? 'none'] }));
   return rows.length > 0 && table(`Next steps of ${keyOf(operation).toLowerCase()}`, [['Group'], ['From'], ['To'], ['Problem', 'wrap']], rows, 'compact');
 }
 

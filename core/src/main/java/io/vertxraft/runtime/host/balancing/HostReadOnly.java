@@ -3,6 +3,7 @@ package io.vertxraft.runtime.host.balancing;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.GroupInfo;
 import io.vertxraft.RaftException.Unknown;
@@ -15,13 +16,15 @@ import io.vertxraft.runtime.host.replica.HostParts;
 final class HostReadOnly {
   private static final String ENABLED = "enabled";
 
-  /** A sweep misses a leadership that moves to a node which it has visited. */
+  /** A sweep misses, or fails for, a group whose leadership moves meanwhile. */
   private static final int SWEEPS_MAX = 3;
 
+  private final HostParts parts;
   private final GroupCensus census;
   private final ReplicaSweep sweep;
 
   HostReadOnly(HostParts parts, GroupCensus census) {
+    this.parts = parts;
     this.census = census;
     this.sweep =
         new ReplicaSweep(
@@ -47,14 +50,23 @@ final class HostReadOnly {
             failures ->
                 failures.isEmpty()
                     ? census.take().map(all -> missed(all, enabled))
-                    : incomplete(failures.get(0)))
+                    : Future.succeededFuture(failures.get(0)))
         .compose(
             missed -> {
               if (missed == null) {
                 return Future.succeededFuture();
               }
-              return sweeps > 1 ? set(enabled, sweeps - 1) : incomplete(missed);
+              return sweeps > 1
+                  ? pause().compose(over -> set(enabled, sweeps - 1))
+                  : incomplete(missed);
             });
+  }
+
+  /** Waits about as long as a leadership transfer takes. */
+  private Future<Void> pause() {
+    Promise<Void> over = Promise.promise();
+    parts.scheduler().schedule(parts.electionTimeoutNanos() / 4, over::complete);
+    return over.future();
   }
 
   /** Returns why a group may be in the other mode, such as a stopped one, or null. */

@@ -3,6 +3,7 @@ package io.vertxraft.testkit.impl.host;
 import static io.vertxraft.testkit.impl.host.LifecycleFixture.assertRejected;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.core.Future;
 import io.vertxraft.DelegatingStateMachine;
 import io.vertxraft.GroupFilter;
 import io.vertxraft.RaftException;
@@ -15,6 +16,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The calls that switch all groups, on hosts whose new release supports a format version. No group
@@ -99,6 +102,23 @@ class HostUpgradeTest {
 
     GROUPS.forEach(group -> hosts.write("n4", group));
     assertThat(hosts.await(outsider.listGroups(readOnly)).groups()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2, 3, 5})
+  void readOnlyModeBeginsWhileLeadershipMoves(int delayMs) {
+    upgrade();
+    for (String group : GROUPS.subList(0, 10)) {
+      String leader = hosts.leader(group).nodeId();
+      Future<?> unused =
+          hosts.api(leader).replica(group).transferLeadership(leader.equals("n1") ? "n2" : "n1");
+    }
+    hosts.run(delayMs);
+
+    hosts.await(hosts.api("n4").setReadOnly(true));
+
+    assertThat(hosts.await(hosts.api("n4").listGroups(new GroupFilter().setReadOnly(true))).total())
+        .isEqualTo(GROUPS.size());
   }
 
   @Test
