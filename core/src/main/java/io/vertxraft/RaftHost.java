@@ -48,6 +48,11 @@ public interface RaftHost {
   /**
    * Listens for peers, even without groups, and reopens the stored replicas. A replica that cannot
    * start is reported as {@link GroupState#FAILED} and does not fail the host.
+   *
+   * <p>The host serves calls while its replicas open, and opens a called group first.
+   *
+   * @return completes when all replicas are open, or with {@link
+   *     RaftHostOptions#isOpenInBackground()} as soon as the host listens
    */
   Future<Void> start();
 

@@ -73,6 +73,7 @@ public class RaftHostOptions {
   private int eventLoops;
 
   private boolean balanceLeaders = true;
+  private boolean openInBackground;
 
   /** Creates default options. */
   public RaftHostOptions() {}
@@ -92,6 +93,7 @@ public class RaftHostOptions {
     campaignsMax = other.campaignsMax;
     eventLoops = other.eventLoops;
     balanceLeaders = other.balanceLeaders;
+    openInBackground = other.openInBackground;
   }
 
   /**
@@ -114,6 +116,7 @@ public class RaftHostOptions {
     campaignsMax = values.getInteger("campaignsMax", campaignsMax);
     eventLoops = values.getInteger("eventLoops", eventLoops);
     balanceLeaders = values.getBoolean("balanceLeaders", balanceLeaders);
+    openInBackground = values.getBoolean("openInBackground", openInBackground);
   }
 
   /** Returns the JSON form that {@link #RaftHostOptions(JsonObject)} reads. */
@@ -132,7 +135,8 @@ public class RaftHostOptions {
             .put("snapshotInstallsMax", snapshotInstallsMax)
             .put("campaignsMax", campaignsMax)
             .put("eventLoops", eventLoops)
-            .put("balanceLeaders", balanceLeaders));
+            .put("balanceLeaders", balanceLeaders)
+            .put("openInBackground", openInBackground));
   }
 
   /**
@@ -381,6 +385,20 @@ public class RaftHostOptions {
   /** Sets {@linkplain #isBalanceLeaders() whether to balance leaders}. */
   public RaftHostOptions setBalanceLeaders(boolean balanceLeaders) {
     this.balanceLeaders = balanceLeaders;
+    return this;
+  }
+
+  /**
+   * Returns whether {@link RaftHost#start} completes before the stored replicas are open. {@link
+   * RaftHost#replica} then returns null for those that are still dormant.
+   */
+  public boolean isOpenInBackground() {
+    return openInBackground;
+  }
+
+  /** Sets {@linkplain #isOpenInBackground() whether the start waits for no replica}. */
+  public RaftHostOptions setOpenInBackground(boolean openInBackground) {
+    this.openInBackground = openInBackground;
     return this;
   }
 

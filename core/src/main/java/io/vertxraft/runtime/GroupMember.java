@@ -190,7 +190,11 @@ final class GroupMember {
         new StartupHandshake(parts, identity, foreignGroups, fencing::claimedBy, failureSink);
     this.views =
         new ViewPublisher(
-            parts, identity, versions::hasOlderFormat, () -> applier.sessions().isReadOnly());
+            parts,
+            identity,
+            versions::hasOlderFormat,
+            () -> applier.sessions().isReadOnly(),
+            logTime::isAwaited);
     this.hosted = new HostedMember(parts, health, replicas, views);
     this.turns =
         new TurnSequence(

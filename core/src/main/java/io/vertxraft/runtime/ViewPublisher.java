@@ -4,6 +4,7 @@ import io.vertxraft.NodeState;
 import io.vertxraft.consensus.MembershipLog;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.runtime.context.MemberContext;
+import io.vertxraft.runtime.context.ReplicaFate;
 import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.context.Supervision;
 import io.vertxraft.runtime.identity.MemberIdentity;
@@ -22,6 +23,9 @@ final class ViewPublisher {
   private final MemberIdentity identity;
   private final BooleanSupplier hasOlderFormat;
   private final BooleanSupplier isReadOnly;
+  private final BooleanSupplier hasTimers;
+  private final ReplicaFate fate;
+  private boolean hasReportedTimers;
   private ReplicaView view = ReplicaView.STARTING;
   private String failure;
   private boolean hasEnded;
@@ -30,7 +34,10 @@ final class ViewPublisher {
       MemberContext parts,
       MemberIdentity identity,
       BooleanSupplier hasOlderFormat,
-      BooleanSupplier isReadOnly) {
+      BooleanSupplier isReadOnly,
+      BooleanSupplier hasTimers) {
+    this.hasTimers = hasTimers;
+    this.fate = parts.shared().fate();
     this.isReadOnly = isReadOnly;
     this.hasOlderFormat = hasOlderFormat;
     this.core = parts.core();
@@ -67,6 +74,10 @@ final class ViewPublisher {
   void refresh() {
     if (hasEnded) {
       return;
+    }
+    if (!hasReportedTimers && hasTimers.getAsBoolean()) {
+      hasReportedTimers = true;
+      fate.hasTimers();
     }
     MembershipLog memberships = core.log().memberships();
     Room room = storage.room();

@@ -108,6 +108,11 @@ public final class LogTime {
     turnEnded();
   }
 
+  /** Returns whether something will become due without a client's entry. */
+  public boolean isAwaited() {
+    return nextTickMs() != Long.MAX_VALUE;
+  }
+
   private long nextTickMs() {
     // A full table that refuses sessions needs its expired ones removed.
     boolean expiryMatters =

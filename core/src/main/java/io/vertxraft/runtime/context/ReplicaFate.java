@@ -1,6 +1,6 @@
 package io.vertxraft.runtime.context;
 
-/** A host's part in the end of a replica. Called on the replica's context. */
+/** A host's part in the life of a replica. Called on the replica's context. */
 @FunctionalInterface
 public interface ReplicaFate {
   /** Notifies nobody. */
@@ -16,6 +16,9 @@ public interface ReplicaFate {
   default boolean canBeClaimed() {
     return true;
   }
+
+  /** Reports, once per start, that the group waits for a log time. */
+  default void hasTimers() {}
 
   /** Returns false for a group of the host itself. */
   default boolean servesClients() {

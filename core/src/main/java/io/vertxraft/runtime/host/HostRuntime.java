@@ -86,6 +86,7 @@ public final class HostRuntime implements RaftHost, GroupOverview.Source {
   private HostEndpoint endpoint;
   private Future<Running> opened;
   private Future<Void> started;
+  private boolean isServing;
   private boolean isClosing;
 
   /** Creates a host that is not started. The options are validated and copied. */
@@ -204,10 +205,13 @@ public final class HostRuntime implements RaftHost, GroupOverview.Source {
     }
     // Fill the replica table before any peer or component reads it.
     Future<Void> reopened = host.lifecycle().start();
-    Future<Void> operating = host.operations().start();
+    host.operations().start(reopened);
     host.parts().liveness().start();
-    return completeOn(scheduler, Future.all(reopened, operating).<Void>mapEmpty())
-        .onSuccess(done -> host.parts().liveness().restarting(isClosing));
+    isServing = true;
+    Future<Void> open =
+        completeOn(scheduler, reopened)
+            .onSuccess(done -> host.parts().liveness().restarting(isClosing));
+    return options.isOpenInBackground() ? Future.succeededFuture() : open;
   }
 
   @Override
@@ -342,7 +346,7 @@ public final class HostRuntime implements RaftHost, GroupOverview.Source {
     return onContext(
         scheduler,
         () ->
-            started != null && started.succeeded() && !isClosing
+            isServing && !isClosing
                 ? running.operations().nodeStatus(nodeId())
                 : Future.succeededFuture(statusWhileNotRunning()));
   }

@@ -14,6 +14,7 @@ import io.vertx.micrometer.MicrometerMetricsFactory;
 import io.vertx.micrometer.MicrometerMetricsOptions;
 import io.vertxraft.GracefulStop;
 import io.vertxraft.RaftHost;
+import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.grpc.GrpcTransportOptions;
@@ -149,7 +150,9 @@ public final class RaftServer {
             .startNode(application.createStateMachine())
             .map(running -> new MemberBackend(member.node()))
         : member
-            .startHost(options.library().multiRaft(), groups::createStateMachine)
+            .startHost(
+                new RaftHostOptions(options.library().multiRaft()).setOpenInBackground(true),
+                groups::createStateMachine)
             .map(running -> new HostBackend(member.host(), groups, refused::tryFail, metrics));
   }
 

@@ -46,6 +46,7 @@ public final class HostOperations {
   private final OperationCalls operations;
   private final HostUpgrade upgrade;
   private final HostReadOnly readOnly;
+  private NodeState state = NodeState.STARTING;
   private RaftScheduler.Timer timer;
 
   public HostOperations(HostParts parts, GroupLifecycle lifecycle, Attributes attributes) {
@@ -70,11 +71,12 @@ public final class HostOperations {
     parts.calls().handle(STATUS, (from, request) -> status().map(HostStatus::toJson));
   }
 
-  public Future<Void> start() {
+  /** Starts; the host counts as starting until its replicas are {@code reopened}. */
+  public void start(Future<Void> reopened) {
+    reopened.onComplete(done -> state = NodeState.RUNNING);
     balancer.start();
     duties.start();
     tick();
-    return Future.succeededFuture();
   }
 
   public Future<Void> close() {
@@ -128,7 +130,7 @@ public final class HostOperations {
     boolean hasFailed = parts.catalog().stalledNanos() == Long.MAX_VALUE;
     return new HostStatus(
         parts.nodeId(),
-        hasFailed ? NodeState.FAILED : NodeState.RUNNING,
+        hasFailed ? NodeState.FAILED : state,
         hasFailed
             ? "the storage has failed: see the log, repair the disk and restart the node"
             : null,

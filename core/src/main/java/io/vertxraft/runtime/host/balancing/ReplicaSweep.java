@@ -93,6 +93,9 @@ final class ReplicaSweep {
     List<Future<?>> calls = new ArrayList<>();
     JsonObject reply = new JsonObject();
     for (Replica replica : parts.replicas().all().tailMap(after, false).values()) {
+      if (replica.isDormant()) {
+        reply.getMap().putIfAbsent(FAILURE, parts.nodeId() + " is still opening its replicas");
+      }
       RaftNode node = replica.node();
       if (node != null && needs.test(request, replica.view())) {
         calls.add(

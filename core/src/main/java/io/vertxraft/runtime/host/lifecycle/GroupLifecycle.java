@@ -1,14 +1,11 @@
 package io.vertxraft.runtime.host.lifecycle;
 
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertxraft.GroupOptions;
 import io.vertxraft.NodeState;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.runtime.context.Rejections;
-import io.vertxraft.runtime.context.ReplicaView;
-import io.vertxraft.runtime.host.link.Roster;
 import io.vertxraft.runtime.host.link.Throttle;
 import io.vertxraft.runtime.host.registry.Registry;
 import io.vertxraft.runtime.host.replica.HostAccess;
@@ -21,7 +18,6 @@ import io.vertxraft.runtime.host.replica.Replica;
 import io.vertxraft.runtime.host.replica.Tombstone;
 import io.vertxraft.runtime.host.routing.GroupRouter;
 import io.vertxraft.spi.GroupCatalog;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 
@@ -34,6 +30,7 @@ public final class GroupLifecycle {
   private final GroupRouter router;
   private final LifecycleCalls calls;
   private final LocalReplicas replicas;
+  private final DormantReplicas dormant;
   private final ReplicaAudit audit;
   private final ReplicaJoins joins;
   private final GroupCreation creation;
@@ -47,6 +44,7 @@ public final class GroupLifecycle {
     this.router = router;
     this.calls = new LifecycleCalls(parts);
     this.replicas = new LocalReplicas(parts, calls);
+    this.dormant = new DormantReplicas(parts, calls, replicas);
     Inventory inventory = new Inventory(parts, replicas);
     GroupLaunch launch = new GroupLaunch(parts, calls);
     this.registry = new Registry(parts, calls, replicas, router);
@@ -79,15 +77,7 @@ public final class GroupLifecycle {
       }
     }
     tickLater();
-    Throttle openings =
-        new Throttle(
-            parts.scheduler(), parts.options().getCampaignsMax(), parts.electionTimeoutNanos() / 4);
-    return LifecycleCalls.settled(
-        stored.stream()
-            .filter(replica -> !replica.isPrepared())
-            .sorted(Comparator.comparing(replica -> !replica.groupId().equals(Roster.REGISTRY)))
-            .map(replica -> reopen(replica, openings))
-            .toList());
+    return dormant.open(stored.stream().filter(replica -> !replica.isPrepared()).toList());
   }
 
   private void tickLater() {
@@ -101,27 +91,6 @@ public final class GroupLifecycle {
               founding.tick();
               registry.forEachEnding(destruction::resume);
             });
-  }
-
-  /**
-   * A state machine that is slow to open delays the next replica by one election timeout at most.
-   */
-  private Future<Void> reopen(Replica replica, Throttle openings) {
-    Promise<Void> opened = Promise.promise();
-    return openings
-        .run(() -> calls.atMost(parts.electionTimeoutNanos(), reopen(replica).onComplete(opened)))
-        .compose(begun -> opened.future());
-  }
-
-  /** Skips a replica that was started, stopped or deleted while it waited. */
-  private Future<Void> reopen(Replica replica) {
-    return replicas.inTurn(
-        replica.groupId(),
-        () ->
-            parts.replicas().get(replica.groupId()) == replica
-                    && replica.view() == ReplicaView.STARTING
-                ? replicas.run(replica, false)
-                : Future.succeededFuture());
   }
 
   /** Closes all replicas; leaders transfer their leadership first. */

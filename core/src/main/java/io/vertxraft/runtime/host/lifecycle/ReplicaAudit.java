@@ -73,7 +73,7 @@ public final class ReplicaAudit {
   }
 
   private void sweep(Replica replica) {
-    if (replica.view().leaderId() != null) {
+    if (replica.view().leaderId() != null || replica.isDormant()) {
       replica.doubts(0);
       return;
     }

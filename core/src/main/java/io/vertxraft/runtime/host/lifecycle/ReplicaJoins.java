@@ -17,6 +17,7 @@ import io.vertxraft.runtime.host.replica.LifecycleErrors;
 import io.vertxraft.runtime.host.replica.LocalReplicas;
 import io.vertxraft.runtime.host.replica.Replica;
 import io.vertxraft.runtime.host.replica.ReplicaRecord;
+import io.vertxraft.runtime.host.replica.ReplicaTable;
 import io.vertxraft.runtime.identity.MemberIdentity;
 import java.util.HashSet;
 import java.util.List;
@@ -73,6 +74,7 @@ final class ReplicaJoins {
   void unknownGroup(String from, String groupId, Origin origin, Message message) {
     long identity = origin.groupId();
     Replica replica = parts.replicas().get(groupId);
+    parts.replicas().need(groupId, ReplicaTable.Need.PEER);
     if (identity == 0) {
       return;
     }

@@ -195,6 +195,7 @@ public final class Inventory {
   }
 
   private Holding holding(String groupId, long identity) {
+    parts.replicas().need(groupId, ReplicaTable.Need.PEER);
     List<Tombstone> tombstones = parts.replicas().tombstones(groupId);
     List<Long> destroyed = new ArrayList<>();
     List<Long> moved = new ArrayList<>();

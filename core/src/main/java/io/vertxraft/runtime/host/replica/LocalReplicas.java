@@ -221,7 +221,7 @@ public final class LocalReplicas {
                 record.stage() == ReplicaRecord.Stage.ADOPTED
                     ? shared
                     : new ReplicaStorage(shared, record),
-                fate(groupId, record),
+                fate(replica),
                 replica::view);
     runs.put(groupId, new Run(node, options));
     replica.view(replica.view().ended(NodeState.STARTING, null));
@@ -229,7 +229,8 @@ public final class LocalReplicas {
     return node;
   }
 
-  private ReplicaFate fate(String groupId, ReplicaRecord record) {
+  private ReplicaFate fate(Replica replica) {
+    String groupId = replica.groupId();
     return new ReplicaFate() {
       @Override
       public void destroyed(long identity) {
@@ -244,9 +245,28 @@ public final class LocalReplicas {
       /** Hosts bootstrap nothing, and the claimant may be the old leader of a destroyed group. */
       @Override
       public boolean canBeClaimed() {
-        return record.stage() == ReplicaRecord.Stage.ADOPTED;
+        return replica.record().stage() == ReplicaRecord.Stage.ADOPTED;
+      }
+
+      @Override
+      public void hasTimers() {
+        parts.scheduler().execute(() -> inTurn(groupId, () -> storeTimerHint(replica)));
       }
     };
+  }
+
+  /** The empty record of an adopted replica cannot hold the hint. */
+  private Future<Void> storeTimerHint(Replica replica) {
+    ReplicaRecord record = replica.record().withTimers();
+    return replica.record().hasTimers()
+            || record.stage() == ReplicaRecord.Stage.ADOPTED
+            || table.get(replica.groupId()) != replica
+            || parts.catalog().room().low()
+        ? Future.succeededFuture()
+        : parts
+            .catalog()
+            .update(replica.groupId(), record.encode())
+            .onSuccess(stored -> replica.record(record));
   }
 
   private StateMachine newStateMachine(String groupId) {

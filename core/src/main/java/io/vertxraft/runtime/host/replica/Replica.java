@@ -17,6 +17,8 @@ public final class Replica {
   private volatile NodeRuntime node;
   private volatile ReplicaView view = ReplicaView.STARTING;
 
+  private volatile boolean isDormant;
+
   /** The replica's standing when its last node was closed. */
   private ReplicaControl.Standing lastStanding = ReplicaControl.Standing.NONE;
 
@@ -87,7 +89,17 @@ public final class Replica {
 
   public void view(ReplicaView newView) {
     view = newView;
+    isDormant = false;
     table.changed(groupId);
+  }
+
+  /** Returns whether the replica has been neither opened nor stopped since the host started. */
+  public boolean isDormant() {
+    return isDormant;
+  }
+
+  public void markDormant() {
+    isDormant = true;
   }
 
   ReplicaControl.Standing lastStanding() {

@@ -25,6 +25,7 @@ import java.util.List;
  *     without one the coordinator's process
  * @param restoredOn the initial voters of a restored replica, whose addresses a restore does not
  *     know
+ * @param hasTimers whether the group has ever waited for a log time, so that it opens early
  */
 public record ReplicaRecord(
     Stage stage,
@@ -33,12 +34,16 @@ public record ReplicaRecord(
     long admission,
     List<Member> members,
     long coordinatorEpoch,
-    List<String> restoredOn) {
+    List<String> restoredOn,
+    boolean hasTimers) {
   /** The record of a replica that a plain node has written, which the catalogue holds as empty. */
   static final ReplicaRecord ADOPTED =
-      new ReplicaRecord(Stage.ADOPTED, GroupCharter.ADOPTED, 0, 0, List.of(), 0, List.of());
+      new ReplicaRecord(Stage.ADOPTED, GroupCharter.ADOPTED, 0, 0, List.of(), 0, List.of(), false);
 
   private static final int VERSION = 1;
+
+  /** An optional hint, which earlier releases ignore. */
+  private static final String TIMERS = "timers";
 
   /** The origin of a replica. The names are part of the format. */
   public enum Stage {
@@ -64,12 +69,14 @@ public record ReplicaRecord(
 
   private static ReplicaRecord ofFounder(Stage stage, GroupCharter charter, long epoch) {
     List<Member> members = charter.founders().stream().map(GroupCharter::node).toList();
-    return new ReplicaRecord(stage, charter, charter.identity(), 1, members, epoch, List.of());
+    return new ReplicaRecord(
+        stage, charter, charter.identity(), 1, members, epoch, List.of(), false);
   }
 
   public static ReplicaRecord joiner(
       GroupCharter charter, long identity, long admission, List<Member> members) {
-    return new ReplicaRecord(Stage.JOINER, charter, identity, admission, members, 0, List.of());
+    return new ReplicaRecord(
+        Stage.JOINER, charter, identity, admission, members, 0, List.of(), false);
   }
 
   /**
@@ -81,11 +88,18 @@ public record ReplicaRecord(
     if (stored.record().length == 0) {
       return ADOPTED;
     }
-    ReplicaRecord record = fromJson(new JsonObject(Buffer.buffer(stored.record())));
+    JsonObject json = new JsonObject(Buffer.buffer(stored.record()));
+    ReplicaRecord record = fromJson(json);
     // The coordinator writes its record before it knows the incarnation that the write draws.
-    return record.stage == Stage.FOUNDER && record.charter.coordinator().equals(nodeId)
-        ? founder(record.charter.with(nodeId, stored.incarnation()))
-        : record;
+    if (record.stage == Stage.FOUNDER && record.charter.coordinator().equals(nodeId)) {
+      record = founder(record.charter.with(nodeId, stored.incarnation()));
+    }
+    return json.getBoolean(TIMERS, false) ? record.withTimers() : record;
+  }
+
+  ReplicaRecord withTimers() {
+    return new ReplicaRecord(
+        stage, charter, identity, admission, members, coordinatorEpoch, restoredOn, true);
   }
 
   public static ReplicaRecord fromJson(JsonObject json) {
@@ -94,7 +108,14 @@ public record ReplicaRecord(
     GroupCharter charter = GroupCharter.fromJson(json.getJsonObject("charter"));
     if (stage == Stage.RESTORED) {
       return new ReplicaRecord(
-          stage, charter, 0, 1, List.of(), 0, JsonLists.strings(json.getJsonArray("restoredOn")));
+          stage,
+          charter,
+          0,
+          1,
+          List.of(),
+          0,
+          JsonLists.strings(json.getJsonArray("restoredOn")),
+          false);
     }
     if (stage != Stage.JOINER) {
       return ofFounder(stage, charter, json.getLong("coordinatorEpoch", 0L));
@@ -137,7 +158,7 @@ public record ReplicaRecord(
   }
 
   byte[] encode() {
-    return toJson().toBuffer().getBytes();
+    return (hasTimers ? toJson().put(TIMERS, true) : toJson()).toBuffer().getBytes();
   }
 
   /**

@@ -8,6 +8,7 @@ import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -15,6 +16,14 @@ import java.util.function.Consumer;
  * thread.
  */
 public final class ReplicaTable {
+  /** The reason to open a dormant replica ahead of the others. */
+  public enum Need {
+    /** A caller waits for the group. */
+    CALL,
+    /** Another node has sent a message or asked about the group. */
+    PEER
+  }
+
   private final NavigableMap<String, Replica> replicas = new ConcurrentSkipListMap<>();
 
   /** The tombstones of each group id, oldest first. */
@@ -26,6 +35,20 @@ public final class ReplicaTable {
   private volatile Replica registry;
 
   private Consumer<String> changes = groupId -> {};
+  private BiConsumer<Replica, Need> needs = (replica, need) -> {};
+
+  /** Sets the listener that opens dormant replicas. */
+  public void onNeed(BiConsumer<Replica, Need> listener) {
+    needs = listener;
+  }
+
+  /** Opens a group's replica early if it is dormant. Called on the host's context. */
+  public void need(String groupId, Need need) {
+    Replica replica = get(groupId);
+    if (replica != null && replica.isDormant()) {
+      needs.accept(replica, need);
+    }
+  }
 
   /** Sets the listener for the application's replicas that are added, removed or get a new view. */
   public void onChange(Consumer<String> listener) {

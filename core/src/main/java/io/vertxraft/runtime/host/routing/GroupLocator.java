@@ -11,6 +11,7 @@ import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.host.replica.HostAccess;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.Replica;
+import io.vertxraft.runtime.host.replica.ReplicaTable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -120,6 +121,7 @@ final class GroupLocator {
 
   /** Returns this host's answer to a lookup; see {@link GroupLookup}. */
   private JsonObject describe(String groupId, long identity) {
+    parts.replicas().need(groupId, ReplicaTable.Need.CALL);
     JsonObject answer =
         new JsonObject().put("destroyed", parts.replicas().isDestroyed(groupId, identity));
     Replica replica = parts.replicas().get(groupId);

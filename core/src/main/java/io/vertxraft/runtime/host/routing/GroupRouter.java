@@ -15,6 +15,7 @@ import io.vertxraft.runtime.host.liveness.PeerHost;
 import io.vertxraft.runtime.host.replica.HostAccess;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.Replica;
+import io.vertxraft.runtime.host.replica.ReplicaTable;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
 import io.vertxraft.spi.HostChannel;
@@ -133,6 +134,7 @@ public final class GroupRouter {
   }
 
   private Future<ClientReply> route(String groupId, ClientRequest request, ClientReply local) {
+    parts.replicas().need(groupId, ReplicaTable.Need.CALL);
     return locator
         .locate(groupId, request.group())
         .compose(
@@ -174,6 +176,7 @@ public final class GroupRouter {
     if (node != null) {
       return node.serve(request);
     }
+    parts.replicas().need(groupId, ReplicaTable.Need.CALL);
     Replica replica = parts.replicas().get(groupId);
     String text = format("%s has no running replica of group '%s'", parts.nodeId(), groupId);
     boolean isHeld =
