@@ -69,7 +69,7 @@ final class Deletions {
     Runnable task =
         () -> {
           try {
-            GroupEraser.deleteFiles(files, storage.home(), record);
+            GroupEraser.deleteFiles(files, storage.events(), storage.home(), record);
             deleteRecords(new GroupEraser(record));
           } catch (IOException | RuntimeException | Error e) {
             end(record, StorageErrors.of(storage.home(), "Deleting a group", e));

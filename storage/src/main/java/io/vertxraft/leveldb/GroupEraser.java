@@ -39,14 +39,15 @@ final class GroupEraser {
   }
 
   /** Deletes the snapshots and events of a replica. Blocks. */
-  static void deleteFiles(FileCalls files, Path home, ReplicaRecord record) throws IOException {
+  static void deleteFiles(FileCalls files, EventFiles events, Path home, ReplicaRecord record)
+      throws IOException {
     Path snapshots = new SnapshotPaths(home, record.groupId()).group();
     FileTrees.delete(files, snapshots);
     if (files.kind(snapshots.getParent()) != FileCalls.Kind.NOTHING) {
       // The next replica of the group uses the same path, and must not find these snapshots.
       files.sync(snapshots.getParent());
     }
-    EventFiles.delete(home, record.number());
+    events.delete(record.number());
   }
 
   /**

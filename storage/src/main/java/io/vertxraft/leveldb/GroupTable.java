@@ -6,6 +6,7 @@ import io.vertxraft.leveldb.impl.directory.Catalog;
 import io.vertxraft.leveldb.impl.directory.DataDirectory;
 import io.vertxraft.leveldb.impl.directory.DiskFiles;
 import io.vertxraft.leveldb.impl.directory.DiskSpaceGuard;
+import io.vertxraft.leveldb.impl.directory.EventFiles;
 import io.vertxraft.leveldb.impl.directory.GroupNumbers;
 import io.vertxraft.leveldb.impl.directory.IdentityFile;
 import io.vertxraft.leveldb.impl.directory.ReplicaRecord;
@@ -73,7 +74,7 @@ final class GroupTable {
   }
 
   /** Removes what a crash has left of unfinished creations and discards. Call once, first. */
-  void start() throws IOException {
+  void start(EventFiles events) throws IOException {
     for (GroupState group : List.copyOf(groups.values())) {
       if (catalog.listsGroups() && catalog.get(group.number) == null) {
         groups.remove(group.groupId);
@@ -82,7 +83,7 @@ final class GroupTable {
     }
     for (ReplicaRecord record : List.copyOf(catalog.records())) {
       if (record.state() == State.DISCARDED) {
-        GroupEraser.deleteFiles(new DiskFiles(), directory.home(), record);
+        GroupEraser.deleteFiles(new DiskFiles(), events, directory.home(), record);
         erase(record);
       } else if (record.state() == State.BURIED) {
         spellingsOf(record.groupId()).add(record.groupId());
@@ -94,6 +95,7 @@ final class GroupTable {
       written(group);
     }
     flush();
+    events.retain(groups.values().stream().map(group -> group.number).toList());
   }
 
   private void erase(ReplicaRecord record) throws IOException {

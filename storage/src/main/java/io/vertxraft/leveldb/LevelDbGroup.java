@@ -5,7 +5,6 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertxraft.leveldb.impl.directory.DataDirectory;
-import io.vertxraft.leveldb.impl.directory.EventFiles;
 import io.vertxraft.leveldb.impl.directory.ReplicaRecord;
 import io.vertxraft.leveldb.impl.directory.ShortageException;
 import io.vertxraft.leveldb.impl.directory.StorageErrors;
@@ -73,7 +72,7 @@ final class LevelDbGroup implements GroupStorage, JournaledDatabase.Growing {
   private final ArrayList<TermRun> termRuns;
   private final ArrayDeque<WriteJob> removals = new ArrayDeque<>();
   private final GroupSnapshots snapshots;
-  private final EventFiles events;
+  private final EventStore events;
   private final Provenance provenance;
 
   /** Confined to the reader thread, because a codec is not thread-safe. */
@@ -121,7 +120,7 @@ final class LevelDbGroup implements GroupStorage, JournaledDatabase.Growing {
     this.context = context;
     this.recovered = recovered;
     this.snapshots = snapshots;
-    this.events = new EventFiles(storage.home(), state.number, context, () -> storage.room().low());
+    this.events = storage.events().of(state.number, context);
     this.codec = new EntryCodec(groupId);
     this.queued = meta;
     this.readableLast = queued.last();

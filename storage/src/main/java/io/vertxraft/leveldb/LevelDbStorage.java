@@ -8,6 +8,7 @@ import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.context.SharedResource;
 import io.vertxraft.leveldb.impl.directory.DiskFiles;
 import io.vertxraft.leveldb.impl.directory.DiskSpaceGuard;
+import io.vertxraft.leveldb.impl.directory.EventFiles;
 import io.vertxraft.leveldb.impl.directory.FileCalls;
 import io.vertxraft.leveldb.impl.directory.FreeSpace;
 import io.vertxraft.leveldb.impl.directory.SafeLog;
@@ -73,6 +74,7 @@ public final class LevelDbStorage implements RaftStorage {
   private final Promise<Void> released = Promise.promise();
   private final SharedResource ownership;
   private final Deletions deletions;
+  private final EventFiles events;
   private volatile boolean closing;
 
   private volatile Room room = Room.UNLIMITED;
@@ -93,6 +95,7 @@ public final class LevelDbStorage implements RaftStorage {
     this.reader = Threads.single("raft-log-reader " + home);
     this.compactor = Threads.single("raft-log-compactor " + home);
     this.snapshotThread = new SnapshotThread("raft-snapshots " + home);
+    this.events = new EventFiles(home, () -> room.low());
     this.deletions = new Deletions(this, snapshotFiles);
     this.ownership =
         SharedResource.ofCaller(() -> !openGroups.isEmpty(), this::beginClose, released.future());
@@ -169,7 +172,7 @@ public final class LevelDbStorage implements RaftStorage {
   /** Opens the directory unless it is open, and checks its owner. Runs on the writer thread. */
   private void openDirectory(String clusterId, String nodeId) {
     if (opened == null) {
-      opened = OpenStorage.open(home, options, freeSpace, clusterId, nodeId, () -> closing);
+      opened = OpenStorage.open(home, options, freeSpace, events, clusterId, nodeId, () -> closing);
       durableFormat = opened.directory().formatVersion();
       opened.checkDiskSpace();
       room = opened.room();
@@ -207,6 +210,10 @@ public final class LevelDbStorage implements RaftStorage {
 
   Deletions deletions() {
     return deletions;
+  }
+
+  EventFiles events() {
+    return events;
   }
 
   boolean isOpen(String groupId) {
@@ -494,6 +501,7 @@ public final class LevelDbStorage implements RaftStorage {
     compactor.shutdown();
     Threads.awaitEnd(reader);
     Threads.awaitEnd(compactor);
+    events.close();
     try {
       if (opened != null) {
         opened.close();

@@ -4,6 +4,7 @@ import io.vertxraft.leveldb.impl.directory.Closer;
 import io.vertxraft.leveldb.impl.directory.DataDirectory;
 import io.vertxraft.leveldb.impl.directory.DiskFiles;
 import io.vertxraft.leveldb.impl.directory.DiskSpaceGuard;
+import io.vertxraft.leveldb.impl.directory.EventFiles;
 import io.vertxraft.leveldb.impl.directory.FreeSpace;
 import io.vertxraft.leveldb.impl.directory.SafeLog;
 import io.vertxraft.leveldb.impl.directory.ShortageException;
@@ -63,6 +64,7 @@ final class OpenStorage implements AutoCloseable {
       Path home,
       LevelDbOptions options,
       FreeSpace freeSpace,
+      EventFiles events,
       String clusterId,
       String nodeId,
       BooleanSupplier cancelled) {
@@ -87,7 +89,7 @@ final class OpenStorage implements AutoCloseable {
         }
       }
       OpenStorage storage = new OpenStorage(directory, opened, room);
-      storage.groups.start();
+      storage.groups.start(events);
       return storage;
     } catch (Throwable e) {
       closer.close();

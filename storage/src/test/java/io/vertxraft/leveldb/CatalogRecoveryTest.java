@@ -111,7 +111,7 @@ class CatalogRecoveryTest {
         .containsExactly(
             new StorageOwner.Group(
                 "kept", "000000000000004d", List.of("n1", "n2"), plain.incarnation()));
-    assertThat(stages.resolve("buried/events/1048578.a")).exists();
+    assertThat(stages.resolve("buried/events/history")).isNotEmptyFile();
     assertThat(buried.tombstones()).singleElement().matches(tombstone -> !tombstone.deleted());
     assertThat(stages.resolve("buried/incarnation.json")).content().doesNotContain("kept");
   }
@@ -184,7 +184,6 @@ class CatalogRecoveryTest {
       assertFails(Kind.WRONG_OWNER, "was destroyed or moved", () -> host.open("g"));
       await(host.catalog().delete("g"));
       assertThat(home.resolve("snapshots/g")).doesNotExist();
-      assertThat(home.resolve("events")).isDirectoryNotContaining("glob:**/1048578.*");
       host.create("g");
     }
     try (TestHost host = TestHost.start(home)) {

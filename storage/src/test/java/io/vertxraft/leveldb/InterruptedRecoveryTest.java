@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertxraft.leveldb.impl.directory.DataDirectory;
+import io.vertxraft.leveldb.impl.directory.EventFiles;
 import io.vertxraft.leveldb.impl.directory.FreeSpace;
 import io.vertxraft.leveldb.impl.engine.LevelDbLogReader;
 import io.vertxraft.leveldb.impl.log.Database;
@@ -214,7 +215,13 @@ class InterruptedRecoveryTest {
     assertThatThrownBy(
             () ->
                 OpenStorage.open(
-                    killed, options(killed), FreeSpace.ofFileSystem(), "c", "n1", () -> true))
+                    killed,
+                    options(killed),
+                    FreeSpace.ofFileSystem(),
+                    new EventFiles(killed, () -> false),
+                    "c",
+                    "n1",
+                    () -> true))
         .isInstanceOf(StorageException.class)
         .hasMessageContaining("closed");
     JournalReader reader = JournalReader.read(journal(killed));

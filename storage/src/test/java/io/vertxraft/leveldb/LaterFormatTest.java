@@ -71,7 +71,8 @@ class LaterFormatTest {
     MANIFEST("manifest has format version 9", LaterFormatTest::manifestVersion),
     MANIFEST_OF_DOWNLOAD("manifest has format version 9", LaterFormatTest::download),
     MEMBERSHIP_IN_MANIFEST("membership record has format 9", LaterFormatTest::membership),
-    EVENTS("1.a' has format version 9", (home, intact) -> events(home, "1.a", intact)),
+    EVENTS("history' has format version 9", LaterFormatTest::history),
+    EVENTS_OF_GROUP("1.a' has format version 9", LaterFormatTest::eventsOfGroup),
     LAST_ALIVE("1.mark' has format version 9", (home, intact) -> events(home, "1.mark", intact)),
     SHARED_LAST_ALIVE("marks' has format version 9", LaterFormatTest::marks);
 
@@ -307,6 +308,17 @@ class LaterFormatTest {
     String sha256 = HexFormat.of().formatHex(Digests.sha256().digest(json.getBytes(UTF_8)));
     Files.writeString(
         file, "vertx-raft-snapshot " + version + " " + sha256 + "\n" + json + (intact ? "" : " "));
+  }
+
+  private static void history(Path home, boolean intact) throws IOException {
+    edit(
+        home.resolve("events/history"),
+        bytes -> seal(bytes.put(3, LATER), 4, bytes.getInt(4), intact));
+  }
+
+  private static void eventsOfGroup(Path home, boolean intact) throws IOException {
+    Files.copy(home.resolve("events/1.mark"), home.resolve("events/1.a"));
+    events(home, "1.a", intact);
   }
 
   private static void events(Path home, String name, boolean intact) throws IOException {

@@ -66,8 +66,10 @@ class ManyGroupsTest {
     assertThat(StorageOwner.of(home).groups())
         .hasSize(GROUPS)
         .allMatch(group -> group.voters().contains(group.groupId().replace('g', 'm')));
-    assertThat(home.resolve("events").toFile().list((in, name) -> name.endsWith(".mark")))
-        .hasSize(16);
+    assertThat(home.resolve("events").toFile().list())
+        .hasSize(18)
+        .filteredOn(name -> !name.endsWith(".mark"))
+        .containsExactlyInAnyOrder("history", "marks");
     try (TestHost host = TestHost.start(home)) {
       List<GroupStorage> groups = openAll(host);
       for (int i = 0; i < GROUPS; i++) {

@@ -4,7 +4,6 @@ import io.vertxraft.protocol.UnknownFormatException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
@@ -17,7 +16,7 @@ import java.util.Arrays;
  *   64 bytes per slot: u8 version (1), u32 group number, u32 CRC32C of the mark, u8 length, mark
  * </pre>
  */
-final class MarkFile {
+final class MarkFile implements AutoCloseable {
   static final String NAME = "marks";
   private static final int OWN_FILES = 16;
   private static final byte VERSION = 1;
@@ -25,10 +24,24 @@ final class MarkFile {
   private static final int CRC_AT = 5;
   private static final int HEADER_BYTES = 10;
 
-  private MarkFile() {}
+  private final Path file;
+  private FileChannel channel;
+
+  MarkFile(Path directory) {
+    this.file = directory.resolve(NAME);
+  }
+
+  private FileChannel channel() throws IOException {
+    if (channel == null) {
+      channel =
+          FileChannel.open(
+              file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+    }
+    return channel;
+  }
 
   /** Replaces the mark of a group. Returns false if it belongs in a file of its own. */
-  static boolean write(Path directory, int group, byte[] mark) throws IOException {
+  boolean write(int group, byte[] mark) throws IOException {
     if (group <= OWN_FILES) {
       return false;
     }
@@ -38,24 +51,17 @@ final class MarkFile {
       slot.put(VERSION).putInt(group).putInt(EventFiles.checksum(mark));
       slot.put((byte) mark.length).put(mark);
     }
-    try (FileChannel channel =
-        FileChannel.open(
-            directory.resolve(NAME), StandardOpenOption.WRITE, StandardOpenOption.CREATE)) {
-      DataDirectory.write(channel, slot.array(), position(group));
-    }
+    DataDirectory.write(channel(), slot.array(), position(group));
     return fits;
   }
 
   /** Returns the mark of a group, or null if this file has none. */
-  static byte[] read(Path directory, int group) throws IOException {
-    Path file = directory.resolve(NAME);
-    if (group <= OWN_FILES || !Files.exists(file)) {
+  byte[] read(int group) throws IOException {
+    if (group <= OWN_FILES) {
       return null;
     }
     ByteBuffer slot = ByteBuffer.allocate(SLOT_BYTES);
-    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-      channel.read(slot, position(group));
-    }
+    channel().read(slot, position(group));
     slot.clear();
     return slot.get(0) == VERSION && slot.getInt(1) == group ? mark(slot) : null;
   }
@@ -81,5 +87,12 @@ final class MarkFile {
 
   private static long position(int group) {
     return (GroupNumbers.slot(group) - 1L) * SLOT_BYTES;
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (channel != null) {
+      channel.close();
+    }
   }
 }

@@ -42,7 +42,9 @@ class CatalogFilesTest {
     CatalogFiles files = new CatalogFiles(home);
     files.rewrite(RECORDS.subList(0, 3), HOST);
     files.append(RECORDS.subList(3, 5), null);
-    MarkFile.write(home, 17, HOST);
+    try (MarkFile marks = new MarkFile(home)) {
+      marks.write(17, HOST);
+    }
   }
 
   private void assertComplete(CatalogFiles files) throws IOException {
@@ -58,8 +60,10 @@ class CatalogFilesTest {
     assertThat(home.resolve("catalog.copy")).hasBinaryContent(golden("catalog-1.bin"));
     assertThat(home.resolve("marks")).hasBinaryContent(golden("marks-1.bin"));
     assertComplete(new CatalogFiles(home));
-    assertThat(MarkFile.read(home, 17)).isEqualTo(HOST);
-    assertThat(MarkFile.read(home, 17 + GroupNumbers.GENERATION)).isNull();
+    try (MarkFile marks = new MarkFile(home)) {
+      assertThat(marks.read(17)).isEqualTo(HOST);
+      assertThat(marks.read(17 + GroupNumbers.GENERATION)).isNull();
+    }
   }
 
   @Test

@@ -195,6 +195,8 @@ public final class Shards {
                               && one.getInteger("replicas") == 0);
           List<String> files = new ArrayList<>(names(node.data().resolve("snapshots")));
           files.addAll(names(node.data().resolve("events")));
+          // All groups share these files.
+          files.removeAll(List.of("history", "marks"));
           return hasNone && files.isEmpty() ? null : node + " still has replicas or " + files;
         });
   }
