@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -57,6 +58,7 @@ public final class Watermark implements AutoCloseable {
   private static final int MARK_MAGIC = 0x524d4b01;
   private static final int SECTOR_BYTES = 512;
   private static final int SECTORS_PER_GROUP = 4;
+  private static final int SLOTS_PER_READ = 64;
   private static final int BLOCK_BYTES = 4096;
   private static final int NUMBER_AT = 4;
   private static final int CRC_AT = 508;
@@ -121,11 +123,15 @@ public final class Watermark implements AutoCloseable {
     Map<Integer, WatermarkEntry> entries = new TreeMap<>();
     long sectors = (channel.size() + SECTOR_BYTES - 1) / SECTOR_BYTES;
     int groups = (int) ((sectors + SECTORS_PER_GROUP - 1) / SECTORS_PER_GROUP);
+    ByteBuffer chunk = ByteBuffer.allocate(SLOTS_PER_READ * SECTORS_PER_GROUP * SECTOR_BYTES);
     for (int slot = 1; slot <= groups; slot++) {
+      if ((slot - 1) % SLOTS_PER_READ == 0) {
+        fill(chunk.clear(), position(slot, 0));
+      }
       ByteBuffer[] found = new ByteBuffer[SECTORS_PER_GROUP];
       int group = 0;
       for (int i = 0; i < found.length; i++) {
-        found[i] = sector(slot, i, i < 2 ? PROMISE_MAGIC : MARK_MAGIC);
+        found[i] = sector(chunk, slot, i, i < 2 ? PROMISE_MAGIC : MARK_MAGIC);
         group = found[i] == null ? group : Math.max(group, found[i].getInt(NUMBER_AT));
       }
       Promise promise = null;
@@ -155,14 +161,21 @@ public final class Watermark implements AutoCloseable {
     return sector != null && sector.getInt(NUMBER_AT) == group ? sector : null;
   }
 
-  /** Returns a sector, or null if it is invalid. */
-  private ByteBuffer sector(int slot, int sector, int magic) throws IOException {
-    ByteBuffer bytes = ByteBuffer.allocate(SECTOR_BYTES);
-    long at = position(slot, sector);
-    while (bytes.hasRemaining() && channel.read(bytes, at + bytes.position()) >= 0) {
+  private void fill(ByteBuffer chunk, long at) throws IOException {
+    while (chunk.hasRemaining() && channel.read(chunk, at + chunk.position()) >= 0) {
       // A read may return fewer bytes than requested.
     }
-    if (bytes.hasRemaining() || bytes.getInt(CRC_AT) != Digests.crc32c(bytes.array(), 0, CRC_AT)) {
+    chunk.flip();
+  }
+
+  /** Returns a sector of the chunk that holds its slot, or null if it is invalid. */
+  private static ByteBuffer sector(ByteBuffer chunk, int slot, int sector, int magic) {
+    int at = (int) (position(slot, sector) % chunk.capacity());
+    if (at + SECTOR_BYTES > chunk.limit()) {
+      return null;
+    }
+    ByteBuffer bytes = ByteBuffer.wrap(Arrays.copyOfRange(chunk.array(), at, at + SECTOR_BYTES));
+    if (bytes.getInt(CRC_AT) != Digests.crc32c(bytes.array(), 0, CRC_AT)) {
       return null;
     }
     Magic.requireNotLater("a sector of the watermark", bytes.getInt(0), magic);
