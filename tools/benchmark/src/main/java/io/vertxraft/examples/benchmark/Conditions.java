@@ -41,18 +41,23 @@ final class Conditions {
         plan.rounds()
             + " rounds, "
             + plan.seconds()
-            + " s each after "
+            + " s each after at most "
             + plan.warmUpSeconds()
             + " s of warm-up, "
             + (plan.fresh()
                 ? "fresh clusters in each round"
                 : "one fresh cluster per library for all rounds, idle while the others are measured")
             + "; election timeout 1 s, all on loopback, all synced; no snapshots and no delay unless a title states them");
-    if (plan.measures().contains(Measure.STEADY)) {
+    if (plan.snapshots().enabled()) {
       conditions.add(
-          "with snapshots: "
-              + plan.steadySeconds()
-              + " s each; SOFAJRaft's state machine requests them, and jgroups-raft has the equivalent max_log_size");
+          "with snapshots: SOFAJRaft's state machine requests them, and jgroups-raft has the equivalent max_log_size;"
+              + " MicroRaft and etcd keep their own intervals, and Apache Ratis takes none");
+    }
+    if (plan.measures().contains(Measure.STEADY)) {
+      conditions.add("steady: " + plan.steadySeconds() + " s each");
+    }
+    if (!plan.earlierJars().isEmpty()) {
+      conditions.add("the earlier jars: " + plan.earlierJars());
     }
     if (plan.measures().contains(Measure.DELAY)) {
       conditions.add(

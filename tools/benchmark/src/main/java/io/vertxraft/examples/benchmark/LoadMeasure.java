@@ -22,22 +22,13 @@ final class LoadMeasure {
 
   private final Run run;
   private final List<Scenario> scenarios;
-  private final boolean idles;
+  private final Measure measure;
 
   /** All scenarios are of the same shape, payload and number of groups, synced or not. */
-  LoadMeasure(Run run, List<Scenario> scenarios) {
-    this(run, scenarios, false);
-  }
-
-  /**
-   * All scenarios are of the same shape, payload and number of groups, synced or not.
-   *
-   * @param idles whether to measure what clusters use without any load, too
-   */
-  LoadMeasure(Run run, List<Scenario> scenarios, boolean idles) {
+  LoadMeasure(Run run, List<Scenario> scenarios, Measure measure) {
     this.run = run;
     this.scenarios = scenarios;
-    this.idles = idles;
+    this.measure = measure;
   }
 
   void measure() throws IOException, InterruptedException {
@@ -77,7 +68,7 @@ final class LoadMeasure {
           }
         }
       }
-      if (idles) {
+      if (measure == Measure.GROUPS) {
         for (Library library : List.copyOf(clusters.keySet())) {
           idle(library, clusters);
         }
@@ -87,14 +78,14 @@ final class LoadMeasure {
     }
   }
 
-  private static boolean can(Library library, Scenario scenario) {
+  private boolean can(Library library, Scenario scenario) {
     boolean operation =
         switch (scenario.operation()) {
           case WRITE -> true;
           case READ_INDEX -> library.can(ReadKind.READ_INDEX);
           case LEASE -> library.can(ReadKind.LEASE);
         };
-    boolean plain = scenario.roundTripMillis() == 0 && !scenario.snapshots().enabled();
+    boolean plain = scenario.roundTripMillis() == 0 && measure != Measure.STEADY;
     return operation
         && (plain || library.canSnapshotAndProxy())
         && (scenario.synced() || library.canSkipSync())
@@ -116,7 +107,8 @@ final class LoadMeasure {
                   first.groups(),
                   first.synced(),
                   first.roundTripMillis(),
-                  first.snapshots()));
+                  first.snapshots(),
+                  run.plan().earlierJars()));
       clusters.put(library, cluster);
       run.warmUp(cluster, first.payloadBytes(), first.groups());
     } catch (MemberFailure failure) {
@@ -131,7 +123,7 @@ final class LoadMeasure {
       int round,
       boolean counted)
       throws InterruptedException {
-    boolean steady = counted && scenario.snapshots().enabled();
+    boolean steady = counted && measure == Measure.STEADY;
     LoadPlan load =
         new LoadPlan(
             scenario.operation(),
@@ -189,7 +181,7 @@ final class LoadMeasure {
   private static String line(Sample sample) {
     return String.format(
         Locale.ROOT,
-        "%s, %s: %s %,.0f/s, p50 %.2f ms, p99 %.2f ms, CPU %.1f us each, %d failed%s",
+        "%s, %s: %s %,.0f/s, p50 %.2f ms, p99 %.2f ms, CPU %.1f us each, JIT %.0f %%, %d failed%s",
         sample.scenario().title(),
         sample.scenario().load(),
         sample.library(),
@@ -197,6 +189,7 @@ final class LoadMeasure {
         sample.p50Micros() / 1e3,
         sample.p99Micros() / 1e3,
         sample.cpuMicros(),
+        sample.compilerPercent(),
         sample.failed(),
         sample.failure().isEmpty() ? "" : " (" + sample.failure() + ")");
   }

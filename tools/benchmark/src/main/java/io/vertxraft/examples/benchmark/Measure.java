@@ -17,7 +17,7 @@ enum Measure {
   GROUPS,
   /** Commands without fsync. */
   NOFSYNC,
-  /** Commands for a longer time, with snapshots and log compaction. */
+  /** Commands for a longer time, over many snapshots. */
   STEADY,
   /** Commands with a delay between the members. */
   DELAY,

@@ -22,11 +22,11 @@ final class PeersBenchmark {
     for (Measure measure : plan.measures()) {
       switch (measure) {
         case COMMANDS -> commands();
-        case READS -> new LoadMeasure(run, plan.reads()).measure();
-        case LARGE -> new LoadMeasure(run, plan.large()).measure();
+        case READS -> new LoadMeasure(run, plan.reads(), measure).measure();
+        case LARGE -> new LoadMeasure(run, plan.large(), measure).measure();
         case GROUPS -> groups();
-        case NOFSYNC -> new LoadMeasure(run, plan.notSynced()).measure();
-        case STEADY -> new LoadMeasure(run, plan.steady()).measure();
+        case NOFSYNC -> new LoadMeasure(run, plan.notSynced(), measure).measure();
+        case STEADY -> new LoadMeasure(run, plan.steady(), measure).measure();
         case DELAY -> delay();
         case FAILOVER -> new FailOverMeasure(run).measure();
         case RESTART -> new RestartMeasure(run).measure();
@@ -39,20 +39,20 @@ final class PeersBenchmark {
 
   private void groups() throws IOException, InterruptedException {
     for (Scenario scenario : plan.severalGroups()) {
-      new LoadMeasure(run, List.of(scenario), true).measure();
+      new LoadMeasure(run, List.of(scenario), Measure.GROUPS).measure();
     }
   }
 
   private void delay() throws IOException, InterruptedException {
     for (int roundTripMillis : plan.roundTripsMillis()) {
-      new LoadMeasure(run, plan.delayed(roundTripMillis)).measure();
+      new LoadMeasure(run, plan.delayed(roundTripMillis), Measure.DELAY).measure();
     }
   }
 
   private void commands() throws IOException, InterruptedException {
     for (Shape shape : plan.shapes()) {
       for (int payloadBytes : plan.payloadBytes()) {
-        new LoadMeasure(run, plan.commands(shape, payloadBytes)).measure();
+        new LoadMeasure(run, plan.commands(shape, payloadBytes), Measure.COMMANDS).measure();
       }
     }
   }

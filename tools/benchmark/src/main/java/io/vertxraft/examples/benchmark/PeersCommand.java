@@ -1,5 +1,7 @@
 package io.vertxraft.examples.benchmark;
 
+import io.vertxraft.examples.benchmark.load.WarmUp;
+import io.vertxraft.examples.benchmark.member.EarlierBuild;
 import io.vertxraft.examples.benchmark.member.Shape;
 import io.vertxraft.examples.benchmark.peer.Library;
 import io.vertxraft.examples.benchmark.peer.SnapshotPlan;
@@ -42,6 +44,9 @@ final class PeersCommand implements Callable<Integer> {
       description = "Libraries to measure; the first is the baseline (${DEFAULT-VALUE}).")
   private List<String> peers;
 
+  @Option(names = "--earlier", paramLabel = "DIR", description = EarlierBuild.HELP)
+  private Path earlier;
+
   @Option(
       names = "--measures",
       split = ",",
@@ -54,7 +59,7 @@ final class PeersCommand implements Callable<Integer> {
         "large: commands of 1 MiB;",
         "groups: --groups in three processes, 512 in flight in total, and their idle cost;",
         "nofsync: commands without fsync;",
-        "steady: commands with snapshots and log compaction, second by second;",
+        "steady: commands for --steady-seconds;",
         "delay: commands with each of --round-trips between the members;",
         "failover: kill -9 of the leader to the next command, ten times or more;",
         "restart: three processes with 1,000,000 commands of 16 B;",
@@ -115,14 +120,14 @@ final class PeersCommand implements Callable<Integer> {
       names = "--snapshot-every",
       defaultValue = "100000",
       paramLabel = "COMMANDS",
-      description = "Commands between snapshots for the measure 'steady' (${DEFAULT-VALUE}).")
+      description = "Commands of a group between snapshots; 0 for none (${DEFAULT-VALUE}).")
   private int snapshotCommands;
 
   @Option(
       names = "--state",
       defaultValue = "4",
       paramLabel = "MIB",
-      description = "Size of a snapshot for the measure 'steady' (${DEFAULT-VALUE}).")
+      description = "Size of the snapshots of all groups together (${DEFAULT-VALUE}).")
   private int stateMib;
 
   @Option(
@@ -146,9 +151,9 @@ final class PeersCommand implements Callable<Integer> {
 
   @Option(
       names = "--warm-up",
-      defaultValue = "40",
+      defaultValue = "120",
       paramLabel = "SECONDS",
-      description = "Load on each fresh cluster before its first measurement (${DEFAULT-VALUE}).")
+      description = WarmUp.HELP)
   private int warmUpSeconds;
 
   @Option(
@@ -211,7 +216,14 @@ final class PeersCommand implements Callable<Integer> {
   }
 
   PeersPlan plan() {
-    List<Library> libraries = libraries();
+    List<Path> earlierJars;
+    List<Library> libraries;
+    try {
+      earlierJars = EarlierBuild.jars(earlier);
+      libraries = Library.withEarlier(libraries(), earlierJars);
+    } catch (IllegalArgumentException invalid) {
+      throw wrong(invalid.getMessage());
+    }
     List<Measure> chosen = new ArrayList<>();
     for (String measure : measures) {
       chosen.add(
@@ -226,7 +238,7 @@ final class PeersCommand implements Callable<Integer> {
     rates.forEach(rate -> within("--rates", rate, 0, 10_000_000));
     groups.forEach(count -> within("--groups", count, 1, 512));
     roundTrips.forEach(millis -> within("--round-trips", millis, 1, 200));
-    within("--snapshot-every", snapshotCommands, 1, 1_000_000_000);
+    within("--snapshot-every", snapshotCommands, 0, 1_000_000_000);
     within("--steady-seconds", steadySeconds, 1, 3_600);
     within("--rounds", rounds, 1, 1_000);
     within("--seconds", seconds, 1, 3_600);
@@ -248,7 +260,8 @@ final class PeersCommand implements Callable<Integer> {
         steadySeconds,
         quick ? QUICK_WARM_UP_SECONDS : warmUpSeconds,
         heapMib,
-        fresh);
+        fresh,
+        earlierJars);
   }
 
   /** Returns the selected libraries that are available, and reports the others. */

@@ -5,6 +5,7 @@ import io.vertxraft.examples.benchmark.member.Shape;
 import io.vertxraft.examples.benchmark.peer.Library;
 import io.vertxraft.examples.benchmark.peer.SnapshotPlan;
 import io.vertxraft.examples.benchmark.report.Scenario;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -29,7 +30,8 @@ record PeersPlan(
     int steadySeconds,
     int warmUpSeconds,
     int heapMib,
-    boolean fresh) {
+    boolean fresh,
+    List<Path> earlierJars) {
   /** The in-flight limit of an open loop. Further operations queue in the load generator. */
   private static final int OPEN_IN_FLIGHT_MAX = 16_384;
 
@@ -47,20 +49,28 @@ record PeersPlan(
     List<Scenario> scenarios = closed(Operation.WRITE, shape, true, payloadBytes, inFlight);
     int most = Math.min(OPEN_IN_FLIGHT_MAX, IN_FLIGHT_BYTES_MAX / payloadBytes);
     for (int rate : ratesPerSecond) {
-      scenarios.add(new Scenario(Operation.WRITE, shape, 1, true, payloadBytes, most, rate));
+      scenarios.add(
+          new Scenario(
+              Operation.WRITE,
+              shape,
+              1,
+              true,
+              payloadBytes,
+              most,
+              rate,
+              0,
+              snapshots.of(payloadBytes, 1)));
     }
     return scenarios;
   }
 
   List<Scenario> steady() {
-    return commands(Shape.B, snapshots.payloadBytes()).stream()
-        .map(scenario -> scenario.with(0, snapshots))
-        .toList();
+    return commands(Shape.B, payloadBytes.get(0));
   }
 
   List<Scenario> delayed(int roundTripMillis) {
     return commands(Shape.B, payloadBytes.get(0)).stream()
-        .map(scenario -> scenario.with(roundTripMillis, SnapshotPlan.NONE))
+        .map(scenario -> scenario.with(roundTripMillis, scenario.snapshots()))
         .toList();
   }
 
@@ -91,15 +101,19 @@ record PeersPlan(
                     true,
                     GROUPS_PAYLOAD_BYTES,
                     GROUPS_IN_FLIGHT,
-                    0))
+                    0,
+                    0,
+                    snapshots.of(GROUPS_PAYLOAD_BYTES, count)))
         .toList();
   }
 
-  private static List<Scenario> closed(
+  private List<Scenario> closed(
       Operation operation, Shape shape, boolean synced, int payloadBytes, List<Integer> inFlight) {
     List<Scenario> scenarios = new ArrayList<>();
+    SnapshotPlan plan =
+        operation == Operation.WRITE ? snapshots.of(payloadBytes, 1) : SnapshotPlan.NONE;
     for (int count : inFlight) {
-      scenarios.add(new Scenario(operation, shape, 1, synced, payloadBytes, count, 0));
+      scenarios.add(new Scenario(operation, shape, 1, synced, payloadBytes, count, 0, 0, plan));
     }
     return scenarios;
   }

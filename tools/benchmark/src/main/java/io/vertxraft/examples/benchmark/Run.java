@@ -1,11 +1,13 @@
 package io.vertxraft.examples.benchmark;
 
 import io.vertxraft.examples.benchmark.load.LoadPlan;
+import io.vertxraft.examples.benchmark.load.WarmUp;
 import io.vertxraft.examples.benchmark.member.Cluster;
 import io.vertxraft.examples.benchmark.member.Directories;
 import io.vertxraft.examples.benchmark.member.MemberFailure;
 import io.vertxraft.examples.benchmark.member.Shape;
 import io.vertxraft.examples.benchmark.peer.Library;
+import io.vertxraft.examples.benchmark.peer.SnapshotPlan;
 import io.vertxraft.examples.benchmark.report.Figure;
 import io.vertxraft.examples.benchmark.report.Report;
 import io.vertxraft.examples.benchmark.report.Sample;
@@ -57,16 +59,31 @@ final class Run {
 
   /** Returns the specification of one group in three processes, with fsync. */
   Cluster.Spec synced(Library library, Path directory) {
-    return new Cluster.Spec(library, Shape.B, directory, plan.jvmOptions(), 1, true);
+    return new Cluster.Spec(
+        library,
+        Shape.B,
+        directory,
+        plan.jvmOptions(),
+        1,
+        true,
+        0,
+        SnapshotPlan.NONE,
+        plan.earlierJars());
   }
 
   void warmUp(Cluster cluster, int payloadBytes, int groups) throws InterruptedException {
-    if (plan.warmUpSeconds() > 0) {
-      int inFlightInAll = Math.min(WARM_UP_IN_FLIGHT, WARM_UP_BYTES_MAX / payloadBytes);
-      int inFlight = Math.max(1, inFlightInAll / groups);
-      long millis = plan.warmUpSeconds() * 1_000L;
-      cluster.measure(new LoadPlan(LoadPlan.Operation.WRITE, payloadBytes, inFlight, 0, 0, millis));
-    }
+    int inFlightInAll = Math.min(WARM_UP_IN_FLIGHT, WARM_UP_BYTES_MAX / payloadBytes);
+    int inFlight = Math.max(1, inFlightInAll / groups);
+    int seconds =
+        WarmUp.run(
+            plan.warmUpSeconds(),
+            slice ->
+                cluster
+                    .measure(
+                        new LoadPlan(
+                            LoadPlan.Operation.WRITE, payloadBytes, inFlight, 0, 0, slice * 1_000L))
+                    .compilerPercent());
+    tell("warmed up for " + seconds + " s");
   }
 
   void add(Sample sample) {

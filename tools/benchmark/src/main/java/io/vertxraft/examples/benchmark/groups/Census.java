@@ -27,9 +27,9 @@ final class Census {
     }
   }
 
-  /** Returns the number of groups that have a leader. */
-  int led() {
-    return leaders.size();
+  /** Returns the groups that have a leader. */
+  Set<Integer> led() {
+    return leaders.keySet();
   }
 
   /** Returns the groups that a node leads. */

@@ -1,15 +1,20 @@
 package io.vertxraft.examples.benchmark.groups;
 
-import io.vertxraft.examples.benchmark.member.Directories;
+import io.vertxraft.examples.benchmark.load.WarmUp;
+import io.vertxraft.examples.benchmark.member.EarlierBuild;
 import io.vertxraft.examples.benchmark.member.MemberFailure;
 import io.vertxraft.examples.benchmark.peer.Library;
+import io.vertxraft.examples.benchmark.peer.SnapshotPlan;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -23,9 +28,15 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     description = {
       "Measures many Raft groups on three processes: the first start, idle cost, throughput,",
-      "a pause and a crash. Each library and number of groups gets a fresh cluster."
+      "a pause, a crash and a restart. Each library and number of groups gets a fresh cluster."
     })
 public final class GroupsCommand implements Callable<Integer> {
+  /** The size of the snapshots of all groups together. */
+  private static final int STATE_BYTES = 4 << 20;
+
+  private static final Set<Library> LIBRARIES =
+      Set.of(Library.OURS, Library.EARLIER, Library.JRAFT);
+
   @Option(
       names = "--peers",
       split = ",",
@@ -33,6 +44,26 @@ public final class GroupsCommand implements Callable<Integer> {
       paramLabel = "NAME",
       description = "Libraries to measure (${DEFAULT-VALUE}).")
   private List<String> peers;
+
+  @Option(names = "--earlier", paramLabel = "DIR", description = EarlierBuild.HELP)
+  private Path earlier;
+
+  @Option(
+      names = "--parts",
+      split = ",",
+      defaultValue = "idle,load,pause,crash,restart",
+      paramLabel = "NAME",
+      description = "What to measure after the first start, or none (${DEFAULT-VALUE}).")
+  private List<String> parts;
+
+  @Option(
+      names = "--recoveries",
+      defaultValue = "0",
+      paramLabel = "COUNT",
+      description =
+          "Trials in which the hosts must recover from a full collection, a pause, a kill and a"
+              + " restart of all, each within --limit (${DEFAULT-VALUE}).")
+  private int recoveries;
 
   @Option(
       names = "--groups",
@@ -87,10 +118,24 @@ public final class GroupsCommand implements Callable<Integer> {
   private int seconds;
 
   @Option(
+      names = "--rounds",
+      defaultValue = "3",
+      paramLabel = "COUNT",
+      description = "Throughput measurements of each cluster (${DEFAULT-VALUE}).")
+  private int rounds;
+
+  @Option(
+      names = "--snapshot-every",
+      defaultValue = "100000",
+      paramLabel = "COMMANDS",
+      description = "Commands of a group between snapshots; 0 for none (${DEFAULT-VALUE}).")
+  private int snapshotCommands;
+
+  @Option(
       names = "--warm-up",
-      defaultValue = "15",
+      defaultValue = "120",
       paramLabel = "SECONDS",
-      description = "Load before the throughput is measured (${DEFAULT-VALUE}).")
+      description = WarmUp.HELP)
   private int warmUpSeconds;
 
   @Option(
@@ -114,48 +159,106 @@ public final class GroupsCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
+  private boolean hasFailed;
+
+  /** A step of a run, which returns whether the run goes on. */
+  private interface Step {
+    boolean take(GroupsRun run) throws IOException, InterruptedException;
+  }
+
   @Override
   public Integer call() throws IOException, InterruptedException {
     GroupsPlan plan = plan();
     GroupsTable table = new GroupsTable();
-    boolean isComplete = true;
+    List<GroupsTable.Column> alternating = new ArrayList<>();
     for (int count : plan.groups()) {
       for (Library library : plan.peers()) {
-        if (plan.includes(library, count)) {
-          isComplete &= measure(plan, library, count, table.add(library, count));
+        if (!plan.includes(library, count)) {
+          continue;
+        }
+        // Idle groups of SOFAJRaft use so much CPU time that they would disturb other clusters.
+        if (plan.loads(count) && library != Library.JRAFT) {
+          alternating.add(table.add(library, count));
+        } else {
+          measure(plan, List.of(table.add(library, count)));
         }
       }
     }
+    measure(plan, alternating);
     PrintWriter out = spec.commandLine().getOut();
     out.print(table.markdown());
     out.flush();
-    return isComplete ? 0 : 1;
+    return hasFailed ? 1 : 0;
   }
 
-  /** Returns false after a failure. The logs are kept unless every figure was measured. */
-  private boolean measure(GroupsPlan plan, Library library, int count, GroupsTable.Column figures)
+  /** Measures clusters that run side by side. They take turns, and idle in between. */
+  private void measure(GroupsPlan plan, List<GroupsTable.Column> columns)
       throws IOException, InterruptedException {
-    PrintWriter progress = spec.commandLine().getErr();
-    progress.println("measuring " + figures.title());
-    Path logs = Files.createTempDirectory(directory, "raft-bench-groups-");
-    Path data = Files.createDirectory(logs.resolve("data"));
-    try (GroupsRun run = new GroupsRun(plan, library, count, figures)) {
-      if (!run.measure(data, logs)) {
-        progress.println("some groups had no leader after --limit seconds; logs are in " + logs);
-        return true;
+    List<GroupsRun> runs = new ArrayList<>();
+    try {
+      for (GroupsTable.Column column : columns) {
+        runs.add(new GroupsRun(plan, column, directory, spec.commandLine().getErr()));
       }
-    } catch (MemberFailure failure) {
-      progress.println(figures.title() + " failed: " + failure.getMessage());
-      return false;
+      inTurn(runs, GroupsRun::start);
+      if (columns.stream().anyMatch(column -> plan.loads(column.groups()))) {
+        inTurn(
+            runs,
+            run -> {
+              run.warmUp();
+              return true;
+            });
+        for (int round = 0; round < plan.rounds(); round++) {
+          inTurn(
+              runs,
+              run -> {
+                run.round();
+                return true;
+              });
+        }
+      }
+      inTurn(
+          runs,
+          run -> {
+            run.disrupt();
+            return false;
+          });
     } finally {
-      Directories.delete(data);
+      for (GroupsRun run : runs) {
+        run.close();
+      }
     }
-    Directories.delete(logs);
-    return true;
+  }
+
+  /** Takes a step in each run, and removes the runs that end. */
+  private void inTurn(List<GroupsRun> runs, Step step) throws IOException, InterruptedException {
+    for (GroupsRun run : List.copyOf(runs)) {
+      try {
+        if (step.take(run)) {
+          continue;
+        }
+        hasFailed |= run.lacksRecoveries();
+      } catch (MemberFailure failure) {
+        run.failed(failure);
+        hasFailed = true;
+      }
+      runs.remove(run);
+      run.close();
+    }
   }
 
   private GroupsPlan plan() {
-    List<Library> libraries = peers.stream().distinct().map(this::library).toList();
+    List<Path> earlierJars;
+    List<Library> libraries;
+    try {
+      earlierJars = EarlierBuild.jars(earlier);
+      libraries =
+          Library.withEarlier(peers.stream().distinct().map(this::library).toList(), earlierJars);
+    } catch (IllegalArgumentException invalid) {
+      throw wrong(invalid.getMessage());
+    }
+    within("--rounds", rounds, 1, 1_000);
+    within("--recoveries", recoveries, 0, 1_000);
+    within("--snapshot-every", snapshotCommands, 0, 1_000_000_000);
     groups.forEach(count -> within("--groups", count, 1, 100_000));
     busy.forEach(count -> within("--busy", count, 0, 512));
     within("--peer-groups-max", peerGroupsMax, 0, 100_000);
@@ -181,13 +284,33 @@ public final class GroupsCommand implements Callable<Integer> {
         settleSeconds,
         seconds,
         warmUpSeconds,
-        jvmOptions);
+        jvmOptions,
+        parts.stream()
+            .filter(name -> !name.equals("none"))
+            .map(this::part)
+            .collect(Collectors.toSet()),
+        rounds,
+        recoveries,
+        new SnapshotPlan(snapshotCommands, GroupsPlan.PAYLOAD_BYTES, STATE_BYTES),
+        earlierJars);
+  }
+
+  private Part part(String name) {
+    return Stream.of(Part.values())
+        .filter(part -> part.name().equalsIgnoreCase(name))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                wrong(
+                    "--parts names "
+                        + name
+                        + "; expected idle, load, pause, crash, restart or none"));
   }
 
   private Library library(String peer) {
     return Library.of(peer)
-        .filter(library -> library == Library.OURS || library == Library.JRAFT)
-        .orElseThrow(() -> wrong("--peers names " + peer + "; expected ours or jraft"));
+        .filter(LIBRARIES::contains)
+        .orElseThrow(() -> wrong("--peers names " + peer + "; expected ours, earlier or jraft"));
   }
 
   private void within(String option, int value, int least, int most) {

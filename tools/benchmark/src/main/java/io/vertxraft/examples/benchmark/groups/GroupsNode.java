@@ -8,6 +8,16 @@ interface GroupsNode {
   /** Creates or starts all replicas. The other methods may be called meanwhile. */
   void startGroups() throws Exception;
 
+  /** Writes to a new sample of the groups until each has acknowledged. Does not block. */
+  default void call() {
+    throw new UnsupportedOperationException("this library does not route commands");
+  }
+
+  /** Returns the wall-clock time of a milestone in milliseconds, or 0 if it is not reached. */
+  default long reached(Milestone milestone) {
+    return 0;
+  }
+
   /** Returns the number of groups that this node leads, cheaply. */
   int leaders();
 

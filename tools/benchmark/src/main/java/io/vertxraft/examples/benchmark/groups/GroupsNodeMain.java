@@ -6,6 +6,8 @@ import io.vertxraft.examples.benchmark.load.Loads;
 import io.vertxraft.examples.benchmark.member.Words;
 import io.vertxraft.examples.benchmark.peer.Library;
 import io.vertxraft.examples.benchmark.peer.MemberSetup;
+import io.vertxraft.examples.benchmark.peer.RaftMember;
+import io.vertxraft.examples.benchmark.peer.SnapshotPlan;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -22,6 +24,9 @@ import java.util.List;
  */
 public final class GroupsNodeMain {
   static final String REPLICAS = "replicas";
+  static final String MILESTONE = "milestone";
+  static final String CALL = "call";
+  static final String SNAPSHOTS = "snapshots";
 
   private final PrintStream answers = System.out;
 
@@ -31,7 +36,10 @@ public final class GroupsNodeMain {
 
   private GroupsNodeMain() {}
 
-  /** Arguments: library, ports, the index of this node, directory, groups. */
+  /**
+   * Arguments: library, ports, the index of this node, directory, groups, snapshot plan, whether
+   * this is the first start.
+   */
   public static void main(String[] arguments) {
     GroupsNodeMain main = new GroupsNodeMain();
     System.setOut(System.err);
@@ -48,11 +56,13 @@ public final class GroupsNodeMain {
             ports,
             Files.createDirectories(Path.of(arguments[3])),
             Integer.parseInt(arguments[4]),
-            true);
+            true,
+            ports.get(Integer.parseInt(arguments[2])),
+            SnapshotPlan.decode(arguments[5]));
     // Only the chosen library is on the class path, so the other class must not be loaded.
     return arguments[0].equals(Library.JRAFT.key())
         ? JraftGroups.open(setup)
-        : HostGroups.open(setup);
+        : HostGroups.open(setup, Boolean.parseBoolean(arguments[6]));
   }
 
   private void serve(GroupsNode node) throws IOException {
@@ -64,6 +74,16 @@ public final class GroupsNodeMain {
       switch (words[0]) {
         case Words.LEADER -> answer(Words.LEADER, Integer.toString(node.leaders()));
         case REPLICAS -> answer(REPLICAS, ReplicaState.encode(node.replicas()));
+        case MILESTONE ->
+            answer(MILESTONE, Long.toString(node.reached(Milestone.valueOf(words[1]))));
+        case CALL -> {
+          node.call();
+          answer(CALL, "");
+        }
+        case SNAPSHOTS ->
+            answer(
+                SNAPSHOTS,
+                Long.toString(node.leading().stream().mapToLong(RaftMember::snapshots).sum()));
         case Words.USAGE -> answer(Words.USAGE, Resources.now(node).encode());
         case Words.COLLECT -> {
           System.gc();

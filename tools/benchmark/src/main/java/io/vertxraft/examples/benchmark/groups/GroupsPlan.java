@@ -1,7 +1,10 @@
 package io.vertxraft.examples.benchmark.groups;
 
 import io.vertxraft.examples.benchmark.peer.Library;
+import io.vertxraft.examples.benchmark.peer.SnapshotPlan;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 
 /** What a run measures. See {@link GroupsCommand} for the components. */
 record GroupsPlan(
@@ -14,9 +17,21 @@ record GroupsPlan(
     int settleSeconds,
     int seconds,
     int warmUpSeconds,
-    List<String> jvmOptions) {
+    List<String> jvmOptions,
+    Set<Part> parts,
+    int rounds,
+    int recoveries,
+    SnapshotPlan snapshots,
+    List<Path> earlierJars) {
+  static final int PAYLOAD_BYTES = 128;
+
+  /** Returns whether the throughput is measured with this many groups. */
+  boolean loads(int count) {
+    return parts.contains(Part.LOAD) && busy.contains(count);
+  }
+
   /** Returns whether a library is measured with this many groups. */
   boolean includes(Library library, int count) {
-    return library == Library.OURS || count <= peerGroupsMax;
+    return library != Library.JRAFT || count <= peerGroupsMax;
   }
 }

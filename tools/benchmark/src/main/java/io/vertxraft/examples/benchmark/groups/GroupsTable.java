@@ -16,7 +16,7 @@ final class GroupsTable {
   static final class Column {
     private final Library library;
     private final int groups;
-    private final Map<Row, Double> numbers = new EnumMap<>(Row.class);
+    private final Map<Row, List<Double>> numbers = new EnumMap<>(Row.class);
     private final Map<Row, String> texts = new EnumMap<>(Row.class);
 
     private Column(Library library, int groups) {
@@ -24,14 +24,24 @@ final class GroupsTable {
       this.groups = groups;
     }
 
-    void put(Row row, double number) {
-      numbers.put(row, number);
+    /** Adds the figure of a round. The table shows the median of the rounds. */
+    void put(Row row, double ofRound) {
+      numbers.computeIfAbsent(row, first -> new ArrayList<>()).add(ofRound);
+      double number = Numbers.median(numbers.get(row).stream().mapToDouble(Double::doubleValue));
       boolean isWhole = number == Math.rint(number) || Math.abs(number) >= 1_000;
       texts.put(row, isWhole ? Numbers.grouped(number) : Numbers.brief(number));
     }
 
     void put(Row row, String text) {
       texts.put(row, text);
+    }
+
+    Library library() {
+      return library;
+    }
+
+    int groups() {
+      return groups;
     }
 
     String title() {
@@ -53,6 +63,11 @@ final class GroupsTable {
         derive(column, Row.START_ABOVE, Row.START, one, (own, base) -> own - base);
         derive(column, Row.IDLE_ABOVE, Row.IDLE, one, (own, base) -> own - base);
         derive(column, Row.OF_ONE_GROUP, Row.THROUGHPUT, one, (own, base) -> own / base);
+      }
+      if (column.library == Library.OURS) {
+        Column earlier = find(Library.EARLIER, column.groups);
+        derive(column, Row.OF_EARLIER, Row.THROUGHPUT, earlier, (own, base) -> own / base);
+        derive(column, Row.CREATION_OF_EARLIER, Row.CREATION, earlier, (own, base) -> own / base);
       }
       if (column.library != Library.JRAFT) {
         Column peer = find(Library.JRAFT, column.groups);
@@ -82,7 +97,11 @@ final class GroupsTable {
   private static void derive(
       Column column, Row derived, Row from, Column base, DoubleBinaryOperator compare) {
     if (base != null && column.numbers.containsKey(from) && base.numbers.containsKey(from)) {
-      column.put(derived, compare.applyAsDouble(column.numbers.get(from), base.numbers.get(from)));
+      List<Double> own = column.numbers.get(from);
+      List<Double> other = base.numbers.get(from);
+      for (int round = 0; round < Math.min(own.size(), other.size()); round++) {
+        column.put(derived, compare.applyAsDouble(own.get(round), other.get(round)));
+      }
     }
   }
 }

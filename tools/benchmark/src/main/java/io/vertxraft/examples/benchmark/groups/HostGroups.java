@@ -2,6 +2,7 @@ package io.vertxraft.examples.benchmark.groups;
 
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
@@ -16,15 +17,18 @@ import io.vertxraft.RaftHost;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftOptions;
-import io.vertxraft.StateMachine;
 import io.vertxraft.examples.benchmark.peer.Completion;
+import io.vertxraft.examples.benchmark.peer.CountingStateMachine;
 import io.vertxraft.examples.benchmark.peer.MemberSetup;
 import io.vertxraft.examples.benchmark.peer.RaftMember;
+import io.vertxraft.examples.benchmark.peer.SnapshotPlan;
 import io.vertxraft.grpc.GrpcTransport;
 import io.vertxraft.leveldb.LevelDbOptions;
 import io.vertxraft.leveldb.LevelDbStorage;
+import io.vertxraft.spi.RaftStorage;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,7 +39,8 @@ import java.util.concurrent.TimeUnit;
 /** A {@link RaftHost} with LevelDB storage, the gRPC transport and default options. */
 final class HostGroups implements GroupsNode {
   private static final String PREFIX = "group-";
-  private static final Buffer OK = Buffer.buffer("ok");
+  private static final Buffer OK = CountingStateMachine.OK;
+  private static final int SAMPLE_GROUPS = 4;
   private static final int CREATIONS_IN_FLIGHT = 128;
   private static final long RETRY_MILLIS = 100;
   private static final long WAIT_SECONDS = 60;
@@ -48,14 +53,21 @@ final class HostGroups implements GroupsNode {
   private final GrpcTransport transport = GrpcTransport.create(vertx);
   private final Map<String, Counting> stateMachines = new ConcurrentHashMap<>();
   private final List<String> nodeIds = new ArrayList<>();
+  private final Map<Milestone, Long> milestones = new ConcurrentHashMap<>();
+  private final boolean isFirstStart;
   private final RaftHost host;
+  private final Future<Void> started;
+  private int samples;
 
-  private HostGroups(MemberSetup setup) {
+  private HostGroups(MemberSetup setup, boolean isFirstStart) {
+    this.isFirstStart = isFirstStart;
     this.setup = setup;
     RaftHostOptions options =
         new RaftHostOptions()
             .setGroupDefaults(
-                new RaftOptions().setElectionTimeoutMs(MemberSetup.ELECTION_TIMEOUT_MS))
+                new RaftOptions()
+                    .setElectionTimeoutMs(MemberSetup.ELECTION_TIMEOUT_MS)
+                    .setSnapshots(CountingStateMachine.options(setup.snapshots())))
             .setGroupsMax(Math.max(RaftHostOptions.DEFAULT_GROUPS_MAX, setup.groups()));
     for (int port : setup.ports()) {
       String id = "n" + (nodeIds.size() + 1);
@@ -66,28 +78,95 @@ final class HostGroups implements GroupsNode {
         RaftHost.create(
             vertx,
             options.setNodeId(nodeIds.get(setup.self())),
-            LevelDbStorage.create(new LevelDbOptions().setDirectory(setup.directory().toString())),
+            timed(
+                LevelDbStorage.create(
+                    new LevelDbOptions().setDirectory(setup.directory().toString()))),
             transport,
-            groupId -> stateMachines.compute(groupId, (id, earlier) -> new Counting()));
-    await(host.start());
+            groupId ->
+                stateMachines.compute(groupId, (id, earlier) -> new Counting(setup.snapshots())));
+    reach(Milestone.STARTING);
+    started = host.start().onSuccess(done -> reach(Milestone.STARTED));
+    if (!isFirstStart) {
+      call();
+    }
   }
 
-  /** Starts a host without groups. */
-  static GroupsNode open(MemberSetup setup) {
-    return new HostGroups(setup);
+  /** Begins to start a host. After a restart, it calls a sample of the groups at once. */
+  static GroupsNode open(MemberSetup setup, boolean isFirstStart) {
+    return new HostGroups(setup, isFirstStart);
   }
 
-  /** Creates every third group, once the other nodes are up. */
+  /** Records when the storage has listed its replicas. A proxy forwards any version of the SPI. */
+  private RaftStorage timed(RaftStorage storage) {
+    InvocationHandler forward =
+        (proxy, method, arguments) -> {
+          Object result = method.invoke(storage, arguments);
+          return method.getName().equals("catalog")
+              ? ((Future<?>) result).andThen(listed -> reach(Milestone.STORAGE_OPEN))
+              : result;
+        };
+    Class<?> type = storage.getClass();
+    return (RaftStorage)
+        Proxy.newProxyInstance(type.getClassLoader(), type.getInterfaces(), forward);
+  }
+
+  private void reach(Milestone milestone) {
+    milestones.putIfAbsent(milestone, System.currentTimeMillis());
+  }
+
+  @Override
+  public long reached(Milestone milestone) {
+    return milestones.getOrDefault(milestone, 0L);
+  }
+
+  /** Calls groups that are spread evenly over the ids, and differ between nodes and samples. */
+  @Override
+  public synchronized void call() {
+    int sample = ++samples;
+    milestones.remove(Milestone.ANSWERED);
+    int steps = SAMPLE_GROUPS * nodeIds.size();
+    List<Future<Void>> calls = new ArrayList<>();
+    for (int step = setup.self(); step < steps; step += nodeIds.size()) {
+      int group = Math.floorMod((step + 1) * setup.groups() / steps - sample, setup.groups());
+      Promise<Void> answered = Promise.promise();
+      write(PREFIX + group, answered);
+      calls.add(answered.future());
+    }
+    Future.all(calls).onSuccess(all -> answered(sample));
+  }
+
+  private synchronized void answered(int sample) {
+    if (sample == samples) {
+      reach(Milestone.ANSWERED);
+    }
+  }
+
+  private void write(String groupId, Promise<Void> answered) {
+    host.group(groupId)
+        .apply(OK)
+        .onComplete(
+            reply -> answered.complete(),
+            failure -> vertx.setTimer(RETRY_MILLIS, timer -> write(groupId, answered)));
+  }
+
+  /** At the first start, creates every third group, once the other nodes are up. */
   @Override
   public void startGroups() throws InterruptedException {
+    started.toCompletionStage().toCompletableFuture().join();
+    if (!isFirstStart) {
+      return;
+    }
     while (!await(host.status()).nodes().stream().allMatch(NodeInfo::up)) {
       TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
     }
+    reach(Milestone.CREATING);
     Semaphore slots = new Semaphore(CREATIONS_IN_FLIGHT);
     for (int group = setup.self(); group < setup.groups(); group += nodeIds.size()) {
       slots.acquire();
       create(PREFIX + group, slots::release);
     }
+    slots.acquire(CREATIONS_IN_FLIGHT);
+    reach(Milestone.CREATED);
   }
 
   private void create(String groupId, Runnable done) {
@@ -123,6 +202,9 @@ final class HostGroups implements GroupsNode {
 
   private List<GroupInfo> groups() {
     List<GroupInfo> all = new ArrayList<>();
+    if (!started.succeeded()) {
+      return all;
+    }
     String after = null;
     do {
       GroupFilter filter =
@@ -161,18 +243,20 @@ final class HostGroups implements GroupsNode {
         .join();
   }
 
-  /** Counts, and answers. */
-  private static final class Counting implements StateMachine {
-    private volatile long applied;
+  /** Also notes its context. */
+  private static final class Counting extends CountingStateMachine {
     private volatile Context context;
+
+    Counting(SnapshotPlan plan) {
+      super(plan);
+    }
 
     @Override
     public Future<List<Buffer>> apply(List<Command> batch) {
       if (context == null) {
         context = Vertx.currentContext();
       }
-      applied += batch.size();
-      return Future.succeededFuture(Collections.nCopies(batch.size(), OK));
+      return super.apply(batch);
     }
   }
 
@@ -209,7 +293,12 @@ final class HostGroups implements GroupsNode {
 
     @Override
     public long applied() {
-      return stateMachine.applied;
+      return stateMachine.applied();
+    }
+
+    @Override
+    public long snapshots() {
+      return stateMachine.snapshots();
     }
   }
 }

@@ -1,11 +1,14 @@
 package io.vertxraft.examples.benchmark.groups;
 
 import com.sun.management.OperatingSystemMXBean;
+import io.vertxraft.examples.benchmark.member.JvmTime;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 
 /**
  * What a process uses, or has used since its start. A figure that is not available is -1.
@@ -16,14 +19,24 @@ import java.util.Arrays;
  * @param writtenBytes the bytes sent to the storage device
  */
 record Resources(
-    long nanos, long cpuNanos, long heapBytes, long threads, long writtenBytes, long messagesSent) {
+    long nanos,
+    long cpuNanos,
+    long compilerNanos,
+    long collectorNanos,
+    long heapBytes,
+    long threads,
+    long writtenBytes,
+    long messagesSent) {
   private static final Path IO = Path.of("/proc/self/io");
   private static final String WRITTEN = "write_bytes:";
 
   static Resources now(GroupsNode node) throws IOException {
+    JvmTime jvm = JvmTime.now();
     return new Resources(
         System.nanoTime(),
         ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getProcessCpuTime(),
+        jvm.compilerNanos(),
+        jvm.collectorNanos(),
         ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed(),
         ManagementFactory.getThreadMXBean().getThreadCount(),
         Files.isReadable(IO) ? written() : -1,
@@ -39,21 +52,21 @@ record Resources(
   }
 
   String encode() {
-    return nanos
-        + " "
-        + cpuNanos
-        + " "
-        + heapBytes
-        + " "
-        + threads
-        + " "
-        + writtenBytes
-        + " "
-        + messagesSent;
+    return LongStream.of(
+            nanos,
+            cpuNanos,
+            compilerNanos,
+            collectorNanos,
+            heapBytes,
+            threads,
+            writtenBytes,
+            messagesSent)
+        .mapToObj(Long::toString)
+        .collect(Collectors.joining(" "));
   }
 
   static Resources decode(String line) {
     long[] n = Arrays.stream(line.split(" ", -1)).mapToLong(Long::parseLong).toArray();
-    return new Resources(n[0], n[1], n[2], n[3], n[4], n[5]);
+    return new Resources(n[0], n[1], n[2], n[3], n[4], n[5], n[6], n[7]);
   }
 }

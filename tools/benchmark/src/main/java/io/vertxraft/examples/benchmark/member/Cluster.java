@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
 /** Three members per group of one library, in one process or in three. All calls block. */
@@ -43,6 +44,7 @@ public final class Cluster implements AutoCloseable {
    * @param synced whether logs are synced
    * @param roundTripMillis the delay that is added to a round trip between members; 0 for none
    * @param snapshots when members take snapshots
+   * @param earlierJars the jars of {@link Library#EARLIER}
    */
   public record Spec(
       Library library,
@@ -52,7 +54,8 @@ public final class Cluster implements AutoCloseable {
       int groups,
       boolean synced,
       int roundTripMillis,
-      SnapshotPlan snapshots) {
+      SnapshotPlan snapshots,
+      List<Path> earlierJars) {
     /** Creates the configuration of a cluster without delay and without snapshots. */
     public Spec(
         Library library,
@@ -61,7 +64,7 @@ public final class Cluster implements AutoCloseable {
         List<String> jvmOptions,
         int groups,
         boolean synced) {
-      this(library, shape, directory, jvmOptions, groups, synced, 0, SnapshotPlan.NONE);
+      this(library, shape, directory, jvmOptions, groups, synced, 0, SnapshotPlan.NONE, List.of());
     }
   }
 
@@ -199,13 +202,19 @@ public final class Cluster implements AutoCloseable {
       snapshots += after.get(place).snapshots() - before.get(place).snapshots();
     }
     return new Measured(
-        result, cpuNanos(before, after), allocatedBytes, heapBytes, applied, snapshots);
+        result,
+        growth(before, after, Usage::cpuNanos),
+        growth(before, after, Usage::compilerNanos),
+        allocatedBytes,
+        heapBytes,
+        applied,
+        snapshots);
   }
 
-  private static long cpuNanos(List<Usage> before, List<Usage> after) {
+  private static long growth(List<Usage> before, List<Usage> after, ToLongFunction<Usage> time) {
     long nanos = 0;
     for (int i = 0; i < before.size(); i++) {
-      nanos += after.get(i).cpuNanos() - before.get(i).cpuNanos();
+      nanos += time.applyAsLong(after.get(i)) - time.applyAsLong(before.get(i));
     }
     return nanos;
   }
@@ -230,7 +239,8 @@ public final class Cluster implements AutoCloseable {
     List<Usage> after = usage();
     double nanos = System.nanoTime() - start;
     return new Idle(
-        cpuNanos(before, after) / nanos, before.stream().mapToLong(Usage::heapBytes).sum());
+        growth(before, after, Usage::cpuNanos) / nanos,
+        before.stream().mapToLong(Usage::heapBytes).sum());
   }
 
   /**
@@ -290,6 +300,7 @@ public final class Cluster implements AutoCloseable {
    *
    * @param load the result
    * @param cpuNanos the CPU time of all processes during the measurement
+   * @param compilerNanos the part of it that the JIT compilers used
    * @param leaderAllocatedBytes the allocation in the leaders' processes during the measurement
    * @param leaderHeapBytes the heap in use in the leaders' processes at the end
    * @param applied commands that a majority has applied since its start; 0 after reads
@@ -298,10 +309,16 @@ public final class Cluster implements AutoCloseable {
   public record Measured(
       LoadResult load,
       long cpuNanos,
+      long compilerNanos,
       long leaderAllocatedBytes,
       long leaderHeapBytes,
       long applied,
-      long leaderSnapshots) {}
+      long leaderSnapshots) {
+    /** Returns the JIT compilers' share of the CPU time. */
+    public double compilerPercent() {
+      return 100.0 * compilerNanos / Math.max(1, cpuNanos);
+    }
+  }
 
   /**
    * The resource usage of all processes without load.
@@ -343,10 +360,7 @@ public final class Cluster implements AutoCloseable {
               spec.snapshots().encode());
       return new MemberProcess(
           JavaCommand.of(
-              List.of(spec.library().libraries()),
-              spec.jvmOptions(),
-              MemberMain.class.getName(),
-              arguments),
+              spec.library(), spec.earlierJars(), spec.jvmOptions(), MemberMain.class, arguments),
           spec.directory().resolve("output-" + (process + 1) + ".txt"));
     }
   }

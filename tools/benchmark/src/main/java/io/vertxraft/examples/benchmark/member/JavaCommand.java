@@ -1,5 +1,6 @@
 package io.vertxraft.examples.benchmark.member;
 
+import io.vertxraft.examples.benchmark.peer.Library;
 import io.vertxraft.examples.harness.Launcher;
 import java.io.File;
 import java.io.IOException;
@@ -27,6 +28,33 @@ public final class JavaCommand {
    */
   public static List<String> of(
       List<String> peers, List<String> options, String main, List<String> arguments) {
+    return command(classPath(peers), options, main, arguments);
+  }
+
+  /**
+   * Returns the command line of a member.
+   *
+   * @param earlierJars the jars of {@link Library#EARLIER}; ignored for other libraries
+   */
+  public static List<String> of(
+      Library library,
+      List<Path> earlierJars,
+      List<String> options,
+      Class<?> main,
+      List<String> arguments) {
+    List<String> classPath =
+        EarlierBuild.replace(
+            classPath(List.of(library.libraries())),
+            library == Library.EARLIER ? earlierJars : List.of());
+    List<String> all = new ArrayList<>(options);
+    all.add(JvmTime.JVM_OPTION);
+    // The DNS client of Vert.x would open a UDP socket on all interfaces.
+    all.add("-Dvertx.disableDnsResolver=true");
+    return command(classPath, all, main.getName(), arguments);
+  }
+
+  private static List<String> command(
+      List<String> classPath, List<String> options, String main, List<String> arguments) {
     List<String> command = new ArrayList<>(Launcher.jdkTool("java").command());
     command.addAll(options);
     if (Runtime.version().feature() >= 22) {
@@ -36,17 +64,17 @@ public final class JavaCommand {
       command.add("--sun-misc-unsafe-memory-access=allow");
     }
     command.add("-cp");
-    command.add(classPath(peers));
+    command.add(String.join(File.pathSeparator, classPath));
     command.add(main);
     command.addAll(arguments);
     return command;
   }
 
-  private static String classPath(List<String> peers) {
+  private static List<String> classPath(List<String> peers) {
     Path jar = here();
     if (Files.isDirectory(jar)) {
       // In a build or an editor everything is on one class path.
-      return System.getProperty("java.class.path");
+      return List.of(System.getProperty("java.class.path").split(File.pathSeparator, -1));
     }
     List<String> parts = new ArrayList<>();
     for (String peer : peers) {
@@ -54,7 +82,7 @@ public final class JavaCommand {
     }
     parts.addAll(jars(jar.resolveSibling(LIBRARIES).resolve("harness")));
     parts.add(jar.toString());
-    return String.join(File.pathSeparator, parts);
+    return parts;
   }
 
   private static List<String> jars(Path directory) {

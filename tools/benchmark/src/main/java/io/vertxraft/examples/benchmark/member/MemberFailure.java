@@ -4,7 +4,8 @@ package io.vertxraft.examples.benchmark.member;
 public final class MemberFailure extends RuntimeException {
   private static final long serialVersionUID = 1;
 
-  MemberFailure(String message) {
+  /** Creates a failure with its description. */
+  public MemberFailure(String message) {
     super(message);
   }
 }

@@ -72,9 +72,9 @@ public final class MemberProcess implements AutoCloseable {
   }
 
   /** Sends a command, and returns the answer that starts with the same word. */
-  public String ask(String word) throws InterruptedException {
-    orders.send(word);
-    return await(word, ANSWER_SECONDS);
+  public String ask(String command) throws InterruptedException {
+    orders.send(command);
+    return await(command.split(" ", 2)[0], ANSWER_SECONDS);
   }
 
   /** Suspends the process for a while, as a long garbage collection would. */

@@ -11,13 +11,19 @@ import java.util.stream.Collectors;
  * The resource usage of a process.
  *
  * @param cpuNanos the CPU time since its start, including child processes
+ * @param compilerNanos the part of it that the JIT compilers used
  * @param allocatedBytes the allocation on the Java heap; see {@link Allocation}
  * @param heapBytes the heap in use, including garbage
  * @param snapshots the snapshots that its members have written
  * @param applied the number of commands that each of its members has applied
  */
 public record Usage(
-    long cpuNanos, long allocatedBytes, long heapBytes, long snapshots, List<Long> applied) {
+    long cpuNanos,
+    long compilerNanos,
+    long allocatedBytes,
+    long heapBytes,
+    long snapshots,
+    List<Long> applied) {
   static Usage now(List<RaftMember> members) {
     OperatingSystemMXBean system =
         (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
@@ -26,12 +32,27 @@ public record Usage(
     List<Long> applied = members.stream().map(RaftMember::applied).toList();
     long snapshots = members.stream().mapToLong(RaftMember::snapshots).sum();
     return new Usage(
-        system.getProcessCpuTime() + beside, Allocation.bytes(), heapBytes, snapshots, applied);
+        system.getProcessCpuTime() + beside,
+        JvmTime.now().compilerNanos(),
+        Allocation.bytes(),
+        heapBytes,
+        snapshots,
+        applied);
   }
 
   String encode() {
     String counts = applied.stream().map(Object::toString).collect(Collectors.joining(","));
-    return cpuNanos + " " + allocatedBytes + " " + heapBytes + " " + snapshots + " " + counts;
+    return cpuNanos
+        + " "
+        + compilerNanos
+        + " "
+        + allocatedBytes
+        + " "
+        + heapBytes
+        + " "
+        + snapshots
+        + " "
+        + counts;
   }
 
   static Usage decode(String line) {
@@ -41,6 +62,7 @@ public record Usage(
         Long.parseLong(words[1]),
         Long.parseLong(words[2]),
         Long.parseLong(words[3]),
-        Arrays.stream(words[4].split(",", -1)).map(Long::parseLong).toList());
+        Long.parseLong(words[4]),
+        Arrays.stream(words[5].split(",", -1)).map(Long::parseLong).toList());
   }
 }

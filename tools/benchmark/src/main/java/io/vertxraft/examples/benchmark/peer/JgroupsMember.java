@@ -42,8 +42,15 @@ public final class JgroupsMember implements RaftMember {
 
   /** Starts it and returns once it has joined. Blocks. */
   public JgroupsMember(MemberSetup setup) throws Exception {
+    stateMachine = new Counting(setup.snapshots().newState());
+    JChannel channel = channel(setup);
+    handle = new RaftHandle(channel, stateMachine).raftId(channel.name());
+    channel.connect("bench");
+  }
+
+  /** Returns an unconnected channel that uses loopback only. */
+  static JChannel channel(MemberSetup setup) throws Exception {
     SnapshotPlan snapshots = setup.snapshots();
-    stateMachine = new Counting(snapshots.newState());
     InetAddress host = InetAddress.getByName(MemberSetup.HOST);
     List<String> names = new ArrayList<>();
     List<InetSocketAddress> hosts = new ArrayList<>();
@@ -82,7 +89,7 @@ public final class JgroupsMember implements RaftMember {
                 tcp,
                 discovery,
                 new MERGE3(),
-                new FD_SOCK2(),
+                new FD_SOCK2().setBindAddress(host),
                 new FD_ALL3(),
                 new VERIFY_SUSPECT2(),
                 new NAKACK2(),
@@ -100,9 +107,9 @@ public final class JgroupsMember implements RaftMember {
       stack.removeIf(FD_SOCK2.class::isInstance);
     }
     JChannel channel = new JChannel(stack);
-    channel.name(names.get(setup.self()));
-    handle = new RaftHandle(channel, stateMachine).raftId(names.get(setup.self()));
-    channel.connect("bench");
+    // The diagnostics would join a multicast group on all interfaces.
+    tcp.getDiagnosticsHandler().setEnabled(false);
+    return channel.name(names.get(setup.self()));
   }
 
   /** Counts. */

@@ -17,10 +17,10 @@ import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.option.ReadOnlyOption;
 import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
 import com.alipay.sofa.jraft.rpc.RpcServer;
+import com.alipay.sofa.jraft.rpc.impl.BoltRpcServer;
 import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
-import com.alipay.sofa.jraft.util.Endpoint;
 import com.alipay.sofa.jraft.util.StorageOptionsFactory;
 import java.io.DataOutputStream;
 import java.io.File;
@@ -71,9 +71,11 @@ public final class JraftMember implements RaftMember {
           RocksDBLogStorage.class,
           StorageOptionsFactory.getDefaultRocksDBOptions().setAllowFAllocate(false));
     }
+    // The library's factory would listen on all interfaces.
     RpcServer server =
-        RaftRpcServerFactory.createRaftRpcServer(
-            new Endpoint(MemberSetup.HOST, setup.listenPort()));
+        new BoltRpcServer(
+            new com.alipay.remoting.rpc.RpcServer(MemberSetup.HOST, setup.listenPort(), true));
+    RaftRpcServerFactory.addRaftRequestProcessors(server);
     server.init(null);
     return server;
   }

@@ -49,6 +49,14 @@ public enum Library {
       EnumSet.allOf(ReadKind.class),
       false,
       "like ours, but with gRPC between members"),
+  /** This project at another commit. */
+  EARLIER(
+      "earlier",
+      "vertx-raft, earlier",
+      "VertxRaftMember",
+      EnumSet.allOf(ReadKind.class),
+      false,
+      "like ours, but with the jars that --earlier names"),
   /** SOFAJRaft. */
   JRAFT(
       "jraft",
@@ -67,7 +75,7 @@ public enum Library {
       EnumSet.of(ReadKind.READ_INDEX),
       true,
       "FileBasedLog with fsync, max_log_size unlimited unless snapshots are measured, TCP without delay, UFC credits of 8 MB, FRAG4,"
-          + " NO_DUPES, ELECTION, REDIRECT; setAsync at the leader, whose answer is ignored"),
+          + " NO_DUPES, ELECTION, REDIRECT, no diagnostics; setAsync at the leader, whose answer is ignored"),
   /** Apache Ratis. */
   RATIS(
       "ratis",
@@ -159,7 +167,11 @@ public enum Library {
   }
 
   private boolean isOurs() {
-    return this == OURS || this == OURS_SOCKET || this == OURS_GRPC || this == OURS_APART;
+    return this == OURS
+        || this == EARLIER
+        || this == OURS_SOCKET
+        || this == OURS_GRPC
+        || this == OURS_APART;
   }
 
   /** Returns the name used in reports. */
@@ -185,6 +197,21 @@ public enum Library {
   /** The library of a name on the command line, if there is one. */
   public static Optional<Library> of(String key) {
     return Arrays.stream(values()).filter(library -> library.key.equals(key)).findFirst();
+  }
+
+  /**
+   * Returns the libraries, with {@link #EARLIER} if there are jars for it.
+   *
+   * @throws IllegalArgumentException if it is named without jars
+   */
+  public static List<Library> withEarlier(List<Library> named, List<Path> earlierJars) {
+    List<Library> all = new ArrayList<>(named);
+    if (earlierJars.isEmpty() && all.contains(EARLIER)) {
+      throw new IllegalArgumentException("--peers names earlier: name its jars with --earlier");
+    } else if (!earlierJars.isEmpty() && !all.contains(EARLIER)) {
+      all.add(EARLIER);
+    }
+    return all;
   }
 
   /** All names for the command line. */

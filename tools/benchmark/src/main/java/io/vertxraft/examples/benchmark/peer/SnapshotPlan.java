@@ -14,6 +14,17 @@ public record SnapshotPlan(int commands, int payloadBytes, int stateBytes) {
   /** No snapshots. */
   public static final SnapshotPlan NONE = new SnapshotPlan(0, 0, 0);
 
+  /** The most log between two snapshots, so that large commands are compacted too. */
+  private static final int LOG_BYTES_MAX = 256 << 20;
+
+  /** Returns the plan for each of several groups, which divide the state among them. */
+  public SnapshotPlan of(int commandBytes, int groups) {
+    return enabled()
+        ? new SnapshotPlan(
+            Math.min(commands, LOG_BYTES_MAX / commandBytes), commandBytes, stateBytes / groups)
+        : NONE;
+  }
+
   /** Returns whether members take snapshots. */
   public boolean enabled() {
     return commands > 0;

@@ -5,7 +5,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.streams.WriteStream;
 import io.vertxraft.Command;
 import io.vertxraft.Consistency;
 import io.vertxraft.Member;
@@ -14,9 +13,6 @@ import io.vertxraft.RaftOptions;
 import io.vertxraft.RaftRole;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.RaftVerticle;
-import io.vertxraft.SnapshotOptions;
-import io.vertxraft.SnapshotReader;
-import io.vertxraft.SnapshotWriter;
 import io.vertxraft.StateMachine;
 import io.vertxraft.examples.benchmark.timeline.Timeline;
 import io.vertxraft.examples.benchmark.timeline.TimelineTaps;
@@ -27,7 +23,6 @@ import io.vertxraft.leveldb.LevelDbStorage;
 import io.vertxraft.spi.RaftStorage;
 import io.vertxraft.spi.Transport;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -35,7 +30,6 @@ import java.util.function.Function;
 
 /** A member of this project: gRPC, LevelDB, a Vert.x instance that all groups of a place share. */
 public final class VertxRaftMember implements RaftMember {
-  private static final Buffer OK = Buffer.buffer("ok");
   private static final long WAIT_SECONDS = 60;
 
   /** Null unless this process records a timeline. */
@@ -111,16 +105,14 @@ public final class VertxRaftMember implements RaftMember {
             .setMembers(members)
             .setElectionTimeoutMs(MemberSetup.ELECTION_TIMEOUT_MS);
     SnapshotPlan snapshots = setup.snapshots();
-    if (snapshots.enabled()) {
-      options.setSnapshots(new SnapshotOptions().setEntries(snapshots.commands()).setLogBytes(0));
-    }
+    options.setSnapshots(CountingStateMachine.options(snapshots));
     Vertx vertx = Vertx.vertx(new VertxOptions().setPreferNativeTransport(true));
     LevelDbStorage storage =
         LevelDbStorage.create(new LevelDbOptions().setDirectory(setup.directory().toString()));
     Transport transport = factory.apply(vertx);
     List<RaftMember> started = new ArrayList<>();
     for (int group = 1; group <= setup.groups(); group++) {
-      Counting stateMachine = snapshots.enabled() ? new Snapshotting(snapshots) : new Counting();
+      Counting stateMachine = new Counting(snapshots);
       Home verticle =
           new Home(
               new RaftOptions(options).setGroupId("group-" + group),
@@ -147,45 +139,18 @@ public final class VertxRaftMember implements RaftMember {
     }
   }
 
-  /** Counts, and answers. */
-  private static class Counting implements StateMachine {
-    volatile long applied;
-    volatile long snapshots;
+  /** Also reports to the timeline. */
+  private static final class Counting extends CountingStateMachine {
+    Counting(SnapshotPlan plan) {
+      super(plan);
+    }
 
     @Override
     public Future<List<Buffer>> apply(List<Command> batch) {
       if (TAPS != null) {
         TAPS.applying(batch);
       }
-      applied += batch.size();
-      return Future.succeededFuture(Collections.nCopies(batch.size(), OK));
-    }
-
-    @Override
-    public Future<Buffer> query(Buffer query) {
-      return Future.succeededFuture(OK);
-    }
-  }
-
-  /** Also writes the count and a constant state to snapshots. */
-  private static final class Snapshotting extends Counting {
-    private final Buffer state;
-
-    Snapshotting(SnapshotPlan plan) {
-      state = Buffer.buffer(plan.newState());
-    }
-
-    @Override
-    public Future<Void> saveSnapshot(SnapshotWriter writer) {
-      WriteStream<Buffer> file = writer.file(SnapshotWriter.STATE_FILE);
-      return file.write(Buffer.buffer().appendLong(applied))
-          .compose(written -> file.end(state))
-          .onSuccess(ended -> snapshots++);
-    }
-
-    @Override
-    public Future<Void> loadSnapshot(SnapshotReader reader) {
-      return reader.load(content -> applied = content.getLong(0));
+      return super.apply(batch);
     }
   }
 
@@ -217,7 +182,8 @@ public final class VertxRaftMember implements RaftMember {
   @Override
   public void read(ReadKind kind, Completion completion) {
     Consistency consistency = kind == ReadKind.LEASE ? Consistency.LEASE : Consistency.LINEARIZABLE;
-    node.read(consistency, OK).onComplete(done -> completion.done(done.cause()));
+    node.read(consistency, CountingStateMachine.OK)
+        .onComplete(done -> completion.done(done.cause()));
   }
 
   @Override
@@ -227,12 +193,12 @@ public final class VertxRaftMember implements RaftMember {
 
   @Override
   public long snapshots() {
-    return stateMachine.snapshots;
+    return stateMachine.snapshots();
   }
 
   @Override
   public long applied() {
-    return stateMachine.applied;
+    return stateMachine.applied();
   }
 
   private static <T> T await(Future<T> future) {

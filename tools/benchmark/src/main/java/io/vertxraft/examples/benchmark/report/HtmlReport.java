@@ -72,6 +72,7 @@ public final class HtmlReport {
     chart(page, summary, scenario, "p50, ms", sample -> sample.p50Micros() / 1e3);
     chart(page, summary, scenario, "p99, ms", sample -> sample.p99Micros() / 1e3);
     chart(page, summary, scenario, "CPU s per 100,000", sample -> sample.cpuMicros() / 10);
+    chart(page, summary, scenario, "JIT compilers, % of CPU", Sample::compilerPercent);
     chart(page, summary, scenario, "bytes allocated at the leader", Sample::leaderAllocatedBytes);
     page.append("</div>\n");
   }

@@ -12,7 +12,8 @@ public final class MarkdownReport {
     Summary summary = new Summary(report.samples());
     StringBuilder text = new StringBuilder("# Benchmark\n\n");
     text.append(
-        "Medians over the rounds; ratios are medians of what was measured in the same round.\n");
+        "Medians over the rounds; ratios are medians of what was measured in the same round.\n"
+            + "CPU time excludes the JIT compilers, whose share is listed separately.\n");
     for (String line : report.conditions()) {
       text.append("\n- ").append(line);
     }
@@ -48,9 +49,9 @@ public final class MarkdownReport {
       StringBuilder text, Summary summary, String title, List<Scenario> scenarios) {
     text.append("\n## ").append(title).append("\n\n");
     text.append(
-        "| load | library | per second (rounds) | p50 ms | p99 ms | p99.9 ms | CPU s / 100,000 | leader"
+        "| load | library | per second (rounds) | p50 ms | p99 ms | p99.9 ms | CPU s / 100,000 | JIT % of CPU | leader"
             + " B allocated each | leader heap MiB | failed | ratio of rates, first / this |\n");
-    text.append("|---|---|---|---|---|---|---|---|---|---|---|\n");
+    text.append("|---|---|---|---|---|---|---|---|---|---|---|---|\n");
     for (Scenario scenario : scenarios) {
       List<String> libraries = summary.libraries(scenario);
       for (String library : libraries) {
@@ -61,6 +62,7 @@ public final class MarkdownReport {
         cell(text, summary, scenario, library, sample -> sample.p99Micros() / 1e3);
         cell(text, summary, scenario, library, sample -> sample.p999Micros() / 1e3);
         cell(text, summary, scenario, library, sample -> sample.cpuMicros() / 10);
+        cell(text, summary, scenario, library, Sample::compilerPercent);
         cell(text, summary, scenario, library, Sample::leaderAllocatedBytes);
         cell(text, summary, scenario, library, sample -> sample.leaderHeapBytes() / 1048576.0);
         text.append(summary.of(scenario, library).stream().mapToLong(Sample::failed).sum());

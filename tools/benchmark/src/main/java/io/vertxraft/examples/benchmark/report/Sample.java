@@ -9,7 +9,8 @@ import org.HdrHistogram.Histogram;
  *
  * @param library its key
  * @param perSecond operations acknowledged per second
- * @param cpuMicros the CPU time of all processes per operation
+ * @param cpuMicros the CPU time of all processes per operation, without the JIT compilers
+ * @param compilerPercent the JIT compilers' share of all CPU time
  * @param leaderAllocatedBytes the allocation in the leader's process per operation
  * @param leaderHeapBytes the heap in use at the end, including garbage
  * @param failure the first failure's message, or the empty string
@@ -29,6 +30,7 @@ public record Sample(
     double p999Micros,
     double maxMicros,
     double cpuMicros,
+    double compilerPercent,
     double leaderAllocatedBytes,
     long leaderHeapBytes,
     String failure,
@@ -50,7 +52,8 @@ public record Sample(
         latency.getValueAtPercentile(99),
         latency.getValueAtPercentile(99.9),
         latency.getMaxValue(),
-        measured.cpuNanos() / 1e3 / operations,
+        (measured.cpuNanos() - measured.compilerNanos()) / 1e3 / operations,
+        measured.compilerPercent(),
         measured.leaderAllocatedBytes() / operations,
         measured.leaderHeapBytes(),
         measured.load().firstFailure(),

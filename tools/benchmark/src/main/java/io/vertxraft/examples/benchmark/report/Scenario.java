@@ -70,8 +70,10 @@ public record Scenario(
         + (roundTripMillis == 0 ? "" : ", round trip of " + number(roundTripMillis) + " ms")
         + (snapshots.enabled()
             ? ", a snapshot of "
-                + number(snapshots.stateBytes() >> 20)
-                + " MiB every "
+                + (snapshots.stateBytes() < 1 << 20
+                    ? number(snapshots.stateBytes() >> 10) + " KiB"
+                    : number(snapshots.stateBytes() >> 20) + " MiB")
+                + " every "
                 + number(snapshots.commands())
                 + " commands"
             : "");

@@ -34,7 +34,10 @@ class GroupsCommandTest {
 
   @ParameterizedTest
   @CsvSource({
-    "--peers ratis, expected ours or jraft",
+    "--peers ratis, earlier or jraft",
+    "--peers earlier, name its jars with --earlier",
+    "--parts sleep, --parts names sleep",
+    "--recoveries -1, --recoveries must be 0 to 1000",
     "--groups 0, --groups must be 1 to 100000",
     "--seconds 0, --seconds must be 1 to 3600"
   })
@@ -75,15 +78,32 @@ class GroupsCommandTest {
   }
 
   @Test
+  void theRatioToTheEarlierBuildIsTheMedianOfTheRoundsRatios() {
+    GroupsTable table = new GroupsTable();
+    GroupsTable.Column ours = table.add(Library.OURS, 1);
+    GroupsTable.Column earlier = table.add(Library.EARLIER, 1);
+    List.of(20, 30, 90).forEach(rate -> ours.put(Row.THROUGHPUT, rate));
+    List.of(10, 20, 30).forEach(rate -> earlier.put(Row.THROUGHPUT, rate));
+
+    assertThat(table.markdown().lines())
+        .contains(
+            "| Commands per second, all groups busy | 30 | 20 |",
+            "| The same as a multiple of the earlier build's | 2 |  |");
+  }
+
+  @Test
   @Tag("long")
   @Tag("extended")
-  void threeHostsAreMeasuredUntilAfterACrash() {
+  void threeHostsAreMeasuredUntilAfterARestart() {
     int code =
-        run("--peers ours --groups 3 --busy 3 --settle 0 --seconds 1 --warm-up 0 --heap 256");
+        run(
+            "--peers ours --groups 3 --busy 3 --settle 0 --seconds 1 --warm-up 0 --heap 256 --rounds 1 --recoveries 1");
 
     assertThat(code).as(output.toString()).isZero();
     assertThat(output.toString())
         .containsPattern("all groups busy \\| [\\d,]+ \\|")
+        .containsPattern("called groups have answered, s \\| [\\d.]+ \\|")
+        .contains("restart of all hosts, s | 1 of 1: ")
         .containsPattern("led again, s \\| [\\d.]+ \\|");
     assertThat(directory).isEmptyDirectory();
   }

@@ -62,7 +62,15 @@ class ClusterTest {
     try (Cluster cluster =
         Cluster.start(
             new Cluster.Spec(
-                Library.OURS, Shape.A, directory, JVM_OPTIONS, 1, true, 30, snapshots))) {
+                Library.OURS,
+                Shape.A,
+                directory,
+                JVM_OPTIONS,
+                1,
+                true,
+                30,
+                snapshots,
+                List.of()))) {
       Cluster.Measured measured = measure(cluster);
       while (measured.leaderSnapshots() == 0) {
         measured = measure(cluster);

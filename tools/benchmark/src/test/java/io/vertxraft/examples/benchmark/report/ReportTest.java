@@ -48,6 +48,7 @@ class ReportTest {
         12_000,
         15_000,
         12.34,
+        4.5,
         500,
         64 << 20,
         "",
@@ -61,7 +62,7 @@ class ReportTest {
     assertThat(table)
         .contains("## Commands of 128 B, three JVMs")
         .contains(
-            "| 64 in flight | ours | 30,000 (20,000 · 30,000 · 90,000) | 1.50 | 9.00 | 12.0 | 1.23 | 500 |"
+            "| 64 in flight | ours | 30,000 (20,000 · 30,000 · 90,000) | 1.50 | 9.00 | 12.0 | 1.23 | 4.50 | 500 |"
                 + " 64.0 | 6 | 1.00 |")
         // 2, 1.5 and 3: the median of the ratios, not the ratio of the medians.
         .contains("| 64 in flight | jraft | 20,000 (10,000 · 20,000 · 30,000) |")
