@@ -223,7 +223,20 @@ public class RaftOptions {
 
   /** Copies options. */
   public RaftOptions(RaftOptions other) {
-    RaftOptionsConverter.fromJson(other.toJson(), this);
+    TABLE.copy(other, this);
+    clusterId = other.clusterId;
+    groupId = other.groupId;
+    nodeId = other.nodeId;
+    bootstrap = other.bootstrap;
+    divergenceAction = other.divergenceAction;
+    address = other.address;
+    addressPattern = other.addressPattern;
+    forwardToLeader = other.forwardToLeader;
+    autoFinalizeUpgrade = other.autoFinalizeUpgrade;
+    stateMachineThreading = other.stateMachineThreading;
+    members = new ArrayList<>(other.members);
+    sessions = new SessionTableOptions(other.sessions);
+    snapshots = new SnapshotOptions(other.snapshots);
     peerResolver = other.peerResolver;
   }
 

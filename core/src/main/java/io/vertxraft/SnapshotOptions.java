@@ -123,7 +123,9 @@ public class SnapshotOptions {
 
   /** Copies options. */
   public SnapshotOptions(SnapshotOptions other) {
-    SnapshotOptionsConverter.fromJson(other.toJson(), this);
+    TABLE.copy(other, this);
+    compressed = other.compressed;
+    fromFollowers = other.fromFollowers;
   }
 
   /** Reads options from JSON; absent properties keep their defaults. */

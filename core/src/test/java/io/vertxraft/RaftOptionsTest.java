@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.spi.PeerAddress;
 import io.vertxraft.spi.PeerResolver;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -91,6 +94,42 @@ class RaftOptionsTest {
     assertThat(copy.getMembers()).isEqualTo(options.getMembers());
     assertThat(copy.getStateMachineThreading()).isEqualTo(io.vertx.core.ThreadingModel.WORKER);
     assertThat(copy.isForwardToLeader()).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {RaftOptions.class, SnapshotOptions.class})
+  void aCopyHasEveryField(Class<?> type) throws ReflectiveOperationException {
+    Object original = type.getConstructor().newInstance();
+    for (Field field : type.getDeclaredFields()) {
+      if (!Modifier.isStatic(field.getModifiers())) {
+        field.setAccessible(true);
+        field.set(original, otherValue(field.getType(), field.get(original)));
+      }
+    }
+
+    assertThat(type.getConstructor(type).newInstance(original))
+        .usingRecursiveComparison()
+        .isEqualTo(original);
+  }
+
+  private static Object otherValue(Class<?> type, Object usual) {
+    if (type.isEnum()) {
+      return Stream.of(type.getEnumConstants())
+          .filter(each -> each != usual)
+          .findAny()
+          .orElseThrow();
+    }
+    return switch (type.getSimpleName()) {
+      case "int", "long" -> 12_345;
+      case "boolean" -> usual.equals(false);
+      case "String" -> "other";
+      case "List" -> List.of(new Member("n9", "other", 9));
+      case "PeerResolver" -> (PeerResolver) nodeId -> null;
+      case "SessionTableOptions" ->
+          new SessionTableOptions().setOverflowPolicy(OverflowPolicy.REJECT);
+      case "SnapshotOptions" -> new SnapshotOptions().setEntries(12_345);
+      default -> throw new AssertionError("no other value is known for " + type);
+    };
   }
 
   @Test

@@ -12,7 +12,19 @@ import java.util.Objects;
  * test of the options reference all read them from here.
  */
 public final class OptionTable {
-  private final Map<String, Field> fields = new LinkedHashMap<>();
+  /** A field with its bounds. A host checks them for each replica, and annotations are slow. */
+  private record Entry(
+      Field field, long min, long max, boolean orZero, String atLeast, String atMostHalfOf) {
+    static Entry of(Field field) {
+      NumericOption option = field.getAnnotation(NumericOption.class);
+      long max =
+          Math.min(option.max(), field.getType() == int.class ? Integer.MAX_VALUE : Long.MAX_VALUE);
+      return new Entry(
+          field, option.min(), max, option.orZero(), option.atLeast(), option.atMostHalfOf());
+    }
+  }
+
+  private final Map<String, Entry> fields = new LinkedHashMap<>();
   private final String prefix;
 
   private OptionTable(Class<?> type, String prefix) {
@@ -20,7 +32,7 @@ public final class OptionTable {
     for (Field field : type.getDeclaredFields()) {
       if (field.isAnnotationPresent(NumericOption.class)) {
         field.setAccessible(true);
-        fields.put(field.getName(), field);
+        fields.put(field.getName(), Entry.of(field));
       }
     }
   }
@@ -42,19 +54,29 @@ public final class OptionTable {
 
   /** Returns an option's descriptor. */
   public NumericOption describe(String name) {
-    return field(name).getAnnotation(NumericOption.class);
+    return entry(name).field().getAnnotation(NumericOption.class);
   }
 
   /** Returns an option's largest value, which the field's type limits too. */
   public long max(String name) {
-    long max = describe(name).max();
-    return field(name).getType() == int.class ? Math.min(max, Integer.MAX_VALUE) : max;
+    return entry(name).max();
   }
 
   /** Returns an option's value. */
   public long get(Object options, String name) {
     try {
-      return field(name).getLong(options);
+      return entry(name).field().getLong(options);
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Copies all options from one object to another. */
+  public void copy(Object from, Object to) {
+    try {
+      for (Entry entry : fields.values()) {
+        entry.field().set(to, entry.field().get(from));
+      }
     } catch (IllegalAccessException e) {
       throw new IllegalStateException(e);
     }
@@ -72,7 +94,7 @@ public final class OptionTable {
   /** Checks all options; {@code shared} holds those bounding options that this class lacks. */
   public void validate(Object options, Object shared) {
     for (String name : fields.keySet()) {
-      NumericOption option = describe(name);
+      Entry option = entry(name);
       long value = get(options, name);
       // The message names both options, because the user may have set only the other one.
       if (!option.atLeast().isEmpty()) {
@@ -94,7 +116,7 @@ public final class OptionTable {
 
   /** Checks one value against its fixed bounds, for setters that validate at once. */
   public void check(String name, long value) {
-    NumericOption option = describe(name);
+    Entry option = entry(name);
     if (value != 0 || !option.orZero()) {
       requireRange(prefix + name, value, option.min(), max(name), option.orZero() ? ", or 0" : "");
     }
@@ -115,7 +137,7 @@ public final class OptionTable {
     }
   }
 
-  private Field field(String name) {
+  private Entry entry(String name) {
     return Objects.requireNonNull(fields.get(name), name);
   }
 }

@@ -3,6 +3,7 @@ package io.vertxraft.runtime.host.lifecycle;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.runtime.NodeRuntime;
+import io.vertxraft.runtime.host.registry.Registry;
 import io.vertxraft.runtime.host.replica.GroupCharter;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.Inventory;
@@ -30,8 +31,15 @@ final class Founders {
   private final LifecycleCalls calls;
   private final Inventory inventory;
   private final LocalReplicas replicas;
+  private final Registry registry;
 
-  Founders(HostParts parts, LifecycleCalls calls, Inventory inventory, LocalReplicas replicas) {
+  Founders(
+      HostParts parts,
+      LifecycleCalls calls,
+      Inventory inventory,
+      LocalReplicas replicas,
+      Registry registry) {
+    this.registry = registry;
     this.parts = parts;
     this.calls = calls;
     this.inventory = inventory;
@@ -76,7 +84,9 @@ final class Founders {
       return Future.failedFuture(LifecycleErrors.occupied(parts.nodeId(), groupId));
     }
     Future<Replica> stored =
-        repeated == null ? replicas.store(groupId, record) : Future.succeededFuture(repeated);
+        repeated == null
+            ? replicas.store(groupId, record).onSuccess(registry::prepared)
+            : Future.succeededFuture(repeated);
     return stored.map(replica -> new JsonObject().put("incarnation", replica.incarnation()));
   }
 

@@ -59,7 +59,7 @@ public final class GroupLifecycle {
         new GroupDestruction(parts, calls, inventory, replicas, registry.client(), founding);
     this.moves = new ReplicaMoves(parts, calls, inventory, replicas);
     new CreationCoordinator(parts, calls, inventory, replicas, launch).listen();
-    new Founders(parts, calls, inventory, replicas).listen();
+    new Founders(parts, calls, inventory, replicas, registry).listen();
   }
 
   /**

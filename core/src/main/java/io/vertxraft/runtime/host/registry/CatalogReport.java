@@ -67,7 +67,8 @@ final class CatalogReport {
             .filter(
                 replica ->
                     !replica.isPrepared()
-                        && (replica.reported() != digest(replica) || maySurvive(replica)))
+                        && (replica.reported() != digest(parts.roster(), replica)
+                            || maySurvive(replica)))
             .map(replica -> () -> report(replica));
     Iterator<Supplier<Future<?>>> reports = Stream.concat(ended, held).iterator();
     Future.<Void>future(sent -> send(reports, sent))
@@ -93,8 +94,8 @@ final class CatalogReport {
   }
 
   /** Changes whenever a replica must be reported again. */
-  private long digest(Replica replica) {
-    long known = parts.roster().registry() + parts.roster().purges();
+  static long digest(Roster roster, Replica replica) {
+    long known = roster.registry() + roster.purges();
     return (known * 1_000_003 + replica.identity()) * 1_009
         + replica.view().committed().ancestry().epoch();
   }
@@ -106,7 +107,7 @@ final class CatalogReport {
   }
 
   private Future<IdStatus> report(Replica replica) {
-    long digest = digest(replica);
+    long digest = digest(parts.roster(), replica);
     long identity = replica.identity();
     List<Long> former =
         Stream.concat(

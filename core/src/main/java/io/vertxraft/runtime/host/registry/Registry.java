@@ -80,6 +80,16 @@ public final class Registry {
     return report.isOwed();
   }
 
+  /**
+   * Spares a newly prepared replica its report. It can start only if the present registry records
+   * its group, and any later purge or rebuild makes the report due again.
+   */
+  public void prepared(Replica replica) {
+    if (parts.roster().exists() && !replica.record().isFencedBy(parts.roster())) {
+      replica.reported(CatalogReport.digest(parts.roster(), replica));
+    }
+  }
+
   /** Returns whether this host has a sign that the registry does not work. */
   public boolean isInDoubt() {
     return leaderless > 0 || client.isRetrying() || !parts.roster().isComplete();

@@ -60,6 +60,22 @@ class RegistryTest {
   }
 
   @Test
+  void theReplicasOfANewGroupNeedNoReport() {
+    SimHosts hosts = withGroup(3, "n1", "n2", "n3");
+    hosts.run(5_000);
+    List<HostTraffic.Sent> reports = new ArrayList<>();
+    hosts.traffic().drop(sent -> sent.mentions("ADVANCE") && !reports.add(sent));
+
+    hosts.create("h", "n1", "n2", "n3");
+    hosts.run(5_000);
+
+    assertThat(reports).isEmpty();
+    kill(hosts, "n1", "n2");
+    boot(hosts, "n1", "n2");
+    hosts.require(() -> !reports.isEmpty(), 20_000, "a restarted host reports its replicas");
+  }
+
+  @Test
   void theRegistryIsHiddenFromTheApplicationAndBecomesQuiescent() {
     SimHosts hosts = started(1, 6);
     requireOn(hosts, REGISTRY, "n1", "n2", "n3", "n4", "n5");
