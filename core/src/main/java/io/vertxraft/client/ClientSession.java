@@ -12,6 +12,7 @@ import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftSession;
 import io.vertxraft.SessionOptions;
 import io.vertxraft.SessionState;
+import io.vertxraft.impl.context.BatchTrigger;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.context.Contexts;
 import io.vertxraft.spi.ClientRequest;
@@ -49,7 +50,7 @@ public final class ClientSession implements RaftSession, BoundedCommands {
   /** Admitted calls that are waiting to be assigned a sequence number. */
   private final ConcurrentLinkedQueue<SessionCall> queued = new ConcurrentLinkedQueue<>();
 
-  private final AtomicBoolean drainScheduled = new AtomicBoolean();
+  private final BatchTrigger intake;
   private final AtomicBoolean checkScheduled = new AtomicBoolean();
   private final Promise<Void> ended = Promise.promise();
   private final Promise<Void> closed = Promise.promise();
@@ -83,6 +84,7 @@ public final class ClientSession implements RaftSession, BoundedCommands {
     this.options = options;
     this.retries = retries;
     this.id = id;
+    this.intake = new BatchTrigger(scheduler, this::drain);
     this.budget = new CallBudget(options.getInFlightMax());
     this.releaseBudget = budget::release;
     this.life = new SessionDeadline(scheduler, options, opening);
@@ -164,7 +166,7 @@ public final class ClientSession implements RaftSession, BoundedCommands {
       }
       release.run();
       if (!queued.isEmpty()) {
-        requestDrain();
+        intake.trigger();
       }
       closeIfDone();
     }
@@ -421,7 +423,7 @@ public final class ClientSession implements RaftSession, BoundedCommands {
 
   private Future<Buffer> enqueue(SessionCall call) {
     queued.add(call);
-    requestDrain();
+    intake.trigger();
     return call.promise.future();
   }
 
@@ -435,14 +437,7 @@ public final class ClientSession implements RaftSession, BoundedCommands {
     return Contexts.ofStream(scheduler);
   }
 
-  private void requestDrain() {
-    if (drainScheduled.compareAndSet(false, true)) {
-      scheduler.execute(this::drain);
-    }
-  }
-
   private void drain() {
-    drainScheduled.set(false);
     // Calls beyond the group's sequence window wait until a reply or timeout advances it.
     while (ended.future().isComplete() || nextSequence < acknowledged() + SEQUENCES_MAX) {
       SessionCall call = queued.poll();

@@ -6,4 +6,14 @@ import java.util.concurrent.Executor;
  * Marks an executor that runs on Vert.x. Objects on any other executor, such as the simulator's,
  * ignore the Vert.x context of the calling thread and so stay deterministic.
  */
-public interface VertxExecutor extends Executor {}
+public interface VertxExecutor extends Executor {
+  /**
+   * Submits a task at the end of the calling event loop's turn, or ahead of the next task that any
+   * thread passes to {@link #execute}, whichever comes first.
+   *
+   * @return false if the task is not accepted, and the caller must use {@link #execute}
+   */
+  default boolean executeAfterTurn(Runnable task) {
+    return false;
+  }
+}

@@ -7,6 +7,10 @@
  * per result, because a handler may await a later one. Only a {@code VertxExecutor} binds futures,
  * so the simulator ignores the calling thread.
  *
+ * <p><b>The calls of one event-loop turn form one batch</b> ({@code BatchTrigger}). Any other task
+ * for the member's context releases them first, so they keep their order and a blocked caller
+ * delays no other.
+ *
  * <p><b>Clients send on a copy of the caller's context locals</b> ({@code RequestTrace}), because
  * the caller's context may be a blocked worker. Without a tracer nothing is copied.
  *

@@ -9,6 +9,7 @@ import io.vertxraft.RaftException;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.StateUpdate;
+import io.vertxraft.impl.context.BatchTrigger;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.runtime.context.CallQueue;
 import io.vertxraft.runtime.context.Completions;
@@ -39,6 +40,7 @@ public final class PendingReads {
   private final long timeoutNanos;
   private final AtomicInteger inFlight = new AtomicInteger();
   private final CallQueue<Read> queue = new CallQueue<>();
+  private final BatchTrigger intake;
   private final Deadlines<Read> deadlines;
   private final Completions completions = new Completions();
   private final HostTraffic traffic;
@@ -53,6 +55,7 @@ public final class PendingReads {
     this.scheduler = scheduler;
     this.options = options;
     this.sink = sink;
+    this.intake = new BatchTrigger(scheduler, this::drain);
     this.deadlines = new Deadlines<>(scheduler, inFlight::get, this::expired, this::flush);
     this.timeoutNanos = TimeUnit.MILLISECONDS.toNanos(options.getReadTimeoutMs());
     this.refusal =
@@ -124,9 +127,8 @@ public final class PendingReads {
                   options.getReadsInFlightMax()),
               null));
     }
-    if (queue.add(read)) {
-      scheduler.execute(this::drain);
-    }
+    queue.add(read);
+    intake.trigger();
     return read.future();
   }
 

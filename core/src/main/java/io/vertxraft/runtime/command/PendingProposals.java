@@ -14,6 +14,7 @@ import io.vertxraft.StageStatus;
 import io.vertxraft.consensus.Choice;
 import io.vertxraft.consensus.Mark;
 import io.vertxraft.consensus.Probe;
+import io.vertxraft.impl.context.BatchTrigger;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.protocol.Envelope;
 import io.vertxraft.runtime.context.CallQueue;
@@ -59,6 +60,7 @@ public final class PendingProposals {
   private final BacklogPace pace;
   private final Proposal.Conditions usual;
   private final CallQueue<Proposal> queue = new CallQueue<>();
+  private final BatchTrigger intake;
   private final StageMeter meter = new StageMeter(RaftStage.NODE);
 
   /** The last successful proposal since the previous flush, sampled for latency. */
@@ -97,6 +99,7 @@ public final class PendingProposals {
     this.options = options;
     this.probe = probe;
     this.sink = sink;
+    this.intake = new BatchTrigger(scheduler, this::drain);
     this.budget =
         new ProposalBudget(
             options.getProposalsInFlightMax(), options.getProposalBytesInFlightMax());
@@ -197,8 +200,8 @@ public final class PendingProposals {
         new Proposal(entry, scheduler.callerContext(), now, conditions, requiredVersion);
     if (queue.add(proposal)) {
       intakeSince = now;
-      scheduler.execute(this::drain);
     }
+    intake.trigger();
     return proposal.future();
   }
 

@@ -5,6 +5,7 @@ import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import io.vertxraft.impl.context.ContextExecutor;
 import io.vertxraft.impl.context.Contexts;
+import io.vertxraft.impl.context.HeldTasks;
 import io.vertxraft.impl.context.PausingClock;
 import io.vertxraft.impl.context.VertxExecutor;
 import io.vertxraft.process.ProcessWatch;
@@ -18,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 public final class VertxScheduler implements RaftScheduler, VertxExecutor {
   private final Vertx vertx;
   private final ContextExecutor context;
+  private final HeldTasks held;
   private final SleepDetector clockGap =
       new SleepDetector(System::nanoTime, System::currentTimeMillis);
 
@@ -30,6 +32,7 @@ public final class VertxScheduler implements RaftScheduler, VertxExecutor {
   public VertxScheduler(Vertx vertx, Context context) {
     this.vertx = vertx;
     this.context = new ContextExecutor(context);
+    this.held = new HeldTasks(this.context);
     this.pausingClock = PausingClock.join(vertx, context);
   }
 
@@ -65,7 +68,13 @@ public final class VertxScheduler implements RaftScheduler, VertxExecutor {
 
   @Override
   public void execute(Runnable task) {
+    held.release();
     context.execute(task);
+  }
+
+  @Override
+  public boolean executeAfterTurn(Runnable task) {
+    return held.hold(task);
   }
 
   @Override
