@@ -21,9 +21,10 @@ import java.util.List;
 public final class LogView {
   /**
    * Bytes kept in the cache for late readers after entries are applied and replicated. Long-lived
-   * entries are copied by the garbage collector, which costs more than reading them again.
+   * entries are copied by the garbage collector, which costs more than reading them again. The
+   * replicas of a host share this amount.
    */
-  static final long SPENT_BYTES_MAX = 4L * 1024 * 1024;
+  public static final long SPENT_BYTES_MAX = 4L * 1024 * 1024;
 
   private final TermRuns terms;
   private final EntryCache cache;
@@ -35,6 +36,7 @@ public final class LogView {
   private long lastIndex;
   private long writtenIndex;
   private long durableIndex;
+  private long spentIndex;
   private long truncateFrom;
   private Effects.LogStart newStart;
 
@@ -293,8 +295,22 @@ public final class LogView {
   }
 
   /** Evicts applied and replicated entries until the cache fits {@link #SPENT_BYTES_MAX}. */
-  void evictSpent(long spentIndex) {
-    evict(SPENT_BYTES_MAX, Math.min(spentIndex, durableIndex));
+  void evictSpent(long newSpentIndex) {
+    spentIndex = Math.min(newSpentIndex, durableIndex);
+    evict(SPENT_BYTES_MAX, spentIndex);
+  }
+
+  /** Returns whether the cache holds any applied and replicated entry. */
+  public boolean cachesSpent() {
+    return cache.firstIndex() <= spentIndex;
+  }
+
+  /** Frees memory for other groups. Only applied and replicated entries are evicted. */
+  public void shrinkSpent(long bytesMax) {
+    if (cache.bytes() > bytesMax) {
+      evict(bytesMax, Math.min(spentIndex, durableIndex));
+      cache.trim();
+    }
   }
 
   private void evict(long bytesMax, long upTo) {

@@ -122,6 +122,12 @@ class LogViewTest {
     assertThat(large.entryIfCached(7)).isNull();
     assertThat(large.entryIfCached(8)).isNotNull();
     assertThat(large.cachedBytes()).isLessThanOrEqualTo(LogView.SPENT_BYTES_MAX);
+
+    large.evictSpent(8);
+    assertThat(large.cachesSpent()).isTrue();
+    large.shrinkSpent(0);
+    assertThat(large.cachesSpent()).isFalse();
+    assertThat(large.entryIfCached(9)).as("other groups take only spent entries").isNotNull();
   }
 
   @Test

@@ -4,8 +4,8 @@ import io.vertxraft.consensus.LogView;
 import io.vertxraft.spi.RaftScheduler;
 
 /**
- * Keeps a replica's log cache within its share of the host's memory. Confined to the node's
- * context.
+ * Keeps a replica's log cache within its share of the host's memory, and within its share of the
+ * much smaller budget for applied and replicated entries. Confined to the node's context.
  */
 public final class CacheLimit {
   private final RaftScheduler scheduler;
@@ -14,6 +14,8 @@ public final class CacheLimit {
   /** Null without a host, and after the member has stopped. */
   private MemoryPool.Cache account;
 
+  private MemoryPool.Cache spent;
+
   /** Creates the limit, which does nothing for {@link HostBudgets#NONE}. */
   public CacheLimit(HostBudgets budgets, RaftScheduler scheduler, LogView log) {
     this.scheduler = scheduler;
@@ -21,18 +23,26 @@ public final class CacheLimit {
     if (budgets.memory() != null) {
       // Not a turn of the core, so a quiescent group stays quiescent.
       account = budgets.memory().cache(() -> scheduler.execute(this::shrink));
+      spent = budgets.spent().cache(() -> scheduler.execute(this::shrink));
     }
   }
 
   /** Pays for the entries that a turn has added, or evicts older ones. */
   public void turnEnded() {
-    if (account != null && log.cachedBytes() > account.grant()) {
+    if (account == null) {
+      return;
+    }
+    if (log.cachedBytes() > spent.grant() && log.cachesSpent()) {
+      log.shrinkSpent(spent.request(log.cachedBytes(), scheduler.nanoTime()));
+    }
+    if (log.cachedBytes() > account.grant()) {
       log.shrinkCache(account.request(log.cachedBytes(), scheduler.nanoTime()));
     }
   }
 
   private void shrink() {
     if (account != null) {
+      log.shrinkSpent(spent.grant());
       log.shrinkCache(account.grant());
     }
   }
@@ -41,6 +51,7 @@ public final class CacheLimit {
   public void stop() {
     if (account != null) {
       log.shrinkCache(0);
+      spent.close();
       account.close();
       account = null;
     }

@@ -20,6 +20,7 @@ import io.vertxraft.RaftHostOptions;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.SnapshotResult;
 import io.vertxraft.SnapshotWriter;
+import io.vertxraft.consensus.LogView;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -112,6 +113,25 @@ class HostBudgetsTest {
     }
     assertThat(hosts.traffic().groupMessages(id(0))).isEqualTo(messages);
     assertThat(budget("n1").overloads()).isZero();
+  }
+
+  @Test
+  void appliedEntriesOfAllGroupsShareOneBudgetThatFollowsTheLoad() {
+    options.setMemoryBytesMax(256L * MEMORY);
+    start(4);
+    for (int i = 0; i < 200; i++) {
+      hosts.await(apply(i % 4, 64 * KIB));
+    }
+    hosts.run(200);
+    assertThat(List.of(cached("n1"), cached("n2")))
+        .allSatisfy(bytes -> assertThat(bytes).isBetween((long) MEMORY, LogView.SPENT_BYTES_MAX));
+
+    for (int i = 0; i < 200; i++) {
+      hosts.await(apply(0, 64 * KIB));
+    }
+    hosts.run(200);
+    assertThat(hosts.host("n1").replica(id(0)).core().log().cachedBytes()).isGreaterThan(MEMORY);
+    assertThat(hosts.host("n1").replica(id(1)).core().log().cachedBytes()).isLessThan(256 * KIB);
   }
 
   @Test
