@@ -315,11 +315,15 @@ final class OpenStorage implements AutoCloseable {
     store.database().compact(from, to);
   }
 
-  /** Measures the free disk space. A failure to do so is logged once. */
+  /**
+   * Measures the free disk space, and deletes the spare segments that must not occupy it. A failed
+   * measurement is logged once.
+   */
   void checkDiskSpace() {
     try {
       Room unused = room.look();
       diskSpaceUnknown = false;
+      store.trimSpares();
     } catch (IOException | RuntimeException e) {
       if (!diskSpaceUnknown) {
         diskSpaceUnknown = true;

@@ -170,7 +170,7 @@ class JournalTest {
     try (var files = Files.list(journal)) {
       assertThat(files)
           .hasSizeBetween(
-              JournalSegment.RECENT, JournalSegment.RECENT + SegmentFiles.SPARES_MAX + 1);
+              JournalSegment.RECENT, JournalSegment.RECENT + SegmentFiles.IDLE_SPARES_MAX + 1);
     }
     assertThat(JournalReader.read(journal).generation()).isEqualTo(1);
     TestLog.await(storage.close());

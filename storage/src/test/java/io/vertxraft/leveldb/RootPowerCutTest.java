@@ -27,6 +27,9 @@ class RootPowerCutTest {
   /** Most entries of writes that all go through the cache of the system. */
   private static final String SMALL_WRITES = "4";
 
+  /** Most entries of writes that are large, but fit into a small segment. */
+  private static final String LARGE_WRITES = "200";
+
   @TempDir Path directory;
 
   @Test
@@ -40,9 +43,27 @@ class RootPowerCutTest {
       String where = "power.seed " + seed + " round " + round;
       Path image = makeDisk("disk-" + round);
       Path cut = directory.resolve("cut-" + round);
-      AcknowledgedWrites writes = writeAndCut(image, cut, seed + round, 5 + random.nextInt(60));
+      AcknowledgedWrites writes =
+          writeAndCut(image, cut, 5 + random.nextInt(60), Long.toString(seed + round));
       Files.delete(image);
       check(writes, cut, where);
+    }
+  }
+
+  @Test
+  void acknowledgedWritesToRecycledSegmentsSurviveAPowerCut() throws Exception {
+    Shell.assumeRoot("losetup", "mkfs.ext4", "mount");
+    NativeLibrary.load(directory, TestLog.options(directory).settings());
+    Random random = new Random(Long.getLong("power.seed", 1));
+    for (int round = 0; round < ROUNDS; round++) {
+      // An even seed selects small segments, so that each compaction releases several.
+      long seed = 2L * random.nextInt(1_000_000);
+      Path image = makeDisk("disk-" + round);
+      Path cut = directory.resolve("cut-" + round);
+      AcknowledgedWrites writes =
+          writeAndCut(image, cut, 300 + random.nextInt(300), Long.toString(seed), LARGE_WRITES);
+      Files.delete(image);
+      check(writes, cut, "writer's seed " + seed);
     }
   }
 
@@ -100,7 +121,7 @@ class RootPowerCutTest {
 
   private Path makeDisk(String name) throws IOException, InterruptedException {
     Path image = directory.resolve(name);
-    Shell.run("truncate", "-s", "1G", image.toString());
+    Shell.run("truncate", "-s", "2G", image.toString());
     Shell.run(
         "mkfs.ext4", "-q", "-F", "-E", "lazy_itable_init=0,lazy_journal_init=0", image.toString());
     return image;
@@ -114,15 +135,16 @@ class RootPowerCutTest {
     process.toHandle().destroyForcibly();
   }
 
-  private AcknowledgedWrites writeAndCut(Path image, Path cut, long seed, int acknowledgements)
-      throws Exception {
+  private AcknowledgedWrites writeAndCut(
+      Path image, Path cut, int acknowledgements, String... arguments) throws Exception {
     Path mountPoint = Files.createDirectory(directory.resolve("before-" + cut.getFileName()));
     String device = mount(image, mountPoint);
     AcknowledgedWrites writes = new AcknowledgedWrites();
     try {
       Process writer =
           TestLog.jvm(KilledWriter.class, List.of())
-              .arguments(mountPoint.resolve("data").toString(), Long.toString(seed))
+              .arguments(mountPoint.resolve("data").toString())
+              .arguments(arguments)
               .startUnmanaged();
       writes.follow(writer, acknowledgements, process -> cutPower(process, image, cut));
     } finally {

@@ -87,6 +87,11 @@ public final class DiskSpaceGuard {
     return room;
   }
 
+  /** Returns whether the last measurement was at least twice the threshold of low space. */
+  public boolean isAmple() {
+    return room.usableBytes() / 2 >= lowBytes;
+  }
+
   /** Returns whether the last measurement was below the floor. */
   public boolean isBelowFloor() {
     return room.usableBytes() < floorBytes;

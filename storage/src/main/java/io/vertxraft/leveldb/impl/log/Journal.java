@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.SortedSet;
+import java.util.concurrent.TimeUnit;
 import java.util.zip.CRC32C;
 
 /**
@@ -30,6 +31,9 @@ public final class Journal implements AutoCloseable {
 
   /** Records up to this size are encoded in a reused buffer. */
   private static final int KEPT_RECORD_BYTES_MAX = 2_000_000;
+
+  /** How long the journal counts as busy after it has filled a segment. */
+  static final long BUSY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   /**
    * A full segment that is still in the replay window.
@@ -54,6 +58,12 @@ public final class Journal implements AutoCloseable {
   private JournalSegment segment;
   private SegmentFile file;
   private long end;
+
+  /** Whether a segment has been filled since the last call of {@link #trimSpares}. */
+  private boolean hasFilledSegment;
+
+  /** When that was last noticed; null if it never was. */
+  private Long filledAt;
 
   private Journal(SegmentFiles files, LevelDbLogs logs, int segmentBytes) {
     this.files = files;
@@ -155,6 +165,7 @@ public final class Journal implements AutoCloseable {
     }
     open(new JournalSegment(segment.generation(), segment.number() + 1, end, durable, durableLog));
     recent.addLast(full);
+    hasFilledSegment = true;
     if (settles) {
       recent.removeFirst();
     }
@@ -183,6 +194,23 @@ public final class Journal implements AutoCloseable {
   /** Releases a {@linkplain #settledSegments settled} segment that is no longer needed. */
   void release(long number) throws IOException {
     files.release(number);
+  }
+
+  /**
+   * Deletes most spare files unless the journal is busy and may keep them. A compaction releases
+   * many segments at once, and a busy journal overwrites them before the next one.
+   *
+   * @param nowNanos the time on a monotonic clock
+   * @param mayKeep whether there is enough disk space for them
+   */
+  void trimSpares(long nowNanos, boolean mayKeep) {
+    if (hasFilledSegment) {
+      hasFilledSegment = false;
+      filledAt = nowNanos;
+    }
+    if (!mayKeep || filledAt == null || nowNanos - filledAt >= BUSY_NANOS) {
+      files.trimSpares();
+    }
   }
 
   private void open(JournalSegment next) throws IOException {

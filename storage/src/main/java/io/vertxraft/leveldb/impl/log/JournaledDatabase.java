@@ -124,6 +124,11 @@ public final class JournaledDatabase implements AutoCloseable {
     }
   }
 
+  /** Deletes most spare segments if the journal is idle or the last free space was not ample. */
+  public void trimSpares() {
+    journal.trimSpares(System.nanoTime(), room.isAmple());
+  }
+
   /**
    * If there are many sparsely used segments, moves the live runs of the oldest into the database
    * and releases it.

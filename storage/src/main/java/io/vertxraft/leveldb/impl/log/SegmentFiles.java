@@ -21,14 +21,17 @@ import java.util.concurrent.Future;
 
 /**
  * The files of a {@link Journal}: {@code segment-N} in use, and {@code spare-N} for later use. An
- * fsync costs more if the file has grown, so files for small writes are preallocated: either
- * recycled, or filled with zeros in the background.
+ * fsync costs more if the file has grown, so released segments are recycled. Without one, a file
+ * for small writes is filled with zeros in the background.
  *
  * <p>Confined to the writer thread, except for the filling.
  */
 public final class SegmentFiles implements AutoCloseable {
-  /** The maximum number of spare files. */
-  public static final int SPARES_MAX = 2;
+  /** The maximum number of spare files: the default size of a log between two snapshots. */
+  public static final int SPARES_MAX = 32;
+
+  /** The number of spare files that {@link #trimSpares} keeps. */
+  public static final int IDLE_SPARES_MAX = 2;
 
   private static final System.Logger LOG = Logs.of(SegmentFiles.class);
   private static final String SEGMENT = "segment-";
@@ -187,6 +190,13 @@ public final class SegmentFiles implements AutoCloseable {
     }
   }
 
+  /** Deletes the spares that only a busy journal needs. */
+  void trimSpares() {
+    while (spares.size() > IDLE_SPARES_MAX) {
+      deleteIfPossible(spares.remove());
+    }
+  }
+
   /** Starts to preallocate a spare for the next segment, unless there is one. */
   void prepare() {
     if (!triedToFill && spares.isEmpty() && (fillTask == null || fillTask.isDone())) {
@@ -234,5 +244,6 @@ public final class SegmentFiles implements AutoCloseable {
     closed = true;
     filling.shutdown();
     Threads.awaitEnd(filling);
+    trimSpares();
   }
 }
