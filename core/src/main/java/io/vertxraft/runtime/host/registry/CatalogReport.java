@@ -62,11 +62,14 @@ final class CatalogReport {
             ? parts.replicas().destroyed().stream()
                 .map(group -> () -> client.ended(group.getKey(), group.getValue()))
             : Stream.empty();
+    // Only a registry that may lack this host's groups needs them before they are open.
+    boolean isUrgent = isStranger || !roster.isComplete();
     Stream<Supplier<Future<?>>> held =
         parts.replicas().all().values().stream()
             .filter(
                 replica ->
                     !replica.isPrepared()
+                        && (isUrgent || !replica.isDormant())
                         && (replica.reported() != digest(parts.roster(), replica)
                             || maySurvive(replica)))
             .map(replica -> () -> report(replica));

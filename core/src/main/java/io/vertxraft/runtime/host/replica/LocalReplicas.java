@@ -50,6 +50,9 @@ public final class LocalReplicas {
 
   private static final int REGISTRY_SNAPSHOT_ENTRIES = 2_000;
 
+  /** Replaying its log must not block the event loop that it shares with other replicas. */
+  private static final int REGISTRY_APPLY_BYTES = 64 * 1024;
+
   private final HostParts parts;
   private final LifecycleCalls calls;
   private final ReplicaTable table;
@@ -296,6 +299,7 @@ public final class LocalReplicas {
             .setAddressPattern(shared.getAddressPattern())
             .setPeerResolver(shared.getPeerResolver())
             .setApplyTimeoutMs(3 * shared.getElectionTimeoutMs())
+            .setApplyBytesMax(REGISTRY_APPLY_BYTES)
             .setForwardToLeader(false)
             .setReplicaCheckIntervalMs(0)
             .setStateMachineThreading(ThreadingModel.EVENT_LOOP);
