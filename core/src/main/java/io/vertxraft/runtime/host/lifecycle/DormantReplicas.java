@@ -23,6 +23,12 @@ import java.util.Set;
  * The order of opening therefore has no effect on safety.
  */
 final class DormantReplicas {
+  /**
+   * For how many election timeouts after the start the background yields to callers. A cold JVM
+   * cannot serve both, but steady calls must not keep the other replicas dormant.
+   */
+  private static final int COLD_TIMEOUTS = 30;
+
   private final HostParts parts;
   private final LifecycleCalls calls;
   private final LocalReplicas replicas;
@@ -35,6 +41,10 @@ final class DormantReplicas {
   private final Set<Replica> neededByPeers = new LinkedHashSet<>();
   private final Promise<Void> allOpen = Promise.promise();
   private int unopened;
+  private long coldUntil;
+
+  /** The replicas that were opened for callers, and may not know a leader yet. */
+  private final Set<Replica> called = new LinkedHashSet<>();
 
   DormantReplicas(HostParts parts, LifecycleCalls calls, LocalReplicas replicas) {
     this.parts = parts;
@@ -54,12 +64,13 @@ final class DormantReplicas {
                 .thenComparing(replica -> !replica.record().hasTimers()))
         .forEach(waiting::add);
     unopened = waiting.size();
+    coldUntil = parts.scheduler().nanoTime() + COLD_TIMEOUTS * parts.electionTimeoutNanos();
     if (unopened == 0) {
       allOpen.complete();
     }
     for (Replica replica : stored) {
       replica.markDormant();
-      Future<Void> unused = inBackground.run(this::openNext);
+      Future<Void> unused = inBackground.run(this::backgroundTurn);
     }
     return allOpen.future();
   }
@@ -67,10 +78,22 @@ final class DormantReplicas {
   private void needed(Replica replica, ReplicaTable.Need need) {
     if (need == ReplicaTable.Need.CALL && waiting.remove(replica)) {
       neededByPeers.remove(replica);
+      if (!replica.groupId().equals(Roster.REGISTRY)) {
+        called.add(replica);
+      }
       Future<Void> unused = forCallers.run(() -> open(replica));
     } else if (waiting.contains(replica)) {
       neededByPeers.add(replica);
     }
+  }
+
+  /** A slow turn also shrinks the throttle's window. */
+  private Future<Void> backgroundTurn() {
+    boolean isCold = parts.scheduler().nanoTime() - coldUntil < 0;
+    called.removeIf(replica -> !isCold || replica.view().leaderId() != null);
+    return called.isEmpty()
+        ? openNext()
+        : calls.pause(parts.electionTimeoutNanos() / 2).transform(over -> openNext());
   }
 
   private Future<Void> openNext() {

@@ -115,6 +115,21 @@ class DormantReplicasTest {
   }
 
   @Test
+  void theBackgroundYieldsToACalledGroupWithoutALeaderButNotForEver() {
+    create(false);
+    List.of("n2", "n3").forEach(id -> hosts.host(id).crash());
+    openMs = 150;
+    Future<?> started = restart(List.of("n1"));
+    hosts.run(50);
+
+    Future<?> unused = hosts.api("n1").group(LAST).apply(hosts.nextCommand());
+    hosts.run(3_000);
+
+    assertThat(started.isComplete()).isFalse();
+    hosts.require(started::succeeded, 30_000, "the start completes");
+  }
+
+  @Test
   void aReplicaOpensEarlyIfItsLeaderNeedsItForAQuorum() {
     create(true);
     String leader = hosts.leader(LAST).nodeId();
