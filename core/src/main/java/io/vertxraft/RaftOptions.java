@@ -14,6 +14,7 @@ import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.PeerResolver;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The configuration of a group member. Every limit has a default, and its name includes its unit.
@@ -224,16 +225,18 @@ public class RaftOptions {
   /** Copies options. */
   public RaftOptions(RaftOptions other) {
     TABLE.copy(other, this);
-    clusterId = other.clusterId;
-    groupId = other.groupId;
+    // As in JSON, null stands for the default.
+    clusterId = Objects.requireNonNullElse(other.clusterId, clusterId);
+    groupId = Objects.requireNonNullElse(other.groupId, groupId);
     nodeId = other.nodeId;
-    bootstrap = other.bootstrap;
-    divergenceAction = other.divergenceAction;
+    bootstrap = Objects.requireNonNullElse(other.bootstrap, bootstrap);
+    divergenceAction = Objects.requireNonNullElse(other.divergenceAction, divergenceAction);
     address = other.address;
     addressPattern = other.addressPattern;
     forwardToLeader = other.forwardToLeader;
     autoFinalizeUpgrade = other.autoFinalizeUpgrade;
-    stateMachineThreading = other.stateMachineThreading;
+    stateMachineThreading =
+        Objects.requireNonNullElse(other.stateMachineThreading, stateMachineThreading);
     members = new ArrayList<>(other.members);
     sessions = new SessionTableOptions(other.sessions);
     snapshots = new SnapshotOptions(other.snapshots);

@@ -112,6 +112,20 @@ class RaftOptionsTest {
         .isEqualTo(original);
   }
 
+  @Test
+  void aCopyHasTheDefaultsInPlaceOfNulls() {
+    RaftOptions unset =
+        valid()
+            .setClusterId(null)
+            .setGroupId(null)
+            .setBootstrap(null)
+            .setDivergenceAction(null)
+            .setStateMachineThreading(null);
+
+    assertThat(new RaftOptions(unset).toJson())
+        .isEqualTo(new RaftOptions(unset.toJson()).validate().toJson());
+  }
+
   private static Object otherValue(Class<?> type, Object usual) {
     if (type.isEnum()) {
       return Stream.of(type.getEnumConstants())

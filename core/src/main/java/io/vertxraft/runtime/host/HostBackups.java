@@ -11,6 +11,7 @@ import io.vertxraft.runtime.host.link.Roster;
 import io.vertxraft.runtime.host.registry.RegisteredGroups;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.Replica;
+import io.vertxraft.runtime.host.replica.ReplicaTable;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -41,6 +42,15 @@ public final class HostBackups {
   /** Returns what distinguishes the cluster from others with its id; "0" without a registry. */
   public String clusterIdentity() {
     return Long.toHexString(parts.roster().cluster());
+  }
+
+  /**
+   * Returns whether a restarted host has yet to open a group's replica, which it then does first.
+   */
+  public boolean isOpening(String groupId) {
+    Replica replica = parts.replicas().get(groupId);
+    parts.scheduler().execute(() -> parts.replicas().need(groupId, ReplicaTable.Need.CALL));
+    return replica != null && replica.isReopening();
   }
 
   /** Returns the overrides of a local replica's group, or null if there is no such replica. */

@@ -93,7 +93,7 @@ final class ReplicaSweep {
     List<Future<?>> calls = new ArrayList<>();
     JsonObject reply = new JsonObject();
     for (Replica replica : parts.replicas().all().tailMap(after, false).values()) {
-      if (replica.isDormant()) {
+      if (replica.isReopening()) {
         reply.getMap().putIfAbsent(FAILURE, parts.nodeId() + " is still opening its replicas");
       }
       RaftNode node = replica.node();

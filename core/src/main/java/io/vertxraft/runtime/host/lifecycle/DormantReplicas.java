@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Opens the stored replicas after a start. One that a caller needs opens at once. The others open
- * at the rate that the processors allow: first those that a peer needs, then those with timers.
- * Confined to the host's context.
+ * Opens the stored replicas after a start. They open at the rate that the processors allow: first
+ * those that a caller needs, then those that a peer needs, then those with timers. Confined to the
+ * host's context.
  *
  * <p>A dormant replica is like one whose node is down: it sends nothing, and its messages are lost.
  * The order of opening therefore has no effect on safety.
@@ -51,8 +51,9 @@ final class DormantReplicas {
     this.calls = calls;
     this.replicas = replicas;
     int limit = parts.options().getCampaignsMax();
-    this.forCallers = new Throttle(parts.scheduler(), limit);
-    this.inBackground = new Throttle(parts.scheduler(), limit, parts.electionTimeoutNanos() / 4);
+    long targetNanos = parts.electionTimeoutNanos() / 4;
+    this.forCallers = new Throttle(parts.scheduler(), limit, targetNanos);
+    this.inBackground = new Throttle(parts.scheduler(), limit, targetNanos);
     parts.replicas().onNeed(this::needed);
   }
 

@@ -62,8 +62,8 @@ final class CatalogReport {
             ? parts.replicas().destroyed().stream()
                 .map(group -> () -> client.ended(group.getKey(), group.getValue()))
             : Stream.empty();
-    // Only a registry that may lack this host's groups needs them before they are open.
-    boolean isUrgent = isStranger || !roster.isComplete();
+    // Dormant replicas can wait, unless the registry may lack their groups or has purged one.
+    boolean isUrgent = isStranger || !roster.isComplete() || roster.purges() != 0;
     Stream<Supplier<Future<?>>> held =
         parts.replicas().all().values().stream()
             .filter(

@@ -1,5 +1,6 @@
 package io.vertxraft.runtime.host.replica;
 
+import io.vertxraft.NodeState;
 import io.vertxraft.runtime.NodeRuntime;
 import io.vertxraft.runtime.ReplicaControl;
 import io.vertxraft.runtime.context.ReplicaView;
@@ -18,6 +19,7 @@ public final class Replica {
   private volatile ReplicaView view = ReplicaView.STARTING;
 
   private volatile boolean isDormant;
+  private volatile boolean isReopening;
 
   /** The replica's standing when its last node was closed. */
   private ReplicaControl.Standing lastStanding = ReplicaControl.Standing.NONE;
@@ -90,6 +92,7 @@ public final class Replica {
   public void view(ReplicaView newView) {
     view = newView;
     isDormant = false;
+    isReopening &= newView.state() == NodeState.STARTING;
     table.changed(groupId);
   }
 
@@ -100,6 +103,12 @@ public final class Replica {
 
   public void markDormant() {
     isDormant = true;
+    isReopening = true;
+  }
+
+  /** Returns whether the replica is dormant, or has not finished its first opening. */
+  public boolean isReopening() {
+    return isReopening;
   }
 
   ReplicaControl.Standing lastStanding() {

@@ -13,6 +13,7 @@ import io.vertxraft.NodeState;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.SessionOptions;
 import io.vertxraft.StateMachine;
+import io.vertxraft.runtime.host.HostBackups;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -177,6 +178,31 @@ class DormantReplicasTest {
     assertThat(hosts.await(hosts.api("n3").status()).state()).isEqualTo(NodeState.RUNNING);
     assertThat(hosts.await(hosts.api("n4").listGroups(new GroupFilter())).counts())
         .containsEntry(GroupState.QUIESCENT, GROUPS.size());
+  }
+
+  @Test
+  void aGroupThatWasDestroyedByForceMeanwhileIsDeletedWhileItIsDormant() {
+    create(true);
+    hosts.create("z", "n3");
+    hosts.host("n3").crash();
+    hosts.run(10_000);
+    hosts.await(hosts.api("n1").forceDestroyGroup("z"));
+
+    hosts.await(hosts.host("n3").start());
+
+    hosts.require(() -> !hosts.host("n3").stores("z"), 10_000, "the replica is deleted");
+  }
+
+  @Test
+  void aBackupOpensItsReplicaEarly() {
+    create(true);
+    hosts.await(restart(List.of("n3")));
+    HostBackups backups = new HostBackups(hosts.api("n3"));
+
+    assertThat(backups.isOpening(LAST)).isTrue();
+    hosts.run(2_000);
+
+    assertThat(backups.isOpening(LAST)).isFalse();
   }
 
   @Test

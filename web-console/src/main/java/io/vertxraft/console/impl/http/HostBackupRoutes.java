@@ -104,6 +104,12 @@ final class HostBackupRoutes {
           format(
               "%s has another cluster identity, %s: name only the consoles of one cluster",
               host.nodeId(), backups.clusterIdentity()));
+    } else if (backups.isOpening(groupId)) {
+      Responses.error(
+          request,
+          421,
+          format(
+              "%s is opening its replica of group %s: retry", host.nodeId(), Words.plain(groupId)));
     } else if (node == null || overrides == null) {
       Responses.error(
           request,
