@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -41,8 +42,12 @@ public final class EarlierBuild {
           files.filter(file -> name.matcher(String.valueOf(file.getFileName())).matches()).toList();
       if (found.size() != 1) {
         throw new IllegalArgumentException(
-            "--earlier is %s, which has %d jars of %s instead of one: run 'mvn clean package' there"
-                .formatted(directory, found.size(), artifact));
+            String.format(
+                Locale.ROOT,
+                "--earlier is %s, which has %d jars of %s instead of one: run 'mvn clean package' there",
+                directory,
+                found.size(),
+                artifact));
       }
       return found.get(0);
     } catch (IOException | UncheckedIOException unreadable) {
