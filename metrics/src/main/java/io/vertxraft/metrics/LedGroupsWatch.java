@@ -1,5 +1,8 @@
 package io.vertxraft.metrics;
 
+import static io.vertxraft.metrics.QuorumWatch.POLL_NANOS;
+import static io.vertxraft.metrics.QuorumWatch.SILENT_AFTER_MS;
+
 import io.vertx.core.Future;
 import io.vertxraft.GroupState;
 import io.vertxraft.HostStatus;
@@ -16,9 +19,6 @@ import java.util.concurrent.TimeUnit;
  * that leaders cannot see; only then are the groups of all nodes listed. Thread-safe.
  */
 final class LedGroupsWatch {
-  private static final long SILENT_AFTER_MS = 3_000;
-  private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(10);
-
   private final RaftHost host;
   private volatile boolean hasTroubledPeer;
   private long polledAt = System.nanoTime() - POLL_NANOS;

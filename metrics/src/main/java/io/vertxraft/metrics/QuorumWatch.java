@@ -17,10 +17,10 @@ import java.util.concurrent.TimeUnit;
  * followers, because only their own reports reveal a full disk or a failure. Thread-safe.
  */
 final class QuorumWatch {
-  private static final long SILENT_AFTER_MS = 3_000;
+  static final long SILENT_AFTER_MS = 3_000;
   private static final long LAG_ENTRIES_MAX = 1_000;
   private static final long LAG_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
-  private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(10);
+  static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final RaftNode node;
   private volatile List<Observation> peers = List.of();

@@ -3,7 +3,6 @@ package io.vertxraft.cli.impl.output;
 import static io.vertxraft.cli.impl.output.StatusText.objects;
 import static io.vertxraft.impl.text.Text.format;
 
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,9 +44,7 @@ public record ClusterText(JsonObject json, JsonObject access, JsonObject worst)
 
   @Override
   public List<JsonObject> events() {
-    return json.getJsonArray("events", new JsonArray()).stream()
-        .map(JsonObject.class::cast)
-        .toList();
+    return objects(json.getJsonArray("events"));
   }
 
   @Override
