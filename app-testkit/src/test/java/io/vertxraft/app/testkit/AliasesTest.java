@@ -51,8 +51,7 @@ class AliasesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      classes = {ClosedView.class, ClosedComparator.class, Shifted.class, PartlyReplaced.class})
+  @ValueSource(classes = {ClosedComparator.class, Shifted.class, PartlyReplaced.class})
   void aReferenceThatNoLoadCanKeepFailsTheSnapshot(Class<? extends Program> type) {
     assertThatThrownBy(() -> ProgramsTest.run(type))
         .hasMessageContainingAll(".held", "get the object from the saved fields");
@@ -277,16 +276,6 @@ class AliasesTest {
         entries.put(i + "/" + j, j);
       }
       return book.entries().size();
-    }
-  }
-
-  static class ClosedView implements Program {
-    final Book book = new Book(new TreeMap<>());
-    final transient Map<String, Integer> held = book.entries().headMap("m");
-
-    @Override
-    public Object step(int i) {
-      return held.put("a" + i, i);
     }
   }
 

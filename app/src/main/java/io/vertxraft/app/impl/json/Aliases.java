@@ -7,6 +7,7 @@ import io.vertxraft.app.impl.json.Fingerprint.Mode;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -69,9 +70,12 @@ final class Aliases {
           for (Route start : home.isFixed() ? holdersIn(part, home) : List.<Route>of()) {
             for (Route holder : routesInto(saved, start, owner, twin)) {
               Object held = holder.read(owner);
-              Route target = saved.get(held);
+              Route target =
+                  saved.containsKey(held)
+                      ? saved.get(held)
+                      : viewed(holder, saved.values(), instances.get(), twin);
               // The class of a part has the aliases within it.
-              if (part == owner || !target.startsWith(home)) {
+              if (target != null && (part == owner || !target.startsWith(home))) {
                 found.add(new Alias(type, start + "=" + target, holder, target, hashOf(held)));
               }
             }
@@ -88,7 +92,7 @@ final class Aliases {
         .map(
             field -> {
               Route route = home.then(Route.field(field));
-              return Initializers.isUnsaved(field) ? route : route.then(Route.comparator());
+              return Route.isLoaded(field, part) ? route.then(Route.comparator()) : route;
             })
         .toList();
   }
@@ -104,13 +108,34 @@ final class Aliases {
       if (part == null || passes(route, owner, part)) {
         continue;
       }
-      if (saved.containsKey(part)) {
+      if (saved.containsKey(part) || ClosedViews.isOne(part)) {
         found.add(route);
-      } else if (routes.size() < HELD_MAX) {
+      }
+      if (!saved.containsKey(part) && routes.size() < HELD_MAX) {
         Route.allSteps(part).forEach(step -> routes.add(route.then(step)));
       }
     }
     return found;
+  }
+
+  /**
+   * Returns the route to a closed view through its container; null unless a load would disconnect
+   * the two.
+   */
+  private static Route viewed(Route holder, Collection<Route> saved, Object spare, Object twin) {
+    Object view = holder.read(spare);
+    Map<Route, Object> parts = new HashMap<>();
+    saved.forEach(route -> parts.put(route, route.read(spare)));
+    for (Route route : saved) {
+      Route.Step step = ClosedViews.stepTo(view, parts.get(route), route.read(twin));
+      if (step != null) {
+        boolean isKept =
+            ClosedViews.survivesRefill(view)
+                && InPlace.isRefilled(parts.get(route), spare, route.steps().size());
+        return isKept ? null : route.then(step);
+      }
+    }
+    return null;
   }
 
   /** Returns null for a scalar, and for an object that belongs to all instances. */
@@ -159,7 +184,8 @@ final class Aliases {
   /** Returns null for a value that no state can hold. */
   private Long hashOf(Object value) {
     try {
-      return new Fingerprint(shapes, Mode.VALUES).of(value);
+      boolean isView = value != null && ClosedViews.isOne(value);
+      return new Fingerprint(shapes, Mode.VALUES).of(isView ? ClosedViews.contentOf(value) : value);
     } catch (IllegalArgumentException unsupported) {
       return null;
     }
@@ -234,7 +260,7 @@ final class Aliases {
       for (Alias alias : of(object)) {
         Object held = alias.holder().read(object);
         Object target = alias.targetIn(object);
-        if (held == null || held == target) {
+        if (held == null || held == target || isSameView(held, target)) {
           continue;
         }
         Long hash = hashOf(held);
@@ -251,6 +277,15 @@ final class Aliases {
           loss = alias.loss();
         }
       }
+    }
+
+    /** Each {@code subList} is a new object. No handler can use one that is broken. */
+    private static boolean isSameView(Object held, Object target) {
+      if (!ClosedViews.isOne(held)) {
+        return false;
+      }
+      List<?> content = ClosedViews.contentOf(held);
+      return content == null || (held instanceof List && content.equals(target));
     }
 
     /**

@@ -81,13 +81,19 @@ final class ClosedFields extends ObjectOutputStream {
             holder,
             true,
             part -> {
-              if (part == holder || part instanceof SerializedLambda || isComposite(part)) {
+              if (isWithin(holder, part)) {
                 return part;
               }
               captured.add(part);
               return null;
             });
     return captured;
+  }
+
+  private static boolean isWithin(Object holder, Object part) {
+    return part == holder
+        || (holder instanceof Comparator
+            && (part instanceof SerializedLambda || isComposite(part)));
   }
 
   private static boolean isComposite(Object part) {

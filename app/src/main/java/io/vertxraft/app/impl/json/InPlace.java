@@ -16,7 +16,6 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
@@ -39,8 +38,6 @@ import java.util.stream.Stream;
 final class InPlace extends SettableBeanProperty.Delegating {
   /** The type in the mark of a value that has taken the place of the initial one. */
   static final String REPLACED = "replaced";
-
-  private static final Class<?> AS_LIST = Arrays.asList().getClass();
 
   /** Ends the search in an unsaved object that leads to much else, such as a logger. */
   private static final int REACHED_MAX = 1_000;
@@ -80,6 +77,23 @@ final class InPlace extends SettableBeanProperty.Delegating {
                     each ->
                         Initializers.showsEnumSet(Initializers.valueOf(each, instance), initial))
             || isHeld(initial, instance, twin));
+  }
+
+  /** Returns whether a load fills a container that is at most some fields from its owner. */
+  static boolean isRefilled(Object container, Object owner, int fields) {
+    Class<?> type = owner.getClass();
+    for (Field field : Initializers.fieldsOf(type).toList()) {
+      Object value = Initializers.isUnsaved(field) ? null : Initializers.valueOf(field, owner);
+      if (ContainerTypes.unwrapped(value) == container
+          ? Initializers.hasOwn(field, type)
+          : value != null
+              && fields > 1
+              && isCaptured(field, type)
+              && isRefilled(container, value, fields - 1)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**
@@ -161,7 +175,9 @@ final class InPlace extends SettableBeanProperty.Delegating {
   private static boolean sharesArray(Field field, Class<?> owner) {
     Class<?> type = field.getType();
     if (!Modifier.isFinal(field.getModifiers())
-        || !(type.isArray() || type == ByteBuffer.class || type.isAssignableFrom(AS_LIST))) {
+        || !(type.isArray()
+            || type == ByteBuffer.class
+            || type.isAssignableFrom(ClosedViews.AS_LIST))) {
       return false;
     }
     Object instance = Initializers.instanceOf(owner);
@@ -180,7 +196,7 @@ final class InPlace extends SettableBeanProperty.Delegating {
       return buffer.hasArray() ? buffer.array() : null;
     }
     Object content = ContainerTypes.unwrapped(value);
-    if (AS_LIST.isInstance(content)) {
+    if (ClosedViews.AS_LIST.isInstance(content)) {
       return ClosedFields.wrappedBy(content);
     }
     return value != null && value.getClass().isArray() ? value : null;

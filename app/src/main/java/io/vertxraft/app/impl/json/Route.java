@@ -4,6 +4,8 @@ import java.io.Serializable;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.nio.Buffer;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -94,7 +96,16 @@ record Route(List<Route.Step> steps) {
           ? elements(value).stream().map(Route::unidentified).toList()
           : elements(value);
     }
-    return fields(value).filter(field -> !Initializers.isUnsaved(field)).map(Route::field).toList();
+    return fields(value).filter(field -> isLoaded(field, value)).map(Route::field).toList();
+  }
+
+  /** Returns whether a load sets a field; it skips a final {@code subList} like any view. */
+  static boolean isLoaded(Field field, Object owner) {
+    return !Initializers.isUnsaved(field)
+        && !(Modifier.isFinal(field.getModifiers())
+            && ContainerTypes.unwrapped(Initializers.valueOf(field, owner)) instanceof List<?> list
+            && ContainerTypes.isView(list)
+            && Initializers.hasView(field, owner.getClass()));
   }
 
   private static Step unidentified(Step step) {
@@ -121,13 +132,51 @@ record Route(List<Route.Step> steps) {
     if (!isOfJdk(value)) {
       return fields(value).map(Route::field).toList();
     }
-    if (value instanceof Serializable
-        && (value instanceof Comparator || ContainerTypes.isView(value))) {
+    if (ClosedViews.AS_LIST.isInstance(value)) {
+      return List.of(
+          new Step(
+              "", true, ClosedFields::wrappedBy, (old, array) -> Arrays.asList((Object[]) array)));
+    }
+    if (value instanceof Serializable && (value instanceof Comparator || isAdapter(value))) {
       return IntStream.range(0, ClosedFields.capturedBy(value).size())
           .mapToObj(at -> new Step("", true, each -> ClosedFields.capturedBy(each).get(at), null))
           .toList();
     }
     return Stream.concat(Stream.of(comparator()), elements(value).stream()).toList();
+  }
+
+  /** Returns whether a container of the JDK only gives another form to what it was created with. */
+  private static boolean isAdapter(Object value) {
+    Class<?> outer = value.getClass().getEnclosingClass();
+    return (value instanceof Collection || value instanceof Map)
+        && outer != null
+        && Containers.isOfJdk(outer)
+        && Modifier.isPublic(outer.getModifiers())
+        && !isWrapper(value)
+        && !ContainerTypes.isImmutable(ContainerTypes.nameOf(value, ValueTypes.UNTYPED, null));
+  }
+
+  @SuppressWarnings("ByteBufferBackingArray") // the offset is kept
+  private static Object withArray(Object buffer, Object array) {
+    ByteBuffer old = (ByteBuffer) buffer;
+    return ByteBuffer.wrap((byte[]) array)
+        .slice(old.arrayOffset(), old.capacity())
+        .limit(old.limit())
+        .position(old.position())
+        .order(old.order());
+  }
+
+  static Step subList(int from, int to) {
+    return new Step(
+        ".subList(" + from + ", " + to + ")",
+        true,
+        list -> ((List<?>) list).subList(from, to),
+        null);
+  }
+
+  /** Returns the step to a view that cannot be created again. */
+  static Step unknownView() {
+    return new Step(UNIDENTIFIED, false, container -> null, null);
   }
 
   static Step comparator() {
@@ -189,6 +238,9 @@ record Route(List<Route.Step> steps) {
       return List.of(
           new Step(
               "", true, ContainerTypes::unwrapped, (old, part) -> ContainerTypes.wrap(name, part)));
+    }
+    if (value instanceof ByteBuffer) {
+      return List.of(new Step("", true, each -> ((Buffer) each).array(), Route::withArray));
     }
     if (value instanceof Optional) {
       return List.of(
