@@ -149,6 +149,10 @@ public final class StoreMain {
   }
 
   private static Future<Void> fail(HttpServerResponse response, int status, String error) {
+    if (response.headWritten()) {
+      // The client has given up on the answer.
+      return Future.succeededFuture();
+    }
     String outcome = status == 504 ? "unknown" : "rejected";
     return response
         .setStatusCode(status)
