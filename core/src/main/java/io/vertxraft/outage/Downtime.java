@@ -4,7 +4,6 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftEventType;
-import io.vertxraft.outage.OutageReports.Evidence;
 import java.util.List;
 
 /**
@@ -42,14 +41,14 @@ record Downtime(long fromMs, long toMs) {
       toMs = Math.min(toMs, start.getTimeMs());
     }
     Downtime found = new Downtime(fromMs, toMs);
-    boolean isSilent = evidence.events().stream().noneMatch(found::contains);
+    boolean isSilent = evidence.during(fromMs, toMs).stream().noneMatch(found::contains);
     return fromMs < toMs && toMs <= untilMs && isSilent ? found : null;
   }
 
   /** Returns a member's first start after {@code afterMs}, or null. */
   static RaftEvent start(Evidence evidence, String member, long afterMs, long untilMs) {
-    return evidence.by(member, afterMs + 1, untilMs).stream()
-        .filter(event -> event.getType() == RaftEventType.STARTED)
+    return evidence.of(RaftEventType.STARTED, afterMs + 1, untilMs).stream()
+        .filter(event -> event.getNodeId().equals(member))
         .findFirst()
         .orElse(null);
   }

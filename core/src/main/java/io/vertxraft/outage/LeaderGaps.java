@@ -11,7 +11,6 @@ import io.vertxraft.impl.text.Words;
 import io.vertxraft.outage.MajorityLoss.Loss;
 import io.vertxraft.outage.Outage.Commands;
 import io.vertxraft.outage.Outage.Kind;
-import io.vertxraft.outage.OutageReports.Evidence;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -250,9 +249,7 @@ final class LeaderGaps {
   }
 
   private List<RaftEvent> around(long fromMs, long toMs) {
-    return evidence.events().stream()
-        .filter(e -> e.getTimeMs() >= fromMs - 1_000 && e.getTimeMs() <= toMs)
-        .toList();
+    return List.copyOf(evidence.during(fromMs - 1_000, toMs));
   }
 
   private static void noticed(
@@ -272,8 +269,7 @@ final class LeaderGaps {
 
   /** Returns the votes that decided an election, as the winner recorded them or else by time. */
   private List<String> votes(Reign won) {
-    List<RaftEvent> ofTerm =
-        evidence.events().stream().filter(e -> e.getTerm() == won.term()).toList();
+    List<RaftEvent> ofTerm = evidence.ofTerm(won.term());
     return ofTerm.stream()
         .map(EventCodes::votes)
         .filter(Objects::nonNull)

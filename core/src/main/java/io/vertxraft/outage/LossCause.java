@@ -5,7 +5,6 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftEventType;
 import io.vertxraft.impl.event.EventCodes;
-import io.vertxraft.outage.OutageReports.Evidence;
 import java.util.Collection;
 import java.util.List;
 

@@ -2,7 +2,6 @@ package io.vertxraft.outage;
 
 import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftEventType;
-import io.vertxraft.outage.OutageReports.Evidence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,6 @@ package io.vertxraft.outage;
 import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftEventType;
 import io.vertxraft.impl.quorum.VoterSets;
-import io.vertxraft.outage.OutageReports.Evidence;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -3,9 +3,6 @@ package io.vertxraft.outage;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.RaftEvent;
-import io.vertxraft.RaftEventType;
-import io.vertxraft.impl.event.EventCodes;
-import io.vertxraft.impl.quorum.VoterSets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -117,38 +114,5 @@ public final class OutageReports {
         sentences,
         outage.events(),
         outage.down());
-  }
-
-  /** All events in causal order, and what the reader knows of the present. */
-  record Evidence(
-      List<RaftEvent> events, List<String> members, long nowMs, Collection<String> absent) {
-    /** Returns the events of one type in an inclusive time range. */
-    List<RaftEvent> of(RaftEventType type, long fromMs, long toMs) {
-      return events.stream()
-          .filter(e -> e.getType() == type && e.getTimeMs() >= fromMs && e.getTimeMs() <= toMs)
-          .toList();
-    }
-
-    /** Returns the events of one member in an inclusive time range. */
-    List<RaftEvent> by(String nodeId, long fromMs, long toMs) {
-      return events.stream()
-          .filter(e -> e.getNodeId().equals(nodeId))
-          .filter(e -> e.getTimeMs() >= fromMs && e.getTimeMs() <= toMs)
-          .toList();
-    }
-
-    /** Returns the voters at a time, according to the most advanced member that recorded them. */
-    VoterSets votersAt(long timeMs) {
-      List<List<String>> sets =
-          events.stream()
-              .filter(e -> e.getTimeMs() <= timeMs && !EventCodes.voters(e).isEmpty())
-              .max(
-                  Comparator.comparingLong(RaftEvent::getTerm)
-                      .thenComparingLong(RaftEvent::getCommitIndex)
-                      .thenComparingLong(RaftEvent::getTimeMs))
-              .map(EventCodes::voters)
-              .orElse(List.of(members));
-      return new VoterSets(sets, sets.get(sets.size() - 1));
-    }
   }
 }

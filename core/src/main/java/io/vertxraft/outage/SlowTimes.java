@@ -8,7 +8,6 @@ import io.vertxraft.RaftStage;
 import io.vertxraft.impl.quorum.VoterSets;
 import io.vertxraft.outage.Outage.Commands;
 import io.vertxraft.outage.Outage.Kind;
-import io.vertxraft.outage.OutageReports.Evidence;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -138,10 +137,7 @@ final class SlowTimes {
         led == null ? 0 : led.getTerm(),
         Commands.NONE,
         story,
-        evidence.events().stream()
-            .filter(e -> e.getTimeMs() >= span.fromMs() - BEFORE_MS)
-            .filter(e -> e.getTimeMs() <= span.toMs() + BEFORE_MS)
-            .toList());
+        List.copyOf(evidence.during(span.fromMs() - BEFORE_MS, span.toMs() + BEFORE_MS)));
   }
 
   private Cause cause(Span span, String leader) {

@@ -2,6 +2,7 @@ package io.vertxraft.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -31,7 +32,7 @@ class ClusterSamplerTest {
           node,
           new RaftConsoleOptions().setSilentAfterMs(600_000),
           new EventRing(10),
-          new OutageLog(node, false),
+          new OutageLog(node, false, analysis -> Future.succeededFuture(List.of())),
           published::add);
 
   @SuppressWarnings("unchecked")

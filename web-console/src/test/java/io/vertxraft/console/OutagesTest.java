@@ -2,14 +2,18 @@ package io.vertxraft.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.core.Context;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftEventType;
 import io.vertxraft.RaftRole;
 import io.vertxraft.examples.harness.Await;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -57,6 +61,28 @@ class OutagesTest {
     JsonArray outages = server.get("/raft/api/v1/outages").json().getJsonArray("outages");
     assertThat(outages).hasSize(1);
     return outages.getJsonObject(0);
+  }
+
+  @Test
+  void theAnalysisLeavesTheEventLoopToTheMember() {
+    Set<Boolean> onEventLoop = ConcurrentHashMap.newKeySet();
+    server.node.past =
+        new AbstractList<>() {
+          @Override
+          public RaftEvent get(int index) {
+            onEventLoop.add(Context.isOnEventLoopThread());
+            return events.get(index);
+          }
+
+          @Override
+          public int size() {
+            return events.size();
+          }
+        };
+
+    outage();
+
+    assertThat(onEventLoop).containsExactly(false);
   }
 
   @Test

@@ -3,7 +3,6 @@ package io.vertxraft.console.impl.cluster;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftEvent;
@@ -17,6 +16,8 @@ import io.vertxraft.outage.Outage;
 import io.vertxraft.outage.OutageReports;
 import java.lang.System.Logger;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
 
 /**
  * Keeps the group's outage reports and rebuilds them when members report new events. The new leader
@@ -33,13 +34,22 @@ public final class OutageLog {
 
   private final RaftNode node;
   private final boolean logs;
+  private final Function<Callable<List<Outage>>, Future<List<Outage>>> worker;
   private final long beganMs = System.currentTimeMillis();
   private List<Outage> reports = List.of();
   private String told = "";
-  private boolean asking;
+  private Future<List<Outage>> building = Future.succeededFuture(reports);
   private long loggedMs = beganMs;
 
-  public OutageLog(RaftNode node, boolean logs) {
+  /**
+   * Creates a log without reports.
+   *
+   * @param worker runs the analysis. The member may share the console's event loop, where a pause
+   *     would cause an election, and thus the next analysis
+   */
+  public OutageLog(
+      RaftNode node, boolean logs, Function<Callable<List<Outage>>, Future<List<Outage>>> worker) {
+    this.worker = worker;
     this.node = node;
     this.logs = logs;
   }
@@ -48,7 +58,7 @@ public final class OutageLog {
   void see(ClusterFrame frame) {
     String news = news(frame.view());
     boolean lasts = isLeaderless(frame) || (!reports.isEmpty() && reports.get(0).isOngoing());
-    if (!asking && (lasts || !news.equals(told))) {
+    if (building.isComplete() && (lasts || !news.equals(told))) {
       told = news;
       refresh(frame);
     }
@@ -78,7 +88,6 @@ public final class OutageLog {
 
   /** Rebuilds and returns the reports, newest first. */
   public Future<List<Outage>> refresh(ClusterFrame frame) {
-    asking = true;
     List<String> members = frame.view().voters();
     boolean leaderless = isLeaderless(frame);
     List<String> absent =
@@ -86,25 +95,22 @@ public final class OutageLog {
             .filter(member -> member.condition().isAbsent())
             .map(MemberVerdict::nodeId)
             .toList();
-    Promise<List<Outage>> promise = Promise.promise();
-    node.history()
-        .onComplete(
-            done -> {
-              asking = false;
-              if (done.succeeded()) {
-                List<RaftEvent> events = done.result();
-                reports =
-                    OutageReports.of(
-                        events,
-                        members,
-                        node.nodeId(),
-                        System.currentTimeMillis(),
-                        leaderless,
-                        absent);
-              }
-              promise.complete(reports);
-            });
-    return promise.future();
+    Function<List<RaftEvent>, List<Outage>> analysis =
+        events ->
+            OutageReports.of(
+                events, members, node.nodeId(), System.currentTimeMillis(), leaderless, absent);
+    building =
+        building
+            .compose(earlier -> node.history())
+            .compose(
+                events -> worker.apply(() -> analysis.apply(events)).onFailure(OutageLog::warn))
+            .onSuccess(built -> reports = built)
+            .transform(done -> Future.succeededFuture(reports));
+    return building;
+  }
+
+  private static void warn(Throwable failure) {
+    LOG.log(Logger.Level.WARNING, "the outage reports could not be built", failure);
   }
 
   /** Returns the cached reports, newest first. */

@@ -82,7 +82,8 @@ public final class ConsoleImpl implements RaftConsole {
     this.events = new EventRing(options.getEventsMax());
     this.history = new HistoryRing(options.getHistoryMs(), options.getHistoryBytesMax());
     this.hub = new StreamHub(vertx, options, events, audit::newest);
-    this.outages = new OutageLog(node, options.isLogHealth());
+    this.outages =
+        new OutageLog(node, options.isLogHealth(), task -> context.executeBlocking(task, false));
     this.sampler = new ClusterSampler(vertx, node, options, events, outages, this::sampled);
     this.admission = new StreamAdmission(context, options, hub, sampler);
     this.executor = new ActionExecutor(context, node, setup.actions(), audit);
