@@ -43,12 +43,8 @@ public final class SortedInputs {
 
   /** A JSON string holds a tab only as an escape. */
   static boolean hasMarks(Buffer json) {
-    for (int at = 0; at < json.length(); at++) {
-      if (json.getByte(at) == '\t') {
-        return true;
-      }
-    }
-    return false;
+    // A copy and an intrinsic search take a fraction of the time of Buffer.getByte.
+    return json.toString(ISO_8859_1).indexOf('\t') >= 0;
   }
 
   /** Returns the JSON as format version 1 has it. */
