@@ -125,6 +125,9 @@ public interface RaftClient extends RaftCommands {
     return RaftNodes.watch(this, query, fromIndex);
   }
 
-  /** Waits for the calls in flight, then closes the sessions and connections. Idempotent. */
+  /**
+   * Waits for the commands in flight, then closes the sessions and connections. Reads that are
+   * still pending then are rejected. Idempotent.
+   */
   Future<Void> close();
 }

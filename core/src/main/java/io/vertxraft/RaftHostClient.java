@@ -51,13 +51,13 @@ public interface RaftHostClient {
    * exist. If the id is used again, later calls go to the new group, but sessions and streams of
    * the destroyed one fail.
    *
-   * <p>{@link RaftClient#close()} waits for the group's calls in flight, closes its sessions and
+   * <p>{@link RaftClient#close()} waits for the group's commands in flight, closes its sessions and
    * ends its feeds. It leaves the connections open, and the group can be used again.
    *
    * @throws IllegalArgumentException if the id is not a valid group id
    */
   RaftClient group(String groupId);
 
-  /** Waits for the calls in flight, then closes the sessions and connections. Idempotent. */
+  /** Waits for the commands in flight, then closes the sessions and connections. Idempotent. */
   Future<Void> close();
 }

@@ -72,7 +72,7 @@ public interface RaftSession extends RaftCommands {
   Future<Void> ended();
 
   /**
-   * Waits for the calls in flight, then closes the session in the group, with retries for the
+   * Waits for the commands in flight, then closes the session in the group, with retries for the
    * shorter of {@link SessionOptions#getApplyTimeoutMs()} and the session timeout. Succeeds even if
    * the group is unreachable, in which case the session expires. Idempotent.
    */

@@ -203,7 +203,7 @@ public final class AppGroups {
   }
 
   /**
-   * Waits for the calls in flight, then closes the client, and the host only if {@code start} has
+   * Waits for the writes in flight, then closes the client, and the host only if {@code start} has
    * started it. Idempotent.
    */
   public Future<Void> close() {

@@ -7,6 +7,6 @@ import io.vertx.core.Future;
  * {@link AppGroups#session} returns one that closes only its session.
  */
 public interface RemoteApp extends AppClient {
-  /** Waits for the calls in flight, then closes the session and the connections. Idempotent. */
+  /** Waits for the writes in flight, then closes the session and the connections. Idempotent. */
   Future<Void> close();
 }

@@ -2,6 +2,7 @@ package io.vertxraft.client;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertx.core.CompositeFuture;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
@@ -18,7 +19,6 @@ import io.vertxraft.impl.context.RequestTrace;
 import io.vertxraft.spi.ClientChannel;
 import io.vertxraft.spi.ClientRequest;
 import io.vertxraft.spi.RaftScheduler;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -52,6 +52,9 @@ public final class NetworkClient implements RaftClient, BoundedCommands, FeedCli
 
   /** The pending page requests of change feeds. */
   private final Set<RetriedCall> pages = new LinkedHashSet<>();
+
+  /** What commands are waiting for while the own session opens. */
+  private final Set<Future<?>> awaited = new LinkedHashSet<>();
 
   private final Promise<Void> ended = Promise.promise();
 
@@ -237,7 +240,7 @@ public final class NetworkClient implements RaftClient, BoundedCommands, FeedCli
               if (row == null || (rowSession != null && rowSession.isRetired())) {
                 rowSession = null;
                 row =
-                    ownSession()
+                    await(ownSession())
                         .map(
                             session -> {
                               rowSession = session;
@@ -365,7 +368,13 @@ public final class NetworkClient implements RaftClient, BoundedCommands, FeedCli
             inTime.handle(done);
           }
         });
-    return inTime.future();
+    return await(inTime.future());
+  }
+
+  /** Makes {@link #close} wait for the session that a command needs. */
+  private Future<ClientSession> await(Future<ClientSession> session) {
+    awaited.add(session);
+    return session.andThen(done -> awaited.remove(session));
   }
 
   private <T> Future<T> onContext(Supplier<Future<T>> call) {
@@ -406,14 +415,18 @@ public final class NetworkClient implements RaftClient, BoundedCommands, FeedCli
     scheduler.execute(
         () -> {
           if (closed == null) {
-            List<Future<Void>> ends = new ArrayList<>();
-            sessions.forEach(session -> ends.add(session.closeWithoutRetries()));
-            leave(ends.isEmpty() ? Future.<Void>succeededFuture() : Future.join(ends));
+            // A session that opens meanwhile closes itself, and is waited for afterwards.
+            Future<?> opening = Future.join(List.copyOf(awaited));
+            leave(Future.join(closeSessions(), opening).eventually(this::closeSessions));
             List.copyOf(pages).forEach(page -> retries.abandon(page, CLOSED));
           }
           closed.onComplete(done -> caller.execute(promise::complete));
         });
     return promise.future();
+  }
+
+  private CompositeFuture closeSessions() {
+    return Future.join(sessions.stream().map(ClientSession::closeWithoutRetries).toList());
   }
 
   private void leave(Future<?> sessionsEnded) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.ApplyOptions;
 import io.vertxraft.CommandStream;
 import io.vertxraft.Consistency;
 import io.vertxraft.Member;
@@ -46,6 +47,8 @@ class HostClientTest implements HostChannel {
   /** Replaces the reply to commands. */
   private Supplier<Future<ClientReply>> commandReply;
 
+  private boolean hasLeader = true;
+
   @Override
   public Future<ClientReply> send(
       String nodeId, String groupId, ClientRequest request, long timeoutMs) {
@@ -57,6 +60,9 @@ class HostClientTest implements HostChannel {
     sent.add(new Sent(nodeId, groupId, request));
     if (identity == 0 || (request.group() != 0 && request.group() != identity)) {
       return rejection(Rejected.Reason.GROUP_DESTROYED);
+    }
+    if (!hasLeader) {
+      return rejection(Rejected.Reason.NOT_LEADER);
     }
     if (request.kind() == Kind.COMMAND && commandReply != null) {
       return commandReply.get();
@@ -255,6 +261,37 @@ class HostClientTest implements HostChannel {
     assertThat(closed).isTrue();
     assertThat(polls).isEqualTo(pollsAtClose);
     assertThat(scheduler.pending()).isZero();
+  }
+
+  @Test
+  void closing_waits_for_commands_whose_session_is_not_open_yet() {
+    hasLeader = false;
+    Future<Buffer> single = client.group("a").apply(COMMAND);
+    Future<Buffer> ordered = client.group("b").inOrder(new ApplyOptions()).apply(COMMAND);
+    Future<Void> closing = client.close();
+    pass(1);
+    hasLeader = true;
+    pass(2);
+
+    assertThat(single.result()).isEqualTo(COMMAND);
+    assertThat(ordered.result()).isEqualTo(COMMAND);
+    assertThat(closing.succeeded()).isTrue();
+    assertThat(kinds()).filteredOn(Kind.CLOSE_SESSION::equals).hasSize(2);
+    assertThat(scheduler.pending()).isZero();
+  }
+
+  @Test
+  void closing_waits_for_a_session_only_until_the_timeout_of_its_command() {
+    hasLeader = false;
+    Future<Buffer> write = client.group("a").apply(COMMAND, new ApplyOptions().setTimeoutMs(500));
+    Future<Void> ready = client.group("a").whenReady();
+    Future<Void> closing = client.close();
+    scheduler.run();
+    pass(1);
+
+    assertThat(write.cause()).hasFieldOrPropertyWithValue("reason", Rejected.Reason.NOT_LEADER);
+    assertThat(ready.cause()).hasFieldOrPropertyWithValue("reason", Rejected.Reason.SHUTTING_DOWN);
+    assertThat(closing.succeeded()).isTrue();
   }
 
   @Test
