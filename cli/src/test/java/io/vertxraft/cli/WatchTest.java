@@ -20,6 +20,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -124,18 +125,20 @@ class WatchTest extends LiveStory {
   }
 
   @Test
-  void a_silent_connection_is_closed() {
+  void a_connection_is_closed_after_a_silence_of_four_samples() {
+    JsonObject first = healthy().put("sampleIntervalMs", 250);
+    List<Long> openedNanos = new CopyOnWriteArrayList<>();
     CountDownLatch ended = new CountDownLatch(1);
-    AtomicInteger connections = new AtomicInteger();
     console.on(
         "api/v1/stream",
         exchange -> {
-          if (connections.getAndIncrement() > 0) {
+          openedNanos.add(System.nanoTime());
+          if (openedNanos.size() > 1) {
             stream(event("frame", "e-2", leaderless())).write(exchange);
             return;
           }
           exchange.sendResponseHeaders(200, 0);
-          exchange.getResponseBody().write(bytes(event("snapshot", "e-1", healthy())));
+          exchange.getResponseBody().write(bytes(event("snapshot", "e-1", first)));
           exchange.getResponseBody().flush();
           try {
             assertThat(ended.await(Await.TIMEOUT_MS, TimeUnit.MILLISECONDS)).isTrue();
@@ -149,6 +152,7 @@ class WatchTest extends LiveStory {
 
     assertThat(exitCode).isEqualTo(ExitCodes.NO_LEADER);
     assertThat(out()).contains("connection lost");
+    assertThat(openedNanos.get(1) - openedNanos.get(0)).isGreaterThan(TimeUnit.SECONDS.toNanos(1));
   }
 
   @Test

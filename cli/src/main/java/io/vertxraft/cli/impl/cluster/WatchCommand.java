@@ -56,8 +56,8 @@ public final class WatchCommand extends ConsoleCommand {
   @Option(
       names = "--silence-ms",
       hidden = true,
-      defaultValue = "45000",
-      description = "Reconnect if the stream carries no data or keep-alive for this long.")
+      defaultValue = "6000",
+      description = "Reconnect if the stream is silent for this long and for four samples.")
   private long silenceMs;
 
   @Option(
@@ -66,6 +66,9 @@ public final class WatchCommand extends ConsoleCommand {
       defaultValue = "1000",
       description = "Delay between two requests for the status of a cluster.")
   private long pollMs;
+
+  /** The silence after which the stream is closed; unlimited until its first update. */
+  private volatile long silentAfterMs;
 
   private boolean isCluster;
   private boolean connected;
@@ -180,6 +183,7 @@ public final class WatchCommand extends ConsoleCommand {
       throws IOException {
     EventStream stream = new EventStream(bytes);
     AtomicBoolean isLate = new AtomicBoolean();
+    silentAfterMs = Long.MAX_VALUE;
     // The timeout applies only to the first update.
     var limit =
         watchdog.schedule(
@@ -202,7 +206,9 @@ public final class WatchCommand extends ConsoleCommand {
         }
         if (event.type().equals("snapshot") || event.type().equals("frame")) {
           limit.cancel(false);
-          update(view, new StatusText(parse(event.data())));
+          JsonObject frame = parse(event.data());
+          silentAfterMs = Math.max(silenceMs, 4 * frame.getLong("sampleIntervalMs", 0L));
+          update(view, new StatusText(frame));
         }
         if (isEnough()) {
           return;
@@ -227,9 +233,11 @@ public final class WatchCommand extends ConsoleCommand {
     }
   }
 
-  /** Detects a half-open connection, on which a read would block indefinitely. */
+  /**
+   * Detects a paused member or a half-open connection, on which a read would block indefinitely.
+   */
   private void closeIfSilent(EventStream stream, InputStream bytes) {
-    if (System.nanoTime() - stream.heardNanos() > TimeUnit.MILLISECONDS.toNanos(silenceMs)) {
+    if (System.nanoTime() - stream.heardNanos() > TimeUnit.MILLISECONDS.toNanos(silentAfterMs)) {
       close(bytes);
     }
   }
