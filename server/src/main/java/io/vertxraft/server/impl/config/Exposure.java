@@ -98,15 +98,17 @@ public final class Exposure {
     if (!peers.isTls() || peers.isTlsOptional()) {
       report(
           kind != MemberKind.APPLICATION,
-          named("%s without TLS would let anyone bypass %s", "--serve-clients", "--credentials")
+          named("Serving clients (%s) without TLS", "--serve-clients")
+              + named(" would let anyone bypass %s", "--credentials")
               + named(" through the peer port. Set %s, %s and %s", PEER_TLS)
               + named(" without %s.", "--tls-optional"));
     }
     if (clientCa != null && peers.isTls() && isTrusted(vertx, peers.getTrustOptions(), clientCa)) {
       throw new IllegalArgumentException(
           named(
-              "%s and %s contain the same CA, so %s would let every HTTP client certificate change"
-                  + " all data through the peer port: issue those certificates from another CA",
+              "%s and %s contain the same CA, so serving clients (%s) would let every HTTP client"
+                  + " certificate change all data through the peer port: issue those certificates"
+                  + " from another CA",
               "--http-client-ca", "--tls-ca", "--serve-clients"));
     }
   }

@@ -73,7 +73,8 @@ class ExposureTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "--credentials FILE --serve-clients|would let anyone bypass --credentials",
+        "--credentials FILE --serve-clients|Serving clients (--serve-clients) without TLS would let"
+            + " anyone bypass --credentials",
         "--credentials FILE --serve-clients --tls-optional 1"
             + PEER_TLS
             + "|would let anyone bypass",
