@@ -101,8 +101,9 @@ class CoreFuzzTest {
       if (applied > node.snapshot.size()) {
         node.takeSnapshot();
       }
-      long durable = Math.min(node.snapshot.size(), node.core.log().durableIndex());
-      node.compactTo(Math.max(1, durable + 1 - random.nextInt(4)));
+      // As in LogCompactor. An installed snapshot counts as applied only once its term is durable.
+      long end = Math.min(node.core.appliedIndex(), node.core.log().durableIndex());
+      node.compactTo(Math.max(1, Math.min(node.snapshot.size(), end) + 1 - random.nextInt(4)));
     } else {
       List<Node> members = List.copyOf(cluster.all());
       fetch(node, members.get(random.nextInt(members.size())));

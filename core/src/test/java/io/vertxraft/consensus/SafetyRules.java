@@ -66,7 +66,7 @@ final class SafetyRules {
   private static void whatIsCalledDurableIsOnDisk(Node node) {
     long durable = node.core.log().durableIndex();
     LogView log = node.core.log();
-    boolean bySnapshot = durable == node.snapshot.size() && durable == log.firstIndex() - 1;
+    boolean bySnapshot = durable <= node.snapshot.size() && durable == log.firstIndex() - 1;
     List<LogEntry> held = bySnapshot ? node.snapshot : node.disk;
     assertThat(durable).isLessThanOrEqualTo(held.size());
     for (long i = Math.max(1, log.firstIndex() - 1); i <= durable; i++) {

@@ -18,6 +18,7 @@ import io.vertxraft.protocol.CorruptEntryException;
 import io.vertxraft.protocol.Envelope;
 import io.vertxraft.protocol.MembershipCodec;
 import io.vertxraft.protocol.MembershipEntry;
+import io.vertxraft.protocol.UnknownFormatException;
 import io.vertxraft.runtime.apply.SessionTable;
 import io.vertxraft.runtime.command.CommandBodies;
 import io.vertxraft.socket.SocketParsers;
@@ -75,13 +76,17 @@ enum Parser {
     return fails(IllegalArgumentException.class, parse);
   }
 
-  /** A subclass, such as {@link NumberFormatException}, has escaped without an explanation. */
+  /**
+   * A subclass, such as {@link NumberFormatException}, has escaped without an explanation, unless
+   * it reports a later format.
+   */
   private static boolean fails(Class<? extends RuntimeException> refusal, Runnable parse) {
     try {
       parse.run();
       return false;
     } catch (RuntimeException e) {
-      if (!refusal.equals(e.getClass()) || e.getMessage() == null) {
+      boolean isLaterFormat = refusal.isInstance(e) && e instanceof UnknownFormatException;
+      if (!(refusal.equals(e.getClass()) || isLaterFormat) || e.getMessage() == null) {
         throw e;
       }
       return true;
