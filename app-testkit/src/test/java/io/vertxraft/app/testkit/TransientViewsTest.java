@@ -3,27 +3,37 @@ package io.vertxraft.app.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSetter;
 import io.vertxraft.app.testkit.InitializedObjectsTest.Ledger;
 import io.vertxraft.app.testkit.ProgramsTest.Program;
 import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
 import java.nio.IntBuffer;
+import java.nio.LongBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
+import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /** A transient view shows the loaded container after a restart, or the snapshot fails. */
 class TransientViewsTest {
@@ -39,7 +49,16 @@ class TransientViewsTest {
         RangesOfOwnSets.class,
         RangesInElements.class,
         ConstantRange.class,
-        ViewsOfCache.class
+        ViewsOfCache.class,
+        ViewOfCreator.class,
+        WindowOfSetter.class,
+        ViewBesideStrictSetter.class,
+        ViewsOfFilledBytes.class,
+        ResizedBytes.class,
+        OtherBuffers.class,
+        RangesOfArrays.class,
+        IndexesInAdapters.class,
+        MovingVariables.class
       })
   void restartsChangeNoReply(Class<? extends Program> type) {
     ProgramsTest.run(type);
@@ -55,11 +74,28 @@ class TransientViewsTest {
         RangeOfNestedSet.class,
         DescendingKeys.class,
         HeldEntry.class,
-        IntsOfBytes.class
+        IntsOfBytes.class,
+        RangeWithComparator.class,
+        KeysWithComparator.class,
+        RangeThatIsNotFinal.class,
+        RangeOfReplacedSet.class,
+        ReadOnlyEntries.class
       })
   void aViewThatNoLoadCanKeepFailsTheSnapshot(Class<? extends Program> type) {
     assertThatThrownBy(() -> ProgramsTest.run(type))
         .hasMessageContainingAll(".held", "get the object from the saved fields");
+  }
+
+  @Test
+  void aRangeOfASetThatAnEarlierFieldSharesFailsTheSnapshot() {
+    assertThatThrownBy(() -> ProgramsTest.run(RangeOfSharedSet.class))
+        .hasMessageContaining("a transient view would lose its container");
+  }
+
+  @Test
+  @EnabledForJreRange(min = JRE.JAVA_21)
+  void reversedListsFollowTheirOwn() {
+    ProgramsTest.run(ReversedLists.class);
   }
 
   @Test
@@ -316,6 +352,250 @@ class TransientViewsTest {
     @Override
     public Object step(int i) {
       return held.put(0, i + 1).get(0);
+    }
+  }
+
+  static class ViewOfCreator implements Program {
+    static class Book {
+      final TreeMap<String, Integer> levels;
+      final transient Set<String> best;
+
+      @JsonCreator
+      Book(@JsonProperty("levels") TreeMap<String, Integer> levels) {
+        this.levels = levels == null ? new TreeMap<>() : levels;
+        this.best = this.levels.descendingKeySet();
+      }
+    }
+
+    final Book book = new Book(null);
+
+    @Override
+    public Object step(int i) {
+      book.levels.put("a" + i, i);
+      return book.best;
+    }
+  }
+
+  static class WindowOfSetter implements Program {
+    List<Integer> log = zeros();
+    transient List<Integer> recent = log.subList(2, 4);
+
+    @JsonSetter
+    void setLog(List<Integer> next) {
+      log = next;
+      recent = next.subList(next.size() - 2, next.size());
+    }
+
+    @Override
+    public Object step(int i) {
+      String before = recent.toString();
+      log.add(i + 1);
+      setLog(log);
+      return before;
+    }
+  }
+
+  static class ViewBesideStrictSetter implements Program {
+    static class Named {
+      String name;
+      final NavigableSet<String> set = new TreeSet<>();
+      final transient Set<String> descending = set.descendingSet();
+
+      @JsonSetter
+      void setName(String next) {
+        name = Objects.requireNonNull(next);
+      }
+    }
+
+    final List<Named> all = new ArrayList<>();
+
+    @Override
+    public Object step(int i) {
+      all.add(new Named());
+      all.get(i).setName("n" + i);
+      all.get(0).descending.add("a" + i);
+      return all.get(0).set;
+    }
+  }
+
+  static class ViewsOfFilledBytes implements Program {
+    final byte[] bytes = new byte[8];
+    final transient ByteBuffer buffer = ByteBuffer.wrap(bytes);
+    final transient IntBuffer ints = buffer.asIntBuffer();
+    final transient ByteBuffer readOnly = buffer.asReadOnlyBuffer();
+
+    @Override
+    public Object step(int i) {
+      ints.put(0, ints.get(0) + 1);
+      return Arrays.toString(bytes) + readOnly.getInt(0);
+    }
+  }
+
+  static class ResizedBytes implements Program {
+    byte[] bytes = new byte[2];
+    transient ByteBuffer buffer = ByteBuffer.wrap(bytes);
+
+    @Override
+    public Object step(int i) {
+      if (i == 0) {
+        bytes = Arrays.copyOf(bytes, 8);
+        buffer = ByteBuffer.wrap(bytes);
+      }
+      buffer.put(4 + i, (byte) 1);
+      return Arrays.toString(bytes);
+    }
+  }
+
+  static class OtherBuffers implements Program {
+    final long[] longs = new long[2];
+    final char[] chars = {'a', 'b'};
+    final transient LongBuffer counts = LongBuffer.wrap(longs).slice(1, 1);
+    final transient CharBuffer text = CharBuffer.wrap(chars);
+
+    @Override
+    public Object step(int i) {
+      counts.put(0, counts.get(0) + 1);
+      chars[0]++;
+      return Arrays.toString(longs) + text;
+    }
+  }
+
+  static class RangesOfArrays implements Program {
+    record Order(int price) {}
+
+    final Integer[] numbers = {0, 0, 0};
+    final Order[] orders = new Order[3];
+    final List<String> slots = Arrays.asList(new String[3]);
+    final transient List<Integer> ofNumbers = Arrays.asList(numbers).subList(1, 3);
+    final transient List<Order> ofOrders = Arrays.asList(orders).subList(2, 3);
+    final transient List<String> ofSlots = slots.subList(1, 2);
+
+    @Override
+    public Object step(int i) {
+      ofNumbers.set(0, i + 1);
+      ofOrders.set(0, new Order(i));
+      ofSlots.set(0, "a" + i);
+      return Arrays.toString(numbers) + Arrays.toString(orders) + slots;
+    }
+  }
+
+  static class IndexesInAdapters implements Program {
+    final Box<Ledger> ledger = new Box<>(new Ledger());
+    final transient Map<String, Ledger> byName =
+        Collections.synchronizedSortedMap(new TreeMap<>(Map.of("a", ledger.content())));
+    final transient List<Ledger> checked =
+        Collections.checkedList(new ArrayList<>(List.of(ledger.content())), Ledger.class);
+    final transient List<Ledger> copies = Collections.nCopies(2, ledger.content());
+
+    @Override
+    public Object step(int i) {
+      List.of(byName.get("a"), checked.get(0), copies.get(1)).forEach(each -> each.total++);
+      return ledger.content().total;
+    }
+  }
+
+  static class MovingVariables implements Program {
+    final List<Integer> list = new ArrayList<>();
+    final Map<String, Integer> map = new TreeMap<>(Map.of("a", 0));
+    transient List<Integer> page = list.subList(0, 0);
+    transient Map.Entry<String, Integer> first = map.entrySet().iterator().next();
+
+    @Override
+    public Object step(int i) {
+      list.add(i);
+      map.put("a", i + 1);
+      page = list.subList(i, i + 1);
+      first = map.entrySet().iterator().next();
+      return page + " " + first;
+    }
+  }
+
+  @SuppressWarnings("JdkObsolete") // its reversed view is of another kind
+  static class ReversedLists implements Program {
+    final List<Integer> array = new ArrayList<>();
+    final List<Integer> linked = new LinkedList<>();
+    final transient List<Object> views = List.of(reversed(array), reversed(linked));
+
+    private static Object reversed(List<Integer> list) {
+      return ReflectionSupport.invokeMethod(
+          ReflectionSupport.findMethod(List.class, "reversed").orElseThrow(), list);
+    }
+
+    @Override
+    public Object step(int i) {
+      array.add(i);
+      linked.add(i);
+      return views;
+    }
+  }
+
+  static class RangeWithComparator implements Program {
+    final Box<NavigableSet<String>> set = new Box<>(new TreeSet<>(String.CASE_INSENSITIVE_ORDER));
+    final transient Set<String> held = set.content().descendingSet();
+
+    @Override
+    public Object step(int i) {
+      return held.add("a" + i);
+    }
+  }
+
+  static class KeysWithComparator implements Program {
+    final Box<NavigableMap<String, Integer>> map =
+        new Box<>(new TreeMap<>(String.CASE_INSENSITIVE_ORDER));
+    final transient Set<String> held = map.content().descendingKeySet();
+
+    @Override
+    public Object step(int i) {
+      return map.content().put("a" + i, i);
+    }
+  }
+
+  static class RangeThatIsNotFinal implements Program {
+    final Box<NavigableSet<String>> set = new Box<>(new TreeSet<>());
+    transient Set<String> held = set.content().headSet("m", false);
+
+    @Override
+    public Object step(int i) {
+      return held.add("a" + i);
+    }
+  }
+
+  static class RangeOfReplacedSet implements Program {
+    NavigableSet<String> set = new TreeSet<>();
+    final transient Set<String> held = set.descendingSet();
+
+    @JsonSetter
+    void setSet(NavigableSet<String> next) {
+      set = next;
+    }
+
+    @Override
+    public Object step(int i) {
+      return held.add("a" + i);
+    }
+  }
+
+  static class ReadOnlyEntries implements Program {
+    final Box<Map<String, Integer>> map = new Box<>(new TreeMap<>());
+    final transient Set<Map.Entry<String, Integer>> held =
+        Collections.unmodifiableMap(map.content()).entrySet();
+
+    @Override
+    public Object step(int i) {
+      return map.content().put("a" + i, i);
+    }
+  }
+
+  static class RangeOfSharedSet implements Program {
+    final List<Set<String>> all = new ArrayList<>();
+    final NavigableSet<String> set = new TreeSet<>();
+    final transient Set<String> descending = set.descendingSet();
+
+    @Override
+    public Object step(int i) {
+      all.add(set);
+      descending.add("a" + i);
+      return set;
     }
   }
 }

@@ -7,7 +7,6 @@ import io.vertxraft.app.impl.json.Fingerprint.Mode;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -19,7 +18,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * The references from unsaved fields and comparators into the saved state, which the initializers
@@ -52,35 +53,57 @@ final class Aliases {
     }
   }
 
+  /**
+   * A route to an object, which begins with the field {@code start} of the part at {@code home}.
+   */
+  private record Holder(Route home, Route start, Route route) {}
+
   private final Shapes shapes;
+  private final ClosedViews views;
   private final Map<Class<?>, List<Alias>> byOwner = new HashMap<>();
 
-  Aliases(Shapes shapes) {
+  /** Takes a function that returns any instance of a class, or null. */
+  Aliases(Shapes shapes, Function<Class<?>, Object> samples) {
     this.shapes = shapes;
+    this.views = new ClosedViews(samples);
   }
 
-  /** Adds the aliases of a class; {@code instances} returns null if it cannot create one. */
-  void find(Class<?> type, Supplier<Object> instances) {
+  /**
+   * Adds the aliases of a class.
+   *
+   * @param instances returns null if it cannot create one
+   * @param reload returns a saved and loaded copy of an instance, or null if that fails
+   */
+  void find(Class<?> type, Supplier<Object> instances, UnaryOperator<Object> reload) {
     Object owner = type.isRecord() ? null : instances.get();
     Object twin = owner == null ? null : instances.get();
     IdentityHashMap<Object, Route> saved = savedParts(owner, twin);
-    List<Alias> found = new ArrayList<>();
+    List<Holder> holders = new ArrayList<>();
     saved.forEach(
         (part, home) -> {
           for (Route start : home.isFixed() ? holdersIn(part, home) : List.<Route>of()) {
-            for (Route holder : routesInto(saved, start, owner, twin)) {
-              Object held = holder.read(owner);
-              Route target =
-                  saved.containsKey(held)
-                      ? saved.get(held)
-                      : viewed(holder, saved.values(), instances.get(), twin);
-              // The class of a part has the aliases within it.
-              if (target != null && (part == owner || !target.startsWith(home))) {
-                found.add(new Alias(type, start + "=" + target, holder, target, hashOf(held)));
-              }
-            }
+            routesInto(saved, start, owner, twin)
+                .forEach(route -> holders.add(new Holder(home, start, route)));
           }
         });
+    List<Route> closed =
+        holders.stream()
+            .map(Holder::route)
+            .filter(at -> !saved.containsKey(at.read(owner)))
+            .toList();
+    Map<Route, Route> viewed =
+        closed.isEmpty() ? Map.of() : disconnected(closed, saved, instances, reload);
+    List<Alias> found = new ArrayList<>();
+    for (Holder holder : holders) {
+      Object held = holder.route().read(owner);
+      Route target = saved.containsKey(held) ? saved.get(held) : viewed.get(holder.route());
+      // The class of a part has the aliases within it.
+      if (target != null
+          && (holder.home().steps().isEmpty() || !target.startsWith(holder.home()))) {
+        found.add(
+            new Alias(type, holder.start() + "=" + target, holder.route(), target, hashOf(held)));
+      }
+    }
     if (!found.isEmpty()) {
       found.sort(Comparator.comparing(Alias::name));
       byOwner.put(type, found);
@@ -119,23 +142,38 @@ final class Aliases {
   }
 
   /**
-   * Returns the route to a closed view through its container; null unless a load would disconnect
-   * the two.
+   * Returns the routes through their containers to those closed views that a load disconnects, by
+   * their holders. A load may fill the container, or a constructor or setter may create the view.
    */
-  private static Route viewed(Route holder, Collection<Route> saved, Object spare, Object twin) {
-    Object view = holder.read(spare);
-    Map<Route, Object> parts = new HashMap<>();
-    saved.forEach(route -> parts.put(route, route.read(spare)));
-    for (Route route : saved) {
-      Route.Step step = ClosedViews.stepTo(view, parts.get(route), route.read(twin));
-      if (step != null) {
-        boolean isKept =
-            ClosedViews.survivesRefill(view)
-                && InPlace.isRefilled(parts.get(route), spare, route.steps().size());
-        return isKept ? null : route.then(step);
-      }
-    }
-    return null;
+  private Map<Route, Route> disconnected(
+      List<Route> holders,
+      IdentityHashMap<Object, Route> parts,
+      Supplier<Object> instances,
+      UnaryOperator<Object> reload) {
+    List<Route> saved =
+        parts.values().stream().sorted(Comparator.comparing(Route::toString)).toList();
+    Object twin = instances.get();
+    Map<Route, ClosedViews.Source> sources = views.sourcesOf(holders, saved, instances.get(), twin);
+    Object loaded = sources.isEmpty() ? null : reload.apply(twin);
+    Set<Route> kept =
+        loaded == null
+            ? Set.of()
+            : views.sourcesOf(sources.keySet(), saved, loaded, reload.apply(twin)).keySet();
+    Map<Route, Route> targets = new HashMap<>();
+    sources.forEach(
+        (holder, source) -> {
+          Route container = source.container();
+          // A setter may refuse the nulls of a new instance, which leaves only a prediction.
+          boolean isKept =
+              loaded == null
+                  ? ClosedViews.survivesRefill(holder.read(twin))
+                      && InPlace.isRefilled(container.read(twin), twin, container.steps().size())
+                  : kept.contains(holder);
+          if (!isKept) {
+            targets.put(holder, container.then(source.step()));
+          }
+        });
+    return targets;
   }
 
   /** Returns null for a scalar, and for an object that belongs to all instances. */
@@ -273,10 +311,18 @@ final class Aliases {
         if (isInitial) {
           separated.add(alias.name());
         }
-        if (alias.holder().isFixed() && (alias.target().isFixed() ? differs : !isInitial)) {
+        boolean isLasting = alias.holder().isFixed() || isLastingView(alias, held);
+        if (isLasting && (alias.target().isFixed() ? differs : !isInitial)) {
           loss = alias.loss();
         }
       }
+    }
+
+    /** Handlers move entries and the ranges of lists, but keep other views, final or not. */
+    private static boolean isLastingView(Alias alias, Object held) {
+      return !alias.target().identifies()
+          && ClosedViews.isOne(held)
+          && !(held instanceof Map.Entry || ClosedViews.isSubList(held));
     }
 
     /** Each {@code subList} is a new object. No handler can use one that is broken. */
@@ -291,7 +337,7 @@ final class Aliases {
     /**
      * Returns the names of the aliases that a load must leave as their initializers create them.
      *
-     * @throws IOException if a load would change what a final one shows
+     * @throws IOException if a load would change what a final one or a view shows
      */
     List<String> separated() throws IOException {
       if (loss != null) {

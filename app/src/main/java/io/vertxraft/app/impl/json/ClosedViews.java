@@ -1,13 +1,23 @@
 package io.vertxraft.app.impl.json;
 
+import java.io.Externalizable;
 import java.io.Serializable;
+import java.lang.reflect.Array;
 import java.nio.Buffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Function;
 
 /**
  * The views of the JDK whose container not even {@link ClosedFields} can read, such as a {@code
@@ -17,7 +27,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 final class ClosedViews {
   static final Class<?> AS_LIST = Arrays.asList().getClass();
 
-  /** An element that no view has, and that an empty sorted container accepts. */
+  /** An element that no view has, and that a container in natural order accepts. */
   private enum Marker {
     INSTANCE
   }
@@ -28,7 +38,24 @@ final class ClosedViews {
           TreeSet.class, new TreeSet<>().spliterator().getClass(),
           ConcurrentSkipListSet.class, new ConcurrentSkipListSet<>().spliterator().getClass());
 
-  private ClosedViews() {}
+  /** A view, and its content before any container was changed. */
+  private record View(Route holder, Object object, List<?> before) {
+    /** Returns null for a value that is no view, or a broken one. */
+    static View of(Route holder, Object value) {
+      List<?> content = value != null && isOne(value) ? contentOf(value) : null;
+      return content == null ? null : new View(holder, value, content);
+    }
+  }
+
+  /** Leads from a saved container to one of its views. */
+  record Source(Route container, Route.Step step) {}
+
+  private final Function<Class<?>, Object> samples;
+
+  /** Takes a function that returns any instance of a class, or null. */
+  ClosedViews(Function<Class<?>, Object> samples) {
+    this.samples = samples;
+  }
 
   static boolean isOne(Object value) {
     Class<?> own = OWN_SPLITERATORS.get(value.getClass());
@@ -36,8 +63,9 @@ final class ClosedViews {
       // A range of a sorted set has the class of the set.
       return ((Collection<?>) value).spliterator().getClass() != own;
     }
+    // A reversed LinkedList is Externalizable, only to refuse serialization.
     return Containers.isOfJdk(value.getClass())
-        && !(value instanceof Serializable)
+        && (!(value instanceof Serializable) || value instanceof Externalizable)
         && (value instanceof Collection
             || value instanceof Map
             || value instanceof Map.Entry
@@ -46,70 +74,139 @@ final class ClosedViews {
 
   /** Returns whether a view follows its container when that is cleared and filled again. */
   static boolean survivesRefill(Object view) {
-    return view instanceof Map || (view instanceof Collection && !(view instanceof List));
+    return view instanceof Map || (view instanceof Collection && !isSubList(view));
   }
 
   /**
-   * Returns the step from a container to a view, or null if that is no view of it. Destroys the
-   * content of the container.
+   * Returns the sources of those views that show a saved container, by their holders. Destroys the
+   * content of the containers.
    *
-   * @param twin the container of another instance, which reveals an array that both share
+   * @param twin another instance, which reveals the containers and arrays that both share
    */
-  static Route.Step stepTo(Object view, Object container, Object twin) {
-    boolean hasOwnContent =
-        AS_LIST.isInstance(container)
-            ? AS_LIST.isInstance(twin)
-                && ClosedFields.wrappedBy(container) != ClosedFields.wrappedBy(twin)
-            : container instanceof byte[]
-                || (container != null
-                    && Initializers.canCreate(container.getClass())
-                    && !isOne(container));
-    List<?> before = hasOwnContent ? contentOf(view) : null;
-    if (before == null) {
-      return null;
+  Map<Route, Source> sourcesOf(
+      Collection<Route> holders, List<Route> saved, Object spare, Object twin) {
+    List<View> views =
+        holders.stream().map(at -> View.of(at, at.read(spare))).filter(Objects::nonNull).toList();
+    Map<Route, Object> containers = new LinkedHashMap<>();
+    for (Route route : saved) {
+      Object part = route.read(spare);
+      if (hasOwnContent(part, route.read(twin))) {
+        containers.put(route, part instanceof Object[] array ? Arrays.asList(array) : part);
+      }
     }
+    Map<Route, Source> sources = new HashMap<>();
+    containers.forEach(
+        (route, container) -> {
+          List<View> candidates =
+              views.stream()
+                  .filter(view -> !sources.containsKey(view.holder()))
+                  .filter(
+                      view -> (view.object() instanceof Buffer) == container.getClass().isArray())
+                  .toList();
+          if (!candidates.isEmpty()) {
+            stepsTo(candidates, container)
+                .forEach((holder, step) -> sources.put(holder, new Source(route, step)));
+          }
+        });
+    return sources;
+  }
+
+  /** Returns whether a value is a view of a container that no load creates again. Changes that. */
+  static boolean anyFollows(List<Object> values, Object container) {
+    List<View> views =
+        values.stream()
+            .filter(value -> !(value instanceof Buffer || isSubList(value)))
+            .map(value -> View.of(Route.EMPTY, value))
+            .filter(Objects::nonNull)
+            .toList();
+    return !views.isEmpty() && !new ClosedViews(type -> null).stepsTo(views, container).isEmpty();
+  }
+
+  private static boolean hasOwnContent(Object part, Object twin) {
+    if (part == null || part == twin) {
+      return false;
+    }
+    return AS_LIST.isInstance(part)
+        ? AS_LIST.isInstance(twin) && ClosedFields.wrappedBy(part) != ClosedFields.wrappedBy(twin)
+        : part.getClass().isArray()
+            || ((part instanceof Map || part instanceof Collection)
+                && Initializers.canCreate(part.getClass())
+                && !isOne(part));
+  }
+
+  private Map<Route, Route.Step> stepsTo(List<View> views, Object container) {
+    Map<Route, Route.Step> steps = new HashMap<>();
     try {
-      int from = offsetOf(view, container);
-      if (from >= 0) {
-        return Route.subList(from, from + before.size());
+      if (container instanceof List) {
+        addRanges(views, (List<Object>) container, steps);
       }
       change(container);
     } catch (RuntimeException refused) {
       // What it has accepted until then may still show.
     }
-    return before.equals(contentOf(view)) ? null : Route.unknownView();
+    for (View view : views) {
+      if (!steps.containsKey(view.holder()) && !view.before().equals(contentOf(view.object()))) {
+        steps.put(view.holder(), Route.unknownView());
+      }
+    }
+    return steps;
   }
 
-  private static int offsetOf(Object view, Object container) {
-    if (view instanceof List<?> range
-        && ContainerTypes.isView(range)
-        && !range.isEmpty()
-        && container instanceof List) {
-      List<Object> list = (List<Object>) container;
-      Object first = range.get(0);
-      for (int at = 0; at < list.size(); at++) {
-        list.set(at, list.get(at) == null ? MARKER : null);
-        if (range.get(0) != first) {
-          return at;
+  /** Replaces one element after another, which changes the first element of a range in its turn. */
+  private void addRanges(List<View> views, List<Object> list, Map<Route, Route.Step> steps) {
+    List<View> ranges = new ArrayList<>(views);
+    ranges.removeIf(view -> !isSubList(view.object()) || view.before().isEmpty());
+    boolean isArray = AS_LIST.isInstance(list);
+    Class<?> type =
+        isArray ? ClosedFields.wrappedBy(list).getClass().getComponentType() : Object.class;
+    Object marker = type.isInstance(MARKER) || !list.contains(null) ? MARKER : samples.apply(type);
+    for (int at = 0; at < list.size() && (isArray || !ranges.isEmpty()); at++) {
+      list.set(at, list.get(at) == null ? marker : null);
+      for (int i = ranges.size() - 1; i >= 0; i--) {
+        View range = ranges.get(i);
+        if (((List<?>) range.object()).get(0) != range.before().get(0)) {
+          steps.put(ranges.remove(i).holder(), Route.subList(at, at + range.before().size()));
         }
       }
     }
-    return -1;
+  }
+
+  static boolean isSubList(Object view) {
+    return view instanceof List && ContainerTypes.isView(view);
   }
 
   private static void change(Object container) {
-    if (container instanceof byte[] bytes) {
-      for (int at = 0; at < bytes.length; at++) {
-        bytes[at]++;
-      }
-    } else if (container instanceof Map) {
+    if (container instanceof Map) {
       Map<Object, Object> map = (Map<Object, Object>) container;
       map.replaceAll((key, value) -> MARKER);
       map.clear();
-      map.put(MARKER, MARKER);
+      map.putAll(markerFor(container));
     } else if (container instanceof Collection) {
-      ((Collection<Object>) Initializers.cleared(container)).add(MARKER);
+      ((Collection<Object>) Initializers.cleared(container))
+          .addAll(markerFor(container).navigableKeySet());
+    } else if (container instanceof byte[] bytes) {
+      for (int at = 0; at < bytes.length; at++) {
+        bytes[at]++;
+      }
+    } else if (container instanceof char[] chars) {
+      for (int at = 0; at < chars.length; at++) {
+        chars[at]++;
+      }
+    } else {
+      for (int at = 0; at < Array.getLength(container); at++) {
+        Array.setByte(container, at, (byte) (Array.getDouble(container, at) == 0 ? 1 : 0));
+      }
     }
+  }
+
+  /** An empty tree takes the content of one with the same comparator without calling that. */
+  private static NavigableMap<Object, Object> markerFor(Object container) {
+    return new TreeMap<Object, Object>(Map.of(MARKER, MARKER)) {
+      @Override
+      public Comparator<Object> comparator() {
+        return (Comparator<Object>) ContainerKind.comparatorOf(container);
+      }
+    };
   }
 
   /** Returns a copy of what a view shows, or null if a change of its container has broken it. */

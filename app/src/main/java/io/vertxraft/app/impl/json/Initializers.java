@@ -99,16 +99,19 @@ final class Initializers {
         .equals(field);
   }
 
-  /** Returns whether a field that is not saved is a view of a container. */
+  /** Returns whether an unsaved field is a view of a container, whose content it may destroy. */
   static boolean hasUnsavedView(Object instance, Object container) {
     List<Object> views =
         container instanceof Map<?, ?> map
             ? List.of(map, map.keySet(), map.values(), map.entrySet())
             : List.of(container);
-    return fieldsOf(instance.getClass())
-        .filter(Initializers::isUnsaved)
-        .map(each -> ContainerTypes.unwrapped(valueOf(each, instance)))
-        .anyMatch(value -> views.stream().anyMatch(view -> view == value));
+    List<Object> held =
+        fieldsOf(instance.getClass())
+            .filter(Initializers::isUnsaved)
+            .map(each -> ContainerTypes.unwrapped(valueOf(each, instance)))
+            .toList();
+    return held.stream().anyMatch(value -> views.stream().anyMatch(view -> view == value))
+        || ClosedViews.anyFollows(held, container);
   }
 
   /** Returns whether a final field is initialized with a view of a map, which a load must keep. */

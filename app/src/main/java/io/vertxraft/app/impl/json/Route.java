@@ -1,11 +1,18 @@
 package io.vertxraft.app.impl.json;
 
 import java.io.Serializable;
+import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.nio.Buffer;
 import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.DoubleBuffer;
+import java.nio.FloatBuffer;
+import java.nio.IntBuffer;
+import java.nio.LongBuffer;
+import java.nio.ShortBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -26,6 +33,7 @@ record Route(List<Route.Step> steps) {
   static final Route EMPTY = new Route(List.of());
 
   private static final String UNIDENTIFIED = "[?]";
+  private static final Class<?> COPIES = Collections.nCopies(2, "").getClass();
 
   /** The number of elements of a container to which routes lead. */
   private static final int ELEMENTS_MAX = 256;
@@ -138,8 +146,9 @@ record Route(List<Route.Step> steps) {
               "", true, ClosedFields::wrappedBy, (old, array) -> Arrays.asList((Object[]) array)));
     }
     if (value instanceof Serializable && (value instanceof Comparator || isAdapter(value))) {
+      BinaryOperator<Object> write = value instanceof Comparator ? null : Route::withAdapted;
       return IntStream.range(0, ClosedFields.capturedBy(value).size())
-          .mapToObj(at -> new Step("", true, each -> ClosedFields.capturedBy(each).get(at), null))
+          .mapToObj(at -> new Step("", true, each -> ClosedFields.capturedBy(each).get(at), write))
           .toList();
     }
     return Stream.concat(Stream.of(comparator()), elements(value).stream()).toList();
@@ -151,26 +160,50 @@ record Route(List<Route.Step> steps) {
     return (value instanceof Collection || value instanceof Map)
         && outer != null
         && Containers.isOfJdk(outer)
-        && Modifier.isPublic(outer.getModifiers())
+        && value.getClass() != COPIES
+        && !ClosedViews.isOne(value)
         && !isWrapper(value)
         && !ContainerTypes.isImmutable(ContainerTypes.nameOf(value, ValueTypes.UNTYPED, null));
   }
 
-  @SuppressWarnings("ByteBufferBackingArray") // the offset is kept
+  /** Only the parts within the container of an adapter can be replaced. */
+  private static Object withAdapted(Object adapter, Object container) {
+    throw new IllegalArgumentException(
+        adapter.getClass() + " cannot take another " + container.getClass());
+  }
+
+  /** A buffer that reaches the end of its array does so in one that handlers have resized, too. */
   private static Object withArray(Object buffer, Object array) {
-    ByteBuffer old = (ByteBuffer) buffer;
-    return ByteBuffer.wrap((byte[]) array)
-        .slice(old.arrayOffset(), old.capacity())
-        .limit(old.limit())
-        .position(old.position())
-        .order(old.order());
+    Buffer old = (Buffer) buffer;
+    boolean isToEnd = old.arrayOffset() + old.capacity() == Array.getLength(old.array());
+    int capacity = isToEnd ? Array.getLength(array) - old.arrayOffset() : old.capacity();
+    Buffer next =
+        wrap(array)
+            .slice(old.arrayOffset(), capacity)
+            .limit(old.limit() == old.capacity() ? capacity : old.limit())
+            .position(old.position());
+    return old instanceof ByteBuffer bytes ? ((ByteBuffer) next).order(bytes.order()) : next;
+  }
+
+  private static Buffer wrap(Object array) {
+    return switch (array.getClass().getComponentType().getName()) {
+      case "char" -> CharBuffer.wrap((char[]) array);
+      case "short" -> ShortBuffer.wrap((short[]) array);
+      case "int" -> IntBuffer.wrap((int[]) array);
+      case "long" -> LongBuffer.wrap((long[]) array);
+      case "float" -> FloatBuffer.wrap((float[]) array);
+      case "double" -> DoubleBuffer.wrap((double[]) array);
+      default -> ByteBuffer.wrap((byte[]) array);
+    };
   }
 
   static Step subList(int from, int to) {
     return new Step(
         ".subList(" + from + ", " + to + ")",
         true,
-        list -> ((List<?>) list).subList(from, to),
+        all ->
+            (all instanceof Object[] array ? Arrays.asList(array) : (List<?>) all)
+                .subList(from, to),
         null);
   }
 
@@ -239,7 +272,7 @@ record Route(List<Route.Step> steps) {
           new Step(
               "", true, ContainerTypes::unwrapped, (old, part) -> ContainerTypes.wrap(name, part)));
     }
-    if (value instanceof ByteBuffer) {
+    if (value instanceof Buffer) {
       return List.of(new Step("", true, each -> ((Buffer) each).array(), Route::withArray));
     }
     if (value instanceof Optional) {

@@ -20,8 +20,10 @@ import io.vertxraft.impl.json.SurrogateReader;
 import java.io.IOException;
 import java.io.Reader;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Saves a state as JSON, verifies that it loads as the same objects, and loads it. Thread-safe. The
@@ -91,12 +93,14 @@ public final class StateJson<S> {
     this.mapper = GraphReader.extend(mapping.extendedMapper());
     this.type = type;
     this.shapes = new Shapes(mapping);
-    this.aliases = new Aliases(shapes);
+    this.aliases = new Aliases(shapes, this::sample);
     Description.Builder builder = new Description.Builder(mapper, type);
     builder
         .beans()
         .keySet()
-        .forEach(bean -> aliases.find(bean.getRawClass(), () -> template(bean)));
+        .forEach(
+            bean ->
+                aliases.find(bean.getRawClass(), () -> template(bean), each -> reload(each, bean)));
     try {
       // On this thread, which may be initializing the classes that another would wait for.
       builder.addInitial(text(verify(save(initial, type, "", true), type, "").json));
@@ -123,13 +127,36 @@ public final class StateJson<S> {
 
   /** Returns an object as a load creates it from no properties; null if that needs some. */
   private Object newInstance(JavaType bean) {
-    try (JsonParser empty = mapper.createParser("{}")) {
-      empty.nextToken();
+    return valueOf("{}", bean);
+  }
+
+  /** Returns any value of a class; null if the simplest JSON gives none. */
+  private Object sample(Class<?> of) {
+    return Stream.of("{}", "0", "\"0\"", "false", "[]")
+        .map(json -> valueOf(json, mapper.constructType(of)))
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(null);
+  }
+
+  private Object valueOf(String json, JavaType declared) {
+    try (JsonParser parser = mapper.createParser(json)) {
+      parser.nextToken();
       DeserializationContext context =
           ((DefaultDeserializationContext) mapper.getDeserializationContext())
-              .createInstance(mapper.getDeserializationConfig(), empty, null);
-      return context.findContextualValueDeserializer(bean, null).deserialize(empty, context);
-    } catch (IOException needsProperties) {
+              .createInstance(mapper.getDeserializationConfig(), parser, null);
+      return context.findContextualValueDeserializer(declared, null).deserialize(parser, context);
+    } catch (IOException unfit) {
+      return null;
+    }
+  }
+
+  /** Returns a loaded copy whose aliases are not yet connected; null if there is none. */
+  private Object reload(Object instance, JavaType bean) {
+    try {
+      Saved saved = save(instance, bean, "", true);
+      return parse(mapper.readerFor(bean), saved.json, saved.marks, new GraphReader(null, null));
+    } catch (IOException | RuntimeException incomplete) {
       return null;
     }
   }
