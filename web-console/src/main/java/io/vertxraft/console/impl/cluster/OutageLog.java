@@ -41,6 +41,9 @@ public final class OutageLog {
   private Future<List<Outage>> building = Future.succeededFuture(reports);
   private long loggedMs = beganMs;
 
+  /** The frame for the analysis that waits for the current one; null if none waits. */
+  private ClusterFrame next;
+
   /**
    * Creates a log without reports.
    *
@@ -86,8 +89,25 @@ public final class OutageLog {
     return news.toString();
   }
 
-  /** Rebuilds and returns the reports, newest first. */
+  /**
+   * Rebuilds and returns the reports, newest first. Calls during an analysis share the next one.
+   */
   public Future<List<Outage>> refresh(ClusterFrame frame) {
+    boolean isQueued = next != null;
+    next = frame;
+    if (!isQueued) {
+      building =
+          building
+              .compose(earlier -> build())
+              .onSuccess(built -> reports = built)
+              .transform(done -> Future.succeededFuture(reports));
+    }
+    return building;
+  }
+
+  private Future<List<Outage>> build() {
+    ClusterFrame frame = next;
+    next = null;
     List<String> members = frame.view().voters();
     boolean leaderless = isLeaderless(frame);
     List<String> absent =
@@ -99,14 +119,8 @@ public final class OutageLog {
         events ->
             OutageReports.of(
                 events, members, node.nodeId(), System.currentTimeMillis(), leaderless, absent);
-    building =
-        building
-            .compose(earlier -> node.history())
-            .compose(
-                events -> worker.apply(() -> analysis.apply(events)).onFailure(OutageLog::warn))
-            .onSuccess(built -> reports = built)
-            .transform(done -> Future.succeededFuture(reports));
-    return building;
+    return node.history()
+        .compose(events -> worker.apply(() -> analysis.apply(events)).onFailure(OutageLog::warn));
   }
 
   private static void warn(Throwable failure) {
