@@ -22,6 +22,9 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.IntConsumer;
 import java.util.logging.Logger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,7 +47,9 @@ class AliasesTest {
         KeepsDefaults.class,
         CachesAndLoggers.class,
         ConstantWeights.class,
-        Large.class
+        Large.class,
+        IndexedSeats.class,
+        LastSeat.class
       })
   void restartsChangeNoReply(Class<? extends Program> type) {
     ProgramsTest.run(type);
@@ -276,6 +281,43 @@ class AliasesTest {
         entries.put(i + "/" + j, j);
       }
       return book.entries().size();
+    }
+  }
+
+  static class Seat {
+    int bookings;
+  }
+
+  static class Hall {
+    final Seat[] seats = Stream.generate(Seat::new).limit(12_000).toArray(Seat[]::new);
+  }
+
+  static class IndexedSeats implements Program {
+    record Offer(Seat seat) {}
+
+    final Hall hall = new Hall();
+    final transient List<Offer> offers = Stream.of(hall.seats).map(Offer::new).toList();
+    final transient Map<Integer, Seat> byNumber =
+        IntStream.range(0, hall.seats.length)
+            .boxed()
+            .collect(Collectors.toUnmodifiableMap(at -> at, at -> hall.seats[at]));
+
+    @Override
+    public Object step(int i) {
+      offers.forEach(offer -> offer.seat().bookings++);
+      byNumber.values().forEach(seat -> seat.bookings++);
+      return Stream.of(hall.seats).mapToInt(seat -> seat.bookings).sum();
+    }
+  }
+
+  static class LastSeat implements Program {
+    final Hall hall = new Hall();
+    final transient Seat last = hall.seats[hall.seats.length - 1];
+
+    @Override
+    public Object step(int i) {
+      last.bookings++;
+      return hall.seats[hall.seats.length - 1].bookings;
     }
   }
 

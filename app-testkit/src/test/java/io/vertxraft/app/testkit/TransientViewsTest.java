@@ -27,6 +27,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
@@ -79,7 +80,8 @@ class TransientViewsTest {
         KeysWithComparator.class,
         RangeThatIsNotFinal.class,
         RangeOfReplacedSet.class,
-        ReadOnlyEntries.class
+        ReadOnlyEntries.class,
+        RangeOfEmptyArray.class
       })
   void aViewThatNoLoadCanKeepFailsTheSnapshot(Class<? extends Program> type) {
     assertThatThrownBy(() -> ProgramsTest.run(type))
@@ -583,6 +585,17 @@ class TransientViewsTest {
     @Override
     public Object step(int i) {
       return map.content().put("a" + i, i);
+    }
+  }
+
+  static class RangeOfEmptyArray implements Program {
+    final Box<UUID[]> ids = new Box<>(new UUID[4]);
+    final transient List<UUID> held = Arrays.asList(ids.content()).subList(1, 3);
+
+    @Override
+    public Object step(int i) {
+      held.set(0, new UUID(0, i));
+      return Arrays.asList(ids.content());
     }
   }
 

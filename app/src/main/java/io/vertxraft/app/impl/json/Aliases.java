@@ -2,7 +2,6 @@ package io.vertxraft.app.impl.json;
 
 import static io.vertxraft.impl.text.Text.format;
 
-import com.fasterxml.jackson.databind.util.ClassUtil;
 import io.vertxraft.app.impl.json.Fingerprint.Mode;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -31,8 +30,15 @@ import java.util.function.UnaryOperator;
  * the search never enters an object that two instances share, such as a logger.
  */
 final class Aliases {
+  /** Routes of any length lead to this many objects. Reading all of them takes quadratic time. */
   private static final int SAVED_MAX = 10_000;
+
   private static final int HELD_MAX = 2_000;
+
+  /** Routes of up to this many steps lead to further objects. */
+  private static final int SHORT_STEPS = 12;
+
+  private static final int SAVED_BY_SHORT_MAX = 100_000;
 
   /**
    * Two routes that lead to one object in a new instance.
@@ -77,7 +83,10 @@ final class Aliases {
   void find(Class<?> type, Supplier<Object> instances, UnaryOperator<Object> reload) {
     Object owner = type.isRecord() ? null : instances.get();
     Object twin = owner == null ? null : instances.get();
-    IdentityHashMap<Object, Route> saved = savedParts(owner, twin);
+    IdentityHashMap<Object, Route> saved =
+        savedParts(owner, twin, SAVED_BY_SHORT_MAX, SAVED_BY_SHORT_MAX, SHORT_STEPS);
+    // A large container must not hide the objects behind it.
+    saved.putAll(savedParts(owner, twin, SAVED_MAX, Route.ITERATED_MAX, Integer.MAX_VALUE));
     List<Holder> holders = new ArrayList<>();
     saved.forEach(
         (part, home) -> {
@@ -125,6 +134,7 @@ final class Aliases {
       IdentityHashMap<Object, Route> saved, Route start, Object owner, Object twin) {
     List<Route> found = new ArrayList<>();
     List<Route> routes = new ArrayList<>(List.of(start));
+    Set<Object> seen = Cycles.identitySet();
     for (int i = 0; i < routes.size(); i++) {
       Route route = routes.get(i);
       Object part = ownPart(route, owner, twin);
@@ -134,7 +144,8 @@ final class Aliases {
       if (saved.containsKey(part) || ClosedViews.isOne(part)) {
         found.add(route);
       }
-      if (!saved.containsKey(part) && routes.size() < HELD_MAX) {
+      boolean isNewAndNear = seen.add(part) && route.steps().size() < SHORT_STEPS;
+      if (!saved.containsKey(part) && (isNewAndNear || routes.size() < HELD_MAX)) {
         Route.allSteps(part).forEach(step -> routes.add(route.then(step)));
       }
     }
@@ -173,19 +184,21 @@ final class Aliases {
             targets.put(holder, container.then(source.step()));
           }
         });
+    for (Route holder : holders) {
+      if (!sources.containsKey(holder) && ClosedViews.isRangeOfNulls(holder.read(twin))) {
+        saved.stream()
+            .filter(container -> views.isUnchangeable(container.read(twin)))
+            .findFirst()
+            .ifPresent(container -> targets.put(holder, container.then(Route.unknownView())));
+      }
+    }
     return targets;
   }
 
   /** Returns null for a scalar, and for an object that belongs to all instances. */
   private static Object ownPart(Route route, Object owner, Object twin) {
     Object part = route.read(owner);
-    return isScalar(part) || part == route.read(twin) ? null : part;
-  }
-
-  private static boolean isScalar(Object value) {
-    return value == null
-        || value instanceof String
-        || ClassUtil.primitiveType(value.getClass()) != null;
+    return Route.isScalar(part) || part == route.read(twin) ? null : part;
   }
 
   /** Returns whether a route has reached an object before its end. */
@@ -201,19 +214,22 @@ final class Aliases {
   }
 
   /** Returns a route to each saved object, if possible one that no handler can change. */
-  private static IdentityHashMap<Object, Route> savedParts(Object owner, Object twin) {
+  private static IdentityHashMap<Object, Route> savedParts(
+      Object owner, Object twin, int partsMax, int elementsMax, int stepsMax) {
     IdentityHashMap<Object, Route> parts = new IdentityHashMap<>();
     Deque<Route> fixed = new ArrayDeque<>(List.of(Route.EMPTY));
     Deque<Route> others = new ArrayDeque<>();
-    while (!(fixed.isEmpty() && others.isEmpty()) && parts.size() < SAVED_MAX) {
+    while (!(fixed.isEmpty() && others.isEmpty()) && parts.size() < partsMax) {
       Route route = (fixed.isEmpty() ? others : fixed).remove();
       Object part = ownPart(route, owner, twin);
       if (part != null && parts.putIfAbsent(part, route) == null) {
         Route.views(part)
             .forEach(view -> parts.putIfAbsent(view.read().apply(part), route.then(view)));
-        Route.savedSteps(part).stream()
-            .map(route::then)
-            .forEach(next -> (next.isFixed() ? fixed : others).add(next));
+        if (route.steps().size() < stepsMax && others.size() < SAVED_BY_SHORT_MAX) {
+          Route.savedSteps(part, elementsMax).stream()
+              .map(route::then)
+              .forEach(next -> (next.isFixed() ? fixed : others).add(next));
+        }
       }
     }
     return parts;
@@ -249,11 +265,11 @@ final class Aliases {
 
   /** Connects the aliases of the objects that it is given. */
   final class Connection implements Consumer<Object> {
-    private final List<String> separated;
+    private final Set<String> separated;
     private final Map<Alias, Set<Object>> lost = new LinkedHashMap<>();
 
     Connection(List<String> separated) {
-      this.separated = separated;
+      this.separated = separated == null ? null : Set.copyOf(separated);
     }
 
     @Override

@@ -4,6 +4,7 @@ import java.io.Externalizable;
 import java.io.Serializable;
 import java.lang.reflect.Array;
 import java.nio.Buffer;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -111,6 +112,32 @@ final class ClosedViews {
     return sources;
   }
 
+  /**
+   * Returns whether {@link #sourcesOf} misses the ranges of an array, because it holds only nulls
+   * and its elements have no sample.
+   */
+  boolean isUnchangeable(Object container) {
+    Object part = AS_LIST.isInstance(container) ? ClosedFields.wrappedBy(container) : container;
+    return part instanceof Object[] array
+        && isAllNull(Arrays.asList(array))
+        && markerOf(array.getClass().getComponentType()) == null;
+  }
+
+  /** Returns whether a view may be a range of such an array. */
+  static boolean isRangeOfNulls(Object view) {
+    return view instanceof List
+        && view.getClass().getEnclosingClass() == AbstractList.class
+        && isAllNull(contentOf(view));
+  }
+
+  private static boolean isAllNull(List<?> list) {
+    return list != null && !list.isEmpty() && list.stream().allMatch(Objects::isNull);
+  }
+
+  private Object markerOf(Class<?> type) {
+    return type.isInstance(MARKER) ? MARKER : samples.apply(type);
+  }
+
   /** Returns whether a value is a view of a container that no load creates again. Changes that. */
   static boolean anyFollows(List<Object> values, Object container) {
     List<View> views =
@@ -159,7 +186,7 @@ final class ClosedViews {
     boolean isArray = AS_LIST.isInstance(list);
     Class<?> type =
         isArray ? ClosedFields.wrappedBy(list).getClass().getComponentType() : Object.class;
-    Object marker = type.isInstance(MARKER) || !list.contains(null) ? MARKER : samples.apply(type);
+    Object marker = list.contains(null) ? markerOf(type) : MARKER;
     for (int at = 0; at < list.size() && (isArray || !ranges.isEmpty()); at++) {
       list.set(at, list.get(at) == null ? marker : null);
       for (int i = ranges.size() - 1; i >= 0; i--) {

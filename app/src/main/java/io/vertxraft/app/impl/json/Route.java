@@ -1,5 +1,6 @@
 package io.vertxraft.app.impl.json;
 
+import com.fasterxml.jackson.databind.util.ClassUtil;
 import java.io.Serializable;
 import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
@@ -22,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.RandomAccess;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
@@ -35,8 +37,8 @@ record Route(List<Route.Step> steps) {
   private static final String UNIDENTIFIED = "[?]";
   private static final Class<?> COPIES = Collections.nCopies(2, "").getClass();
 
-  /** The number of elements of a container to which routes lead. */
-  private static final int ELEMENTS_MAX = 256;
+  /** The number of elements to which routes lead if each step has to iterate over a container. */
+  static final int ITERATED_MAX = 256;
 
   /**
    * Leads from an object to a part.
@@ -96,13 +98,13 @@ record Route(List<Route.Step> steps) {
     return String.join("", steps.stream().map(Step::name).toList());
   }
 
-  /** Returns the steps to the parts that a snapshot holds. */
-  static List<Step> savedSteps(Object value) {
+  /** Returns the steps to the parts that a snapshot holds, within a container's first elements. */
+  static List<Step> savedSteps(Object value, int elementsMax) {
     if (isOfJdk(value)) {
       // The position of an element of a set does not identify it.
       return value instanceof Collection && !(value instanceof List) && !isWrapper(value)
-          ? elements(value).stream().map(Route::unidentified).toList()
-          : elements(value);
+          ? elements(value, elementsMax).stream().map(Route::unidentified).toList()
+          : elements(value, elementsMax);
     }
     return fields(value).filter(field -> isLoaded(field, value)).map(Route::field).toList();
   }
@@ -151,7 +153,8 @@ record Route(List<Route.Step> steps) {
           .mapToObj(at -> new Step("", true, each -> ClosedFields.capturedBy(each).get(at), write))
           .toList();
     }
-    return Stream.concat(Stream.of(comparator()), elements(value).stream()).toList();
+    return Stream.concat(Stream.of(comparator()), elements(value, Integer.MAX_VALUE).stream())
+        .toList();
   }
 
   /** Returns whether a container of the JDK only gives another form to what it was created with. */
@@ -265,7 +268,7 @@ record Route(List<Route.Step> steps) {
   }
 
   @SuppressWarnings("unchecked") // a part is replaced by one from the same place
-  private static List<Step> elements(Object value) {
+  private static List<Step> elements(Object value, int max) {
     if (isWrapper(value)) {
       String name = ContainerTypes.nameOf(value, ValueTypes.UNTYPED, null);
       return List.of(
@@ -295,15 +298,27 @@ record Route(List<Route.Step> steps) {
               }));
     }
     if (value instanceof Map<?, ?> map) {
-      return map.keySet().stream().limit(ELEMENTS_MAX).map(Route::entry).toList();
+      return map.entrySet().stream()
+          .limit(max)
+          .filter(each -> !isScalar(each.getValue()))
+          .map(each -> entry(each.getKey()))
+          .toList();
     }
-    int size =
+    Collection<?> all =
         value instanceof Object[] array
-            ? array.length
-            : value instanceof Collection<?> all ? all.size() : 0;
-    return IntStream.range(0, Math.min(size, ELEMENTS_MAX))
-        .mapToObj(at -> element(at, value instanceof List || value instanceof Object[]))
+            ? Arrays.asList(array)
+            : value instanceof Collection<?> collection ? collection : List.of();
+    Object[] first = all.stream().limit(all instanceof RandomAccess ? max : ITERATED_MAX).toArray();
+    return IntStream.range(0, first.length)
+        .filter(at -> !isScalar(first[at]))
+        .mapToObj(at -> element(at, all instanceof List))
         .toList();
+  }
+
+  static boolean isScalar(Object value) {
+    return value == null
+        || value instanceof String
+        || ClassUtil.primitiveType(value.getClass()) != null;
   }
 
   @SuppressWarnings("unchecked") // as above
@@ -314,7 +329,8 @@ record Route(List<Route.Step> steps) {
         map -> ((Map<?, ?>) map).get(key),
         (map, part) -> {
           try {
-            ((Map<Object, Object>) map).put(key, part);
+            // A wrapper here holds the copy that an earlier write has made.
+            ((Map<Object, Object>) ContainerTypes.unwrapped(map)).put(key, part);
             return map;
           } catch (UnsupportedOperationException immutable) {
             Map<Object, Object> copy = new LinkedHashMap<>((Map<?, ?>) map);
@@ -340,7 +356,8 @@ record Route(List<Route.Step> steps) {
   @SuppressWarnings("unchecked") // as above
   private static Object withElement(Object all, int at, Object part) {
     try {
-      (all instanceof Object[] array ? Arrays.asList(array) : (List<Object>) all).set(at, part);
+      Object own = ContainerTypes.unwrapped(all);
+      (own instanceof Object[] array ? Arrays.asList(array) : (List<Object>) own).set(at, part);
       return all;
     } catch (UnsupportedOperationException immutable) {
       List<Object> copy = new ArrayList<>((List<?>) all);
