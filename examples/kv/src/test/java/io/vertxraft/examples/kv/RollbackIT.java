@@ -50,13 +50,31 @@ class RollbackIT extends ProcessStory {
   }
 
   @Test
-  void hosts_return_to_every_release_with_hosts() throws Exception {
+  void upgraded_hosts_return_to_every_release_with_hosts() throws Exception {
     describe("n1", "n2", "n3");
     addArguments("--shards", "2");
-    startAll();
+    assertWorksWith("9bddcff8");
+    assertUpgradeFindsEverything();
     write();
 
     assertWorksOnlyWith("9bddcff8", "4886cf37");
+  }
+
+  @Test
+  void a_host_with_a_registry_is_refused_and_keeps_its_data() throws Exception {
+    describe("n1");
+    addArguments("--shards", "2");
+    startAll();
+    write();
+    stopAll();
+
+    for (String release : List.of("9bddcff8", "4886cf37")) {
+      ChildProcess server = startEarlier(release, "n1", arguments.get("n1"));
+      assertThat(server.awaitExit()).as(release).isNotZero();
+      assertThat(server.output()).as(release).contains("the stored host record has version 2");
+    }
+
+    assertUpgradeFindsEverything();
   }
 
   @Test
