@@ -52,4 +52,29 @@ final class CommonHistory {
         && index >= log.firstIndex()
         && (index > log.lastIndex() || log.termAt(index) != answer.commitTerm());
   }
+
+  /**
+   * Returns whether the peer cannot have the local committed entries, even if compaction has left
+   * no entries to compare. Along the committed entries of one history, terms never decrease. And a
+   * leader that has committed in its term knows of every commit up to that term.
+   *
+   * @param commitIndex the local commit index before the request was sent
+   * @param term the local term, which is at least that in which the index was committed
+   */
+  static boolean contradictsCommitted(
+      LogView log, long commitIndex, long term, IntroductionReply answer) {
+    long theirs = answer.commitIndex();
+    if (answer.commitTerm() == 0 || !log.contains(commitIndex)) {
+      return false;
+    }
+    if (theirs > commitIndex) {
+      return answer.commitTerm() < log.termAt(commitIndex);
+    }
+    boolean knowsAll =
+        answer.leads() && answer.commitTerm() == answer.term() && answer.term() >= term;
+    return (knowsAll && theirs < commitIndex)
+        || (log.contains(theirs)
+            ? answer.commitTerm() != log.termAt(theirs)
+            : answer.commitTerm() > log.termAt(log.firstIndex() - 1));
+  }
 }

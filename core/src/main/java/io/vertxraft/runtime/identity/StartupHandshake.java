@@ -206,12 +206,13 @@ public final class StartupHandshake {
     askedAt.put(member, now);
     long last = core.log().durableIndex();
     long index = Math.min(last, comparedAt.getOrDefault(member, last));
+    long committed = core.commitIndex();
     peerCalls
         .introduce(member, core.isFounded(), index, strangers.containsKey(member))
-        .onSuccess(answer -> compare(member, index, answer));
+        .onSuccess(answer -> compare(member, index, committed, answer));
   }
 
-  private void compare(String member, long asked, IntroductionReply answer) {
+  private void compare(String member, long asked, long committed, IntroductionReply answer) {
     if (identity.origin().groupId() == 0
         && !core.introductions().isNew()
         && answer.ancestry().leftBehind(0)) {
@@ -226,6 +227,7 @@ public final class StartupHandshake {
       return;
     }
     if (CommonHistory.lacksCommitted(core.log(), answer)
+        || CommonHistory.contradictsCommitted(core.log(), committed, core.term(), answer)
         || core.bootstrap().hasOtherImport(origins.getOrDefault(member, Origin.NONE), answer)) {
       contradicted(member, answer.commitIndex(), answer.commitTerm(), answer.leads());
       return;
