@@ -359,11 +359,11 @@ class TransientViewsTest {
 
   static class ViewOfCreator implements Program {
     static class Book {
-      final TreeMap<String, Integer> levels;
+      final NavigableMap<String, Integer> levels;
       final transient Set<String> best;
 
       @JsonCreator
-      Book(@JsonProperty("levels") TreeMap<String, Integer> levels) {
+      Book(@JsonProperty("levels") NavigableMap<String, Integer> levels) {
         this.levels = levels == null ? new TreeMap<>() : levels;
         this.best = this.levels.descendingKeySet();
       }
