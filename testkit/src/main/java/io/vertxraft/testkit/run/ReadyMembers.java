@@ -11,7 +11,14 @@ import java.util.Map;
  */
 final class ReadyMembers {
   /** One run of a member, with the commit index that the leader of each term had at its start. */
-  private record Start(int life, Map<Long, Long> committedByTerm) {}
+  private record Start(int life, Map<Long, Committed> committedByTerm) {}
+
+  private record Committed(SimNode leader, int life, long index) {
+    /** A restarted leader has forgotten its commit index, but its heartbeats may still arrive. */
+    long remembered() {
+      return leader.life() == life ? index : 0;
+    }
+  }
 
   private final SimCluster cluster;
   private final Map<String, Start> starts = new HashMap<>();
@@ -33,7 +40,8 @@ final class ReadyMembers {
     if (start == null || start.life() != node.life()) {
       starts.put(node.nodeId(), new Start(node.life(), committedByTerm(node)));
     } else if (!start.committedByTerm().isEmpty() && node.runtime().core().isRecovered()) {
-      long committed = start.committedByTerm().getOrDefault(node.term(), 0L);
+      Committed ofTerm = start.committedByTerm().get(node.term());
+      long committed = ofTerm == null ? 0 : ofTerm.remembered();
       start.committedByTerm().clear();
       if (node.appliedIndex() < committed) {
         throw cluster.violation(
@@ -49,8 +57,8 @@ final class ReadyMembers {
    * Leaves out the leaders that the member does not query before it follows them. It cannot
    * distinguish their messages from delayed ones that were meant for its earlier run.
    */
-  private Map<Long, Long> committedByTerm(SimNode starting) {
-    Map<Long, Long> committed = new HashMap<>();
+  private Map<Long, Committed> committedByTerm(SimNode starting) {
+    Map<Long, Committed> committed = new HashMap<>();
     for (SimNode node : cluster.nodes()) {
       if (node.isRunning()
           && node.isLeader()
@@ -58,7 +66,7 @@ final class ReadyMembers {
           && node.runtime().core().groupId() != 0
           && starting.lastIndex() > 0
           && starting.runtime().core().configuration().isMember(node.nodeId())) {
-        committed.put(node.term(), node.commitIndex());
+        committed.put(node.term(), new Committed(node, node.life(), node.commitIndex()));
       }
     }
     return committed;
