@@ -1,6 +1,7 @@
 package io.vertxraft.app.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertxraft.app.RaftModel;
@@ -61,6 +62,15 @@ class AppSimulationTest {
         .run();
 
     assertThat(sawSession).isTrue();
+  }
+
+  /** This seed draws a disk from another group, whose snapshot no model can load. */
+  @Test
+  void mountsNoDiskOfAnotherStateMachine() {
+    AppSimulation<?> simulation =
+        brief(Shop.MODEL.retainEventBytes(2_000)).writes(AppSimulationTest::anyWrite).seeds(43, 43);
+
+    assertThatCode(simulation::run).doesNotThrowAnyException();
   }
 
   @Test

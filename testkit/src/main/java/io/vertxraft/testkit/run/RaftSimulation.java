@@ -207,7 +207,14 @@ public final class RaftSimulation<S extends StateMachine> {
   }
 
   private SimulationPlan plan(long seed) {
-    SimulationPlan plan = Simulation.plan(seed, profile, ms);
+    SimulationPlan drawn = Simulation.plan(seed, profile, ms);
+    // These disks come from groups of the simulator's own state machine.
+    SimulationPlan plan =
+        drawn.withFaults(
+            drawn.faults().stream()
+                .filter(fault -> fault.kind() != FaultKind.MOUNT_FOREIGN_DISK)
+                .filter(fault -> fault.kind() != FaultKind.MOUNT_TWIN_DISK)
+                .toList());
     Load load = plan.load();
     return commandsPerSecond == 0 ? plan : plan.withLoad(load.withRate(commandsPerSecond));
   }
