@@ -71,7 +71,7 @@ final class DemoHosts {
     String id = free.get(0);
     return vertx
         .executeBlocking(() -> DemoCluster.addresses(List.of(id)))
-        .onSuccess(nodes::addAll)
+        .map(nodes::addAll)
         .compose(added -> start(id))
         .map(id);
   }

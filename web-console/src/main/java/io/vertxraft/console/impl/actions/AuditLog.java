@@ -68,7 +68,7 @@ public final class AuditLog {
             ? Future.succeededFuture()
             : context
                 .executeBlocking(() -> newestOf(file.read()), false)
-                .onSuccess(this::restore)
+                .andThen(read -> restore(read.succeeded() ? read.result() : List.of()))
                 .transform(read -> noted("read", read.cause()));
     this.written = loaded;
   }
