@@ -372,7 +372,7 @@ class HttpBudgetTest {
 
   @Test
   void a_client_that_pipelines_without_limit_is_closed() throws IOException {
-    assertThat(rest(connect(GET.repeat(ClientConnection.PIPELINED_MAX + 2)))).isEmpty();
+    assertThat(rest(connect(GET.repeat(2 * ClientConnection.PIPELINED_MAX)))).isEmpty();
   }
 
   @Test
