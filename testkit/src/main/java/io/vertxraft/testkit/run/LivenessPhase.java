@@ -7,6 +7,7 @@ import io.vertxraft.Bootstrap;
 import io.vertxraft.DivergenceAction;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.SnapshotOptions;
+import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.testkit.oracle.Violation;
 import io.vertxraft.testkit.run.SimulationPlan.Ending;
 import io.vertxraft.testkit.sim.ClientOperation.Outcome;
@@ -414,6 +415,11 @@ final class LivenessPhase {
       Future<RaftStatus> status = node.runtime().status();
       cluster.run(unitMs);
       String said = status.succeeded() ? status.result().getFailure() : null;
+      MembershipEntry.Member known = leader.memberships().inForce().member(node.nodeId());
+      if (said == null && status.succeeded() && known != null && known.isAbsent()) {
+        // A leader does not claim a member that never took part, which then only raises alarms.
+        said = status.result().getAlarms().toString();
+      }
       if (said == null || !said.contains(node.strangeness())) {
         throw cluster.violation(
             "R-49",
