@@ -50,7 +50,6 @@ final class GuardedCommands {
   private boolean isReadOnly;
   private long version;
   private long formatVersion;
-  private boolean hasCommands;
 
   /** The number of requests to finalize an upgrade that have not been rejected. */
   private int finalizations;
@@ -182,7 +181,6 @@ final class GuardedCommands {
       if (entry.type() == EntryType.ENVELOPE) {
         note(Envelope.of(entry));
       }
-      hasCommands |= ledger.isCommand(checkedUpTo);
       Predicate<LogEntry> isLegal = conditions.get(ledger.payloadHashAt(checkedUpTo));
       if (ledger.isCommand(checkedUpTo)
           && (isReadOnly || (isLegal != null && !isLegal.test(entry)))) {
@@ -209,8 +207,15 @@ final class GuardedCommands {
     }
   }
 
+  /** Looks at the ledger again, because a command may have been skipped since its commit. */
+  private boolean hasCommands() {
+    CommitLedger ledger = cluster.ledger();
+    return LongStream.iterate(ledger.next(0), index -> index < checkedUpTo, ledger::next)
+        .anyMatch(ledger::isCommand);
+  }
+
   private void noteFormat(long raised) {
-    if (raised > formatVersion && hasCommands) {
+    if (raised > formatVersion && hasCommands()) {
       if (finalizations == 0 && !finalizesAutomatically) {
         throw cluster.violation(
             "I28",
