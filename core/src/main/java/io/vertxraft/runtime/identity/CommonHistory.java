@@ -56,7 +56,8 @@ final class CommonHistory {
   /**
    * Returns whether the peer cannot have the local committed entries, even if compaction has left
    * no entries to compare. Along the committed entries of one history, terms never decrease. And a
-   * leader that has committed in its term knows of every commit up to that term.
+   * leader holds every commit of an earlier term before its first entry, and knows of every commit
+   * of its own term.
    *
    * @param commitIndex the local commit index before the request was sent
    * @param term the local term, which is at least that in which the index was committed
@@ -70,8 +71,12 @@ final class CommonHistory {
     if (theirs > commitIndex) {
       return answer.commitTerm() < log.termAt(commitIndex);
     }
-    boolean knowsAll =
-        answer.leads() && answer.commitTerm() == answer.term() && answer.term() >= term;
+    boolean hasBegun =
+        answer.commitTerm() == answer.term()
+            || answer.terms().stream()
+                .anyMatch(
+                    start -> start.term() == answer.term() && start.firstIndex() <= commitIndex);
+    boolean knowsAll = answer.leads() && answer.term() >= term && hasBegun;
     return (knowsAll && theirs < commitIndex)
         || (log.contains(theirs)
             ? answer.commitTerm() != log.termAt(theirs)

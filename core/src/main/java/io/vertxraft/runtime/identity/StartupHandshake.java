@@ -64,6 +64,9 @@ public final class StartupHandshake {
   /** The members whose logs have the same history as the local one. */
   private final Set<String> known = new TreeSet<>();
 
+  /** The last replies of the known members whose logs ended among the compacted local entries. */
+  private final Map<String, IntroductionReply> outdated = new HashMap<>();
+
   /** The origin of the last message that was admitted from each node. */
   private final Map<String, Origin> origins = new HashMap<>();
 
@@ -89,6 +92,9 @@ public final class StartupHandshake {
   private boolean hasHadLeader;
 
   private boolean isEnding;
+
+  /** Whether this member is certain to fail because it has another history. */
+  private boolean isExposed;
 
   /** The error to report if the group was forced to continue without this member, or null. */
   private String leftBehind;
@@ -266,6 +272,12 @@ public final class StartupHandshake {
   private void introduced(String member, IntroductionReply answer) {
     long now = parts.scheduler().nanoTime();
     known.add(member);
+    long end = Math.max(answer.sample().lastIndex(), answer.commitIndex());
+    if (end < core.log().firstIndex() - 1) {
+      outdated.put(member, answer);
+    } else {
+      outdated.remove(member);
+    }
     comparedAt.remove(member);
     isLed |= answer.leads();
     strangers.remove(member);
@@ -348,6 +360,9 @@ public final class StartupHandshake {
       }
       return true;
     }
+    if (isExposed) {
+      return false;
+    }
     if (strangers.containsKey(from) && !isForgiven(from)) {
       if (!accusedAt.containsKey(from) && isDue(from)) {
         ask(from, parts.scheduler().nanoTime());
@@ -357,13 +372,27 @@ public final class StartupHandshake {
     // A member that was added while this one was down cannot be queried until the log has its
     // address. It has queried this member, and does the comparison itself.
     boolean canBeAsked = core.configuration().isMember(from);
-    if (!compares || sender.incarnation() == 0 || known.contains(from) || !canBeAsked) {
+    boolean isKnown = known.contains(from) && !isUncheckedLeader(from, message);
+    if (!compares || sender.incarnation() == 0 || isKnown || !canBeAsked) {
       return true;
     }
     if (isDue(from)) {
       ask(from, parts.scheduler().nanoTime());
     }
     return false;
+  }
+
+  /**
+   * Returns whether this member's first leader has to be queried again. Its log was too short to
+   * compare, which is normal for a follower, but not for the leader of a later term.
+   */
+  private boolean isUncheckedLeader(String from, Message message) {
+    IntroductionReply answer = hasHadLeader ? null : outdated.get(from);
+    return answer != null
+        && MemberIdentity.isOfLeader(message)
+        && message instanceof RaftMessage ofLeader
+        && ofLeader.term() >= core.term()
+        && !(answer.leads() && answer.term() == ofLeader.term());
   }
 
   /** Returns whether a peer's report of conflicting histories has expired, and if so drops it. */
@@ -498,6 +527,8 @@ public final class StartupHandshake {
     List<String> members = strangers.keySet().stream().filter(own::isMember).toList();
     boolean most = members.size() >= Quorum.majority(own.members().size());
     if ((isNews || leads) && (leads || most)) {
+      // An ending that is already under way may yet be called off.
+      isExposed |= !isEnding;
       String others = String.join(" and ", members);
       endSoon(
           () ->

@@ -6,6 +6,7 @@ import io.vertxraft.consensus.LogView;
 import io.vertxraft.protocol.IntroductionReply;
 import io.vertxraft.protocol.LogSample;
 import io.vertxraft.protocol.MembershipEntry;
+import io.vertxraft.protocol.TermStart;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,8 +43,16 @@ class CommonHistoryTest {
     assertThat(CommonHistory.contradictsCommitted(log, 35, 5, answer)).isEqualTo(conflicts);
   }
 
+  @ParameterizedTest
+  @CsvSource({"6, 25, true", "6, 26, false", "4, 25, false"})
+  void aLeadersTermStartsAfterEveryEarlierCommit(long term, long start, boolean conflicts) {
+    IntroductionReply answer = reply(true, term, 22, 3, new TermStart(term, start));
+
+    assertThat(CommonHistory.contradictsCommitted(log, 25, 5, answer)).isEqualTo(conflicts);
+  }
+
   private static IntroductionReply reply(
-      boolean leads, long term, long commitIndex, long commitTerm) {
+      boolean leads, long term, long commitIndex, long commitTerm, TermStart... terms) {
     return new IntroductionReply(
         1,
         true,
@@ -55,6 +64,6 @@ class CommonHistoryTest {
         MembershipEntry.Ancestry.NONE,
         commitIndex,
         commitTerm,
-        List.of());
+        List.of(terms));
   }
 }
