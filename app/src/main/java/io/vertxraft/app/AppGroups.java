@@ -37,7 +37,7 @@ public final class AppGroups {
   private final Vertx vertx;
   private final Model<?> model;
   private final RaftHostClient client;
-  private final Subscriptions subscriptions = new Subscriptions();
+  private final Subscriptions subscriptions;
 
   /** Null unless this object has started its host. */
   private final AppMember member;
@@ -53,6 +53,7 @@ public final class AppGroups {
     this.vertx = Objects.requireNonNull(vertx, "vertx");
     this.model = model;
     this.client = Objects.requireNonNull(client, "client");
+    this.subscriptions = member == null ? new Subscriptions() : member.subscriptions();
     this.member = member;
     this.deployment = deployment;
   }
@@ -208,7 +209,7 @@ public final class AppGroups {
    */
   public Future<Void> close() {
     if (member == null) {
-      return client.close();
+      return subscriptions.closeAfterWrites(client::close);
     }
     // Undeploying fails if an earlier call, the parent verticle or Vert.x has already begun it.
     Future<Void> undeployed =

@@ -119,7 +119,17 @@ class AppGroupsTest {
     assertThat(shop.apply(new Add("k", 2)).await()).isEqualTo(2);
     assertThatThrownBy(() -> shops.group("other").apply(new Add("k", 1)).await())
         .hasFieldOrPropertyWithValue("reason", Rejected.Reason.GROUP_NOT_FOUND);
-    shops.close().await();
+
+    Future<Future<Long>> last =
+        vertx
+            .timer(1)
+            .compose(
+                onEventLoop -> {
+                  shop.events();
+                  Future<Long> waiting = shop.apply(new Add("k", 1));
+                  return shops.close().map(waiting);
+                });
+    assertThat(last.await().await()).isEqualTo(3);
   }
 
   @Test

@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reactivex.rxjava3.subscribers.TestSubscriber;
+import io.vertx.core.Deployable;
+import io.vertx.core.DeploymentOptions;
+import io.vertx.core.Future;
+import io.vertx.core.ThreadingModel;
+import io.vertx.core.Vertx;
 import io.vertx.core.streams.ReadStream;
 import io.vertxraft.ApplyOptions;
 import io.vertxraft.CommandRefusedException;
@@ -103,6 +108,43 @@ class EventsTest {
     assertThatThrownBy(client.apply(new Add("a", 1), new ApplyOptions().setTimeoutMs(50))::await)
         .isInstanceOf(RaftException.Rejected.class)
         .hasMessageContaining("within 50 ms");
+  }
+
+  @Test
+  void closingFinishesAWriteThatWaitsForAStream() {
+    RemoteApp client = cluster.connect(Shop.MODEL);
+    cluster.kill("n1");
+    client.events();
+    Future<Long> written = client.apply(new Add("a", 1));
+
+    Future<Void> closed = client.close();
+    cluster.restart("n1");
+
+    closed.await();
+    assertThat(written.await()).isEqualTo(1);
+  }
+
+  @Test
+  void theStreamOfAnUndeployedWorkerBlocksNeitherOtherWritesNorClosing() {
+    RemoteApp client = cluster.connect(Shop.MODEL);
+    cluster.kill("n1");
+    Deployable reader =
+        context -> {
+          client.events();
+          client.apply(new Add("b", 1));
+          return Future.succeededFuture();
+        };
+    DeploymentOptions worker =
+        new DeploymentOptions()
+            .setThreadingModel(ThreadingModel.WORKER)
+            .setWorkerPoolName("reader");
+    Vertx vertx = cluster.vertx();
+    vertx.deployVerticle(reader, worker).compose(vertx::undeploy).await();
+    cluster.restart("n1");
+
+    ApplyOptions bounded = new ApplyOptions().setTimeoutMs(Await.TIMEOUT_MS);
+    assertThat(client.apply(new Add("a", 1), bounded).await()).isEqualTo(1);
+    client.close().await();
   }
 
   @Test

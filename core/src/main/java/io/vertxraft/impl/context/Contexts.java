@@ -42,6 +42,17 @@ public final class Contexts {
     return current == null || !current.isDuplicate() ? action.get() : as(current.unwrap(), action);
   }
 
+  /**
+   * Runs {@code action} now, so that the futures it creates complete even if the caller is
+   * undeployed. A worker context stops running handlers then; an event loop does not.
+   */
+  public static <T> T outsideWorker(Supplier<T> action) {
+    ContextInternal current = ContextInternal.current();
+    return current == null || current.isEventLoopContext()
+        ? action.get()
+        : as(current.owner().createEventLoopContext(), action);
+  }
+
   /** Returns where the handlers of a stream that is opened now run: in the caller's request. */
   public static Executor ofStream(RaftScheduler owner) {
     ContextInternal caller = caller(owner);

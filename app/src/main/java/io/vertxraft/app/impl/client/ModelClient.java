@@ -27,6 +27,8 @@ import io.vertxraft.app.impl.model.Registered;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Replies;
 import io.vertxraft.impl.context.CallerFutures;
+import io.vertxraft.impl.context.ContextExecutor;
+import io.vertxraft.impl.context.Contexts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -150,7 +152,14 @@ public final class ModelClient implements RemoteApp {
               late -> subscribed.tryFail(new Rejected(Rejected.Reason.TIMEOUT, message, null)));
       pending.onComplete(done -> vertx.cancelTimer(timer));
     }
-    return CallerFutures.bind(subscribed.future()).compose(ready -> call.apply(copy));
+    Future<T> written = CallerFutures.bind(subscribed.future()).compose(ready -> call.apply(copy));
+    Context caller = Vertx.currentContext();
+    // The write of an undeployed worker never completes; a task queued behind it does.
+    subscriptions.hold(
+        caller == null || caller.isEventLoopContext()
+            ? written
+            : CallerFutures.completeOn(new ContextExecutor(caller), subscribed.future()));
+    return written;
   }
 
   @Override
@@ -177,7 +186,8 @@ public final class ModelClient implements RemoteApp {
   @Override
   public <E> ReadStream<Event<E>> events(Class<E> type) {
     List<String> tags = model.eventTags(type);
-    Future<Long> start = position().map(EventQuery.Position::revision);
+    // The writes of other callers wait for this too.
+    Future<Long> start = Contexts.outsideWorker(this::position).map(EventQuery.Position::revision);
     subscriptions.add(start);
     return stream(type, tags, start);
   }
@@ -214,7 +224,7 @@ public final class ModelClient implements RemoteApp {
 
   @Override
   public Future<Void> close() {
-    return closer.get();
+    return subscriptions.closeAfterWrites(closer);
   }
 
   private static <T> Future<T> failed(Throwable cause) {

@@ -19,6 +19,7 @@ import io.vertxraft.app.AppClient;
 import io.vertxraft.app.RaftApp;
 import io.vertxraft.app.RaftAppOptions;
 import io.vertxraft.app.impl.client.ModelClient;
+import io.vertxraft.app.impl.client.Subscriptions;
 import io.vertxraft.app.impl.model.Frame;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.ModelStateMachine;
@@ -57,6 +58,7 @@ public final class AppMember {
   private final Vertx vertx;
   private final Context context;
   private final Model<?> model;
+  private final Subscriptions subscriptions = new Subscriptions();
 
   private RaftAppOptions options;
   private MemberAssembly member;
@@ -128,7 +130,7 @@ public final class AppMember {
         .compose(
             serving -> {
               hostClient = host().client(options.getClient());
-              closeFirst(hostClient::close);
+              closeFirst(() -> subscriptions.closeAfterWrites(hostClient::close));
               return publishMetrics(() -> RaftMetrics.bind(vertx, host(), options.getMetrics()));
             });
   }
@@ -247,6 +249,11 @@ public final class AppMember {
   /** Returns the client of the host. */
   public RaftHostClient hostClient() {
     return hostClient;
+  }
+
+  /** Returns the event streams of the host's client. */
+  public Subscriptions subscriptions() {
+    return subscriptions;
   }
 
   /** Returns the URL of the console, or null. */
