@@ -80,6 +80,10 @@ final class GrowAndShrink implements Event {
       }
     }
     shards.awaitSettled(all);
+    // A decommissioned node takes no replicas until then, even with an empty directory.
+    for (ServerProcess node : added) {
+      shards.act(group.any(random), "undrain", JsonObject.of("node", node.id()));
+    }
     shards.act(group.any(random), "rebalance", new JsonObject());
     List<String> kills = killDuringMoves(site, due, 1 + random.nextInt(2), all);
     shards.checkKeys();
