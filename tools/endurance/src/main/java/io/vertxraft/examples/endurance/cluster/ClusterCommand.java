@@ -128,6 +128,8 @@ public final class ClusterCommand implements Callable<Integer> {
       scenarios.startCluster();
       for (String name : chosen) {
         scenarios.untilAllWork(System.nanoTime());
+        // Requests that the previous fault has lost must not time out during this scenario.
+        Scenarios.drainRequests();
         report.heading(name);
         known.get(name).run();
       }
