@@ -527,7 +527,7 @@ public final class StartupHandshake {
     List<String> members = strangers.keySet().stream().filter(own::isMember).toList();
     boolean most = members.size() >= Quorum.majority(own.members().size());
     if ((isNews || leads) && (leads || most)) {
-      // An ending that is already under way may yet be called off.
+      // A failure that is already scheduled can still be cancelled, so it proves nothing.
       isExposed |= !isEnding;
       String others = String.join(" and ", members);
       endSoon(

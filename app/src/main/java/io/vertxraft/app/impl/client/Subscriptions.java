@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 public final class Subscriptions {
   private final Map<String, Future<?>> pending = new ConcurrentHashMap<>();
 
-  /** The group of each write that waits; the key completes once the write has been sent. */
+  /** The group of each write that waits; the key completes no earlier than its submission. */
   private final Map<Future<?>, String> held = new ConcurrentHashMap<>();
 
   /** Closes a client once the writes that wait now have been sent to it. */
