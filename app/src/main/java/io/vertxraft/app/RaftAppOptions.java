@@ -96,7 +96,9 @@ public class RaftAppOptions {
   private static OptionLoader loader() {
     OptionSchema schema =
         OptionSchema.of(RaftAppOptions.class, "raft")
-            .shorthand("console", OptionKeys::expandConsole);
+            .shorthand("console", OptionKeys::expandConsole)
+            .selector("clusterId", "cluster")
+            .selector("groupId", "group");
     return new OptionLoader(
         schema,
         PREFIX,

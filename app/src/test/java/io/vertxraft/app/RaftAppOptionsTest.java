@@ -244,4 +244,13 @@ class RaftAppOptionsTest {
                     JsonObject.of(), Map.of("RAFT_TRANSPORT_TRUST_OPTIONS_CERT_VALUE", "")))
         .hasMessageContaining("protection off");
   }
+
+  @Test
+  void aNearMissOfAVariableThatSelectsTheClusterIsRefused() {
+    assertThatThrownBy(
+            () ->
+                RaftAppOptions.ofDeployment(
+                    JsonObject.of("nodeId", "n1"), Map.of("RAFT_CLUSTER", "shop")))
+        .hasMessageEndingWith("RAFT_CLUSTER; did you mean RAFT_CLUSTER_ID?");
+  }
 }

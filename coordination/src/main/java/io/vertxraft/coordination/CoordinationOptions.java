@@ -259,7 +259,10 @@ public class CoordinationOptions {
         VoterConsole.addTo(OptionSchema.of(CoordinationOptions.class, "raft"))
             .alias("nodeId", "voterId")
             .alias("data", "directory")
-            .verbatim("clusterName");
+            .verbatim("clusterName")
+            .selector("clusterName", "cluster", "namespace")
+            .selector("groupId", "group")
+            .selector("cluster.config", "config", "configuration", "conf");
     return new OptionLoader(schema, "VERTX_RAFT_", Strictness.STRICT, warnings);
   }
 

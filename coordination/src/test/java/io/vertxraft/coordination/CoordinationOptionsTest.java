@@ -20,6 +20,7 @@ import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CoordinationOptionsTest {
@@ -248,5 +249,52 @@ class CoordinationOptionsTest {
         .hasMessageStartingWith("no members");
     assertThatThrownBy(() -> load(Map.of("VERTX_RAFT_MODE", "live"), Map.of()))
         .hasMessageContainingAll("VERTX_RAFT_MODE", "live");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "CLUSTER, CLUSTER_NAME",
+    "CLUSTR, CLUSTER_NAME",
+    "NAMESPACE, CLUSTER_NAME",
+    "CLUSTER_NAMESPACE, CLUSTER_NAME",
+    "COORDINATION_CLUSTER_NAME, CLUSTER_NAME",
+    "GROUP, GROUP_ID",
+    "GROUP_NAME, GROUP_ID",
+    "CONFIG, CLUSTER_CONFIG",
+    "CLUSTERCONFIG, CLUSTER_CONFIG",
+    "CLUSTER_CONFIG_FILE, CLUSTER_CONFIG"
+  })
+  void aNearMissOfAVariableThatSelectsTheClusterIsRefused(String typed, String meant) {
+    Map<String, String> variables =
+        Map.of("VERTX_RAFT_MEMBERS", MEMBERS, "VERTX_RAFT_" + typed, "shop");
+
+    assertThatThrownBy(() -> load(variables, Map.of()))
+        .hasMessage(
+            "unknown environment variable VERTX_RAFT_%s; did you mean VERTX_RAFT_%s?",
+            typed, meant);
+  }
+
+  @Test
+  void aNearMissOfAPropertyThatSelectsTheClusterIsRefused() {
+    assertThatThrownBy(() -> load(Map.of(), Map.of("vertx.raft.cluster", "shop")))
+        .hasMessageEndingWith("did you mean vertx.raft.clusterName?");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "CLUSTER_SERVICE_HOST, 10.0.0.9",
+    "CLUSTER_SERVICE_PORT, 7101",
+    "CLUSTER_SERVICE_PORT_GRPC, 7101",
+    "CLUSTER_PORT, tcp://10.0.0.9:7101",
+    "CLUSTER_PORT_7101_TCP, tcp://10.0.0.9:7101",
+    "CLUSTER_PORT_7101_TCP_ADDR, 10.0.0.9",
+    "CLUSTER_SIZE, 3",
+    "GROUPS, 3"
+  })
+  void otherVariablesAboutTheClusterAreHarmless(String name, String value) throws IOException {
+    Map<String, String> variables =
+        Map.of("VERTX_RAFT_MEMBERS", MEMBERS, "VERTX_RAFT_" + name, value);
+
+    assertThat(load(variables, Map.of()).orElseThrow().toJson()).isEqualTo(group().toJson());
   }
 }

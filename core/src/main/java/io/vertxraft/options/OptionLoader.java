@@ -177,9 +177,9 @@ public final class OptionLoader {
         "environment variable", prefix, own, consumed, name -> VariableNames.of(prefix, name));
   }
 
-  /** Returns whether a variable has the form of those that Kubernetes sets for a Service. */
-  public static boolean isServiceLink(String key, String value) {
-    return VariableNames.isServiceLink(key, value);
+  /** Returns whether a variable was set by Kubernetes, or for a program with another prefix. */
+  public static boolean isForeign(String prefix, String key, String value) {
+    return VariableNames.isForeign(prefix, key, value);
   }
 
   /** Like {@link #addEnvironment}. With {@code VERTX_RAFT_}, the prefix is {@code vertx.raft.}. */
@@ -299,7 +299,8 @@ public final class OptionLoader {
   }
 
   private void unknown(String where, String name, Function<String, String> spelling) {
-    String meant = schema.nearest(name);
+    String nearest = schema.nearest(name);
+    String meant = nearest == null ? schema.nearestSelector(name) : nearest;
     String advice =
         meant == null
             ? ": correct or remove it"

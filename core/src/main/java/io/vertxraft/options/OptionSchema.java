@@ -5,6 +5,7 @@ import io.vertxraft.options.OptionShape.Option;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -64,6 +65,11 @@ public final class OptionSchema {
    */
   record Derived(String flag, List<String> options, Function<List<String>, String> join) {}
 
+  /** Words that may accompany the subject of a {@linkplain #selector selector}. */
+  private static final List<String> QUALIFIERS =
+      List.of("name", "id", "cluster", "raft", "coordination", "file", "path");
+
+  private final Map<String, List<String>> selectors = new LinkedHashMap<>();
   private final Map<String, String> unavailable = new TreeMap<>();
   private final List<Derived> derived = new ArrayList<>();
   private final Map<String, Known> byPlainName = new TreeMap<>();
@@ -202,6 +208,32 @@ public final class OptionSchema {
   public OptionSchema unavailable(String path, String message) {
     unavailable.put(OptionNames.plain(path), message);
     return this;
+  }
+
+  /**
+   * Declares a setting that selects the cluster, so that its default would join the wrong one. A
+   * variable resembles it even if it has only a subject and words such as "name" or "id".
+   *
+   * @param name an option, or a variable that the caller reads itself
+   */
+  public OptionSchema selector(String name, String... subjects) {
+    selectors.put(name, List.of(subjects));
+    return this;
+  }
+
+  /** Returns the {@linkplain #selector selector} that an unknown name probably means, or null. */
+  String nearestSelector(String name) {
+    List<String> words = VariableNames.words(name);
+    for (Map.Entry<String, List<String>> selector : selectors.entrySet()) {
+      List<String> others = new ArrayList<>(words);
+      // A plural, such as RAFT_GROUPS, selects nothing.
+      if (others.removeIf(
+              word -> !word.endsWith("s") && OptionNames.nearest(word, selector.getValue()) != null)
+          && QUALIFIERS.containsAll(others)) {
+        return selector.getKey();
+      }
+    }
+    return OptionNames.nearest(name, selectors.keySet());
   }
 
   boolean isVerbatim(Known known) {

@@ -37,7 +37,7 @@ final class VariableNames {
         || OF_PROGRAMS.stream().anyMatch(other -> key.startsWith(other) && !other.equals(prefix));
   }
 
-  static boolean isServiceLink(String key, String value) {
+  private static boolean isServiceLink(String key, String value) {
     return SERVICE_LINK.matcher(key + "=" + value).matches();
   }
 

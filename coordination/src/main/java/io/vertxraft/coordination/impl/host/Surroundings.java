@@ -66,13 +66,12 @@ public record Surroundings(
   void requireNoSignOfCluster() {
     List<String> signs = new ArrayList<>();
     for (String key : new TreeSet<>(environment.keySet())) {
-      if (key.matches("(?i)(RAFT_|vertx\\.raft\\.).*")
-          && !OptionLoader.isServiceLink(key, environment.get(key))) {
+      if (key.matches("(?i)(RAFT_|vertx\\.raft\\.).*") && !isForeign(key, environment)) {
         signs.add("the environment variable " + key);
       }
     }
     for (String key : new TreeSet<>(properties.keySet())) {
-      if (key.matches(PROPERTIES)) {
+      if (key.matches(PROPERTIES) && !isForeign(key, properties)) {
         signs.add("the system property " + key);
       }
     }
@@ -94,5 +93,9 @@ public record Surroundings(
                   + " VERTX_RAFT_CLUSTER_CONFIG, or set VERTX_RAFT_MODE=development",
               String.join(" and ", signs)));
     }
+  }
+
+  private static boolean isForeign(String key, Map<String, String> settings) {
+    return OptionLoader.isForeign("VERTX_RAFT_", key, settings.get(key));
   }
 }

@@ -23,7 +23,8 @@ class SurroundingsTest {
   }
 
   @Test
-  void aVariableIsASignUnlessKubernetesSetIt() {
+  void aVariableIsASignUnlessItBelongsToKubernetesOrAnotherProgram() {
+    check(Map.of("RAFT_KV_MEMBERS", "n1=127.0.0.1:7101", "RAFT_COORDINATOR_DATA", "data"));
     check(Map.of("RAFT_SERVICE_HOST", "127.0.0.1", "RAFTCTL_URL", "x", "DRAFT_MODE", "on"));
 
     assertThatThrownBy(() -> check(Map.of("RAFT_MEMBERS", "")))
