@@ -119,7 +119,11 @@ final class Retries {
         if (call.maybe == null) {
           end(call, null, rejected);
         } else {
-          end(call, null, unknown(call, Unknown.Reason.SESSION_EXPIRED, rejected.getMessage()));
+          // The rejection describes only the last attempt.
+          String message =
+              "the session has expired or was closed, and an earlier attempt of this command may"
+                  + " have been applied: open a new session, and check the command's effect";
+          end(call, null, unknown(call, Unknown.Reason.SESSION_EXPIRED, message));
         }
       }
       default -> {

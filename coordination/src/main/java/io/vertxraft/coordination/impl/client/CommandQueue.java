@@ -319,7 +319,13 @@ final class CommandQueue {
         waiting.addFirst(call);
       }
     } else {
-      String why = cause == null ? "the session has ended" : cause.getMessage();
+      // A rejection says that one command was not applied, which is not known of all these calls.
+      String why =
+          cause == null
+              ? "the session has ended"
+              : cause instanceof RaftException.Rejected rejected
+                  ? "the session has ended with " + rejected.reason()
+                  : cause.getMessage();
       calls.forEach(call -> call.reply.tryFail(unknown(why)));
     }
   }

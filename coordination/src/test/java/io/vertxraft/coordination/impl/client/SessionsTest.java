@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Consistency;
 import io.vertxraft.coordination.ConnectionState;
 import io.vertxraft.coordination.CoordinationException.Reason;
@@ -15,9 +16,12 @@ import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.codec.Registration;
 import io.vertxraft.coordination.impl.codec.Reply;
 import io.vertxraft.coordination.impl.codec.Views;
+import io.vertxraft.spi.ClientReply;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Joining, leaving and the calls that span sessions, in virtual time. */
 class SessionsTest {
@@ -197,5 +201,24 @@ class SessionsTest {
     assertThat(a.on(CoordinationClient::closeActivities).isComplete()).isTrue();
     held.markScoped();
     assertThat(a.on(CoordinationClient::closeActivities).isComplete()).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"SESSION_EXPIRED, true", "SKIPPED, false"})
+  void aWriteWithAnUnknownOutcomeIsNotCalledUnapplied(String rejection, boolean isRetry) {
+    SimGroup.Node a = group.join("a");
+    ClientReply rejected =
+        new ClientReply(
+            ClientReply.Outcome.REJECTED, rejection, "not applied", null, 0, 0, Buffer.buffer());
+    a.repliesLost = isRetry;
+    a.nextReply = isRetry ? null : rejected;
+    Future<Reply> write = a.submit(new Op.Add("c", 1));
+    group.run(100);
+    a.repliesLost = false;
+    a.nextReply = isRetry ? rejected : null;
+
+    assertThat(group.failure(write, Reason.OUTCOME_UNKNOWN))
+        .contains(isRetry ? "an earlier attempt" : rejection)
+        .doesNotContain("not applied");
   }
 }
