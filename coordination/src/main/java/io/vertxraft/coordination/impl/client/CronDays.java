@@ -8,6 +8,8 @@ import java.time.ZonedDateTime;
 import java.time.temporal.ChronoField;
 import java.util.BitSet;
 import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -26,6 +28,13 @@ final class CronDays {
 
   /** The eve of a year that begins on a Monday, so that each field starts with its lowest value. */
   private static final ZonedDateTime EVE = LocalDate.of(2028, 12, 31).atStartOfDay(ZoneOffset.UTC);
+
+  private static final int EXPANDED_MAX = 1_024;
+
+  /** The results of {@link #expand}, which takes a millisecond. The sets are never modified. */
+  private static final Map<Item, BitSet> EXPANDED = new ConcurrentHashMap<>();
+
+  private record Item(String dates, ChronoField field) {}
 
   private CronDays() {}
 
@@ -89,6 +98,16 @@ final class CronDays {
 
   /** Selects the values that a field has in one cycle of the given day, month and weekday. */
   private static Predicate<LocalDate> values(String dates, ChronoField field) {
+    if (EXPANDED.size() >= EXPANDED_MAX) {
+      EXPANDED.clear();
+    }
+    BitSet values =
+        EXPANDED.computeIfAbsent(
+            new Item(dates, field), item -> expand(item.dates(), item.field()));
+    return date -> values.get(date.get(field));
+  }
+
+  private static BitSet expand(String dates, ChronoField field) {
     ExecutionTime times = ExecutionTime.forCron(CronSchedule.cron("0 0 0 " + dates));
     BitSet values = new BitSet();
     ZonedDateTime time = times.nextExecution(EVE).orElse(null);
@@ -96,6 +115,6 @@ final class CronDays {
       values.set(time.get(field));
       time = times.nextExecution(time).orElse(null);
     }
-    return date -> values.get(date.get(field));
+    return values;
   }
 }

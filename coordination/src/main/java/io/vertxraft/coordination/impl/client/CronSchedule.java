@@ -75,6 +75,9 @@ public final class CronSchedule implements Schedule {
           "@hourly",
           "0 * * * *");
 
+  private static final CronParser PARSER =
+      new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.SPRING53));
+
   /** The times of any day. */
   private final ExecutionTime times;
 
@@ -165,8 +168,7 @@ public final class CronSchedule implements Schedule {
   }
 
   static Cron cron(String expression) {
-    return new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.SPRING53))
-        .parse(expression);
+    return PARSER.parse(expression);
   }
 
   private static boolean restricts(Cron cron, CronFieldName field) {

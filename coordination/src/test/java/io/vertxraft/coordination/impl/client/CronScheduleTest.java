@@ -3,6 +3,8 @@ package io.vertxraft.coordination.impl.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
 import java.time.OffsetDateTime;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -134,5 +136,17 @@ class CronScheduleTest {
       assertThat(schedule.lastMs(next)).as(day).isEqualTo(next);
       due = next;
     }
+  }
+
+  /** Allocation stands for processor time, which depends on the machine. */
+  @Test
+  void parsingDoesNotExpandTheSameDaysAgain() {
+    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    berlin("0 3 * * *");
+    long before = threads.getCurrentThreadAllocatedBytes();
+
+    berlin("30 4 * * *");
+
+    assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(200_000);
   }
 }
