@@ -65,4 +65,22 @@ public interface CoordinationMap<K, V> {
   default CoordinationMap<K, V> whileHeld(CoordinationLock lock) {
     throw new UnsupportedOperationException("this implementation has no guarded writes");
   }
+
+  /**
+   * Like {@link #whileHeld(CoordinationLock)}, for the term of a singleton or an election. A leader
+   * that has been told to stop can write until it has stopped.
+   */
+  default CoordinationMap<K, V> whileHeld(LeaderTerm term) {
+    throw new UnsupportedOperationException("this implementation has no guarded writes");
+  }
+
+  /**
+   * Like {@link #whileHeld(CoordinationLock)}, for a job's run: no write is applied after another
+   * run has started.
+   *
+   * @throws IllegalArgumentException if the run and this map belong to different nodes
+   */
+  default CoordinationMap<K, V> whileHeld(JobRun run) {
+    throw new UnsupportedOperationException("this implementation has no guarded writes");
+  }
 }

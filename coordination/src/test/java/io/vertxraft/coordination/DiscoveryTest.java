@@ -3,10 +3,12 @@ package io.vertxraft.coordination;
 import static io.vertxraft.coordination.Outcomes.failure;
 import static io.vertxraft.coordination.Outcomes.result;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.ext.healthchecks.HealthChecks;
 import io.vertxraft.Codec;
@@ -95,6 +97,56 @@ class DiscoveryTest {
       failure(late, Reason.LOCK_LOST);
     }
     assertThat(result(guarded.get("k"))).isEqualTo("first");
+  }
+
+  @Test
+  void noWriteOfAViewOutlastsItsTerm() {
+    Promise<LeaderTerm> elected = Promise.promise();
+    Promise<LeaderTerm> deployed = Promise.promise();
+    Election election = a.election("same").onElected(elected::complete);
+    result(election.campaign());
+    Singleton singleton =
+        result(
+            a.singleton(
+                "same",
+                () ->
+                    context ->
+                        Future.succeededFuture(deployed.tryComplete(LeaderTerm.of(context)))));
+    CoordinationMap<String, String> ofLeader = map(a).whileHeld(result(elected.future()));
+    CoordinationMap<String, String> ofSingleton = map(a).whileHeld(result(deployed.future()));
+    result(ofLeader.put("k", "leader"));
+
+    result(election.resign());
+    failure(ofLeader.put("k", "late"), Reason.LOCK_LOST);
+    result(ofSingleton.put("k", "singleton"));
+    result(singleton.close());
+    failure(ofSingleton.put("k", "late"), Reason.LOCK_LOST);
+
+    assertThat(result(map(b).get("k"))).isEqualTo("singleton");
+  }
+
+  @Test
+  void noWriteOfAViewOutlastsItsRun() {
+    Promise<JobRun> started = Promise.promise();
+    Promise<Void> done = Promise.promise();
+    ScheduledJob job = a.job("j").cron("0 0 29 2 *", "UTC");
+    result(
+        job.run(
+            run -> {
+              started.complete(run);
+              return done.future();
+            }));
+    result(job.runNow());
+    JobRun run = result(started.future());
+    CoordinationMap<String, String> guarded = map(a).whileHeld(run);
+    result(guarded.put("k", "first"));
+
+    done.complete();
+    result(run.lost());
+
+    failure(guarded.put("k", "late"), Reason.LOCK_LOST);
+    assertThat(result(guarded.get("k"))).isEqualTo("first");
+    assertThatThrownBy(() -> map(b).whileHeld(run)).hasMessageContaining("another node");
   }
 
   @Test

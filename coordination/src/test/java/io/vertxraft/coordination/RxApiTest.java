@@ -3,6 +3,7 @@ package io.vertxraft.coordination;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reactivex.rxjava3.core.Maybe;
+import io.reactivex.rxjava3.subjects.SingleSubject;
 import io.vertxraft.Codec;
 import io.vertxraft.rxjava3.coordination.Coordination;
 import io.vertxraft.rxjava3.coordination.CoordinationMap;
@@ -46,5 +47,32 @@ class RxApiTest {
     assertThat(coordination.election(name).watch().toFlowable().blockingFirst().key())
         .isEqualTo(name);
     assertThat(coordination.state()).isEqualTo(ConnectionState.CONNECTED);
+  }
+
+  @Test
+  void termsAndRunsGuardWrites() {
+    CoordinationMap<String, String> map = coordination.map(name, Codec.string(), Codec.string());
+    SingleSubject<Long> ofTerm = SingleSubject.create();
+    SingleSubject<Long> ofRun = SingleSubject.create();
+
+    coordination
+        .election(name)
+        .onElected(term -> map.whileHeld(term).rxPut("term", "x").subscribe(ofTerm))
+        .rxCampaign()
+        .blockingAwait();
+    coordination
+        .job(name)
+        .cron("* * * * * *", "UTC")
+        .rxRun(
+            run ->
+                map.whileHeld(run)
+                    .rxPut("run", "x")
+                    .doOnSuccess(ofRun::onSuccess)
+                    .doOnError(ofRun::onError)
+                    .toMaybe())
+        .blockingAwait();
+
+    assertThat(ofTerm.blockingGet()).isPositive();
+    assertThat(ofRun.blockingGet()).isPositive();
   }
 }

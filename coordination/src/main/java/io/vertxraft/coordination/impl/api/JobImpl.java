@@ -66,13 +66,18 @@ final class JobImpl implements ScheduledJob {
     }
   }
 
-  private final class Run implements JobRun {
+  private final class Run implements JobRun, WriteGuard.Source {
     private final long dueMs;
     private final Grant grant;
 
     Run(long dueMs, Grant grant) {
       this.dueMs = dueMs;
       this.grant = grant;
+    }
+
+    @Override
+    public WriteGuard guard() {
+      return new WriteGuard.OfRun(owner.nodeId(), name, grant);
     }
 
     @Override

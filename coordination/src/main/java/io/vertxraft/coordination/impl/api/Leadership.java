@@ -35,7 +35,7 @@ abstract class Leadership implements Campaign.Candidate {
   /** Ends a term that has begun successfully, on the application's context. */
   abstract Future<?> end(LeaderTerm ended);
 
-  private final class Term implements LeaderTerm {
+  private final class Term implements LeaderTerm, WriteGuard.Source {
     private final Grant grant;
     private volatile boolean over;
     private volatile boolean begun;
@@ -58,6 +58,11 @@ abstract class Leadership implements Campaign.Candidate {
     @Override
     public boolean isValid() {
       return grant.isValid() && !over;
+    }
+
+    @Override
+    public WriteGuard guard() {
+      return new WriteGuard.OfLock(kind, name, grant.token());
     }
 
     private Future<?> beginIfValid() {

@@ -9,6 +9,8 @@ import io.vertxraft.coordination.CoordinationException;
 import io.vertxraft.coordination.CoordinationException.Reason;
 import io.vertxraft.coordination.CoordinationLock;
 import io.vertxraft.coordination.CoordinationMap;
+import io.vertxraft.coordination.JobRun;
+import io.vertxraft.coordination.LeaderTerm;
 import io.vertxraft.coordination.MapEntry;
 import io.vertxraft.coordination.MapWatch;
 import io.vertxraft.coordination.PutOptions;
@@ -34,8 +36,8 @@ final class MapImpl<K, V> implements CoordinationMap<K, V> {
   private final Codec<K> keys;
   private final Codec<V> values;
 
-  /** The lock that writes depend on, or null. */
-  private final CoordinationLock guard;
+  /** The grant that writes depend on, or null. */
+  private final WriteGuard guard;
 
   private record Entry<K, V>(K key, V value, long version, boolean isRemoved)
       implements MapEntry<K, V> {}
@@ -45,7 +47,7 @@ final class MapImpl<K, V> implements CoordinationMap<K, V> {
   }
 
   private MapImpl(
-      CoordinationImpl owner, String name, Codec<K> keys, Codec<V> values, CoordinationLock guard) {
+      CoordinationImpl owner, String name, Codec<K> keys, Codec<V> values, WriteGuard guard) {
     this.guard = guard;
     this.owner = owner;
     this.name = name;
@@ -212,20 +214,37 @@ final class MapImpl<K, V> implements CoordinationMap<K, V> {
 
   @Override
   public CoordinationMap<K, V> whileHeld(CoordinationLock lock) {
+    requireNonNull(lock, "lock");
+    return guardedBy(new WriteGuard.OfLock(LockKind.LOCK, lock.name(), lock.fencingToken()));
+  }
+
+  @Override
+  public CoordinationMap<K, V> whileHeld(LeaderTerm term) {
+    return guardedBy(WriteGuard.of(term));
+  }
+
+  @Override
+  public CoordinationMap<K, V> whileHeld(JobRun run) {
+    return guardedBy(WriteGuard.of(run));
+  }
+
+  private CoordinationMap<K, V> guardedBy(WriteGuard next) {
     if (guard != null) {
       throw new IllegalStateException(
-          format(
-              "this view already depends on lock '%s': a write can depend on only one",
-              guard.name()));
+          format("this view already depends on %s: a write can depend on only one", guard));
     }
-    return new MapImpl<>(owner, name, keys, values, requireNonNull(lock, "lock"));
+    if (next instanceof WriteGuard.OfRun run && !run.nodeId().equals(owner.nodeId())) {
+      throw new IllegalArgumentException(
+          format(
+              "%s belongs to another node than map '%s': get both from one Coordination",
+              run, name));
+    }
+    return new MapImpl<>(owner, name, keys, values, next);
   }
 
   private Future<Reply> submit(Op.Data op, boolean ephemeral, long bytes) {
-    if (guard != null) {
-      return owner.submit(
-          new Op.Bound(ephemeral, guard.name(), LockKind.LOCK, guard.fencingToken(), op), bytes);
-    }
-    return owner.submit(ephemeral ? new Op.Bound(true, null, LockKind.LOCK, 0, op) : op, bytes);
+    return guard == null
+        ? owner.submit(WriteGuard.unguarded(op, ephemeral), bytes)
+        : owner.host().call(owner.vertx(), bytes, client -> guard.submit(client, op, ephemeral));
   }
 }

@@ -47,6 +47,7 @@ final class CommandQueue {
     private boolean sent;
     private boolean askedForFormat;
     private boolean joinsPrevious;
+    private boolean staysInSession;
 
     private Call(Op op, long deadlineNanos) {
       this.op = op;
@@ -64,6 +65,10 @@ final class CommandQueue {
 
     private boolean isData() {
       return op instanceof Op.Data;
+    }
+
+    private boolean movesToNextSession() {
+      return isData() && !staysInSession;
     }
 
     /** Takes the call back, and returns true, if it has not been sent. */
@@ -127,6 +132,16 @@ final class CommandQueue {
     return call;
   }
 
+  /** Submits a write that fails with {@code SESSION_LOST} instead of moving to the next session. */
+  Future<Reply> submitInSession(Op.Data op) {
+    if (lane == null) {
+      return Future.failedFuture(sessionLost());
+    }
+    Call call = submit(op);
+    call.staysInSession = true;
+    return call.reply();
+  }
+
   /** Submits three operations for one log entry, and returns the reply to the last. */
   Future<Reply> submitTogether(Op first, Op second, Op third) {
     submit(first);
@@ -171,9 +186,9 @@ final class CommandQueue {
     lane = null;
     List<Call> lost = new ArrayList<>();
     draining.inFlight.forEach(lost::addAll);
-    lost.addAll(waiting);
     lost.removeIf(Call::isData);
-    waiting.removeIf(call -> !call.isData());
+    waiting.stream().filter(call -> !call.movesToNextSession()).forEach(lost::add);
+    waiting.removeIf(call -> !call.movesToNextSession());
     lost.forEach(call -> call.reply.tryFail(sessionLost()));
     completeIdle();
   }
@@ -315,8 +330,12 @@ final class CommandQueue {
       Collections.reverse(calls);
       calls.removeIf(Call::isDone);
       for (Call call : calls) {
-        call.sent = false;
-        waiting.addFirst(call);
+        if (call.movesToNextSession()) {
+          call.sent = false;
+          waiting.addFirst(call);
+        } else {
+          call.reply.tryFail(sessionLost());
+        }
       }
     } else {
       // A rejection says that one command was not applied, which is not known of all these calls.

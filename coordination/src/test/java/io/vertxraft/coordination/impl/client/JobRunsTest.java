@@ -1,5 +1,8 @@
 package io.vertxraft.coordination.impl.client;
 
+import io.vertxraft.coordination.impl.codec.Op;
+import io.vertxraft.coordination.CoordinationException.Reason;
+import io.vertx.core.Future;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Promise;
@@ -20,6 +23,10 @@ class JobRunsTest {
   private record Call(long second, Grant grant, Promise<Void> done, SimGroup.Node node) {
     void succeed() {
       node.on(client -> done.tryComplete());
+    }
+
+    Future<Reply> write() {
+      return node.on(client -> RunWrites.submit(client, "j", grant, new Op.Add("c", 1)));
     }
 
     void fail() {
@@ -356,5 +363,31 @@ class JobRunsTest {
     group.await(group.admin().forgetJob("default", "j"));
 
     assertThat(call(0).second).isEqualTo(60);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void noWriteOfARunMovesToTheNextSession(int formatVersion) {
+    group.formatVersion = formatVersion;
+    SimGroup.Node a = schedule("a", MINUTELY);
+    Call first = call(0);
+    schedule("b", MINUTELY);
+    group.await(first.write());
+    a.pause(15_000);
+    List<Future<Reply>> late = new ArrayList<>();
+    // More batches than may be in flight, so that some writes are sent and others wait.
+    for (int i = 0; i < 20_000; i++) {
+      a.scheduler.execute(
+          () -> late.add(RunWrites.submit(a.client, "j", first.grant, new Op.Add("c", 1))));
+    }
+
+    group.until(() -> late.size() == 20_000 && late.get(0).isComplete());
+    group.run(5_000);
+
+    assertThat(call(1).second).isEqualTo(60);
+    group.failure(late.get(0), Reason.LOCK_LOST);
+    group.failure(late.get(19_999), Reason.LOCK_LOST);
+    group.failure(first.write(), Reason.LOCK_LOST);
+    assertThat(group.read(new Query.Counter("default", "c"))).containsExactly(1L);
   }
 }
