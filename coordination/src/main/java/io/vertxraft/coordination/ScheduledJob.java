@@ -56,7 +56,8 @@ public interface ScheduledJob {
   }
 
   /**
-   * Skips a run that would start more than this long after its due time.
+   * Skips a run that would start more than this long after its due time. The repetition of an
+   * interrupted run is not skipped.
    *
    * @param latenessMsMax 0 for no limit, which is the default
    * @throws IllegalArgumentException if it is negative
@@ -83,7 +84,8 @@ public interface ScheduledJob {
 
   /**
    * Requests an extra run on any node that has the job, after the current run. Requests that are
-   * waiting count as one.
+   * waiting count as one. While no node has the job, the request waits for the next one that
+   * schedules it, and is then subject to {@link #latenessMsMax}.
    *
    * @return completes when the group has the request; fails with {@code INVALID} if no node has
    *     ever scheduled the job

@@ -1,5 +1,8 @@
 package io.vertxraft.coordination.impl.client;
 
+import io.vertxraft.coordination.impl.codec.Views;
+import io.vertxraft.coordination.impl.codec.Query;
+import io.vertxraft.Consistency;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
@@ -17,6 +20,9 @@ final class ClaimedRun {
   private static final System.Logger LOG = Logs.of(Coordination.class);
   private static final long VALIDITY_POLL_MS = 50;
   private static final int FAILURE_CHARS_MAX = 200;
+
+  /** The failure of a claim that was given back unused. Other nodes read it: do not change it. */
+  private static final String NOT_STARTED = "not started";
 
   private final CoordinationClient client;
   private final JobSettings job;
@@ -59,7 +65,7 @@ final class ClaimedRun {
     return ended.future();
   }
 
-  /** Calls the task once the grant is valid, unless that is after a wall-clock time. */
+  /** Calls the task once the grant is valid, unless that is a first start after a wall-clock time. */
   void attempt(long latestMs) {
     if (task.isStopping()) {
       end(JobOutcome.INTERRUPTED);
@@ -67,8 +73,7 @@ final class ClaimedRun {
       // The reply was late, and another node may have claimed the run since.
       pause = client.after(VALIDITY_POLL_MS, () -> attempt(latestMs));
     } else if (client.wallMillis() > latestMs) {
-      warn("is skipped: it is later than latenessMsMax = " + job.latenessMsMax(), null);
-      end(JobOutcome.SKIPPED);
+      skipUnlessRepeated(latestMs);
     } else {
       if (attempts++ == 0 && job.timeoutMs() > 0) {
         limit = client.after(job.timeoutMs(), this::timedOut);
@@ -77,6 +82,42 @@ final class ClaimedRun {
       wasSuspended = false;
       task.run(timeMs, grant).onComplete(done -> attempted(done.cause()));
     }
+  }
+
+  private void skipUnlessRepeated(long latestMs) {
+    Future<Boolean> wasStarted =
+        job.atMostOnce() || client.formatVersion() == 0
+            ? Future.succeededFuture(false)
+            : client
+                .readAll(
+                    Consistency.LINEARIZABLE,
+                    new Query.Runs(client.settings().cluster(), job.name()))
+                .map(
+                    page ->
+                        page.items().stream()
+                            .flatMap(all -> all.runs().stream())
+                            .anyMatch(this::isEarlierStart));
+    wasStarted.onComplete(
+        (isRepeated, cause) -> {
+          if (outcome != null) {
+            return;
+          }
+          if (cause != null) {
+            pause = client.after(VALIDITY_POLL_MS, () -> attempt(latestMs));
+          } else if (isRepeated) {
+            attempt(Long.MAX_VALUE);
+          } else {
+            warn("is skipped: it is later than latenessMsMax = " + job.latenessMsMax(), null);
+            end(JobOutcome.SKIPPED);
+          }
+        });
+  }
+
+  /** A node whose session has ended reports nothing, so its run counts as started. */
+  private boolean isEarlierStart(Views.Run run) {
+    return run.timeMs() == timeMs
+        && run.outcome() == JobOutcome.INTERRUPTED
+        && !NOT_STARTED.equals(run.failure());
   }
 
   private void attempted(Throwable cause) {
@@ -169,7 +210,8 @@ final class ClaimedRun {
 
   private Future<?> report() {
     if (client.formatVersion() > 0) {
-      return client.submit(new Op.FinishRun(job.name(), token(), outcome, attempts > 0, failure));
+      String why = outcome == JobOutcome.INTERRUPTED && attempts == 0 ? NOT_STARTED : failure;
+      return client.submit(new Op.FinishRun(job.name(), token(), outcome, attempts > 0, why));
     }
     Op.Done done = new Op.Done(job.name(), token());
     if (outcome != JobOutcome.INTERRUPTED || (job.atMostOnce() && attempts > 0)) {

@@ -390,6 +390,10 @@ public final class CoordinationClient {
     return keeper.problem();
   }
 
+  long random(long bound) {
+    return scheduler.random(bound);
+  }
+
   long wallMillis() {
     return wallClock.getAsLong();
   }

@@ -29,6 +29,9 @@ public final class JobRunner implements ClientListener, Activity {
 
   private static final long RETRY_MS = 1_000;
 
+  /** The first claim wins, so a random delay of up to this spreads the runs over the nodes. */
+  private static final long JITTER_MS_MAX = 50;
+
   /** The work of a job. */
   @FunctionalInterface
   public interface Task {
@@ -44,6 +47,7 @@ public final class JobRunner implements ClientListener, Activity {
   private final CoordinationClient client;
   private final JobSettings job;
   private final Task task;
+  private final long createdMs;
   private long scheduledMs;
   private final Promise<Void> closed = Promise.promise();
   private RaftScheduler.Timer timer;
@@ -75,7 +79,8 @@ public final class JobRunner implements ClientListener, Activity {
     this.client = client;
     this.job = job;
     this.task = task;
-    this.scheduledMs = client.wallMillis();
+    this.createdMs = client.wallMillis();
+    this.scheduledMs = createdMs;
   }
 
   void step() {
@@ -96,10 +101,15 @@ public final class JobRunner implements ClientListener, Activity {
       } else if (changed && client.formatVersion() > 0) {
         claim(0, false);
       } else {
-        timer =
-            client.after(Math.min(SLEEP_MS_MAX, job.schedule().nextMs(nowMs) - nowMs), this::step);
+        long waitMs = job.schedule().nextMs(nowMs) - nowMs;
+        timer = client.after(waitMs > SLEEP_MS_MAX ? SLEEP_MS_MAX : waitMs + jitterMs(), this::step);
       }
     }
+  }
+
+  private long jitterMs() {
+    long latenessMs = job.latenessMsMax() == 0 ? Long.MAX_VALUE : job.latenessMsMax();
+    return client.random(Math.min(JITTER_MS_MAX, latenessMs / 10) + 1);
   }
 
   private void claim(long dueMs, boolean catchUp) {
@@ -183,8 +193,9 @@ public final class JobRunner implements ClientListener, Activity {
     } else if (closing) {
       run.end(JobOutcome.INTERRUPTED);
     } else {
-      run.attempt(
-          requested || job.latenessMsMax() == 0 ? Long.MAX_VALUE : timeMs + job.latenessMsMax());
+      // A request to this node is late only because it has waited for the run in progress.
+      boolean isExempt = job.latenessMsMax() == 0 || (requested && timeMs >= createdMs);
+      run.attempt(isExempt ? Long.MAX_VALUE : timeMs + job.latenessMsMax());
     }
   }
 

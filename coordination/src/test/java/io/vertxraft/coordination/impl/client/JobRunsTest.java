@@ -1,12 +1,12 @@
 package io.vertxraft.coordination.impl.client;
 
-import io.vertxraft.coordination.impl.codec.Op;
-import io.vertxraft.coordination.CoordinationException.Reason;
-import io.vertx.core.Future;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertxraft.coordination.CoordinationException.Reason;
 import io.vertxraft.coordination.JobOutcome;
+import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.codec.Reply;
 import io.vertxraft.coordination.impl.codec.Views;
@@ -279,6 +279,8 @@ class JobRunsTest {
     Runnable loss = isWiped ? group::recreate : group.snapshotVolumes();
     group.run(3_590_000);
     Call first = call(0);
+    // The other node must have seen the claim, or it cannot notice a rollback.
+    group.run(100);
 
     loss.run();
     group.until(first.grant::hasEnded);
@@ -389,5 +391,63 @@ class JobRunsTest {
     group.failure(late.get(19_999), Reason.LOCK_LOST);
     group.failure(first.write(), Reason.LOCK_LOST);
     assertThat(group.read(new Query.Counter("default", "c"))).containsExactly(1L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anInterruptedRunIsRepeatedHoweverLate(boolean crashes) {
+    latenessMsMax = 1_000;
+    SimGroup.Node a = schedule("a", MINUTELY);
+    Call first = call(0);
+    schedule("b", MINUTELY);
+    group.run(5_000);
+
+    if (crashes) {
+      a.machine.crash();
+    } else {
+      a.on(CoordinationClient::close);
+      first.fail();
+    }
+
+    assertThat(call(1).second).isEqualTo(60);
+  }
+
+  @Test
+  void aClaimThatWasGivenBackUnusedIsNoFirstStart() {
+    latenessMsMax = 5_000;
+    SimGroup.Node a = schedule("a", MINUTELY);
+    JobRunner first = runner;
+    group.run(59_900 - group.nowMs());
+    a.repliesLost = true;
+    group.run(300);
+    a.on(client -> first.close());
+    a.repliesLost = false;
+    group.run(20_000);
+
+    schedule("b", MINUTELY);
+
+    assertThat(outcomes()).containsExactly(JobOutcome.SKIPPED, JobOutcome.INTERRUPTED);
+  }
+
+  @Test
+  void aRequestIsLateIfItHasWaitedForANodeButNotForARun() {
+    latenessMsMax = 5_000;
+    group.await(schedule("a", "0 * * * *").on(CoordinationClient::close));
+    requestRun();
+    group.run(6_000);
+    schedule("b", "0 * * * *");
+    assertThat(outcomes()).containsExactly(JobOutcome.SKIPPED);
+
+    requestRun();
+    Call first = call(0);
+    requestRun();
+    group.run(6_000);
+    first.succeed();
+
+    assertThat(outcomes()).startsWith(JobOutcome.RUNNING, JobOutcome.SUCCEEDED);
+  }
+
+  private void requestRun() {
+    group.await(group.admin().runNow("default", "j", SimGroup.EPOCH_MS + group.nowMs()));
   }
 }

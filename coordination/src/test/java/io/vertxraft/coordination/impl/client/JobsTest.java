@@ -110,4 +110,15 @@ class JobsTest {
     group.until(() -> runs.size() == 1);
     assertThat(runs).containsExactly("b2");
   }
+
+  @Test
+  void aNodeThatIsSlightlyAheadDoesNotGetAllRuns() {
+    a.clockOffsetMs = 3;
+    schedule(a, false, 100);
+    schedule(b, false, 100);
+
+    group.run(20 * 60_000 + 1_000);
+
+    assertThat(runs).hasSize(20).filteredOn(run -> run.startsWith("b")).hasSizeBetween(5, 15);
+  }
 }
