@@ -276,3 +276,19 @@ groups:
         annotations:
           summary: "{{ $labels.node }} reports {{ $labels.code }}"
           description: "'raftctl nodes' and the host's log have the full message."
+      # Fires when a success is overdue by 15 minutes plus twice the duration of the last one. The history covers a job
+      # that no node has any more: widen its two days for rarer jobs, and silence the alert for a job that you remove.
+      - alert: RaftJobStopped
+        expr: >-
+          time() - (
+            max by (cluster_name, job_name) (raft_coordination_job_due_timestamp_seconds > 0)
+            or max by (cluster_name, job_name) (max_over_time(raft_coordination_job_due_timestamp_seconds[2d]))
+          ) > 900 + 2 * (
+            max by (cluster_name, job_name) (raft_coordination_job_duration_seconds >= 0)
+            or 0 * max by (cluster_name, job_name) (max_over_time(raft_coordination_job_due_timestamp_seconds[2d]))
+          )
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "Job {{ $labels.job_name }} of {{ $labels.cluster_name }} is due, but has not succeeded"
+          description: "Its runs fail, hang or are skipped, a wrong clock has claimed a future time, or no node has the job. See 'raftctl coordination runs'."

@@ -476,3 +476,76 @@ tests:
             exp_annotations:
               summary: "No node reports a replica of 2 groups of shop"
               description: "They cannot be read or written. 'raftctl status' shows the remedy."
+
+  - name: a frequent job moves to a new node, and later stops there
+    interval: 1m
+    input_series:
+      - {series: 'raft_coordination_job_due_timestamp_seconds{cluster_name="shop", job_name="report", instance="a"}', values: '60+60x19 stale'}
+      - {series: 'raft_coordination_job_due_timestamp_seconds{cluster_name="shop", job_name="report", instance="b"}', values: '_x19 NaN 1260+60x10 1860x30'}
+      - {series: 'raft_coordination_job_duration_seconds{cluster_name="shop", job_name="report", instance="b"}', values: '_x19 NaN 2x41'}
+    alert_rule_test:
+      - {eval_time: 20m, alertname: RaftJobStopped}
+      - {eval_time: 30m, alertname: RaftJobStopped}
+      - {eval_time: 45m, alertname: RaftJobStopped}
+      - eval_time: 50m
+        alertname: RaftJobStopped
+        exp_alerts: &job_stopped
+          - exp_labels: {cluster_name: shop, job_name: report, severity: warning}
+            exp_annotations:
+              summary: "Job report of shop is due, but has not succeeded"
+              description: "Its runs fail, hang or are skipped, a wrong clock has claimed a future time, or no node has the job. See 'raftctl coordination runs'."
+
+  - name: a partitioned node with old figures does not speak for a running job
+    interval: 1m
+    input_series:
+      - {series: 'raft_coordination_job_due_timestamp_seconds{cluster_name="shop", job_name="report", instance="a"}', values: '60x60'}
+      - {series: 'raft_coordination_job_due_timestamp_seconds{cluster_name="shop", job_name="report", instance="b"}', values: '60+60x60'}
+    alert_rule_test:
+      - {eval_time: 55m, alertname: RaftJobStopped}
+
+  - name: a daily job of half an hour succeeds once, fails the next day, and its node restarts
+    interval: 5m
+    input_series:
+      - {series: 'raft_coordination_job_due_timestamp_seconds{cluster_name="shop", job_name="report", instance="a"}', values: '3600x17 90000x307 NaN 90000x10'}
+      - {series: 'raft_coordination_job_duration_seconds{cluster_name="shop", job_name="report", instance="a"}', values: '1800x325 NaN 1800x10'}
+    alert_rule_test:
+      - {eval_time: 85m, alertname: RaftJobStopped}
+      - {eval_time: 12h, alertname: RaftJobStopped}
+      - {eval_time: 26h, alertname: RaftJobStopped}
+      - eval_time: 26h30m
+        alertname: RaftJobStopped
+        exp_alerts: *job_stopped
+      - eval_time: 27h12m
+        alertname: RaftJobStopped
+        exp_alerts: *job_stopped
+      - eval_time: 27h30m
+        alertname: RaftJobStopped
+        exp_alerts: *job_stopped
+
+  - name: no node has a daily job any more
+    interval: 5m
+    input_series:
+      - {series: 'raft_coordination_job_due_timestamp_seconds{cluster_name="shop", job_name="report", instance="a"}', values: '86400x12 stale'}
+    alert_rule_test:
+      - {eval_time: 23h, alertname: RaftJobStopped}
+      - eval_time: 24h20m
+        alertname: RaftJobStopped
+        exp_alerts: *job_stopped
+
+  - name: a deployment changes a monthly job to a frequent one, which never succeeds
+    interval: 1m
+    input_series:
+      - {series: 'raft_coordination_job_due_timestamp_seconds{cluster_name="shop", job_name="report", instance="a"}', values: '2592000x9 stale'}
+      - {series: 'raft_coordination_job_due_timestamp_seconds{cluster_name="shop", job_name="report", instance="b"}', values: '_x10 660x40'}
+    alert_rule_test:
+      - {eval_time: 20m, alertname: RaftJobStopped}
+      - eval_time: 30m
+        alertname: RaftJobStopped
+        exp_alerts: *job_stopped
+
+  - name: a job without records fires nothing
+    interval: 1m
+    input_series:
+      - {series: 'raft_coordination_job_due_timestamp_seconds{cluster_name="shop", job_name="report", instance="a"}', values: 'NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN'}
+    alert_rule_test:
+      - {eval_time: 20m, alertname: RaftJobStopped}

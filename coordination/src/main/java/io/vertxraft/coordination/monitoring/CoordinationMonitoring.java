@@ -31,8 +31,9 @@ public final class CoordinationMonitoring {
   }
 
   /**
-   * Registers the node's meters until the calling verticle is undeployed. Calls with equal tags
-   * share the meters, which count each event once and stay until the last caller is undeployed.
+   * Registers the meters of the node and its jobs until the calling verticle is undeployed. Calls
+   * with equal tags share the meters, which count each event once and stay until the last caller is
+   * undeployed.
    *
    * @param tags keys and values, which tell several nodes in one registry apart
    */

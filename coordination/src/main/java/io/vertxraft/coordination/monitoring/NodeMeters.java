@@ -18,9 +18,11 @@ final class NodeMeters {
   private static final Map<MeterRegistry, Map<Tags, List<NodeMeters>>> SHARES = new WeakHashMap<>();
 
   private final Coordination node;
+  private final JobMeters jobs;
 
-  private NodeMeters(Coordination node) {
+  private NodeMeters(Coordination node, JobMeters jobs) {
     this.node = node;
+    this.jobs = jobs;
   }
 
   /** Adds a share, and returns the action that removes it. */
@@ -28,7 +30,9 @@ final class NodeMeters {
     synchronized (SHARES) {
       Map<Tags, List<NodeMeters>> byTags = SHARES.computeIfAbsent(registry, any -> new HashMap<>());
       List<NodeMeters> shares = byTags.computeIfAbsent(tags, any -> new CopyOnWriteArrayList<>());
-      NodeMeters share = new NodeMeters(node);
+      JobMeters jobs = shares.isEmpty() ? new JobMeters(registry, tags) : shares.get(0).jobs;
+      Runnable removeJobs = jobs.add(node);
+      NodeMeters share = new NodeMeters(node, jobs);
       shares.add(share);
       Gauge connected =
           Gauge.builder(
@@ -57,6 +61,7 @@ final class NodeMeters {
           });
       return () -> {
         synchronized (SHARES) {
+          removeJobs.run();
           if (shares.remove(share) && shares.isEmpty()) {
             byTags.remove(tags);
             List.of(connected, suspensions, losses).forEach(registry::remove);

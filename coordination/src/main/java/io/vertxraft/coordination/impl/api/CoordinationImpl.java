@@ -25,6 +25,7 @@ import io.vertxraft.coordination.LockOptions;
 import io.vertxraft.coordination.ScheduledJob;
 import io.vertxraft.coordination.Singleton;
 import io.vertxraft.coordination.impl.client.CoordinationClient;
+import io.vertxraft.coordination.impl.client.JobStats;
 import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Page;
 import io.vertxraft.coordination.impl.codec.Query;
@@ -39,8 +40,10 @@ import io.vertxraft.impl.context.Contexts;
 import io.vertxraft.impl.context.StopSequence;
 import io.vertxraft.impl.context.StopSequence.Phase;
 import io.vertxraft.logging.Logs;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -331,6 +334,21 @@ public final class CoordinationImpl implements Coordination {
         requireNonNull(name, "name"),
         requireNonNull(keyCodec, "keyCodec"),
         requireNonNull(valueCodec, "valueCodec"));
+  }
+
+  /** Passes the node's jobs to an observer periodically, and returns the action that ends that. */
+  public Runnable observeJobs(Consumer<List<JobStats>> observer) {
+    host.run(
+        client -> {
+          client.jobMonitor().addObserver(observer);
+          return Future.succeededFuture();
+        });
+    return () ->
+        host.run(
+            client -> {
+              client.jobMonitor().removeObserver(observer);
+              return Future.succeededFuture();
+            });
   }
 
   @Override

@@ -1,15 +1,15 @@
 package io.vertxraft.coordination.impl.client;
 
-import io.vertxraft.coordination.impl.codec.Views;
-import io.vertxraft.coordination.impl.codec.Query;
-import io.vertxraft.Consistency;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertxraft.Consistency;
 import io.vertxraft.coordination.Coordination;
 import io.vertxraft.coordination.JobOutcome;
 import io.vertxraft.coordination.impl.codec.Op;
+import io.vertxraft.coordination.impl.codec.Query;
+import io.vertxraft.coordination.impl.codec.Views;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.spi.RaftScheduler;
 import java.nio.charset.StandardCharsets;
@@ -27,6 +27,7 @@ final class ClaimedRun {
   private final CoordinationClient client;
   private final JobSettings job;
   private final JobRunner.Task task;
+  private final JobStats stats;
   private final long timeMs;
   private final Grant grant;
   private final Work work;
@@ -46,10 +47,16 @@ final class ClaimedRun {
   private String failure;
 
   ClaimedRun(
-      CoordinationClient client, JobSettings job, JobRunner.Task task, long timeMs, long token) {
+      CoordinationClient client,
+      JobSettings job,
+      JobRunner.Task task,
+      JobStats stats,
+      long timeMs,
+      long token) {
     this.client = client;
     this.job = job;
     this.task = task;
+    this.stats = stats;
     this.timeMs = timeMs;
     this.grant = new Grant(client.session(), token, this::report);
     this.work = new Work(client, "the run of job", job.name());
@@ -65,7 +72,9 @@ final class ClaimedRun {
     return ended.future();
   }
 
-  /** Calls the task once the grant is valid, unless that is a first start after a wall-clock time. */
+  /**
+   * Calls the task once the grant is valid, unless that is a first start after a wall-clock time.
+   */
   void attempt(long latestMs) {
     if (task.isStopping()) {
       end(JobOutcome.INTERRUPTED);
@@ -75,6 +84,9 @@ final class ClaimedRun {
     } else if (client.wallMillis() > latestMs) {
       skipUnlessRepeated(latestMs);
     } else {
+      if (attempts == 0) {
+        stats.started(client.wallMillis() - timeMs);
+      }
       if (attempts++ == 0 && job.timeoutMs() > 0) {
         limit = client.after(job.timeoutMs(), this::timedOut);
       }

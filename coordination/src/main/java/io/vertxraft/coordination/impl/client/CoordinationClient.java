@@ -52,6 +52,7 @@ public final class CoordinationClient {
   private final SessionKeeper keeper;
   private final EventFeed feed;
   private final Locks locks = new Locks(this);
+  private final JobMonitor jobMonitor = new JobMonitor(this);
   private final GroupWaits waits = new GroupWaits(this);
   private final Promise<Void> closed = Promise.promise();
 
@@ -259,7 +260,19 @@ public final class CoordinationClient {
     JobRunner job = add(new JobRunner(this, options, task));
     feed.addJobs();
     job.step();
+    jobMonitor.wake();
     return job;
+  }
+
+  public JobMonitor jobMonitor() {
+    return jobMonitor;
+  }
+
+  List<JobStats> jobStats() {
+    return activities.stream()
+        .filter(JobRunner.class::isInstance)
+        .map(job -> ((JobRunner) job).stats())
+        .toList();
   }
 
   /** Starts to watch the entries with a prefix. Throws if the client is closed. */

@@ -48,6 +48,7 @@ public final class JobRunner implements ClientListener, Activity {
   private final JobSettings job;
   private final Task task;
   private final long createdMs;
+  private final JobStats stats;
   private long scheduledMs;
   private final Promise<Void> closed = Promise.promise();
   private RaftScheduler.Timer timer;
@@ -81,6 +82,11 @@ public final class JobRunner implements ClientListener, Activity {
     this.task = task;
     this.createdMs = client.wallMillis();
     this.scheduledMs = createdMs;
+    this.stats = new JobStats(client.settings().cluster(), job, createdMs);
+  }
+
+  JobStats stats() {
+    return stats;
   }
 
   void step() {
@@ -102,7 +108,8 @@ public final class JobRunner implements ClientListener, Activity {
         claim(0, false);
       } else {
         long waitMs = job.schedule().nextMs(nowMs) - nowMs;
-        timer = client.after(waitMs > SLEEP_MS_MAX ? SLEEP_MS_MAX : waitMs + jitterMs(), this::step);
+        timer =
+            client.after(waitMs > SLEEP_MS_MAX ? SLEEP_MS_MAX : waitMs + jitterMs(), this::step);
       }
     }
   }
@@ -176,10 +183,11 @@ public final class JobRunner implements ClientListener, Activity {
   }
 
   private void start(long timeMs, boolean requested, long token) {
-    run = new ClaimedRun(client, job, task, timeMs, token);
+    run = new ClaimedRun(client, job, task, stats, timeMs, token);
     run.ended()
         .onSuccess(
             outcome -> {
+              stats.ended(outcome);
               if (outcome == JobOutcome.SUCCEEDED && !requested) {
                 succeededMs = timeMs;
               }
