@@ -890,7 +890,7 @@
                 <configuration>
                   <oldVersion>
                     <file>
-                      <path>${compatibility.directory}/4886cf37/${project.artifactId}.jar</path>
+                      <path>${compatibility.directory}/ff52ea22/${project.artifactId}.jar</path>
                     </file>
                   </oldVersion>
                 </configuration>

@@ -2,23 +2,22 @@ package io.vertxraft.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertxraft.examples.harness.Baselines;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
 /** Scripts of operators go on working. */
 class EarlierReleaseTest {
   @ParameterizedTest
-  @ValueSource(strings = {"1dc2ad6", "bac874ae", "9bddcff8", "4886cf37"})
+  @MethodSource("io.vertxraft.examples.harness.Baselines#commits")
   void everyCommandAndFlagOfAnEarlierReleaseIsThere(String release) throws Exception {
     CommandLine raftctl = RaftCtl.commandLine();
     List<String> gone = new ArrayList<>();
-    for (String line :
-        Files.readAllLines(Path.of("../packaging/compatibility", release, "flags.txt"))) {
+    for (String line : Files.readAllLines(Baselines.file(release, "flags.txt"))) {
       if (line.startsWith("raftctl ") && !isKnown(raftctl, line.split(" "))) {
         gone.add(line);
       }

@@ -5,6 +5,8 @@ import static io.vertxraft.compatibility.Calls.result;
 import static io.vertxraft.compatibility.Calls.retried;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.json.JsonArray;
@@ -13,13 +15,16 @@ import io.vertxraft.Codec;
 import io.vertxraft.Consistency;
 import io.vertxraft.RaftNode;
 import io.vertxraft.coordination.Coordination;
+import io.vertxraft.coordination.CoordinationLock;
 import io.vertxraft.coordination.CoordinationMap;
 import io.vertxraft.coordination.CoordinationOptions;
+import io.vertxraft.coordination.JobOutcome;
 import io.vertxraft.coordination.LockOptions;
 import io.vertxraft.coordination.PutOptions;
 import io.vertxraft.coordination.impl.api.CoordinationImpl;
 import io.vertxraft.coordination.impl.client.Administration;
 import io.vertxraft.coordination.impl.codec.Bytes;
+import io.vertxraft.coordination.impl.codec.Condition;
 import io.vertxraft.coordination.impl.codec.LockKind;
 import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Protocol;
@@ -27,7 +32,9 @@ import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.codec.Registration;
 import io.vertxraft.coordination.impl.codec.Views;
 import io.vertxraft.coordination.impl.host.CoordinationHost;
+import io.vertxraft.coordination.monitoring.CoordinationMonitoring;
 import io.vertxraft.coordinator.CoordinatorAccess;
+import io.vertxraft.examples.harness.FreePorts;
 import io.vertxraft.spi.ClientChannel;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
@@ -40,6 +47,8 @@ final class Coordinators extends Servers {
 
   private static final String CLUSTER = CoordinationOptions.DEFAULT_CLUSTER_NAME;
   private static final long DUE_MS = 1_700_000_000_000L;
+
+  private final int voterPort = FreePorts.next();
 
   Coordinators() {
     super("coordinator/", CoordinatorAccess.program());
@@ -76,6 +85,36 @@ final class Coordinators extends Servers {
     return CoordinationImpl.owning(vertx, CoordinationHost.create(options, false, any -> channel));
   }
 
+  /** Replaces the coordinator n3 by a node with an embedded voter and an operations port. */
+  Coordination embedVoter() {
+    stop(List.of("n3"));
+    CoordinationOptions options =
+        options("later").setVoterId("n3").setDirectory(data("n3").toString());
+    options.setConsole(JsonObject.of("port", voterPort, "actions", true));
+    configure(options.getRaft(), options.getTransport());
+    Coordination node = connect(options);
+    result(node.voter());
+    announce("n3");
+    voterPort().get("/health");
+    return node;
+  }
+
+  Http voterPort() {
+    return new Http(voterPort);
+  }
+
+  void closeVoter(Coordination node) {
+    withdraw("n3");
+    result(node.close());
+  }
+
+  /** Returns the metrics that any node can add to its application's registry. */
+  static Names metrics(Coordination node) {
+    PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    CoordinationMonitoring.bind(node, registry);
+    return HttpSurface.metrics(registry.scrape());
+  }
+
   @Override
   boolean hasStableChecksum() {
     return false;
@@ -87,6 +126,7 @@ final class Coordinators extends Servers {
     Coordination standby = connect(options("standby"));
     Administration administration = new Administration(node());
     result(administration.setLimits(1 << 24, 77));
+    eventually(() -> result(administration.setQuota(CLUSTER, null, 1 << 22)));
     // Tokens beyond 32 bits.
     result(administration.bumpRevision(5_000_000_000L));
     JsonObject inSnapshot = writePart("snapshot", web, standby);
@@ -107,7 +147,8 @@ final class Coordinators extends Servers {
 
   private JsonObject writePart(String part, Coordination web, Coordination standby) {
     result(result(web.lock(part + "-released", 60_000)).release());
-    result(web.lock(part + "-held", new LockOptions().setTimeoutMs(60_000)));
+    CoordinationLock held =
+        result(web.lock(part + "-held", new LockOptions().setTimeoutMs(60_000)));
     result(web.election(part).campaign());
     eventually(() -> assertThat(result(web.election(part).leader())).isNotNull());
     result(standby.election(part).campaign());
@@ -118,6 +159,9 @@ final class Coordinators extends Servers {
     result(map.put("größe ☃", "second"));
     result(map.put("removed-in-log", ""));
     result(map.put("later", "has a TTL", new PutOptions().setTtlMs(Sessions.KEPT_MS)));
+    result(map.whileHeld(held).put("guarded", "under a lock"));
+    result(map.put("ephemeral", "of web", new PutOptions().setEphemeral(true)));
+    result(new Administration(node()).setQuota(CLUSTER, part, 1 << 20));
 
     JsonObject session = writeClusteredNode(part);
     standby.lock(part + "-contended", Sessions.KEPT_MS);
@@ -136,8 +180,32 @@ final class Coordinators extends Servers {
     long token = apply(session, new Op.Claim(part + "-done", DUE_MS, false, false));
     apply(session, new Op.Done(part + "-done", token));
     apply(session, new Op.Claim(part + "-running", DUE_MS, true, false));
+    writeRuns(session, part);
+    Op.Put put =
+        new Op.Put(part, Bytes.of("of-node"), Bytes.of("ephemeral"), 0, Condition.ALWAYS, false);
+    apply(session, new Op.Bound(true, null, LockKind.LOCK, 0, put));
     apply(session, new Op.Add(part, 2));
     return session;
+  }
+
+  /** Leaves a job with finished runs and a request, and one whose run is told to stop. */
+  private void writeRuns(JsonObject session, String part) {
+    String job = part + "-history";
+    long dueMs = DUE_MS;
+    for (JobOutcome outcome : List.of(JobOutcome.SUCCEEDED, JobOutcome.FAILED)) {
+      long token = startRun(session, job, dueMs);
+      String failure = outcome == JobOutcome.FAILED ? "größe ☃" : null;
+      apply(session, new Op.FinishRun(job, token, outcome, true, failure));
+      dueMs += 60_000;
+    }
+    apply(session, new Op.RequestRun(CLUSTER, job, dueMs));
+    long token = startRun(session, part + "-stopping", DUE_MS);
+    apply(session, new Op.EndRun(CLUSTER, part + "-stopping", token));
+  }
+
+  private long startRun(JsonObject session, String job, long dueMs) {
+    Op.Claim claim = new Op.Claim(job, dueMs, false, false);
+    return apply(session, new Op.StartRun(claim, "0 * * * * ? UTC", dueMs == DUE_MS));
   }
 
   private long apply(JsonObject session, Op op) {
@@ -152,6 +220,12 @@ final class Coordinators extends Servers {
         .filter(row -> row.getString("name").equals(name))
         .findAny()
         .orElseThrow(() -> new AssertionError(name + " is free"));
+  }
+
+  List<String> keys(String map) {
+    return items("n1", new Query.Entries(CLUSTER, map, Bytes.EMPTY, true)).stream()
+        .map(entry -> entry.key().text())
+        .toList();
   }
 
   private List<JsonObject> rows(String id, String table) {
@@ -197,7 +271,31 @@ final class Coordinators extends Servers {
     Views.Summary totals = items(id, new Query.Summary()).get(0);
     items.add(line("size", totals.records(), totals.stateBytes()));
     items.add(line("limits", totals.limits().stateBytesMax(), totals.limits().waitersMax()));
-    return data.put("revision", totals.revision()).put("items", items);
+    return data.put("revision", totals.revision())
+        .put("items", items)
+        .put("format1", readFormat1(id));
+  }
+
+  /** Returns the format version, and the kinds of data that version 1 has added. */
+  private JsonArray readFormat1(String id) {
+    JsonArray items = new JsonArray();
+    items.add(line("format", items(id, new Query.History(0)).get(0).formatVersion()));
+    for (Views.Amount quota : items(id, new Query.Quotas(null))) {
+      items.add(line("quota", quota.name(), quota.value()));
+    }
+    for (Views.Owner owner : items(id, new Query.Owners())) {
+      items.add(line("ephemeral", owner.node().nodeName(), owner.entries(), owner.maps()));
+    }
+    for (Views.Runs job : items(id, new Query.Runs(null, null))) {
+      items.add(line("schedule", job.job(), job.schedule(), job.requestedMs()));
+      for (Views.Run run : job.runs()) {
+        // The duration of an unfinished run may depend on the time.
+        boolean ended = !List.of(JobOutcome.RUNNING, JobOutcome.STOPPING).contains(run.outcome());
+        String end = line(run.outcome(), ended ? run.durationMs() : "-", run.failure());
+        items.add(line("run", job.job(), run.timeMs(), run.token(), run.nodeName(), end));
+      }
+    }
+    return items;
   }
 
   private <T> List<T> items(String id, Query<T> query) {

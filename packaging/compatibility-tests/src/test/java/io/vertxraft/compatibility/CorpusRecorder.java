@@ -34,8 +34,8 @@ public final class CorpusRecorder {
     Vertx vertx = Vertx.vertx();
     for (String name : Corpus.NAMES) {
       Path archive = directory.resolve(name + ".zip");
-      for (String content :
-          name.equals(WITHOUT_SNAPSHOT) ? List.of("log") : List.of("snapshot", "log")) {
+      boolean onlyLog = name.equals(WITHOUT_SNAPSHOT) && directory.endsWith("9bddcff8/corpus");
+      for (String content : onlyLog ? List.of("log") : List.of("snapshot", "log")) {
         try {
           if (!Files.exists(archive)) {
             Path root = Path.of(name, content);

@@ -53,7 +53,7 @@ class CorpusTest {
           COMMIT_4886CF37,
           Set.of("Inventory"));
 
-  /** The models with cycles, which are saved only in the newest format. */
+  /** The models with cycles, which are saved only from format version 2. */
   private static final Set<String> CYCLIC = Set.of("OrgChart", "SocialGraph");
 
   private static Vertx vertx;
@@ -101,7 +101,7 @@ class CorpusTest {
   void anUpgradeChangesNoReply(String name, EarlierRelease release, @TempDir Path root)
       throws Exception {
     Path archive = release.file("corpus/" + name + ".zip");
-    if (NOT_RUN.get(release).contains(name)) {
+    if (NOT_RUN.getOrDefault(release, Set.of()).contains(name)) {
       assertThat(archive).doesNotExist();
       return;
     }
@@ -110,14 +110,14 @@ class CorpusTest {
     Corpus.Target uninterrupted = target(TestModel.of(corpus.sample.model()));
     corpus.run(uninterrupted, 0, STEPS_RECORDED);
     List<String> expected = corpus.resume(uninterrupted);
-    if (SAVED_WITH_LOSS.get(release).contains(name)) {
+    if (SAVED_WITH_LOSS.getOrDefault(release, Set.of()).contains(name)) {
       List<String> recorded = Files.readAllLines(root.resolve(CorpusRecorder.REPLIES));
       assertThat(recorded).as("the replies of the release").isNotEqualTo(expected);
       expected = recorded;
     }
 
     try (CorpusMember member = new CorpusMember(vertx, corpus, root.resolve("n1"))) {
-      if (CYCLIC.contains(name)) {
+      if (CYCLIC.contains(name) && release.compareTo(COMMIT_4886CF37) <= 0) {
         corpus.queries(member.target(), STEPS_RECORDED);
         assertThatThrownBy(member::snapshot).hasMessageContaining("finalize-upgrade");
         Calls.retried(() -> result(member.node().finalizeUpgrade()));

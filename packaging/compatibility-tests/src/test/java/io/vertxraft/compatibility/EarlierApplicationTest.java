@@ -87,6 +87,11 @@ class EarlierApplicationTest {
     RaftNode node = cluster.apps.get("n1").node();
     Calls.retried(() -> result(node.checkReplicas()));
     assertThat(result(node.status()).getEffectiveFormatVersion())
-        .isEqualTo(release == EarlierRelease.COMMIT_9BDDCFF8 ? 0 : 1);
+        .isEqualTo(
+            switch (release) {
+              case COMMIT_9BDDCFF8 -> 0;
+              case COMMIT_4886CF37 -> 1;
+              default -> 2;
+            });
   }
 }

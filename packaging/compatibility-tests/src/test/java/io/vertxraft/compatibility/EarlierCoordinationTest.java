@@ -8,7 +8,6 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.Consistency;
 import io.vertxraft.RaftNode;
 import io.vertxraft.coordination.Coordination;
-import io.vertxraft.coordination.CoordinationOptions;
 import io.vertxraft.coordination.impl.client.Administration;
 import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.protocol.IndexGap;
@@ -48,6 +47,9 @@ class EarlierCoordinationTest {
             assertThat(cluster.holder(part + "-delayed").getString("state"))
                 .isEqualTo("lock delay");
           });
+      assertThat(cluster.keys(part))
+          .as("ephemeral entries end with their session")
+          .doesNotContain("of-node");
     }
     assertEmbeddedVoterContinues(revision);
   }
@@ -68,15 +70,28 @@ class EarlierCoordinationTest {
     }
   }
 
+  @ParameterizedTest
+  @MethodSource("io.vertxraft.compatibility.EarlierRelease#sinceRegistry")
+  void an_embedded_voter_has_every_route_and_metric(EarlierRelease release) throws Exception {
+    cluster.open(release.file(cluster.file("members.zip")), directory);
+
+    Coordination node = cluster.embedVoter();
+    try {
+      List<Http> port = List.of(cluster.voterPort());
+      HttpSurface.assertRoutes(port, release.lines(cluster.file("voter-routes.txt")));
+      HttpSurface.assertMetrics(port, release.lines(cluster.file("voter-metrics.txt")));
+      Names missing = Names.parse(release.lines(cluster.file("node-metrics.txt")));
+      missing.removeAll(Coordinators.metrics(node));
+      assertThat(missing.lines()).as("missing metrics of a node").isEmpty();
+    } finally {
+      cluster.closeVoter(node);
+    }
+  }
+
   private void assertEmbeddedVoterContinues(long revision) throws Exception {
-    cluster.stop(List.of("n3"));
-    CoordinationOptions options =
-        cluster.options("later").setVoterId("n3").setDirectory(cluster.data("n3").toString());
-    cluster.configure(options.getRaft(), options.getTransport());
-    Coordination client = cluster.connect(options);
+    Coordination client = cluster.embedVoter();
     try {
       RaftNode voter = result(client.voter());
-      cluster.announce("n3");
       assertThat(result(voter.status()).getSnapshots().getLastIndex()).isPositive();
 
       long token = result(client.lock("snapshot-released", 120_000)).fencingToken();
@@ -92,8 +107,7 @@ class EarlierCoordinationTest {
                       result(local.read(Consistency.LOCAL, new Query.Summary(), null)).revision())
                   .isEqualTo(version));
     } finally {
-      cluster.withdraw("n3");
-      result(client.close());
+      cluster.closeVoter(client);
     }
   }
 }

@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.GroupOptions;
 import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.RaftHost;
 import io.vertxraft.examples.kv.Condition;
 import io.vertxraft.examples.kv.KvCodec;
 import io.vertxraft.examples.kv.KvCommand;
@@ -143,5 +145,25 @@ class EarlierKeyValueTest {
       assertThat(Long.parseLong(index.replace("\"", "")))
           .isGreaterThan(values.getJsonObject(key).getLong("index"));
     }
+  }
+
+  @ParameterizedTest
+  @MethodSource("io.vertxraft.compatibility.EarlierRelease#sinceRegistry")
+  void a_registry_knows_its_groups_and_records_new_ones(EarlierRelease release) throws Exception {
+    KeyValueShards shards = open(new KeyValueShards(), release);
+    RaftHost host = shards.host("n1");
+    GroupOptions here = new GroupOptions().setReplicas(List.of("n1"));
+
+    eventually(
+        () ->
+            assertThatThrownBy(() -> result(host.createGroup(KeyValueShards.TUNED, here)))
+                .isInstanceOfSatisfying(
+                    Rejected.class,
+                    refusal ->
+                        assertThat(refusal.reason()).isEqualTo(Rejected.Reason.GROUP_EXISTS)));
+    eventually(() -> result(host.createGroup(KeyValueShards.DESTROYED, here)));
+
+    assertThat(shards.describeRegistry())
+        .isEqualTo(release.json(shards.file("members.json")).getJsonObject("registry"));
   }
 }

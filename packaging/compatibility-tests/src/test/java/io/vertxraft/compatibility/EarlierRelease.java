@@ -1,6 +1,7 @@
 package io.vertxraft.compatibility;
 
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.examples.harness.Baselines;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +13,8 @@ enum EarlierRelease {
   COMMIT_1DC2AD6,
   COMMIT_BAC874AE,
   COMMIT_9BDDCFF8,
-  COMMIT_4886CF37;
+  COMMIT_4886CF37,
+  COMMIT_FF52EA22;
 
   /** Returns the releases whose baselines have hosts, applications, coordination and variables. */
   static List<EarlierRelease> sinceHosts() {
@@ -24,6 +26,15 @@ enum EarlierRelease {
     return List.of(values()).subList(COMMIT_4886CF37.ordinal(), values().length);
   }
 
+  /** Returns the releases whose baselines have a registry of hosts and an embedded voter's port. */
+  static List<EarlierRelease> sinceRegistry() {
+    return List.of(values()).subList(COMMIT_FF52EA22.ordinal(), values().length);
+  }
+
+  String commit() {
+    return name().substring("COMMIT_".length()).toLowerCase(Locale.ROOT);
+  }
+
   JsonObject json(String name) throws IOException {
     return new JsonObject(Files.readString(file(name)));
   }
@@ -33,7 +44,6 @@ enum EarlierRelease {
   }
 
   Path file(String name) {
-    String commit = name().substring("COMMIT_".length()).toLowerCase(Locale.ROOT);
-    return Path.of("../compatibility", commit, name);
+    return Baselines.file(commit(), name);
   }
 }

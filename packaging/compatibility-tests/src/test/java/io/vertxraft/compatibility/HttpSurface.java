@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
@@ -68,16 +69,21 @@ final class HttpSurface {
 
   /** Returns the metrics of this project with their types and label names. */
   static Names metrics(Collection<Http> members) {
+    return metrics(
+        members.stream()
+            .map(member -> member.get("/metrics").body().toString())
+            .collect(Collectors.joining("\n")));
+  }
+
+  static Names metrics(String scraped) {
     Names found = new Names();
-    for (Http member : members) {
-      for (String line : member.get("/metrics").body().toString().lines().toList()) {
-        String[] words = line.split("[ {]", -1);
-        if (line.startsWith("# TYPE raft_")) {
-          // Prometheus stores and queries both types alike.
-          found.add(words[2], List.of("type=" + words[3].replace("untyped", "gauge")));
-        } else if (line.startsWith("raft_")) {
-          found.add(words[0], LABEL.matcher(line).results().map(label -> label.group(1)).toList());
-        }
+    for (String line : scraped.lines().toList()) {
+      String[] words = line.split("[ {]", -1);
+      if (line.startsWith("# TYPE raft_")) {
+        // Prometheus stores and queries both types alike.
+        found.add(words[2], List.of("type=" + words[3].replace("untyped", "gauge")));
+      } else if (line.startsWith("raft_")) {
+        found.add(words[0], LABEL.matcher(line).results().map(label -> label.group(1)).toList());
       }
     }
     return found;

@@ -13,18 +13,25 @@ import io.vertxraft.GroupOptions;
 import io.vertxraft.GroupPage;
 import io.vertxraft.RaftHost;
 import io.vertxraft.RaftNode;
+import io.vertxraft.RaftStatus;
+import io.vertxraft.SnapshotOutcome;
+import io.vertxraft.runtime.host.HostRuntime;
+import io.vertxraft.runtime.host.link.Roster;
+import io.vertxraft.runtime.host.replica.HostParts;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
  * Hosts with three shards of two replicas. One replica has moved, one node is drained, and of two
- * further groups one overrides an option and one is destroyed.
+ * further groups one overrides an option and one is destroyed. The registry has the creations in
+ * its snapshot, and the destruction in its log.
  */
 final class KeyValueShards extends KeyValueGroup {
   static final String MOVED = "shard-0-of-3";
   static final String DESTROYED = "scratch";
-  private static final String TUNED = "tuned";
+  static final String TUNED = "tuned";
 
   KeyValueShards() {
     super("sharded/", "--shards", "3", "--replicas", "2");
@@ -32,6 +39,35 @@ final class KeyValueShards extends KeyValueGroup {
 
   RaftHost host(String id) {
     return servers.get(id).host();
+  }
+
+  private HostParts parts(String id) {
+    return ((HostRuntime) host(id)).parts();
+  }
+
+  /** No public method returns this replica. */
+  private RaftNode registry(String id) {
+    return Calls.retried(
+        () -> Objects.requireNonNull(parts(id).replicas().get(Roster.REGISTRY).node(), id));
+  }
+
+  /** Returns what a rebuild of the registry, or a refill of one of its replicas, would change. */
+  JsonObject describeRegistry() {
+    JsonObject description = new JsonObject();
+    for (String id : servers.keySet()) {
+      Roster roster = parts(id).roster();
+      if (roster.exists()) {
+        RaftNode replica = registry(id);
+        Calls.retried(() -> result(replica.checkReplicas()));
+        RaftStatus status = result(replica.status());
+        description.put(
+            id,
+            JsonObject.of("identity", roster.registry(), "generation", roster.generation())
+                .put("incarnation", status.getIncarnation())
+                .put("snapshot", status.getSnapshots().getLastIndex()));
+      }
+    }
+    return new JsonObject(description.encode());
   }
 
   @Override
@@ -61,6 +97,14 @@ final class KeyValueShards extends KeyValueGroup {
     JsonObject inSnapshot = createInSession(host.replica(TUNED), "snapshot-session");
     result(host.moveReplica(MOVED, "n1", "n3"));
     eventually(() -> assertThat(result(host.status()).replicaCount()).isEqualTo(3));
+    for (String id : INITIAL_MEMBERS) {
+      RaftNode registry = registry(id);
+      Calls.retried(() -> result(registry.checkReplicas()));
+      eventually(
+          () ->
+              assertThat(result(registry.snapshot()).getOutcome())
+                  .isEqualTo(SnapshotOutcome.TAKEN));
+    }
     result(host.destroyGroup(DESTROYED));
     eventually(() -> assertThat(replicas()).hasSize(9));
     snapshot();
@@ -89,6 +133,7 @@ final class KeyValueShards extends KeyValueGroup {
     return super.readData(id)
         .put("groups", new JsonArray(groups))
         .put("drained", drained)
+        .put("registry", describeRegistry())
         .put("overriddenWatchesMax", replicas().get(id + "/" + TUNED).options().getWatchesMax());
   }
 }

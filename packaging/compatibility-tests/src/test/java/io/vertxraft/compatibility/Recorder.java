@@ -7,6 +7,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.app.RaftAppOptions;
 import io.vertxraft.cli.RaftCtlAccess;
+import io.vertxraft.coordination.Coordination;
 import io.vertxraft.coordination.CoordinationOptions;
 import io.vertxraft.examples.harness.FreePorts;
 import io.vertxraft.examples.kv.KvMain;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -53,6 +55,7 @@ public final class Recorder {
   private static final List<String> ENDPOINTS =
       List.of(
           "audit",
+          "backup/contents",
           "capabilities",
           "diagnostics.zip",
           "events",
@@ -76,6 +79,10 @@ public final class Recorder {
           "tables",
           "text",
           "what-if");
+
+  /** The short names of coordination's options. */
+  private static final Map<String, String> ALIASES =
+      Map.of("nodeId", "voterId", "data", "directory", "console", "console.port");
 
   private final Path baseline;
 
@@ -120,6 +127,10 @@ public final class Recorder {
         options.put(name, OptionSamples.reread(type, OptionSamples.of(type)));
       }
     }
+    // The field is plain JSON, of which the samples know no keys.
+    JsonObject console =
+        options.getJsonObject(RaftAppOptions.class.getName()).getJsonObject("console");
+    options.getJsonObject(CoordinationOptions.class.getName()).put("console", console);
     Files.writeString(baseline.resolve("options.json"), options.encodePrettily() + "\n");
     return options;
   }
@@ -146,11 +157,17 @@ public final class Recorder {
     for (String path : leaves("", options.getJsonObject(RaftAppOptions.class.getName()))) {
       String name = variable("raft." + path.replaceFirst("^raft\\.", ""));
       candidates.add("RaftApp " + name + " " + path);
+      for (String server : Variables.SERVERS.keySet()) {
+        candidates.add(
+            server + " " + variable(server + name.substring("RAFT".length())) + " " + path);
+      }
     }
     for (String path : leaves("", options.getJsonObject(CoordinationOptions.class.getName()))) {
-      candidates.add("Coordination " + variable("vertx.raft." + path) + " " + path);
-      candidates.add("Coordination vertx.raft." + path + " " + path);
+      for (String name : List.of(path, path.replaceFirst("^raft\\.", ""))) {
+        candidates.addAll(coordinationNames(name, path));
+      }
     }
+    ALIASES.forEach((alias, path) -> candidates.addAll(coordinationNames(alias, path)));
     Variables variables = new Variables(options);
     List<String> working = new ArrayList<>();
     for (String line : candidates) {
@@ -161,6 +178,12 @@ public final class Recorder {
       }
     }
     Files.write(baseline.resolve("variables.txt"), working);
+  }
+
+  private static List<String> coordinationNames(String name, String path) {
+    return List.of(
+        "Coordination " + variable("vertx.raft." + name) + " " + path,
+        "Coordination vertx.raft." + name + " " + path);
   }
 
   private static String variable(String name) {
@@ -208,6 +231,14 @@ public final class Recorder {
     if (reader.getClass() == KeyValueGroup.class) {
       List<Http> list = ((KeyValueGroup) reader).serveGroupList();
       Files.write(baseline.resolve("group-list-routes.txt"), routes(list));
+    }
+    if (reader instanceof Coordinators coordinators) {
+      Coordination node = coordinators.embedVoter();
+      List<Http> port = List.of(coordinators.voterPort());
+      Files.write(archive.resolveSibling("voter-routes.txt"), routes(port));
+      Files.write(archive.resolveSibling("voter-metrics.txt"), HttpSurface.metrics(port).lines());
+      Files.write(archive.resolveSibling("node-metrics.txt"), Coordinators.metrics(node).lines());
+      coordinators.closeVoter(node);
     }
     reader.close();
   }

@@ -2,6 +2,7 @@ package io.vertxraft.testkit.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertxraft.examples.harness.Baselines;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -155,14 +156,14 @@ class SimulatorMainTest {
     assertThat(run("--help")).isZero();
 
     assertThat(output()).contains("an invariant was violated");
-    for (String release : List.of("1dc2ad6", "bac874ae", "9bddcff8", "4886cf37")) {
+    for (String release : Baselines.commits()) {
       // Whole words, because one flag can be a prefix of another.
       assertThat(output().split("[^a-z-]+", -1)).containsAll(earlierFlags(release));
     }
   }
 
   private static List<String> earlierFlags(String release) throws IOException {
-    Path flags = Path.of("../packaging/compatibility", release, "flags.txt");
+    Path flags = Baselines.file(release, "flags.txt");
     return Files.readAllLines(flags).stream()
         .filter(line -> line.startsWith("raft-sim "))
         .map(line -> line.substring("raft-sim ".length()))

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Download;
 import com.microsoft.playwright.Locator;
+import io.vertxraft.examples.harness.Baselines;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,7 +17,7 @@ import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 @BrowserTest
 class TimeTravelTest {
@@ -72,11 +73,12 @@ class TimeTravelTest {
 
   /** Those releases wrote the files, for a group whose leader had been killed. */
   @ParameterizedTest
-  @CsvSource({"1dc2ad6, Unreachable", "bac874ae, Unreachable", "9bddcff8, Down", "4886cf37, Down"})
+  @MethodSource("io.vertxraft.examples.harness.Baselines#commits")
   void a_bundle_of_an_earlier_release_opens_on_every_tab(
-      String release, String condition, Visitor visitor, PageServer server) {
+      String release, Visitor visitor, PageServer server) {
+    String condition = Baselines.since("9bddcff8").contains(release) ? "Down" : "Unreachable";
     visitor.opens(server.preview("healthy", 5));
-    visitor.at("#file").setInputFiles(Path.of("../packaging/compatibility", release, "bundle.zip"));
+    visitor.at("#file").setInputFiles(Baselines.file(release, "bundle.zip"));
 
     assertThat(visitor.at(".banner-state")).hasText("Degraded");
     assertThat(visitor.at("#nodes tbody tr")).hasCount(3);

@@ -2,6 +2,7 @@ package io.vertxraft.examples.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertxraft.examples.harness.Baselines;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class DemoOptionsTest {
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -72,10 +74,10 @@ class DemoOptionsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1dc2ad6", "bac874ae", "9bddcff8", "4886cf37"})
+  @MethodSource("io.vertxraft.examples.harness.Baselines#commits")
   void everyFlagOfAnEarlierReleaseIsThere(String release) throws IOException {
     assertThat(run("--help")).isZero();
-    Path flags = Path.of("../../packaging/compatibility", release, "flags.txt");
+    Path flags = Baselines.file(release, "flags.txt");
     assertThat(Files.readAllLines(flags))
         .filteredOn(line -> line.startsWith("raft-demo "))
         .isNotEmpty()

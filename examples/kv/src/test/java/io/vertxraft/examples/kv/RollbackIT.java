@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.examples.harness.Await;
+import io.vertxraft.examples.harness.Baselines;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,8 +26,10 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 @Tag("extended")
 class RollbackIT extends ProcessStory {
-  private static final List<String> RELEASES =
-      List.of("1dc2ad6", "bac874ae", "9bddcff8", "4886cf37");
+  private static final List<String> RELEASES = Baselines.commits();
+
+  /** The first release with format 8 and the registry of hosts. */
+  private static final String FORMAT_8 = "ff52ea22";
 
   /** The paths of the acknowledged writes, which are also their values. */
   private final List<String> acknowledged = new ArrayList<>();
@@ -46,7 +49,7 @@ class RollbackIT extends ProcessStory {
     startAll();
     writeAroundSnapshot();
 
-    assertWorksOnlyWith("bac874ae", "9bddcff8", "4886cf37");
+    assertWorksSince("bac874ae");
   }
 
   @Test
@@ -57,11 +60,11 @@ class RollbackIT extends ProcessStory {
     assertUpgradeFindsEverything();
     write();
 
-    assertWorksOnlyWith("9bddcff8", "4886cf37");
+    assertWorksSince("9bddcff8");
   }
 
   @Test
-  void a_host_with_a_registry_is_refused_and_keeps_its_data() throws Exception {
+  void a_host_with_a_registry_returns_only_to_releases_with_one() throws Exception {
     describe("n1");
     addArguments("--shards", "2");
     startAll();
@@ -72,6 +75,9 @@ class RollbackIT extends ProcessStory {
       ChildProcess server = startEarlier(release, "n1", arguments.get("n1"));
       assertThat(server.awaitExit()).as(release).isNotZero();
       assertThat(server.output()).as(release).contains("the stored host record has version 2");
+    }
+    for (String release : Baselines.since(FORMAT_8)) {
+      assertWorksWith(release);
     }
 
     assertUpgradeFindsEverything();
@@ -93,13 +99,14 @@ class RollbackIT extends ProcessStory {
       startEarlier("bac874ae", id, arguments.get(id)).awaitOutput("has format version 3");
     }
 
-    assertWorksWith("9bddcff8");
-    assertWorksWith("4886cf37");
+    for (String release : Baselines.since("9bddcff8")) {
+      assertWorksWith(release);
+    }
     assertUpgradeFindsEverything();
   }
 
   @Test
-  void a_restored_group_is_refused() throws Exception {
+  void a_restored_group_returns_only_to_releases_with_format_8() throws Exception {
     describe("n1");
     startAll();
     write();
@@ -119,15 +126,16 @@ class RollbackIT extends ProcessStory {
           "--node-id=" + id,
           "--member=n1,n2,n3");
     }
-    assertWorksOnlyWith();
+    assertWorksSince(FORMAT_8);
 
     write();
 
-    assertWorksOnlyWith();
+    assertWorksSince(FORMAT_8);
   }
 
   @Test
-  void a_force_recovered_group_is_refused_and_so_is_a_member_that_joins_it() throws Exception {
+  void a_force_recovered_group_and_its_new_member_return_only_to_releases_with_format_8()
+      throws Exception {
     describe("n1", "n2", "n3");
     startAll();
     writeAroundSnapshot();
@@ -138,20 +146,20 @@ class RollbackIT extends ProcessStory {
     String seen = succeed("storage", "force-members", data("n1"), "--json");
     String sentence = new JsonObject(seen).getString("sentence");
     succeed("storage", "force-members", data("n1"), "--confirm", sentence);
-    assertWorksOnlyWith();
+    assertWorksSince(FORMAT_8);
 
     arguments.put("n2", joiner);
     start("n2");
     succeed("members", "add", "n2=127.0.0.1:" + peerPort("n2"), "--url", url());
     write();
 
-    assertWorksOnlyWith();
+    assertWorksSince(FORMAT_8);
   }
 
   /** Runs the releases in turn on the same directories, and leaves this one running. */
-  private void assertWorksOnlyWith(String... working) throws Exception {
+  private void assertWorksSince(String firstWorking) throws Exception {
     for (String release : RELEASES) {
-      if (List.of(working).contains(release)) {
+      if (Baselines.since(firstWorking).contains(release)) {
         assertWorksWith(release);
       } else {
         stopAll();

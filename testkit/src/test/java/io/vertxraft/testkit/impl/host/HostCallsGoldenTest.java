@@ -20,6 +20,7 @@ import io.vertxraft.RaftException;
 import io.vertxraft.RaftException.Rejected.Reason;
 import io.vertxraft.RaftHost;
 import io.vertxraft.RaftHostOptions;
+import io.vertxraft.examples.harness.Baselines;
 import io.vertxraft.runtime.host.replica.HostParts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,6 +29,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The JSON messages between hosts, which must stay compatible as {@code HostCalls} describes. After
@@ -35,8 +38,8 @@ import org.junit.jupiter.api.Test;
  * baseline includes it.
  */
 class HostCallsGoldenTest {
-  private static final Path BASELINE =
-      Path.of("../packaging/compatibility/9bddcff8/host-calls.txt");
+  /** The manifest of a jar supplies this field, so a run on a directory of classes lacks it. */
+  private static final String VERSION = "status reply body.process.version: string";
 
   /** The source of the next baseline. */
   private static final Path OBSERVED = Path.of("target/host-calls.txt");
@@ -64,7 +67,19 @@ class HostCallsGoldenTest {
 
     assertThat(shapes.kinds()).containsAll(parts("n1").calls().kinds());
     Files.writeString(OBSERVED, shapes.toString());
-    assertThat(qualified(OBSERVED)).containsAll(qualified(BASELINE));
+    Set<String> observed = qualified(OBSERVED);
+    observed.add(VERSION);
+    for (String release : releases()) {
+      assertThat(observed).as(release).containsAll(recordedBy(release));
+    }
+  }
+
+  static List<String> releases() {
+    return Baselines.since("9bddcff8");
+  }
+
+  private static Set<String> recordedBy(String release) throws IOException {
+    return qualified(Baselines.file(release, "host-calls.txt"));
   }
 
   /** Returns each section, and each field preceded by its section. */
@@ -78,10 +93,11 @@ class HostCallsGoldenTest {
     return lines;
   }
 
-  /** A host of the baseline's release sends none of the fields that were added since. */
-  @Test
-  void everyCallWorksWithOnlyTheRecordedFields() throws IOException {
-    Set<String> recorded = qualified(BASELINE);
+  /** A host of an earlier release sends none of the fields that were added since. */
+  @ParameterizedTest
+  @MethodSource("releases")
+  void everyCallWorksWithOnlyTheRecordedFields(String release) throws IOException {
+    Set<String> recorded = recordedBy(release);
     CallShapes shapes = new CallShapes();
     hosts
         .traffic()
