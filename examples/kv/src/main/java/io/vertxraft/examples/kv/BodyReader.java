@@ -119,8 +119,7 @@ final class BodyReader {
 
     private void broken(Throwable cause) {
       release();
-      promise.tryFail(
-          Problem.rejected(400, "the request body is incomplete: " + cause.getMessage()));
+      promise.tryFail(Problem.ofUpload(cause));
     }
   }
 

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -354,6 +355,30 @@ class KvHttpErrorsTest extends HttpStory {
 
     assertThat(untilStatus(200, () -> http.call("PUT", "/kv/b", value)).status()).isEqualTo(200);
     assertThat(http.get("/kv/a").status()).isEqualTo(404);
+  }
+
+  @Test
+  @Tag("long")
+  void an_upload_that_is_ended_for_being_slow_may_be_retried() throws IOException {
+    List<Socket> slow = new ArrayList<>();
+    try {
+      for (int i = 0; i < CONNECTIONS_MAX; i++) {
+        slow.add(http.open());
+        send(
+            slow.get(i),
+            "PUT /kv/a HTTP/1.1\r\nHost: localhost\r\nContent-Length: 9\r\n"
+                + "Expect: 100-continue\r\n\r\n");
+        assertThat(Http.readAnswer(slow.get(i))).startsWith("HTTP/1.1 100");
+      }
+      // Each rejection prolongs the overload, until slow uploads have been ended.
+      untilStatus(200, () -> http.put("/kv/b", "x"));
+
+      assertThat(Http.readAnswer(slow.get(0)))
+          .startsWith("HTTP/1.1 503")
+          .containsIgnoringCase("retry-after: 1");
+    } finally {
+      closeAll(slow);
+    }
   }
 
   @Test

@@ -159,9 +159,18 @@ final class ClientConnection extends Caller {
       // Tells the routes why, for their audit entries.
       String text = "the member closed the connection: " + reason;
       connection.exceptionHandler(logged -> {});
-      channel.pipeline().fireExceptionCaught(new Http2Exception(Http2Error.CANCEL, text));
+      channel.pipeline().fireExceptionCaught(new Aborted(text));
     }
     super.abort(reason);
+  }
+
+  /** The failure of the requests whose connection this member has closed. */
+  static final class Aborted extends Http2Exception {
+    private static final long serialVersionUID = 1L;
+
+    private Aborted(String message) {
+      super(Http2Error.CANCEL, message);
+    }
   }
 
   private final class Unsent extends Writes {

@@ -30,6 +30,13 @@ public final class Problem extends VertxException {
     return new Problem(status, message, REJECTED, null);
   }
 
+  /** Maps the failure of a request's body. A client may retry an upload that this member ended. */
+  public static Problem ofUpload(Throwable failure) {
+    return failure instanceof ClientConnection.Aborted
+        ? rejected(503, failure.getMessage() + "; retry with backoff")
+        : rejected(400, "the request body is incomplete: " + failure.getMessage());
+  }
+
   /** Maps a failed {@code apply} to a response. */
   public static Problem of(Throwable failure) {
     if (failure instanceof Problem problem) {
