@@ -23,7 +23,9 @@ record JobUser(String name, long periodMs, boolean atMostOnce) implements Schedu
       self.repeat(12_000, offer::redeploy);
       self.repeat(
           40_000,
-          () -> self.client.submit(new Op.RequestRun(Run.CLUSTER, job.name, self.run.now())));
+          () ->
+              self.client.submit(
+                  new Op.RequestRun(Run.CLUSTER, job.name, self.scheduler.wallMillis())));
       self.repeat(40_000, () -> self.client.submit(new Op.EndRun(Run.CLUSTER, job.name, 0)));
     }
   }

@@ -27,7 +27,7 @@ final class SimClient {
   final ClientLink link;
   final CoordinationClient client;
   private final SimMachine machine;
-  private final SimScheduler scheduler;
+  final SimScheduler scheduler;
   private final List<WatchUser> watches = new ArrayList<>();
   private long impairedUntilNanos = -1;
   private long pausedUntilNanos = Long.MIN_VALUE;
