@@ -1,36 +1,47 @@
 package io.vertxraft;
 
 import static io.vertxraft.impl.text.Text.format;
+import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.shareddata.Shareable;
 import io.vertxraft.impl.context.CloseHook;
 import io.vertxraft.impl.context.Contexts;
 import io.vertxraft.impl.context.ExitHook;
+import io.vertxraft.impl.context.OpenStreams;
+import io.vertxraft.impl.context.StopLimits;
 import io.vertxraft.impl.context.StopSequence;
 import io.vertxraft.impl.context.StopSequence.Phase;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Stops a process without losing a call, on SIGTERM, SIGINT or {@code System.exit}. If a launcher
- * closes Vert.x, the sequence covers what belongs to verticles.
+ * Stops a process without losing a call, on SIGTERM, SIGINT or {@code System.exit}, or from a
+ * framework's lifecycle. If a launcher closes Vert.x, the sequence covers what belongs to
+ * verticles.
  *
  * <pre>{@code
  * GracefulStop.install(vertx, httpServer);
  * }</pre>
  *
  * <ol>
- *   <li>Members report that they are not ready, and keep serving for the {@linkplain #setDelayMs
- *       delay}.
- *   <li>The given HTTP servers finish their requests.
- *   <li>Jobs, singletons and lock holders stop.
+ *   <li>The node withdraws. It reports that it is not ready, removes its event bus registrations
+ *       and ephemeral entries, passes on its leaderships and singletons, and starts no more jobs.
+ *       It keeps serving for the {@linkplain #setDelayMs delay}.
+ *   <li>The given HTTP servers and the event bus finish their requests, and {@linkplain
+ *       #addStream(HttpServerRequest) streams} end.
+ *   <li>Job runs and lock actions finish. The node keeps their claims and locks until then.
  *   <li>The application's verticles are undeployed. Those that contain a member stop after it.
- *   <li>Clients finish their calls and end their sessions.
- *   <li>Members transfer their leadership, and Vert.x closes.
+ *   <li>Clients finish their calls, members stop, sessions end, and Vert.x closes.
  * </ol>
  *
  * <p>A step that fails or is late is logged, and the next one runs. {@code System.exit} blocks its
@@ -42,51 +53,63 @@ public final class GracefulStop {
   public static final long DEFAULT_DELAY_MS = 1_000;
 
   /** Default of {@link #setTimeoutMs}: {@value}. Container platforms kill a process after 30 s. */
-  public static final long DEFAULT_TIMEOUT_MS = 25_000;
+  public static final long DEFAULT_TIMEOUT_MS = StopLimits.DEFAULT_TIMEOUT_MS;
 
   /** What runs on a blocked event loop never stops, so waiting longer gains nothing. */
   private static final long BLOCKED_TIMEOUT_MS = 5_000;
 
   private static final long MS_MAX = 86_400_000;
 
-  private record Installed(GracefulStop stop) implements Shareable {}
+  private record Shared(GracefulStop stop) implements Shareable {}
 
+  private final Vertx vertx;
   private final StopSequence sequence;
+  private final AtomicBoolean hasHook = new AtomicBoolean();
   private volatile long delayMs = DEFAULT_DELAY_MS;
   private volatile long timeoutMs = DEFAULT_TIMEOUT_MS;
 
   private GracefulStop(Vertx vertx) {
-    sequence = StopSequence.of(vertx);
-    sequence.add(Phase.VERTICLES, () -> sequence.undeployOthers(vertx));
-    Promise<Void> mayClose = Promise.promise();
-    sequence.add(
-        Phase.VERTX,
-        () -> {
-          mayClose.complete();
-          return vertx.close();
-        });
-    // Vert.x undeploys its verticles only after its hooks.
-    CloseHook.add(Contexts.newEventLoop(vertx), this::stop, mayClose.future());
-    ExitHook.add(vertx, this::stop);
+    this.vertx = vertx;
+    sequence = StopSequence.closing(vertx);
+    sequence.setLimits(this::limits);
+  }
+
+  private StopLimits limits() {
+    long limitMs = ExitHook.blocksEventLoop() ? Math.min(timeoutMs, BLOCKED_TIMEOUT_MS) : timeoutMs;
+    return new StopLimits(delayMs, limitMs, true);
   }
 
   /**
-   * Registers the shutdown hook of a Vert.x instance. Further calls, such as from the verticles
-   * that create servers, return the same object.
+   * Like {@link #of}, and registers a shutdown hook that runs the sequence.
    *
    * @param servers the servers whose requests are finished first; they need not listen yet
    */
   public static GracefulStop install(Vertx vertx, HttpServer... servers) {
+    GracefulStop stop = of(vertx, servers);
+    if (stop.hasHook.compareAndSet(false, true)) {
+      ExitHook.add(vertx, stop::stop);
+    }
+    return stop;
+  }
+
+  /**
+   * Returns the sequence of a Vert.x instance without registering a shutdown hook, for a framework
+   * that calls {@link #withdraw} and {@link #stop} itself. Further calls, such as from the
+   * verticles that create servers, return the same object.
+   *
+   * @param servers the servers whose requests are finished first; they need not listen yet
+   */
+  public static GracefulStop of(Vertx vertx, HttpServer... servers) {
     GracefulStop stop =
         vertx
             .sharedData()
-            .<String, Installed>getLocalMap("__vertx-raft.hook")
-            .computeIfAbsent("stop", first -> new Installed(new GracefulStop(vertx)))
+            .<String, Shared>getLocalMap("__vertx-raft.hook")
+            .computeIfAbsent("stop", first -> new Shared(new GracefulStop(vertx)))
             .stop();
     for (HttpServer server : List.of(servers)) {
       stop.sequence.add(
           Phase.REQUESTS,
-          () -> server.shutdown(Phase.REQUESTS.deadlineMs(stop.timeoutMs), MILLISECONDS),
+          limitMs -> server.shutdown(limitMs, MILLISECONDS),
           CloseHook.endOfCaller(vertx));
     }
     return stop;
@@ -104,7 +127,8 @@ public final class GracefulStop {
   }
 
   /**
-   * Sets the time limit for all steps after the delay. Requests get 40% of it.
+   * Sets the time limit for all steps after the delay. Requests get 40% of it. Job runs, singletons
+   * and lock actions get all but the last 16%, or the last 4 s if that is less.
    *
    * @throws IllegalArgumentException if it is less than a second or more than a day
    */
@@ -121,21 +145,99 @@ public final class GracefulStop {
     return ms;
   }
 
+  /**
+   * Adds a step to the withdrawal, such as leaving a service registry. A step runs on the context
+   * that has added it, and is removed with its verticle. If it is added outside Vert.x, it runs on
+   * a thread of its own and may block.
+   */
+  public GracefulStop onWithdraw(Callable<Future<?>> step) {
+    return add(Phase.WITHDRAW, step);
+  }
+
+  /**
+   * Adds a step that finishes accepted work beside the HTTP servers, such as that of another server
+   * or a queue's consumer. It runs like those of {@link #onWithdraw}.
+   */
+  public GracefulStop onDrain(Callable<Future<?>> step) {
+    return add(Phase.REQUESTS, step);
+  }
+
+  /**
+   * Adds a step after all requests, jobs and lock actions, such as closing a connection pool. It
+   * can still write, but gets no lock. It runs like those of {@link #onWithdraw}.
+   */
+  public GracefulStop onDrained(Callable<Future<?>> step) {
+    return add(Phase.DRAINED, step);
+  }
+
+  private GracefulStop add(Phase phase, Callable<Future<?>> step) {
+    requireNonNull(step, "step");
+    Context caller = Contexts.longLived(vertx);
+    Executor thread =
+        Context.isOnVertxThread() || caller.deploymentID() != null
+            ? task -> caller.runOnContext(now -> task.run())
+            : task -> new Thread(task, "vertx-raft-stop-step").start();
+    sequence.add(
+        phase,
+        limitMs -> {
+          Promise<Object> done = Promise.promise();
+          thread.execute(() -> call(step).onComplete(done::complete, done::fail));
+          return done.future();
+        },
+        CloseHook.endOfCaller(vertx));
+    return this;
+  }
+
+  private static Future<?> call(Callable<Future<?>> step) {
+    try {
+      return requireNonNull(step.call(), "the step returned null instead of a future");
+    } catch (Throwable t) {
+      return Future.failedFuture(t);
+    }
+  }
+
+  /**
+   * Declares a response as endless, such as server-sent events or a gRPC subscription. The stop
+   * ends it after the delay instead of waiting for it, so that its client reconnects; a gRPC call
+   * ends with {@code UNAVAILABLE}. Call this in the request's handler, and stop writing in the end
+   * handler of the response.
+   */
+  public GracefulStop addStream(HttpServerRequest request) {
+    sequence.streams().add(vertx, request);
+    return this;
+  }
+
+  /**
+   * Closes a WebSocket with the status 1012, service restart, 2 s after its server has begun to
+   * shut down, which leaves time for pending answers. This sets its {@code shutdownHandler}; set
+   * your own instead if you know when the last answer is sent.
+   */
+  public GracefulStop addStream(ServerWebSocket socket) {
+    OpenStreams.add(socket);
+    return this;
+  }
+
   /** Returns whether the stop has begun, for the application's own readiness check. */
   public boolean isStopping() {
     return sequence.isStarted();
   }
 
   /**
-   * Runs the sequence now, without ending the JVM. Idempotent.
+   * Runs only the withdrawal and the delay. A framework calls this before it finishes its own
+   * requests, and {@link #stop} afterwards. Idempotent.
+   *
+   * @return succeeds after the delay; bound to no context
+   */
+  public Future<Void> withdraw() {
+    return sequence.withdraw();
+  }
+
+  /**
+   * Runs the sequence now, or its rest after {@link #withdraw}, without ending the JVM. Idempotent.
    *
    * @return succeeds when Vert.x is closed or the time is up; bound to no context
    */
   public Future<Void> stop() {
-    return sequence.run(
-        delayMs,
-        !isStopping() && ExitHook.blocksEventLoop()
-            ? Math.min(timeoutMs, BLOCKED_TIMEOUT_MS)
-            : timeoutMs);
+    return sequence.run();
   }
 }

@@ -157,9 +157,10 @@ public interface Coordination {
 
   /**
    * Stops this node's singletons, leaders, jobs and watches, frees its locks, and stops its voter.
-   * Work in progress, including a lock that is held, first gets the stop timeout. Succeeds even
-   * without a quorum, after {@link CoordinationOptions#getLeaveTimeoutMs()}. Idempotent. Does
-   * nothing on the instance of a cluster manager, which closes with its Vert.x.
+   * Runs, terms and lock actions first finish as in a {@link io.vertxraft.GracefulStop}, and any
+   * other lock that is held gets the stop timeout. Succeeds even without a quorum, after {@link
+   * CoordinationOptions#getLeaveTimeoutMs()}. Idempotent. Does nothing on the instance of a cluster
+   * manager, which closes with its Vert.x.
    */
   Future<Void> close();
 }

@@ -467,8 +467,8 @@ public class CoordinationOptions {
   }
 
   /**
-   * Returns the time that a singleton or leader has to stop before its successor may start: at most
-   * half the session timeout; 0 means 30 percent.
+   * Returns the time that work has to stop before its successor may start, if its node is cut off
+   * or its verticle is undeployed: at most half the session timeout; 0 means 30 percent.
    */
   public long getStopTimeoutMs() {
     return stopTimeoutMs;

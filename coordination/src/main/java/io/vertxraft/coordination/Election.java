@@ -28,7 +28,8 @@ public interface Election {
 
   /**
    * Sets the handler for the end of a term, for work that stops asynchronously. It replaces that of
-   * {@code onRevoked}. The successor waits for its future, but at most for the stop timeout.
+   * {@code onRevoked}. The successor waits for its future, as long as a {@link
+   * io.vertxraft.GracefulStop} would; if this node is cut off, only for the stop timeout.
    */
   @Fluent
   Election onRevokedAsync(Function<LeaderTerm, Future<Void>> handler);

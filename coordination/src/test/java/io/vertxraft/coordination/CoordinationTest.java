@@ -16,6 +16,7 @@ import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Codec;
+import io.vertxraft.GracefulStop;
 import io.vertxraft.coordination.CoordinationException.Reason;
 import io.vertxraft.coordination.impl.api.CoordinationImpl;
 import io.vertxraft.coordination.impl.host.CoordinationHost;
@@ -32,6 +33,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The public API on a real Vert.x, in development mode. */
 class CoordinationTest {
@@ -390,6 +393,72 @@ class CoordinationTest {
     result(a.lock("l", 60_000));
   }
 
+  private Coordination nodeWithStopTimeout(Vertx owner, long stopTimeoutMs) {
+    CoordinationOptions options =
+        new CoordinationOptions()
+            .setClusterName(cluster)
+            .setSessionTimeoutMs(600_000)
+            .setStopTimeoutMs(stopTimeoutMs);
+    return CoordinationImpl.owning(owner, CoordinationHost.development(options, false));
+  }
+
+  @Test
+  void anIdleLockDoesNotDelayClosingVertxButBlockingCodeUnderItDoes() {
+    Vertx other = Vertx.vertx();
+    Coordination leaving = nodeWithStopTimeout(other, 300_000);
+    result(leaving.lock("idle", 60_000));
+    Promise<Void> working = Promise.promise();
+    leaving
+        .lock("l", 60_000)
+        .compose(
+            lock ->
+                other.executeBlocking(
+                    () -> {
+                      working.complete();
+                      result(vertx.timer(200));
+                      return events.add("valid: " + lock.isValid());
+                    }));
+    result(working.future());
+
+    result(other.close());
+
+    assertThat(events).containsExactly("valid: true");
+    result(a.lock("l", 0));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"GracefulStop", "Vert.x", "Coordination", "job"})
+  void everyWayToCloseKeepsARunThatOutlastsTheStopTimeout(String closed) {
+    Vertx other = Vertx.vertx();
+    Coordination leaving = nodeWithStopTimeout(other, 20);
+    ScheduledJob job = leaving.job("report").cron("0 0 29 2 *", "UTC");
+    Promise<JobRun> started = Promise.promise();
+    Promise<Void> work = Promise.promise();
+    result(
+        job.run(
+            run -> {
+              started.complete(run);
+              return work.future();
+            }));
+    result(job.runNow());
+    JobRun run = result(started.future());
+
+    Future<Void> stopped =
+        switch (closed) {
+          case "GracefulStop" -> GracefulStop.of(other).setDelayMs(0).stop();
+          case "Vert.x" -> other.close();
+          case "Coordination" -> leaving.close();
+          default -> job.cancel();
+        };
+    result(vertx.timer(200));
+
+    assertThat(run.isValid()).isTrue();
+    work.complete();
+    result(stopped);
+    result(other.close());
+    until(() -> result(b.job("report").lastRuns()).get(0).outcome() == JobOutcome.SUCCEEDED);
+  }
+
   @Test
   void anElectionPassesOnWhenTheLeaderResigns() {
     Election first =
@@ -428,6 +497,7 @@ class CoordinationTest {
   @Test
   void aRunThatClosingVertxBreaksIsRepeatedAndRecorded() {
     Vertx other = Vertx.vertx();
+    GracefulStop.of(other).setDelayMs(0).setTimeoutMs(1_000);
     ScheduledJob job = node(other, "c").job("report").cron("0 0 29 2 *", "UTC");
     result(
         job.run(

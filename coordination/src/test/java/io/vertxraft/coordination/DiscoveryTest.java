@@ -12,6 +12,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.ext.healthchecks.HealthChecks;
 import io.vertxraft.Codec;
+import io.vertxraft.GracefulStop;
 import io.vertxraft.coordination.CoordinationException.Reason;
 import io.vertxraft.coordination.impl.api.CoordinationImpl;
 import io.vertxraft.coordination.impl.host.CoordinationHost;
@@ -69,6 +70,22 @@ class DiscoveryTest {
     result(a.close());
     sees("host:1", null);
     assertThat(result(map(b).keys())).containsExactly("b");
+  }
+
+  @Test
+  void theWithdrawalEndsReadinessAndEphemeralEntriesButNotCallsOrWatches() {
+    HealthChecks checks =
+        HealthChecks.create(vertx).register("node", 60_000, CoordinationMonitoring.readiness(a));
+    result(map(a).put("a", "host:1", new PutOptions().setEphemeral(true)));
+    map(a).watch().handler(entry -> seen.add(entry.value()));
+    sees("host:1");
+
+    result(GracefulStop.of(vertx).setDelayMs(0).withdraw());
+
+    assertThat(result(checks.checkStatus()).getUp()).isFalse();
+    sees("host:1", null);
+    result(a.withLock("l", 60_000, lock -> map(a).put("b", "host:2")));
+    sees("host:1", null, "host:2");
   }
 
   @Test

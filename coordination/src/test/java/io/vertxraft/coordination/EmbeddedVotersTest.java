@@ -8,12 +8,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.ext.healthchecks.Status;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Codec;
 import io.vertxraft.Member;
 import io.vertxraft.MembershipChange;
+import io.vertxraft.NodeState;
 import io.vertxraft.RaftNode;
 import io.vertxraft.coordination.CoordinationException.Reason;
 import io.vertxraft.coordination.impl.codec.Protocol;
+import io.vertxraft.coordination.monitoring.CoordinationMonitoring;
 import io.vertxraft.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -95,8 +99,34 @@ class EmbeddedVotersTest {
 
     assertThat(result(removed.counter("c").incrementAndGet())).isEqualTo(1);
     assertThat(lock.isValid()).isTrue();
+    until(() -> result(result(removed.voter()).status()).getState() == NodeState.REMOVED);
+    assertThat(readiness(removed).isOk()).isTrue();
     result(removed.close());
     assertThat(result(voter(group, "n3").counter("c").incrementAndGet())).isEqualTo(2);
+  }
+
+  private static Status readiness(Coordination node) {
+    return result(Future.future(CoordinationMonitoring.readiness(node)));
+  }
+
+  @Test
+  void aConnectedNodeIsNotReadyUntilItsVoterCounts() {
+    CoordinationOptions group = group(1);
+    Coordination first = voter(group, "n1");
+    CoordinationOptions joining = new CoordinationOptions(group);
+    int port = FreePorts.next();
+    joining.getRaft().setAddress("127.0.0.1:" + port).setBootstrap(Bootstrap.NEVER);
+    Coordination second = voter(joining, "n2");
+    result(second.whenReady());
+
+    assertThat(readiness(second).isOk()).isFalse();
+    assertThat(readiness(second).getData().encode()).contains("CONNECTED", "not a member");
+
+    MembershipChange add = new MembershipChange().add(new Member("n2", "127.0.0.1", port));
+    result(result(first.voter()).changeMembership(add));
+    until(() -> readiness(second).isOk());
+    result(result(first.voter()).changeMembership(new MembershipChange().remove("n2")));
+    result(second.close());
   }
 
   @Test

@@ -26,6 +26,8 @@ import io.vertxraft.consensus.Probe;
 import io.vertxraft.impl.context.CloseHook;
 import io.vertxraft.impl.context.Contexts;
 import io.vertxraft.impl.context.StopSequence;
+import io.vertxraft.impl.context.StopSequence.Phase;
+import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.runtime.apply.ChangeFeed;
 import io.vertxraft.runtime.apply.RemoteFeeds;
 import io.vertxraft.runtime.command.CommandStreamImpl;
@@ -133,7 +135,15 @@ public final class RaftNodes {
             new VertxScheduler(vertx, context),
             Probe.NONE);
     CloseHook.add(owner(vertx, context), node::close, node.closed());
-    StopSequence.keep(owner(vertx, context), node.closed());
+    StopSequence stop = StopSequence.of(vertx);
+    stop.keep(owner(vertx, context), node.closed());
+    stop.add(Phase.WITHDRAW, limitMs -> withdraw(node), node.closed());
     return node;
+  }
+
+  /** The member stays eligible, because its group may need it until it closes. */
+  private static Future<?> withdraw(RaftNode node) {
+    node.advertise(Observation.STOPPING, "true");
+    return node.transferLeadership().otherwiseEmpty();
   }
 }

@@ -9,6 +9,7 @@ import io.vertxraft.GroupState;
 import io.vertxraft.HostStatus;
 import io.vertxraft.NodeState;
 import io.vertxraft.RaftAlarm;
+import io.vertxraft.impl.quorum.Observation;
 import java.util.Map;
 
 /** Judges the liveness and readiness of a host. */
@@ -33,6 +34,9 @@ final class HostHealth {
   }
 
   private static String notYet(HostStatus status) {
+    if (status.attributes().containsKey(Observation.STOPPING)) {
+      return RaftHealth.STOPPING;
+    }
     if (status.state() != NodeState.RUNNING) {
       return "is starting";
     }

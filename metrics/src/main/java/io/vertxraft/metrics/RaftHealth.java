@@ -35,6 +35,8 @@ import java.util.stream.Collectors;
  * blocked does not respond, so the check reports it as down after the procedure's timeout.
  */
 public final class RaftHealth {
+  static final String STOPPING = "is shutting down: use another member";
+
   private RaftHealth() {}
 
   /**
@@ -47,9 +49,9 @@ public final class RaftHealth {
 
   /**
    * Returns a procedure that is up while the member can serve reads and writes: it is running, is
-   * not isolated, has replayed its log and knows a leader. A leader must also have applied the
-   * first entry of its term. A member that has lost data is down until it counts for the quorum
-   * again, so that a rolling restart does not proceed to the next one.
+   * not stopping or isolated, has replayed its log and knows a leader. A leader must also have
+   * applied the first entry of its term. A member that has lost data is down until it counts for
+   * the quorum again, so that a rolling restart does not proceed to the next one.
    */
   public static Handler<Promise<Status>> readiness(RaftNode node) {
     return promise -> report(node.status().map(RaftHealth::ready), promise);
@@ -64,9 +66,9 @@ public final class RaftHealth {
   }
 
   /**
-   * Returns a procedure that is up while the host is running, unless most of its running replicas,
-   * and at least two, have no leader, as after a restart or in a partition. One failed or
-   * leaderless group never makes it down; the field {@code replicas} counts them.
+   * Returns a procedure that is up while the host is running and not stopping, unless most of its
+   * running replicas, and at least two, have no leader, as after a restart or in a partition. One
+   * failed or leaderless group never makes it down; the field {@code replicas} counts them.
    */
   public static Handler<Promise<Status>> readiness(RaftHost host) {
     return promise -> report(host.status().map(HostHealth::ready), promise);
@@ -129,6 +131,9 @@ public final class RaftHealth {
 
   /** Returns why the member is not ready, or null. */
   private static String notYet(RaftStatus status) {
+    if (status.getAttributes().containsKey(Observation.STOPPING)) {
+      return STOPPING;
+    }
     if (status.getState() == NodeState.STARTING) {
       return "is starting";
     }

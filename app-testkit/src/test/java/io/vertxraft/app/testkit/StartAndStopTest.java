@@ -13,6 +13,7 @@ import io.vertxraft.GracefulStop;
 import io.vertxraft.GroupOptions;
 import io.vertxraft.NodeInfo;
 import io.vertxraft.RaftException;
+import io.vertxraft.RaftHost;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.app.AppGroups;
 import io.vertxraft.app.RaftApp;
@@ -131,6 +132,46 @@ class StartAndStopTest {
     assertThat(inFlight.await()).isEqualTo(1);
     Await.until("the successor's term on the former leader", () -> lastTerm.get() > term);
     assertThat(apps.values().iterator().next().read(new Seats()).await()).isEmpty();
+  }
+
+  @Test
+  void aWithdrawnLeaderIsNotReadyAndStillServesAsAFollower() throws Exception {
+    shared.put("console", 0);
+    startAll();
+    String id = Await.value("a leader", () -> apps.get("n1").node().status().await().getLeaderId());
+    RaftApp<Shop> app = apps.get(id);
+    String health = app.consoleUrl().replace("raft/", "health");
+    Await.until("readiness", () -> get(health).contains("UP"));
+    long term = app.node().status().await().getTerm();
+
+    GracefulStop.of(instances.get(id)).setDelayMs(0).withdraw().await();
+
+    assertThat(get(health)).contains("DOWN", id + " is shutting down");
+    Await.until("a successor", () -> app.node().status().await().getTerm() > term);
+    assertThat(app.apply(new Add("a", 1)).await()).isEqualTo(1);
+  }
+
+  @Test
+  void aWithdrawnHostIsNotReadyAndPassesOnItsLeaderships() throws Exception {
+    shared.put("console", 0);
+    List<Future<AppGroups>> starts =
+        IDS.stream().map(id -> AppGroups.start(newVertx(id), Shop.MODEL, config(id))).toList();
+    List<AppGroups> nodes = Future.all(starts).await().list();
+    RaftHost first = nodes.get(0).host();
+    Await.until("all nodes", () -> first.status().await().nodes().stream().allMatch(NodeInfo::up));
+    first.createGroup("t1", new GroupOptions().setReplicaCount(3)).await();
+    for (AppGroups node : nodes) {
+      node.group("t1").read(new Total("a")).await();
+    }
+    String id = Await.value("a leader", () -> first.replica("t1").status().await().getLeaderId());
+    AppGroups leader = nodes.get(IDS.indexOf(id));
+
+    GracefulStop.of(instances.get(id)).setDelayMs(0).withdraw().await();
+
+    assertThat(get(leader.consoleUrl().replace("raft/", "health"))).contains("is shutting down");
+    Await.until(
+        "a successor", () -> !id.equals(first.replica("t1").status().await().getLeaderId()));
+    assertThat(leader.group("t1").apply(new Add("a", 1)).await()).isEqualTo(1);
   }
 
   @ParameterizedTest

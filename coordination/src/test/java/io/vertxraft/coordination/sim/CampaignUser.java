@@ -11,10 +11,14 @@ final class CampaignUser implements Campaign.Candidate {
   static final String NAME = "main";
   static final List<LockKind> KINDS = List.of(LockKind.ELECTION, LockKind.SINGLETON);
 
+  private static final long STEP_MS = 50;
+  private static final long LINGER_STEPS_MAX = 3 * Run.STOP_TIMEOUT_MS / STEP_MS;
+
   private final SimClient self;
   private final LockKind kind;
   private final String resource;
   private Campaign campaign;
+  private Grant term;
 
   private CampaignUser(SimClient self, LockKind kind) {
     this.self = self;
@@ -26,8 +30,14 @@ final class CampaignUser implements Campaign.Candidate {
     for (LockKind kind : KINDS) {
       CampaignUser user = new CampaignUser(self, kind);
       user.compete();
-      self.repeat(8_000, () -> user.campaign.close().onSuccess(closed -> user.compete()));
+      self.repeat(8_000, () -> user.resign());
     }
+  }
+
+  private Future<Void> resign() {
+    return self.stopsInOrder
+        ? Future.succeededFuture()
+        : campaign.close().onSuccess(closed -> compete());
   }
 
   private void compete() {
@@ -41,13 +51,22 @@ final class CampaignUser implements Campaign.Candidate {
     if (self.run.loaded && self.random.chance(0.05)) {
       return Future.failedFuture("injected failure");
     }
+    term = grant;
     self.oracles.locks.started(self, resource, grant);
     return self.delay(self.random.exponential(30));
   }
 
   @Override
   public Future<Void> stop() {
-    return self.delay(self.random.below(Run.STOP_TIMEOUT_MS - 5))
+    return linger(self.stopsInOrder ? self.random.below(LINGER_STEPS_MAX) : 0)
+        .compose(over -> self.delay(self.random.below(Run.STOP_TIMEOUT_MS - 5 - STEP_MS)))
         .onSuccess(over -> self.oracles.locks.stopped(self, resource));
+  }
+
+  /** Outlasts the stop timeout, which a stop in order allows while the node is connected. */
+  private Future<Void> linger(long steps) {
+    return steps == 0 || term.hasEnded() || !self.client.hasTimeToStop()
+        ? Future.succeededFuture()
+        : self.delay(STEP_MS).compose(over -> linger(steps - 1));
   }
 }

@@ -69,7 +69,17 @@ enum InjectedBug {
       edit("coordination.impl.state.Revisions", "IndexGap.counterFloor(op.wallMs())", "0")),
 
   SESSION_CLOSES_UNDER_A_LOCK(
-      Rule.STOP, 20, edit("coordination.impl.client.Locks", "holders.put(work, grant);", "")),
+      Rule.STOP,
+      20,
+      edit(
+          "coordination.impl.client.Locks",
+          "holders.put(work, new Held(holder, client.isWithdrawn()));",
+          "")),
+
+  STOP_IN_ORDER_HAS_THE_STOP_TIMEOUT(
+      Rule.EXCLUSION,
+      1,
+      edit("coordination.impl.client.Campaign", "finishing == null || !isConnected()", "true")),
 
   INTERRUPTED_RUN_COUNTS_AS_FAILED(
       Rule.STOP,

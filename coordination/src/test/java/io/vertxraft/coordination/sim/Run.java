@@ -18,6 +18,7 @@ final class Run {
   static final long ELECTION_TIMEOUT_MS = 300;
   static final long SESSION_TIMEOUT_MS = 3_000;
   static final long STOP_TIMEOUT_MS = 900;
+  static final long WORK_LIMIT_MS = 8 * STOP_TIMEOUT_MS;
   static final int CLIENTS = 4;
 
   /**

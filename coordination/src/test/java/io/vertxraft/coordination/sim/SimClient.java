@@ -36,6 +36,8 @@ final class SimClient {
   /** Whether the client has been told to close. */
   boolean closing;
 
+  boolean stopsInOrder;
+
   /** The number of loops whose current round has not completed. */
   private int busy;
 
@@ -194,11 +196,23 @@ final class SimClient {
   void leave() {
     leaving = true;
     oracles.stops.leaves(this);
+    boolean inOrder = number % 3 != 0;
     scheduler.execute(
         () -> {
           closing = true;
-          client.close().onComplete(done -> run.reached(Mark.CLIENT_LEFT));
+          (inOrder ? stopInOrder() : client.close())
+              .onComplete(done -> run.reached(Mark.CLIENT_LEFT));
         });
+  }
+
+  private Future<Void> stopInOrder() {
+    stopsInOrder = true;
+    return client
+        .withdraw()
+        .compose(withdrawn -> delay(random.below(500)))
+        .compose(delayed -> client.finishWork(Run.WORK_LIMIT_MS))
+        .compose(finished -> client.drainLocks(Run.WORK_LIMIT_MS))
+        .compose(drained -> client.close());
   }
 
   boolean isDead() {

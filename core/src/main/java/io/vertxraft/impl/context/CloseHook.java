@@ -7,6 +7,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.CloseFuture;
 import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.internal.VertxInternal;
 
 /**
  * Closes an object when its verticle is undeployed or fails to start, or when Vert.x is closed:
@@ -35,7 +36,15 @@ public final class CloseHook implements Closeable {
    *     Vert.x may run the hook on the context of a worker that is being undeployed
    */
   public static void add(Context context, Runnable close, Future<?> closed) {
-    CloseFuture owner = ((ContextInternal) context).closeFuture();
+    add(((ContextInternal) context).closeFuture(), close, closed);
+  }
+
+  /** As {@link #add}, with Vert.x itself, whichever verticle calls it. */
+  static void addToVertx(Vertx vertx, Runnable close, Future<?> closed) {
+    add(((VertxInternal) vertx).closeFuture(), close, closed);
+  }
+
+  private static void add(CloseFuture owner, Runnable close, Future<?> closed) {
     CloseHook hook = new CloseHook(close, closed);
     if (owner.add(hook)) {
       closed.onComplete(done -> owner.remove(hook));
@@ -51,7 +60,7 @@ public final class CloseHook implements Closeable {
       StopSequence.of(owner.owner())
           .add(
               StopSequence.Phase.CLIENTS,
-              () -> {
+              limitMs -> {
                 close.run();
                 return closed;
               },

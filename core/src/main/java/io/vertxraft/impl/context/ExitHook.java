@@ -29,14 +29,25 @@ public final class ExitHook {
     }
   }
 
+  /** The JVM accepts no change of its hooks once it runs them. */
+  private static boolean isExiting() {
+    try {
+      Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
+      return false;
+    } catch (IllegalStateException exiting) {
+      return true;
+    }
+  }
+
   /** Returns whether an event loop has called {@code System.exit}, which never returns. */
   public static boolean blocksEventLoop() {
-    return Thread.getAllStackTraces().entrySet().stream()
-        .filter(each -> each.getKey().getName().startsWith("vert.x-eventloop"))
-        .flatMap(each -> Arrays.stream(each.getValue()))
-        .anyMatch(
-            frame ->
-                frame.getClassName().equals("java.lang.Runtime")
-                    && frame.getMethodName().equals("exit"));
+    return isExiting()
+        && Thread.getAllStackTraces().entrySet().stream()
+            .filter(each -> each.getKey().getName().startsWith("vert.x-eventloop"))
+            .flatMap(each -> Arrays.stream(each.getValue()))
+            .anyMatch(
+                frame ->
+                    frame.getClassName().equals("java.lang.Runtime")
+                        && frame.getMethodName().equals("exit"));
   }
 }

@@ -2,16 +2,15 @@ package io.vertxraft.impl.context;
 
 import static io.vertxraft.impl.text.Text.format;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.VertxInternal;
-import io.vertx.core.internal.deployment.DeploymentContext;
 import io.vertx.core.shareddata.Shareable;
 import io.vertxraft.logging.Logs;
-import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -19,11 +18,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
- * The steps that stop everything on one Vert.x instance, in order. It needs no thread of Vert.x to
- * go on, because one may be blocked. Thread-safe.
+ * The steps that stop everything on one Vert.x instance, in order. A signal, a framework, a server
+ * and {@code vertx.close()} all run this sequence. It needs no thread of Vert.x to go on, because
+ * one may be blocked. Thread-safe.
  */
 public final class StopSequence implements Shareable {
   private static final System.Logger LOG = Logs.of(StopSequence.class);
@@ -32,48 +34,77 @@ public final class StopSequence implements Shareable {
    * The steps of a phase run together. A late phase is left behind, so that later ones still run.
    */
   public enum Phase {
-    ANNOUNCE("reporting not ready", 10),
-    /** Begins after the delay for load balancers. */
-    REQUESTS("finishing requests", 40),
-    WORK("stopping jobs, singletons and lock holders", 60),
-    VERTICLES("undeploying verticles", 70),
-    CLIENTS("closing clients", 80),
-    MEMBERS("stopping members", 95),
-    VERTX("closing Vert.x", 100);
+    /** Tells everyone else to stop using this process, which keeps serving during the delay. */
+    WITHDRAW("withdrawing the node", 10, 0),
+    REQUESTS("finishing requests", 40, 16),
+    WORK("finishing jobs, singletons and lock actions", 100, 16),
+    /** The work may have needed event bus addresses that no other node serves. */
+    ADDRESSES("finishing the last event bus requests", 40, 14),
+    /** Requests and jobs may have needed locks, so only this phase refuses them. */
+    LOCKS("finishing the last lock actions", 100, 13),
+    DRAINED("running the steps of onDrained", 70, 12),
+    VERTICLES("undeploying verticles", 70, 10),
+    CLIENTS("closing clients", 40, 9),
+    MEMBERS("stopping members", 100, 6),
+    OWNERS("undeploying the verticles of members", 70, 5),
+    COORDINATION("closing coordination", 100, 1),
+    VERTX("closing Vert.x", 100, 0);
 
     private final String activity;
-    private final int percent;
+    private final int percentMax;
+    private final int reservedPercent;
 
-    Phase(String activity, int percent) {
+    Phase(String activity, int percentMax, int reservedPercent) {
       this.activity = activity;
-      this.percent = percent;
+      this.percentMax = percentMax;
+      this.reservedPercent = reservedPercent;
     }
 
-    /** Returns when this phase ends at the latest, not counting the delay. */
-    public long deadlineMs(long timeoutMs) {
-      return timeoutMs * percent / 100;
+    /** Returns the largest share of the timeout that this phase may take. */
+    int percentMax() {
+      return percentMax;
+    }
+
+    /** Returns the share of the timeout that this phase leaves to the later ones. */
+    int reservedPercent() {
+      return reservedPercent;
     }
   }
 
-  private record Step(Phase phase, Supplier<? extends Future<?>> action) {}
+  /** One part of a phase. It is called on any thread, and must not block. */
+  @FunctionalInterface
+  public interface Step {
+    /** Starts the step, which is left behind after {@code limitMs}. */
+    Future<?> run(long limitMs);
+  }
+
+  private record Entry(Phase phase, Step step) {}
 
   private record Kept(String deployment, Future<?> until) {}
 
-  private final Set<Step> steps = ConcurrentHashMap.newKeySet();
+  private final Set<Entry> entries = ConcurrentHashMap.newKeySet();
   private final Set<Kept> kept = ConcurrentHashMap.newKeySet();
-  private final AtomicBoolean started = new AtomicBoolean();
+  private final AtomicBoolean closesVertx = new AtomicBoolean();
+  private final AtomicBoolean running = new AtomicBoolean();
+  private final Promise<Void> withdrawn = Promise.promise();
   private final Promise<Void> ended = Promise.promise();
+  private final OpenStreams streams = new OpenStreams();
+  private final LongSupplier clockMs;
   private final LongFunction<Future<?>> timers;
 
   /** Starts each phase outside any verticle, whose context could end before the phase does. */
   private final Executor threads;
 
-  StopSequence(LongFunction<Future<?>> timers, Executor threads) {
-    this.threads = threads;
+  private volatile Supplier<StopLimits> limits = () -> StopLimits.PLAIN;
+  private volatile boolean started;
+
+  StopSequence(LongSupplier clockMs, LongFunction<Future<?>> timers, Executor threads) {
+    this.clockMs = clockMs;
     this.timers = timers;
+    this.threads = threads;
   }
 
-  /** Returns the sequence of a Vert.x instance. */
+  /** Returns the sequence of a Vert.x instance, to which steps can be added. */
   public static StopSequence of(Vertx vertx) {
     return vertx
         .sharedData()
@@ -82,7 +113,32 @@ public final class StopSequence implements Shareable {
             "stop",
             first ->
                 new StopSequence(
-                    StopSequence::after, task -> new Thread(task, "vertx-raft-stop").start()));
+                    () -> NANOSECONDS.toMillis(System.nanoTime()),
+                    StopSequence::after,
+                    task -> new Thread(task, "vertx-raft-stop").start()));
+  }
+
+  /** Like {@link #of}; the sequence then closes Vert.x, and closing Vert.x runs the sequence. */
+  public static StopSequence closing(Vertx vertx) {
+    StopSequence sequence = of(vertx);
+    if (sequence.closesVertx.compareAndSet(false, true)) {
+      sequence.tieTo(vertx);
+    }
+    return sequence;
+  }
+
+  private void tieTo(Vertx vertx) {
+    add(Phase.VERTICLES, limitMs -> Deployments.undeployExcept(vertx, this::isKept));
+    add(Phase.OWNERS, limitMs -> Deployments.undeployExcept(vertx, any -> false));
+    Promise<Void> mayClose = Promise.promise();
+    add(
+        Phase.VERTX,
+        limitMs -> {
+          mayClose.complete();
+          return vertx.close();
+        });
+    // Vert.x undeploys its verticles only after its hooks.
+    CloseHook.addToVertx(vertx, this::run, mayClose.future());
   }
 
   /** Returns a timer that is bound to no context, and that Vert.x cannot cancel. */
@@ -93,94 +149,131 @@ public final class StopSequence implements Shareable {
             new CompletableFuture<Void>().completeOnTimeout(null, ms, MILLISECONDS));
   }
 
-  /** Adds a step, which is called on any thread and must not block. */
-  public void add(Phase phase, Supplier<? extends Future<?>> action) {
-    add(phase, action, ended.future());
+  /** Replaces the limits of a plain {@code vertx.close()}. They are read when they are needed. */
+  public void setLimits(Supplier<StopLimits> limits) {
+    this.limits = limits;
   }
 
-  /** Adds a step until its object is closed. */
-  public void add(Phase phase, Supplier<? extends Future<?>> action, Future<?> closed) {
-    Step step = new Step(phase, action);
-    steps.add(step);
-    closed.onComplete(done -> steps.remove(step));
+  /** Returns the longest time that a phase can get. */
+  public long limitMs(Phase phase) {
+    return limits.get().of(phase, 0);
   }
 
-  /** Exempts the verticle of a member from {@link #undeployOthers}. */
-  public static void keep(Context owner, Future<?> closed) {
-    Set<Kept> all = of(owner.owner()).kept;
-    Kept member = new Kept(owner.deploymentID(), closed);
-    all.add(member);
-    closed.onComplete(done -> all.remove(member));
+  /** Returns the endless responses, which are ended when the requests are finished. */
+  public OpenStreams streams() {
+    return streams;
   }
 
-  /** Undeploys the verticles other than those of members, with their ancestors and descendants. */
-  public Future<?> undeployOthers(Vertx vertx) {
-    List<DeploymentContext> others =
-        new ArrayList<>(((VertxInternal) vertx).deploymentManager().deployments());
-    List<DeploymentContext> level =
-        others.stream()
-            .filter(each -> kept.stream().anyMatch(member -> each.id().equals(member.deployment())))
-            .toList();
-    List<DeploymentContext> ancestors = new ArrayList<>();
-    while (others.removeAll(level)) {
-      List<DeploymentContext> children = level;
-      level =
-          others.stream()
-              .filter(each -> children.stream().anyMatch(child -> isParent(each, child)))
-              .toList();
-      ancestors.addAll(level);
-    }
-    others.removeIf(
-        each ->
-            each.isChild() && ancestors.stream().noneMatch(ancestor -> isParent(ancestor, each)));
-    return Future.join(others.stream().map(each -> vertx.undeploy(each.id())).toList());
-  }
-
-  /** Vert.x offers no getter for either side. */
-  private static boolean isParent(DeploymentContext parent, DeploymentContext child) {
-    return child.isChild() && parent.removeChild(child) && parent.addChild(child);
-  }
-
-  /** Returns whether {@link #run} has been called. */
-  public boolean isStarted() {
-    return started.get();
+  /** Adds a step. */
+  public void add(Phase phase, Step step) {
+    add(phase, step, ended.future());
   }
 
   /**
-   * Runs the steps once. The result is bound to no context, and never fails: failures are logged.
+   * Adds a step until its object is closed. An object that starts too late is withdrawn at once.
    */
-  public Future<Void> run(long delayMs, long timeoutMs) {
-    if (started.compareAndSet(false, true)) {
-      Future<?> last = Future.succeededFuture();
-      for (Phase phase : Phase.values()) {
-        Future<?> deadline = timers.apply(delayMs + phase.deadlineMs(timeoutMs));
-        last = last.compose(done -> run(phase, deadline));
-        if (phase == Phase.ANNOUNCE) {
-          last = Future.join(last, timers.apply(delayMs));
-        }
+  public void add(Phase phase, Step step, Future<?> closed) {
+    Entry entry = new Entry(phase, step);
+    boolean isLate;
+    synchronized (this) {
+      isLate = started && phase == Phase.WITHDRAW;
+      entries.add(entry);
+    }
+    closed.onComplete(done -> entries.remove(entry));
+    if (isLate) {
+      run(phase, List.of(entry), limitMs(phase));
+    }
+  }
+
+  /** Keeps the verticle of a member deployed until the members have stopped. */
+  public void keep(Context owner, Future<?> closed) {
+    Kept member = new Kept(owner.deploymentID(), closed);
+    kept.add(member);
+    closed.onComplete(done -> kept.remove(member));
+  }
+
+  private boolean isKept(String deployment) {
+    return kept.stream().anyMatch(member -> deployment.equals(member.deployment()));
+  }
+
+  /** Returns whether the withdrawal has begun. */
+  public boolean isStarted() {
+    return started;
+  }
+
+  /** Runs the first phase and the delay, once. The result is like that of {@link #run()}. */
+  public Future<Void> withdraw() {
+    List<Entry> steps;
+    synchronized (this) {
+      if (started) {
+        return withdrawn.future();
       }
-      last.onComplete(done -> ended.complete());
+      started = true;
+      steps = stepsOf(Phase.WITHDRAW);
+    }
+    StopLimits current = limits.get();
+    long limitMs = current.delayMs() + current.of(Phase.WITHDRAW, 0);
+    Future.join(run(Phase.WITHDRAW, steps, limitMs), timers.apply(current.delayMs()))
+        .onComplete(done -> withdrawn.complete());
+    return withdrawn.future();
+  }
+
+  /**
+   * Runs the remaining steps, once. The result is bound to no context, and never fails: failures
+   * are logged.
+   */
+  public Future<Void> run() {
+    if (running.compareAndSet(false, true)) {
+      StopLimits current = limits.get();
+      long delayMs = started ? 0 : current.delayMs();
+      long calledMs = clockMs.getAsLong();
+      withdraw()
+          .compose(over -> drain(current, Math.min(calledMs + delayMs, clockMs.getAsLong())))
+          .onComplete(done -> ended.complete());
     }
     return ended.future();
   }
 
-  private Future<?> start(Phase phase) {
-    return Future.join(
-        steps.stream()
-            .filter(step -> step.phase() == phase)
-            .map(step -> Future.succeededFuture().compose(now -> step.action().get().mapEmpty()))
-            .toList());
+  private Future<Void> drain(StopLimits current, long sinceMs) {
+    Future<Void> last = Future.succeededFuture();
+    for (Phase phase : EnumSet.range(Phase.REQUESTS, Phase.VERTX)) {
+      last =
+          last.compose(
+              done -> run(phase, stepsOf(phase), current.of(phase, clockMs.getAsLong() - sinceMs)));
+    }
+    return last;
   }
 
-  private Future<Void> run(Phase phase, Future<?> deadline) {
+  private List<Entry> stepsOf(Phase phase) {
+    // The streams end after the servers have stopped listening, so that clients go elsewhere.
+    return Stream.concat(entries.stream(), Stream.of(new Entry(Phase.REQUESTS, this::endStreams)))
+        .filter(entry -> entry.phase() == phase)
+        .toList();
+  }
+
+  private Future<?> endStreams(long limitMs) {
+    streams.endAll();
+    return Future.succeededFuture();
+  }
+
+  private static Future<?> start(Step step, long limitMs) {
+    return Future.succeededFuture().compose(now -> step.run(limitMs).mapEmpty());
+  }
+
+  private Future<Void> run(Phase phase, List<Entry> steps, long limitMs) {
+    if (steps.isEmpty()) {
+      return Future.succeededFuture();
+    }
     Promise<String> trouble = Promise.promise();
     threads.execute(
         () ->
-            start(phase)
+            Future.join(steps.stream().map(entry -> start(entry.step(), limitMs)).toList())
                 .onComplete(
                     done -> trouble.tryComplete(null),
                     cause -> trouble.tryComplete("has failed: " + cause)));
-    deadline.onComplete(late -> trouble.tryComplete("did not end in time"));
+    if (limitMs != StopLimits.NONE) {
+      timers.apply(limitMs).onComplete(late -> trouble.tryComplete(late(phase, limitMs)));
+    }
     return trouble
         .future()
         .map(
@@ -192,5 +285,11 @@ public final class StopSequence implements Shareable {
               }
               return null;
             });
+  }
+
+  private static String late(Phase phase, long limitMs) {
+    return format(
+        "did not end within %d ms (raise GracefulStop.setTimeoutMs%s)",
+        limitMs, phase == Phase.REQUESTS ? ", or pass endless responses to addStream" : "");
   }
 }

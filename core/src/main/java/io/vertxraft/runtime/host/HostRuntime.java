@@ -219,6 +219,17 @@ public final class HostRuntime implements RaftHost, GroupOverview.Source {
     return onContext(scheduler, this::shutDown);
   }
 
+  /** Announces the stop and transfers the leaderships. The host keeps serving. */
+  Future<Void> withdraw() {
+    advertise(Observation.STOPPING, "true");
+    return onContext(
+        scheduler,
+        () ->
+            isClosing || opened == null || !opened.succeeded()
+                ? Future.succeededFuture()
+                : opened.result().operations().withdraw());
+  }
+
   private Future<Void> shutDown() {
     if (!isClosing) {
       isClosing = true;

@@ -30,7 +30,9 @@ public final class RaftHosts {
     HostRuntime host = new HostRuntime(valid, stateMachines, storage, transport, contexts);
     contexts.whenLeaving(host::close);
     CloseHook.add(RaftNodes.owner(vertx, context), host::close, host.closed());
-    StopSequence.keep(RaftNodes.owner(vertx, context), host.closed());
+    StopSequence stop = StopSequence.of(vertx);
+    stop.keep(RaftNodes.owner(vertx, context), host.closed());
+    stop.add(StopSequence.Phase.WITHDRAW, limitMs -> host.withdraw(), host.closed());
     return host;
   }
 }

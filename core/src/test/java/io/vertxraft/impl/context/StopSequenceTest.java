@@ -5,57 +5,127 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertxraft.impl.context.StopSequence.Phase;
-import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class StopSequenceTest {
   private final TreeMap<Long, Promise<Void>> timers = new TreeMap<>();
+  private long nowMs;
   private final StopSequence sequence =
       new StopSequence(
-          ms -> timers.computeIfAbsent(ms, due -> Promise.promise()).future(), Runnable::run);
-  private final List<Phase> begun = new ArrayList<>();
+          () -> nowMs,
+          ms -> timers.computeIfAbsent(nowMs + ms, due -> Promise.promise()).future(),
+          Runnable::run);
+
+  /** When each phase has begun. */
+  private final Map<Phase, Long> begun = new EnumMap<>(Phase.class);
 
   private void advanceTo(long ms) {
-    timers.headMap(ms, true).values().forEach(Promise::tryComplete);
+    while (!timers.isEmpty() && timers.firstKey() <= ms) {
+      nowMs = timers.firstKey();
+      timers.pollFirstEntry().getValue().complete();
+    }
+    nowMs = ms;
+  }
+
+  private void limit(long delayMs, long timeoutMs) {
+    sequence.setLimits(() -> new StopLimits(delayMs, timeoutMs, true));
   }
 
   private void addSteps(Future<?> result) {
     for (Phase phase : Phase.values()) {
       sequence.add(
           phase,
-          () -> {
-            begun.add(phase);
+          limitMs -> {
+            assertThat(begun.put(phase, nowMs)).isNull();
             return result;
           });
     }
   }
 
-  @Test
-  void onlyTheAnnouncementPrecedesTheDelay() {
-    addSteps(Future.succeededFuture());
-    Future<Void> stopped = sequence.run(500, 1_000);
-    advanceTo(499);
-    assertThat(begun).containsExactly(Phase.ANNOUNCE);
-
-    advanceTo(500);
-    assertThat(stopped.succeeded()).isTrue();
-    assertThat(sequence.run(0, 1_000).succeeded()).isTrue();
-    assertThat(begun).containsExactly(Phase.values());
+  private void hang(Phase phase) {
+    sequence.add(phase, limitMs -> Promise.promise().future());
   }
 
   @Test
-  void stepsThatHangLeaveTimeForTheMembers() {
-    addSteps(Promise.promise().future());
-    Future<Void> stopped = sequence.run(500, 1_000);
-    advanceTo(899);
-    assertThat(begun).endsWith(Phase.REQUESTS);
-    advanceTo(1_300);
-    assertThat(begun).endsWith(Phase.MEMBERS);
-    assertThat(stopped.isComplete()).isFalse();
-    advanceTo(1_500);
+  void onlyTheWithdrawalPrecedesTheDelay() {
+    addSteps(Future.succeededFuture());
+    limit(500, 1_000);
+    Future<Void> stopped = sequence.run();
+    advanceTo(499);
+    assertThat(begun).containsOnlyKeys(Phase.WITHDRAW);
+
+    advanceTo(500);
     assertThat(stopped.succeeded()).isTrue();
+    assertThat(sequence.run().succeeded()).isTrue();
+    assertThat(begun).containsOnlyKeys(Phase.values());
+  }
+
+  @Test
+  void stepsThatHangLeaveTimeForTheLaterOnes() {
+    addSteps(Promise.promise().future());
+    limit(1_000, 25_000);
+    Future<Void> stopped = sequence.run();
+
+    advanceTo(25_999);
+
+    assertThat(begun).containsOnlyKeys(Phase.values());
+    assertThat(List.copyOf(begun.values())).isSorted().doesNotHaveDuplicates();
+    assertThat(stopped.isComplete()).isFalse();
+    advanceTo(26_000);
+    assertThat(stopped.succeeded()).isTrue();
+  }
+
+  @Test
+  void theWorkGetsAllOfALongTimeoutButFourSeconds() {
+    addSteps(Future.succeededFuture());
+    hang(Phase.WORK);
+    limit(1_000, 660_000);
+    sequence.run();
+
+    advanceTo(700_000);
+
+    assertThat(begun).containsEntry(Phase.VERTICLES, 657_000L);
+  }
+
+  @Test
+  void theTimeThatAFrameworkTakesAfterTheWithdrawalDoesNotCount() {
+    addSteps(Future.succeededFuture());
+    hang(Phase.WORK);
+    limit(1_000, 25_000);
+    Future<Void> withdrawn = sequence.withdraw();
+    advanceTo(60_000);
+    assertThat(withdrawn.succeeded()).isTrue();
+    assertThat(begun).containsOnlyKeys(Phase.WITHDRAW);
+
+    sequence.run();
+    advanceTo(100_000);
+
+    assertThat(begun).containsEntry(Phase.WORK, 60_000L).containsEntry(Phase.VERTX, 81_000L);
+  }
+
+  @Test
+  void aPlainCloseHurriesRequestsAndWaitsForVerticles() {
+    addSteps(Future.succeededFuture());
+    hang(Phase.REQUESTS);
+    hang(Phase.VERTICLES);
+    sequence.run();
+
+    advanceTo(3_600_000);
+
+    assertThat(begun).containsEntry(Phase.VERTICLES, 2_000L).doesNotContainKey(Phase.CLIENTS);
+  }
+
+  @Test
+  void whatStartsDuringTheStopIsWithdrawnAtOnce() {
+    sequence.withdraw();
+
+    addSteps(Future.succeededFuture());
+
+    assertThat(begun).containsOnlyKeys(Phase.WITHDRAW);
   }
 
   @Test
@@ -63,13 +133,13 @@ class StopSequenceTest {
     addSteps(Future.failedFuture("broken"));
     sequence.add(
         Phase.WORK,
-        () -> {
+        limitMs -> {
           throw new IllegalStateException("broken");
         });
-    sequence.add(Phase.CLIENTS, () -> Promise.promise().future(), Future.succeededFuture());
-    Future<Void> stopped = sequence.run(0, 1_000);
+    sequence.add(Phase.CLIENTS, limitMs -> Promise.promise().future(), Future.succeededFuture());
+    Future<Void> stopped = sequence.run();
     advanceTo(0);
     assertThat(stopped.succeeded()).isTrue();
-    assertThat(begun).containsExactly(Phase.values());
+    assertThat(begun).containsOnlyKeys(Phase.values());
   }
 }

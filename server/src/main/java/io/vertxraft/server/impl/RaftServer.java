@@ -12,13 +12,13 @@ import io.vertx.micrometer.Label;
 import io.vertx.micrometer.MetricsDomain;
 import io.vertx.micrometer.MicrometerMetricsFactory;
 import io.vertx.micrometer.MicrometerMetricsOptions;
-import io.vertxraft.GracefulStop;
 import io.vertxraft.RaftHost;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.grpc.GrpcTransportOptions;
 import io.vertxraft.impl.context.Contexts;
+import io.vertxraft.impl.context.StopLimits;
 import io.vertxraft.impl.context.StopSequence;
 import io.vertxraft.leveldb.LevelDbOptions;
 import io.vertxraft.metrics.RaftMetricsOptions;
@@ -48,6 +48,7 @@ public final class RaftServer {
   private final Context context;
   private final MemberAssembly member;
   private final OperationsPort http;
+  private final StopSequence sequence;
   private final Promise<Void> refused = Promise.promise();
 
   /** Without a context: it must complete even when every context is gone. */
@@ -89,7 +90,8 @@ public final class RaftServer {
     this.context = Contexts.newEventLoop(vertx);
     this.member = new MemberAssembly(context, raft);
     this.http = new OperationsPort(context, member, options.http(), application);
-    member.add("Vert.x", () -> vertx.close().andThen(closed -> registry.close()));
+    this.sequence = StopSequence.closing(vertx);
+    sequence.setLimits(() -> new StopLimits(delayMs(), StopLimits.DEFAULT_TIMEOUT_MS, true));
   }
 
   private static GrpcTransportOptions transportOptions(ServerOptions options) {
@@ -115,7 +117,7 @@ public final class RaftServer {
                 .compose(first -> assemble())
                 .onComplete(
                     listening -> started.tryComplete(this),
-                    cause -> member.stop().onComplete(closed -> started.tryFail(cause))));
+                    cause -> close().onComplete(closed -> started.tryFail(cause))));
     return started.future();
   }
 
@@ -173,13 +175,19 @@ public final class RaftServer {
    */
   public Future<Void> stop() {
     // The last quarter of the delay makes the remaining clients fail over.
-    long delayMs = http.port() < 0 ? 0 : options.stopDelayMs();
-    StopSequence.after(delayMs - delayMs / 4).onComplete(noticed -> http.refuse());
-    return StopSequence.of(vertx)
-        .run(delayMs, GracefulStop.DEFAULT_TIMEOUT_MS)
-        .compose(ended -> member.stop())
+    StopSequence.after(delayMs() - delayMs() / 4).onComplete(noticed -> http.refuse());
+    return close()
         .andThen(
             closed -> started.tryFail(new IllegalStateException("stopped during the startup")));
+  }
+
+  /** The sequence only logs the failure of a step. */
+  private Future<Void> close() {
+    return sequence.run().compose(ended -> member.stop()).andThen(closed -> registry.close());
+  }
+
+  private long delayMs() {
+    return http.port() < 0 ? 0 : options.stopDelayMs();
   }
 
   /**

@@ -16,11 +16,14 @@ import io.vertxraft.logging.Logs;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The event bus address and the consumers of this node. It sends changes to the group in order and
@@ -35,7 +38,13 @@ public final class OwnRegistrations implements ClientListener {
   private final CoordinationClient client;
   private final RaftScheduler scheduler;
   private final Consumer<String> changed;
-  private final Map<String, Set<RegistrationInfo>> consumers = new HashMap<>();
+
+  /** The id of each consumer's deployment, or null, by address. */
+  private final Map<String, Map<RegistrationInfo, String>> consumers = new HashMap<>();
+
+  /** The consumers that other nodes no longer see. They still receive what is on its way. */
+  private final Set<RegistrationInfo> withdrawn = new HashSet<>();
+
   private List<Change> unsent = new ArrayList<>();
   private Set<String> unreported = new LinkedHashSet<>();
   private Promise<Void> reported;
@@ -55,7 +64,7 @@ public final class OwnRegistrations implements ClientListener {
 
   /** Returns this node's consumers of an address, including the local ones. */
   public Set<RegistrationInfo> at(String address) {
-    return consumers.getOrDefault(address, Set.of());
+    return consumers.getOrDefault(address, Map.of()).keySet();
   }
 
   /** Publishes where this node's event bus listens. */
@@ -65,7 +74,7 @@ public final class OwnRegistrations implements ClientListener {
   }
 
   /** Adds a consumer. Completes when the group has it, however long that takes. */
-  public Future<Void> add(String address, RegistrationInfo info) {
+  public Future<Void> add(String address, RegistrationInfo info, String deployment) {
     if (closed != null) {
       return Future.failedFuture(closed);
     }
@@ -73,7 +82,7 @@ public final class OwnRegistrations implements ClientListener {
       // Checked here, so that one bad address does not fail its whole batch.
       Protocol.checkName("address", address);
     }
-    consumers.computeIfAbsent(address, same -> new LinkedHashSet<>(2)).add(info);
+    consumers.computeIfAbsent(address, same -> new LinkedHashMap<>(2)).put(info, deployment);
     Future<Void> seenHere = report(address);
     return info.localOnly() ? seenHere : enqueue(true, address, info).future();
   }
@@ -88,7 +97,7 @@ public final class OwnRegistrations implements ClientListener {
       return Future.succeededFuture();
     }
     Future<Void> seenHere = report(address);
-    if (info.localOnly()) {
+    if (info.localOnly() || withdrawn.remove(info)) {
       return seenHere;
     }
     return client
@@ -96,9 +105,40 @@ public final class OwnRegistrations implements ClientListener {
         .compose(done -> seenHere);
   }
 
+  /** Returns the addresses at which other nodes see a consumer of this one. */
+  List<String> published() {
+    return consumers.keySet().stream()
+        .filter(address -> at(address).stream().anyMatch(this::isPublished))
+        .toList();
+  }
+
+  private boolean isPublished(RegistrationInfo info) {
+    return !info.localOnly() && !withdrawn.contains(info);
+  }
+
+  /**
+   * Hides the consumers of an address from the other nodes, and keeps them for this one.
+   *
+   * @param ofDeployment selects them by the id of their deployment, which may be null
+   * @return the group's answer for each consumer
+   */
+  List<Future<Void>> withdraw(String address, Predicate<String> ofDeployment) {
+    List<Future<Void>> answers = new ArrayList<>();
+    consumers
+        .getOrDefault(address, Map.of())
+        .forEach(
+            (info, deployment) -> {
+              if (closed == null && isPublished(info) && ofDeployment.test(deployment)) {
+                withdrawn.add(info);
+                answers.add(enqueue(false, address, info).future());
+              }
+            });
+    return answers;
+  }
+
   private boolean forget(String address, RegistrationInfo info) {
-    Set<RegistrationInfo> all = consumers.get(address);
-    if (all == null || !all.remove(info)) {
+    Map<RegistrationInfo, String> all = consumers.get(address);
+    if (all == null || !all.keySet().remove(info)) {
       return false;
     }
     if (all.isEmpty()) {
@@ -204,8 +244,8 @@ public final class OwnRegistrations implements ClientListener {
     List<Registration> all = new ArrayList<>();
     consumers.forEach(
         (address, infos) ->
-            infos.stream()
-                .filter(info -> !info.localOnly())
+            infos.keySet().stream()
+                .filter(this::isPublished)
                 .forEach(info -> all.add(new Registration(address, info.seq()))));
     for (int start = 0; start < all.size(); start += Protocol.REGISTRATIONS_MAX) {
       int end = Math.min(all.size(), start + Protocol.REGISTRATIONS_MAX);

@@ -16,6 +16,7 @@ import io.vertx.core.spi.cluster.NodeListener;
 import io.vertx.core.spi.cluster.RegistrationInfo;
 import io.vertx.core.spi.cluster.RegistrationListener;
 import io.vertxraft.cluster.impl.bus.AddressCache;
+import io.vertxraft.cluster.impl.bus.BusDrain;
 import io.vertxraft.cluster.impl.bus.OwnRegistrations;
 import io.vertxraft.cluster.impl.config.EventBusHost;
 import io.vertxraft.cluster.impl.config.PlainTextWarning;
@@ -101,7 +102,9 @@ public final class ClusterNode {
     if (warning != null) {
       LOG.log(System.Logger.Level.WARNING, warning);
     }
-    CoordinationImpl.attach(vertx, host);
+    BusDrain drain = new BusDrain(vertx, host, own, () -> membership.newest().ids().size() > 1);
+    drain.start();
+    CoordinationImpl.attach(vertx, host, drain::drainVerticle);
     host.run(this::connect)
         .onComplete(
             (result, cause) -> {
@@ -237,7 +240,11 @@ public final class ClusterNode {
   }
 
   public void register(String address, RegistrationInfo registration, Completable<Void> promise) {
-    calls.call(address.length(), client -> own.add(address, registration)).onComplete(promise);
+    Context caller = Vertx.currentContext();
+    String deployment = caller == null ? null : caller.deploymentID();
+    calls
+        .call(address.length(), client -> own.add(address, registration, deployment))
+        .onComplete(promise);
   }
 
   public void unregister(String address, RegistrationInfo registration, Completable<Void> promise) {
@@ -284,7 +291,7 @@ public final class ClusterNode {
   }
 
   public void lock(String name, long timeoutMs, Completable<Lock> promise) {
-    LockCall.acquire(host, vertx, name, timeoutMs, 0)
+    LockCall.acquire(host, vertx, name, timeoutMs, 0, false)
         .<Lock>map(grant -> () -> release(grant))
         .onComplete(promise);
   }

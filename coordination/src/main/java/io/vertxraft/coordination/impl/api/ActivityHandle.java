@@ -27,7 +27,7 @@ final class ActivityHandle {
     if (!started.compareAndSet(false, true)) {
       throw new IllegalStateException(what + " has already been started: create another one");
     }
-    CloseHook.addToCallingVerticle(this::close, closed.future());
+    CloseHook.addToCallingVerticle(() -> close(Activity::close), closed.future());
   }
 
   /** Starts the activity unless it is closed. The result is bound to no context. */
@@ -43,14 +43,19 @@ final class ActivityHandle {
             });
   }
 
-  /** Closes the activity. The result is bound to no context. */
+  /** Closes the activity once its work has ended. The result is bound to no context. */
   Future<Void> close() {
+    long limitMs = owner.workLimitMs();
+    return close(open -> open.finish(limitMs).compose(done -> open.close()));
+  }
+
+  private Future<Void> close(Function<Activity, Future<Void>> how) {
     owner
         .host()
         .run(
             client -> {
               closing = true;
-              return activity == null ? Future.succeededFuture() : activity.close();
+              return activity == null ? Future.succeededFuture() : how.apply(activity);
             })
         .onComplete(done -> closed.tryComplete());
     return closed.future();

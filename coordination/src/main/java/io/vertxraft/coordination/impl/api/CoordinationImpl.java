@@ -1,7 +1,6 @@
 package io.vertxraft.coordination.impl.api;
 
 import static java.util.Objects.requireNonNull;
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.vertx.core.Deployable;
 import io.vertx.core.DeploymentOptions;
@@ -51,7 +50,6 @@ import java.util.function.Supplier;
 public final class CoordinationImpl implements Coordination {
   private static final System.Logger LOG = Logs.of(Coordination.class);
   private static final Map<Vertx, Coordination> OF_MANAGERS = new ConcurrentHashMap<>();
-  private static final long UNDEPLOY_POLL_MS = 10;
 
   /** How long {@code withLock} or an undeployment waits for a release to be acknowledged. */
   private static final long RELEASE_WAIT_MS = 1_000;
@@ -59,14 +57,25 @@ public final class CoordinationImpl implements Coordination {
   private final Vertx vertx;
   private final CoordinationHost host;
   private final boolean ownsHost;
+  private final StopSequence stop;
+  private final Function<String, Future<?>> drainVerticle;
 
-  private CoordinationImpl(Vertx vertx, CoordinationHost host, boolean ownsHost) {
+  private CoordinationImpl(
+      Vertx vertx,
+      CoordinationHost host,
+      boolean ownsHost,
+      Function<String, Future<?>> drainVerticle) {
     this.vertx = vertx;
     this.host = host;
     this.ownsHost = ownsHost;
-    StopSequence stop = StopSequence.of(vertx);
-    stop.add(Phase.ANNOUNCE, host::announceStop, host.closed());
-    stop.add(Phase.WORK, () -> host.run(CoordinationClient::closeActivities), host.closed());
+    this.drainVerticle = drainVerticle;
+    this.stop = StopSequence.closing(vertx);
+    stop.add(Phase.WITHDRAW, limitMs -> host.withdraw(), host.closed());
+    stop.add(Phase.WORK, limitMs -> host.run(client -> client.finishWork(limitMs)), host.closed());
+    stop.add(Phase.LOCKS, limitMs -> host.run(client -> client.drainLocks(limitMs)), host.closed());
+    if (ownsHost) {
+      stop.add(Phase.COORDINATION, limitMs -> host.close(), host.closed());
+    }
   }
 
   /** Creates and starts an instance; {@code options} is null for development mode. */
@@ -76,13 +85,9 @@ public final class CoordinationImpl implements Coordination {
 
   /** Starts a host, and closes it with the calling verticle or else with Vert.x. */
   public static Coordination owning(Vertx vertx, CoordinationHost host) {
-    CoordinationImpl coordination = new CoordinationImpl(vertx, host, true);
-    if (Callers.isVerticle()) {
-      coordination.closeWithVerticle();
-    } else {
-      coordination.closeWithVertx();
-      StopSequence.of(vertx).add(Phase.CLIENTS, host::close, host.closed());
-    }
+    CoordinationImpl coordination =
+        new CoordinationImpl(vertx, host, true, id -> Future.succeededFuture());
+    coordination.closeWithVerticle();
     host.start()
         .onFailure(
             cause -> {
@@ -100,12 +105,14 @@ public final class CoordinationImpl implements Coordination {
   /**
    * Makes a cluster manager's host the result of {@link Coordination#of} until it is closed. When
    * Vert.x closes, its singletons and jobs stop first; the manager closes the host.
+   *
+   * @param drainVerticle finishes the event bus requests of the deployment with an id
    */
-  public static void attach(Vertx vertx, CoordinationHost host) {
-    CoordinationImpl coordination = new CoordinationImpl(vertx, host, false);
+  public static void attach(
+      Vertx vertx, CoordinationHost host, Function<String, Future<?>> drainVerticle) {
+    CoordinationImpl coordination = new CoordinationImpl(vertx, host, false, drainVerticle);
     OF_MANAGERS.put(vertx, coordination);
     host.closed().onComplete(done -> OF_MANAGERS.remove(vertx, coordination));
-    coordination.closeWithVertx();
   }
 
   /** See {@link Coordination#of}. */
@@ -122,13 +129,12 @@ public final class CoordinationImpl implements Coordination {
   private void closeWithVerticle() {
     Promise<Void> proceed = Promise.promise();
     host.closed().onComplete(done -> proceed.tryComplete());
-    StopSequence stop = StopSequence.of(vertx);
     Runnable hook =
         () -> {
           host.run(CoordinationClient::stopAllWork)
               .compose(stopped -> StopSequence.after(RELEASE_WAIT_MS))
               .onComplete(late -> proceedIfLeaving(proceed));
-          stop.add(Phase.CLIENTS, host::closed, host.close());
+          host.close();
         };
     CloseHook.addToCallingVerticle(hook, proceed.future());
   }
@@ -146,40 +152,19 @@ public final class CoordinationImpl implements Coordination {
     }
   }
 
-  /** Vert.x runs its close hooks before it stops the verticles, which may still use the session. */
-  private void closeWithVertx() {
-    Promise<Void> proceed = Promise.promise();
-    host.closed().onComplete(done -> proceed.tryComplete());
-    Runnable hook =
-        () ->
-            host.run(CoordinationClient::closeActivities)
-                .onComplete(
-                    done -> {
-                      if (ownsHost && vertx.deploymentIDs().isEmpty()) {
-                        host.close();
-                        return;
-                      }
-                      if (ownsHost) {
-                        Thread closer = new Thread(this::closeAfterVerticles, "vertx-raft-leave");
-                        // Keeps the JVM alive until the session is closed.
-                        closer.setDaemon(false);
-                        closer.start();
-                      }
-                      proceed.tryComplete();
-                    });
-    CloseHook.add(Contexts.newEventLoop(vertx), hook, proceed.future());
+  /** Returns whether the process has begun to stop. */
+  public boolean isStopping() {
+    return stop.isStarted();
   }
 
-  private void closeAfterVerticles() {
-    long deadline = System.nanoTime() + MILLISECONDS.toNanos(host.options().getLeaveTimeoutMs());
-    try {
-      while (!vertx.deploymentIDs().isEmpty() && System.nanoTime() - deadline < 0) {
-        MILLISECONDS.sleep(UNDEPLOY_POLL_MS);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-    host.close().toCompletionStage().toCompletableFuture().join();
+  /** Returns how long a connected node waits for work that it has told to end. */
+  long workLimitMs() {
+    return Math.max(stop.limitMs(Phase.WORK), host.client().settings().stopTimeoutMs());
+  }
+
+  /** Finishes the requests that a verticle has accepted, if the process is stopping. */
+  Future<?> drain(String deploymentId) {
+    return isStopping() ? drainVerticle.apply(deploymentId) : Future.succeededFuture();
   }
 
   Vertx vertx() {
@@ -256,17 +241,18 @@ public final class CoordinationImpl implements Coordination {
 
   @Override
   public Future<CoordinationLock> lock(String name, long timeoutMs) {
-    return acquire(name, timeoutMs, 0).map(lock -> lock);
+    return acquire(name, timeoutMs, 0, false).map(lock -> lock);
   }
 
   @Override
   public Future<CoordinationLock> lock(String name, LockOptions options) {
-    return acquire(name, options.getTimeoutMs(), options.getLockDelayMs()).map(lock -> lock);
+    return acquire(name, options.getTimeoutMs(), options.getLockDelayMs(), false).map(lock -> lock);
   }
 
-  private Future<LockImpl> acquire(String name, long timeoutMs, long lockDelayMs) {
+  private Future<LockImpl> acquire(
+      String name, long timeoutMs, long lockDelayMs, boolean isAction) {
     requireNonNull(name, "name");
-    return LockCall.acquire(host, vertx, name, timeoutMs, lockDelayMs)
+    return LockCall.acquire(host, vertx, name, timeoutMs, lockDelayMs, isAction)
         .map(grant -> new LockImpl(this, name, grant));
   }
 
@@ -280,10 +266,9 @@ public final class CoordinationImpl implements Coordination {
   public <T> Future<T> withLock(
       String name, LockOptions options, Function<CoordinationLock, Future<T>> action) {
     requireNonNull(action, "action");
-    return acquire(name, options.getTimeoutMs(), options.getLockDelayMs())
+    return acquire(name, options.getTimeoutMs(), options.getLockDelayMs(), true)
         .compose(
             lock -> {
-              lock.markScoped();
               Promise<Void> unwatched = Promise.promise();
               CloseHook.addToCallingVerticle(
                   () -> {
@@ -362,6 +347,7 @@ public final class CoordinationImpl implements Coordination {
       // Not bound to a context, because Vert.x may be closed too.
       return CallerFutures.bind(host.closed());
     }
-    return Callers.bind(vertx, ownsHost ? host.close() : Future.succeededFuture());
+    return Callers.bind(
+        vertx, ownsHost ? host.closeAfterWork(workLimitMs()) : Future.succeededFuture());
   }
 }

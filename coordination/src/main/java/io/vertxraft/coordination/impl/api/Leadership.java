@@ -35,6 +35,11 @@ abstract class Leadership implements Campaign.Candidate {
   /** Ends a term that has begun successfully, on the application's context. */
   abstract Future<?> end(LeaderTerm ended);
 
+  /** Finishes the requests of the term that has begun last. */
+  Future<?> finishRequests() {
+    return Future.succeededFuture();
+  }
+
   private final class Term implements LeaderTerm, WriteGuard.Source {
     private final Grant grant;
     private volatile boolean over;
@@ -104,6 +109,11 @@ abstract class Leadership implements Campaign.Candidate {
         Callers.run(context, () -> next.beginIfValid().mapEmpty())
             .andThen(done -> next.begun = done.succeeded());
     return owner.host().adopt(next.beginning);
+  }
+
+  @Override
+  public final Future<Void> drain() {
+    return owner.host().adopt(term.beginning.compose(begun -> finishRequests().mapEmpty()));
   }
 
   @Override

@@ -74,10 +74,6 @@ final class LockImpl implements CoordinationLock {
         });
   }
 
-  void markScoped() {
-    grant.markScoped();
-  }
-
   /** Bounds the action of an undeployed verticle, whose timers and handlers may never run again. */
   void releaseAfterStopTimeout() {
     long timeoutMs = owner.host().client().settings().stopTimeoutMs();

@@ -19,6 +19,7 @@ import java.util.function.Supplier;
 public final class SingletonImpl extends Leadership implements Singleton {
   private static final String TERM_KEY = LeaderTerm.class.getName();
 
+  private final CoordinationImpl owner;
   private final Vertx vertx;
   private final Supplier<? extends Deployable> verticles;
   private final DeploymentOptions options;
@@ -30,6 +31,7 @@ public final class SingletonImpl extends Leadership implements Singleton {
       Supplier<? extends Deployable> verticles,
       DeploymentOptions options) {
     super(owner, LockKind.SINGLETON, name);
+    this.owner = owner;
     this.vertx = owner.vertx();
     this.verticles = verticles;
     this.options = options;
@@ -105,6 +107,11 @@ public final class SingletonImpl extends Leadership implements Singleton {
     current = deployment;
     Supplier<Deployable> instances = deployment::newInstance;
     return vertx.deployVerticle(instances, options).map(id -> deployment.id = id);
+  }
+
+  @Override
+  Future<?> finishRequests() {
+    return owner.drain(current.id);
   }
 
   @Override

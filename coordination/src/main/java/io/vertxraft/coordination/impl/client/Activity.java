@@ -4,10 +4,21 @@ import io.vertx.core.Future;
 
 /** A campaign, job or watch, which a client stops before it closes its session. */
 public interface Activity {
-  /** Stops for good; completes when it has stopped or its time to stop is over. Idempotent. */
+  /** Takes no more grants, and passes on what another node can take over. */
+  default void withdraw() {}
+
+  /**
+   * Takes no more grants, and keeps the current one until its work has ended or the limit has
+   * passed. A node that loses contact with the group has only the stop timeout.
+   */
+  default Future<Void> finish(long limitMs) {
+    return Future.succeededFuture();
+  }
+
+  /** Stops for good; completes when it has stopped or the stop timeout is over. Idempotent. */
   Future<Void> close();
 
-  /** Completes when it no longer acts on a lost session's grant, or its time to stop is over. */
+  /** Completes when it no longer acts on a lost session's grant, or the stop timeout is over. */
   default Future<Void> stopped() {
     return Future.succeededFuture();
   }

@@ -4,10 +4,12 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertxraft.Consistency;
 import io.vertxraft.coordination.Coordination;
 import io.vertxraft.coordination.CoordinationException;
 import io.vertxraft.coordination.CoordinationException.Reason;
 import io.vertxraft.coordination.impl.codec.LockKind;
+import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.spi.RaftScheduler;
 
@@ -17,7 +19,8 @@ import io.vertxraft.spi.RaftScheduler;
  * <p>The candidate is told to stop {@code stopTimeoutMs} before the session's deadline, so it has
  * stopped before the group can grant the lock to another node. The lock is kept meanwhile, and the
  * candidate starts again, with the same token, if the group confirms the session. A lock is never
- * released before the candidate has stopped or has had {@code stopTimeoutMs} to do so.
+ * released before the candidate has stopped or has had {@code stopTimeoutMs} to do so. A connected
+ * node that stops in order gives it the time of that stop instead.
  */
 public final class Campaign implements ClientListener, Activity {
   private static final System.Logger LOG = Logs.of(Coordination.class);
@@ -31,6 +34,11 @@ public final class Campaign implements ClientListener, Activity {
 
     /** Stops; called once after each {@link #start}, possibly before that has completed. */
     Future<Void> stop();
+
+    /** Finishes the requests that it has accepted, before a stop that need not hurry. */
+    default Future<Void> drain() {
+      return Future.succeededFuture();
+    }
   }
 
   private final CoordinationClient client;
@@ -44,12 +52,15 @@ public final class Campaign implements ClientListener, Activity {
   /** Identifies the candidate's current run; null if it is not running, or is stopping. */
   private Object run;
 
-  /** Completes when the candidate has stopped or is overdue; null unless it is stopping. */
-  private Promise<Void> stopping;
+  /** Null unless the candidate is stopping, even if it is overdue. */
+  private Work stopping;
 
   private RaftScheduler.Timer backoff;
   private int failures;
   private boolean closing;
+
+  /** The time limit of a stop in order, from before the candidate drains; otherwise null. */
+  private Work finishing;
 
   Campaign(CoordinationClient client, LockKind kind, String name, Candidate candidate) {
     this.client = client;
@@ -60,15 +71,19 @@ public final class Campaign implements ClientListener, Activity {
 
   /** Takes the next step towards the state that the campaign should be in. */
   void step() {
+    closing |= run == null && (finishing != null || client.isWithdrawn());
+    if (stopping != null && !isConnected()) {
+      stopping.stop();
+    }
     boolean keeps = grant != null && !grant.hasEnded() && !closing;
     if (run != null) {
       if (!keeps || !client.hasTimeToStop()) {
         stop();
       }
-    } else if (stopping != null && !(closing && stopping.future().isComplete())) {
+    } else if (stopping != null && !(closing && stopping.over().isComplete())) {
       return;
     } else if (closing) {
-      finish();
+      remove();
     } else if (keeps) {
       if (client.hasTimeToStop()) {
         start();
@@ -134,16 +149,17 @@ public final class Campaign implements ClientListener, Activity {
 
   private void stop() {
     run = null;
-    Promise<Void> mine = Promise.promise();
+    Work mine = finishing == null ? new Work(client, kind.word(), name) : finishing;
     stopping = mine;
-    client.waits().skipUntil(mine.future());
-    RaftScheduler.Timer overdue =
-        client.after(client.settings().stopTimeoutMs(), () -> overdue(mine));
+    client.waits().skipUntil(mine.over());
+    if (finishing == null || !isConnected()) {
+      mine.stop();
+    }
+    mine.over().onComplete(done -> overdue(mine));
     candidate
         .stop()
         .onComplete(
             done -> {
-              overdue.cancel();
               if (done.failed()) {
                 LOG.log(
                     System.Logger.Level.WARNING,
@@ -153,21 +169,21 @@ public final class Campaign implements ClientListener, Activity {
               // After a pause, this may run before the timer that watches the deadline.
               client.checkDeadline();
               stopping = null;
-              mine.tryComplete();
+              mine.finished();
               step();
             });
   }
 
+  private boolean isConnected() {
+    return grant != null && !grant.hasEnded() && client.hasTimeToStop();
+  }
+
   /** Lets a successor start. This node competes again only when the candidate has stopped. */
-  private void overdue(Promise<Void> stopped) {
-    LOG.log(
-        System.Logger.Level.WARNING,
-        format(
-            "%s '%s' has not stopped within stopTimeoutMs = %d, and may overlap with its successor",
-            kind.word(), name, client.settings().stopTimeoutMs()));
-    release();
-    stopped.tryComplete();
-    step();
+  private void overdue(Work work) {
+    if (stopping == work) {
+      release();
+      step();
+    }
   }
 
   private void release() {
@@ -178,7 +194,10 @@ public final class Campaign implements ClientListener, Activity {
     }
   }
 
-  private void finish() {
+  private void remove() {
+    if (finishing != null) {
+      finishing.finished();
+    }
     if (backoff != null) {
       backoff.cancel();
     }
@@ -190,16 +209,54 @@ public final class Campaign implements ClientListener, Activity {
     closed.tryComplete();
   }
 
+  /** A term that no other node waits for lasts until the requests of this one are finished. */
   @Override
-  public Future<Void> close() {
-    closing = true;
+  public void withdraw() {
+    if (run == null) {
+      finish(Work.UNLIMITED);
+      return;
+    }
+    client
+        .readAll(Consistency.LINEARIZABLE, new Query.Holders(client.settings().cluster(), name))
+        .onSuccess(
+            page -> {
+              if (page.items().stream().anyMatch(one -> one.kind() == kind && one.waiting() > 0)) {
+                finish(Work.UNLIMITED);
+              }
+            });
+  }
+
+  @Override
+  public Future<Void> finish(long limitMs) {
+    if (run == null) {
+      closing = true;
+    } else if (finishing == null) {
+      finishing = new Work(client, kind.word(), name);
+      Future.any(candidate.drain().otherwiseEmpty(), finishing.over())
+          .onComplete(
+              drained -> {
+                closing = true;
+                step();
+              });
+    }
+    if (finishing != null) {
+      finishing.finishWithin(limitMs);
+    }
     step();
     return closed.future();
   }
 
   @Override
+  public Future<Void> close() {
+    closing = true;
+    step();
+    stopped();
+    return closed.future();
+  }
+
+  @Override
   public Future<Void> stopped() {
-    return stopping == null ? Future.succeededFuture() : stopping.future();
+    return stopping == null ? Future.succeededFuture() : stopping.stop();
   }
 
   @Override

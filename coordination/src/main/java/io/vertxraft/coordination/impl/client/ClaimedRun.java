@@ -60,7 +60,8 @@ final class ClaimedRun {
     this.timeMs = timeMs;
     this.grant = new Grant(client.session(), token, this::report);
     this.work = new Work(client, "the run of job", job.name());
-    grant.onRevoked(work::stop);
+    // The claim stays until the run ends, whose time limit is set with each revocation.
+    grant.onRevoked(() -> {});
   }
 
   long token() {
@@ -167,23 +168,44 @@ final class ClaimedRun {
   }
 
   /**
-   * Gives the task its time to stop. An interrupted run may succeed, and stays valid for two thirds
+   * Gives the task the stop timeout. An interrupted run may succeed, and stays valid for two thirds
    * of it.
    */
   void stop(JobOutcome why) {
+    if (markStopped(why)) {
+      if (why == JobOutcome.INTERRUPTED) {
+        revokeBefore(client.settings().stopTimeoutMs());
+      } else {
+        grant.revoke();
+      }
+      work.stop().onComplete(done -> end(stoppedAs));
+    }
+  }
+
+  /** Lets the task finish within a limit, and counts it as interrupted unless it succeeds. */
+  void finishWithin(long limitMs) {
+    if (markStopped(JobOutcome.INTERRUPTED) && limitMs != Work.UNLIMITED) {
+      revokeBefore(limitMs);
+      work.finishWithin(limitMs).onComplete(done -> end(stoppedAs));
+    }
+  }
+
+  /** Returns whether the task is running; otherwise the run ends. */
+  private boolean markStopped(JobOutcome why) {
     if (stoppedAs == null || stoppedAs == JobOutcome.INTERRUPTED) {
       stoppedAs = why;
     }
     if (!inTask) {
       end(stoppedAs);
-      return;
     }
-    if (why != JobOutcome.INTERRUPTED) {
-      grant.revoke();
-    } else {
-      client.after(client.settings().stopTimeoutMs() * 2 / 3, grant::revoke);
-    }
-    work.stop().onComplete(done -> end(stoppedAs));
+    return inTask;
+  }
+
+  /** Tells the task to stop before its successor can start. */
+  private void revokeBefore(long limitMs) {
+    long noticeMs = Math.min(limitMs, client.settings().stopTimeoutMs()) / 3;
+    RaftScheduler.Timer timer = client.after(limitMs - noticeMs, grant::revoke);
+    ended().onComplete(done -> timer.cancel());
   }
 
   void suspended() {

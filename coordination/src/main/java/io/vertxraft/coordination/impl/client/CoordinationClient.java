@@ -54,10 +54,13 @@ public final class CoordinationClient {
   private final Locks locks = new Locks(this);
   private final JobMonitor jobMonitor = new JobMonitor(this);
   private final GroupWaits waits = new GroupWaits(this);
+  private final EphemeralEntries ephemeral = new EphemeralEntries(this);
   private final Promise<Void> closed = Promise.promise();
 
   /** Why new calls are refused; null while the client is open. */
   private CoordinationException refusal;
+
+  private boolean withdrawn;
 
   /**
    * Creates a client, which does nothing until {@link #start()}.
@@ -106,7 +109,7 @@ public final class CoordinationClient {
   private final class Hooks implements SessionKeeper.Owner, ClientListener {
     @Override
     public Future<Void> holdersStopped() {
-      return Future.join(all(Activity::stopped), locks.stopHolders(any -> true)).mapEmpty();
+      return Future.join(all(Activity::stopped), locks.stopHolders()).mapEmpty();
     }
 
     @Override
@@ -224,7 +227,9 @@ public final class CoordinationClient {
    * @return fails with a {@link CoordinationException}, also for a refusal
    */
   public Future<Reply> submit(Op op) {
-    return commands.submit(op).reply();
+    Future<Reply> reply = commands.submit(op).reply();
+    ephemeral.submitted(op, reply);
+    return reply;
   }
 
   /** Reads the page at a cursor, or the first page if that is null. */
@@ -245,7 +250,12 @@ public final class CoordinationClient {
    * @param timeoutMs 0 to get it only if it is free, or {@link LockRequest#FOREVER}
    */
   public LockRequest lock(LockKind kind, String name, long timeoutMs, long lockDelayMs) {
-    return locks.request(kind, name, timeoutMs, lockDelayMs);
+    return locks.request(kind, name, timeoutMs, lockDelayMs, LockHolder.UNKNOWN);
+  }
+
+  /** Requests a lock for the application. */
+  public LockRequest lock(String name, long timeoutMs, long lockDelayMs, LockHolder holder) {
+    return locks.request(LockKind.LOCK, name, timeoutMs, lockDelayMs, holder);
   }
 
   /** Starts to compete for an election or a singleton. Throws if the client is closed. */
@@ -288,6 +298,9 @@ public final class CoordinationClient {
     requireOpen();
     activities.add(activity);
     listeners.add(activity);
+    if (withdrawn) {
+      activity.withdraw();
+    }
     return activity;
   }
 
@@ -301,17 +314,38 @@ public final class CoordinationClient {
   }
 
   /**
-   * Ends all campaigns, jobs and watches, and keeps the session. Terms, runs and {@code withLock}
-   * actions have {@code stopTimeoutMs}; nothing waits for the group. Other locks may wait for a
-   * verticle's stop, and get their time when the session closes.
+   * Takes no more jobs or terms, passes on the terms that another node waits for, and removes the
+   * ephemeral entries. Locks are still granted, because accepted work may need them.
    */
-  public Future<Void> closeActivities() {
-    return Future.join(all(Activity::close), locks.stopHolders(Grant::isScoped)).mapEmpty();
+  public Future<Void> withdraw() {
+    if (withdrawn) {
+      return Future.succeededFuture();
+    }
+    withdrawn = true;
+    List.copyOf(activities).forEach(Activity::withdraw);
+    return unlessStopping(ephemeral.withdraw(), true);
   }
 
-  /** Like {@link #closeActivities}, and includes the holders of all locks. */
+  boolean isWithdrawn() {
+    return withdrawn;
+  }
+
+  /**
+   * Ends all campaigns and jobs, and completes when their work and the lock actions that run now
+   * have ended. Their grants are kept until then, or until the limit. Nothing waits for the group.
+   */
+  public Future<Void> finishWork(long limitMs) {
+    return Future.join(all(each -> each.finish(limitMs)), locks.finishActions(limitMs)).mapEmpty();
+  }
+
+  /** Grants no more locks, waits for the work under them, and ends the watches. */
+  public Future<Void> drainLocks(long limitMs) {
+    return locks.drain(limitMs).onComplete(done -> all(Activity::close));
+  }
+
+  /** Ends all activities. Their work and the holders of locks get {@code stopTimeoutMs}. */
   public Future<Void> stopAllWork() {
-    return Future.join(closeActivities(), locks.stopHolders(any -> true)).mapEmpty();
+    return Future.join(all(Activity::close), locks.stopHolders()).mapEmpty();
   }
 
   /**

@@ -14,7 +14,6 @@ public final class Grant {
   private final long token;
   private final Supplier<Future<?>> free;
   private volatile boolean ended;
-  private volatile boolean scoped;
   private Promise<Void> lost;
   private Future<Void> released;
 
@@ -28,15 +27,6 @@ public final class Grant {
     this.session = session;
     this.token = token;
     this.free = free;
-  }
-
-  /** Notes, on any thread, that an action will release this grant without being told to. */
-  public void markScoped() {
-    scoped = true;
-  }
-
-  boolean isScoped() {
-    return scoped;
   }
 
   /** Returns the fencing token. */

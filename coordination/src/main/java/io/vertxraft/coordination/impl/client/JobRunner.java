@@ -16,6 +16,7 @@ import io.vertxraft.coordination.impl.codec.Reply;
 import io.vertxraft.coordination.impl.codec.Views;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.spi.RaftScheduler;
+import java.util.function.Consumer;
 
 /**
  * Runs a job on this node whenever it wins the claim for the last due time. A run is identified by
@@ -95,7 +96,7 @@ public final class JobRunner implements ClientListener, Activity {
     }
     stopTimer();
     if (closing) {
-      finish();
+      remove();
     } else if (client.session() != null && !blocked && !claiming && !task.isStopping()) {
       long nowMs = client.wallMillis();
       long dueMs = job.schedule().lastMs(nowMs);
@@ -235,7 +236,7 @@ public final class JobRunner implements ClientListener, Activity {
     }
   }
 
-  private void finish() {
+  private void remove() {
     client.remove(this);
     closed.tryComplete();
   }
@@ -245,13 +246,25 @@ public final class JobRunner implements ClientListener, Activity {
    */
   @Override
   public Future<Void> close() {
-    if (!closing) {
-      closing = true;
-      if (run != null) {
-        run.stop(JobOutcome.INTERRUPTED);
-      }
-      step();
+    return close(last -> last.stop(JobOutcome.INTERRUPTED));
+  }
+
+  @Override
+  public void withdraw() {
+    finish(Work.UNLIMITED);
+  }
+
+  @Override
+  public Future<Void> finish(long limitMs) {
+    return close(last -> last.finishWithin(limitMs));
+  }
+
+  private Future<Void> close(Consumer<ClaimedRun> limit) {
+    closing = true;
+    if (run != null) {
+      limit.accept(run);
     }
+    step();
     return closed.future();
   }
 

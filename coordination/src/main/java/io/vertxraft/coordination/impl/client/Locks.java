@@ -1,68 +1,133 @@
 package io.vertxraft.coordination.impl.client;
 
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertxraft.Consistency;
 import io.vertxraft.coordination.CoordinationException;
+import io.vertxraft.coordination.CoordinationException.Reason;
 import io.vertxraft.coordination.impl.codec.Event;
 import io.vertxraft.coordination.impl.codec.LockKind;
 import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.codec.Views;
+import io.vertxraft.spi.RaftScheduler;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** The lock requests of a client, from their submission until their release. */
 final class Locks implements ClientListener {
   private static final long RETRY_MS = 500;
 
+  /** A lock that is held; {@code isLate} if it was granted after the node had withdrawn. */
+  private record Held(LockHolder holder, boolean isLate) {}
+
   private final CoordinationClient client;
   private final Map<Long, LockRequest> requests = new LinkedHashMap<>();
-  private final Map<Work, Grant> holders = new LinkedHashMap<>();
+  private final Map<Work, Held> holders = new LinkedHashMap<>();
   private long lastRequest;
 
   /** Identifies the latest resync, so that only its query is retried. */
   private long resyncs;
 
   private boolean hasUndelivered;
+  private boolean isDraining;
 
   Locks(CoordinationClient client) {
     this.client = client;
   }
 
-  LockRequest request(LockKind kind, String name, long timeoutMs, long lockDelayMs) {
+  LockRequest request(
+      LockKind kind, String name, long timeoutMs, long lockDelayMs, LockHolder holder) {
     Op.Lock op = new Op.Lock(kind, name, ++lastRequest, timeoutMs > 0, lockDelayMs);
     LockRequest request = new LockRequest(this, client, op);
     try {
       op.check();
       client.requireOpen();
+      if (isDraining && !holder.isUndeploying()) {
+        throw stopping();
+      }
     } catch (CoordinationException e) {
       request.abandon(e);
       return request;
     }
     requests.put(op.request(), request);
     if (kind == LockKind.LOCK) {
-      request.result().onSuccess(grant -> held(name, grant));
+      request.result().onSuccess(grant -> held(name, grant, holder));
     }
     request.start(timeoutMs);
     return request;
   }
 
-  private void held(String name, Grant grant) {
+  private void held(String name, Grant grant, LockHolder holder) {
     Work work = new Work(client, "the holder of lock", name);
-    holders.put(work, grant);
+    holders.put(work, new Held(holder, client.isWithdrawn()));
     work.over().onComplete(done -> holders.remove(work));
     grant.onRelease(work::finished);
   }
 
-  /** Completes when the locks that are held now are released, or their time to stop is over. */
-  Future<Void> stopHolders(Predicate<Grant> which) {
+  /** Completes when the locks that are held now are released, or the stop timeout is over. */
+  Future<Void> stopHolders() {
+    return forHolders(held -> held.holder().isAction() || !held.holder().isGone(), Work::stop);
+  }
+
+  /** Completes when the actions that run now have ended, or the limit has passed. */
+  Future<Void> finishActions(long limitMs) {
+    return forHolders(held -> held.holder().isAction(), work -> work.finishWithin(limitMs));
+  }
+
+  /**
+   * Refuses new requests, waits for the work under locks, and then fails the requests that still
+   * wait. Without an action, only blocking code and a grant during the stop indicate work: any
+   * other lock may be held until its verticle stops.
+   */
+  Future<Void> drain(long limitMs) {
+    isDraining = true;
+    Promise<Void> timedOut = Promise.promise();
+    RaftScheduler.Timer timer = client.after(client.settings().stopTimeoutMs(), timedOut::complete);
+    List<Future<?>> blocking = new ArrayList<>();
+    holders.forEach(
+        (work, held) -> {
+          if (!isWork(held)) {
+            blocking.add(
+                Future.any(work.over(), held.holder().blockingCodeEnded(), timedOut.future()));
+          }
+        });
+    Promise<Void> drained = Promise.promise();
+    Future.join(blocking).onComplete(done -> awaitWork(limitMs, drained));
+    return drained.future().andThen(done -> timer.cancel());
+  }
+
+  private static boolean isWork(Held held) {
+    return held.holder().isAction() || held.isLate();
+  }
+
+  /** A request that was waiting, such as that of a nested lock, may be granted meanwhile. */
+  private void awaitWork(long limitMs, Promise<Void> drained) {
+    if (holders.values().stream().noneMatch(Locks::isWork)) {
+      abandonAll(stopping());
+      drained.complete();
+      return;
+    }
+    Future.join(
+            finishActions(limitMs),
+            forHolders(held -> held.isLate() && !held.holder().isAction(), Work::stop))
+        .onComplete(done -> awaitWork(limitMs, drained));
+  }
+
+  private static CoordinationException stopping() {
+    return new CoordinationException(Reason.CLOSED, "this node is stopping: use another one");
+  }
+
+  private Future<Void> forHolders(Predicate<Held> which, Function<Work, Future<Void>> action) {
     return Future.join(
             holders.keySet().stream()
                 .filter(work -> which.test(holders.get(work)))
-                .map(Work::stop)
+                .map(action)
                 .toList())
         .mapEmpty();
   }
@@ -111,7 +176,7 @@ final class Locks implements ClientListener {
   public void sessionLost() {
     resyncs++;
     forEach(LockRequest::sessionLost);
-    stopHolders(any -> true);
+    stopHolders();
   }
 
   @Override

@@ -7,19 +7,25 @@ import io.vertx.core.Promise;
 import io.vertxraft.coordination.Coordination;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.spi.RaftScheduler;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
- * What the application does under a lock or a job's claim. It has {@code stopTimeoutMs} to stop,
- * once.
+ * What the application does under a lock, a term or a job's claim. Each reason to stop sets a time
+ * limit, and the first that passes counts.
  */
 final class Work {
+  /** The limit of work that may go on until a later call sets another one. */
+  static final long UNLIMITED = Long.MAX_VALUE;
+
   private static final System.Logger LOG = Logs.of(Coordination.class);
 
   private final CoordinationClient client;
   private final String kind;
   private final String name;
   private final Promise<Void> over = Promise.promise();
-  private RaftScheduler.Timer timer;
+  private final List<RaftScheduler.Timer> timers = new ArrayList<>(0);
+  private boolean hasStopTimeout;
 
   Work(CoordinationClient client, String kind, String name) {
     this.client = client;
@@ -27,32 +33,44 @@ final class Work {
     this.name = name;
   }
 
-  /** Completes when the work has finished, or its time to stop is over. */
+  /** Completes when the work has finished, or its time is over. */
   Future<Void> over() {
     return over.future();
   }
 
-  /** Starts the time to stop, unless it has been started, and returns {@link #over()}. */
+  /** Limits the work to {@code stopTimeoutMs}, once, and returns {@link #over()}. */
   Future<Void> stop() {
-    if (timer == null && !over().isComplete()) {
-      timer = client.after(client.settings().stopTimeoutMs(), this::overdue);
+    if (!hasStopTimeout) {
+      hasStopTimeout = true;
+      long limitMs = client.settings().stopTimeoutMs();
+      limit(limitMs, "stopTimeoutMs = " + limitMs);
     }
     return over();
   }
 
-  void finished() {
-    if (timer != null) {
-      timer.cancel();
+  /** Limits the work to what a stop in order has left, and returns {@link #over()}. */
+  Future<Void> finishWithin(long limitMs) {
+    limit(limitMs, limitMs + " ms (raise GracefulStop.setTimeoutMs)");
+    return over();
+  }
+
+  private void limit(long limitMs, String text) {
+    if (limitMs != UNLIMITED && !over().isComplete()) {
+      timers.add(client.after(limitMs, () -> overdue(text)));
     }
+  }
+
+  void finished() {
+    timers.forEach(RaftScheduler.Timer::cancel);
     over.tryComplete();
   }
 
-  private void overdue() {
+  private void overdue(String limit) {
     LOG.log(
         System.Logger.Level.WARNING,
         format(
-            "%s '%s' has not finished within stopTimeoutMs = %d, and may overlap with its successor",
-            kind, name, client.settings().stopTimeoutMs()));
-    over.tryComplete();
+            "%s '%s' has not finished within %s, and may overlap with its successor",
+            kind, name, limit));
+    finished();
   }
 }

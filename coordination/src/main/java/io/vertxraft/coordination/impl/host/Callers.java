@@ -8,8 +8,8 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
-import io.vertx.core.internal.deployment.DeploymentContext;
 import io.vertxraft.impl.context.CallerFutures;
+import io.vertxraft.impl.context.Deployments;
 import java.util.concurrent.Callable;
 import java.util.concurrent.RejectedExecutionException;
 
@@ -49,36 +49,17 @@ public final class Callers {
     }
   }
 
-  /** Returns whether the caller is a verticle. */
-  public static boolean isVerticle() {
-    ContextInternal current = ContextInternal.current();
-    return current != null && current.isDeployment();
-  }
-
   /** Returns whether a context's verticle is being undeployed, or its Vert.x is closing. */
   public static boolean isClosing(Context context) {
     return ((ContextInternal) context).closeFuture().isClosed()
         || ((VertxInternal) context.owner()).closeFuture().isClosed()
-        || isUndeploying(((ContextInternal) context).deployment());
+        || Deployments.isUndeploying(context);
   }
 
   /** Returns {@link #isClosing(Context)} for the caller; false on a thread without a context. */
   public static boolean isClosing() {
     Context current = Vertx.currentContext();
     return current != null && isClosing(current);
-  }
-
-  /**
-   * Vert.x undeploys the children of a verticle before it calls any hook. It has no getter for that
-   * state, but accepts no further child in it.
-   */
-  private static boolean isUndeploying(DeploymentContext deployment) {
-    if (deployment == null) {
-      return false;
-    }
-    synchronized (deployment) {
-      return !(deployment.addChild(deployment) && deployment.removeChild(deployment));
-    }
   }
 
   /**

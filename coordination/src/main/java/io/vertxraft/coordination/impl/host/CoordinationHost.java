@@ -33,6 +33,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Runs a {@link CoordinationClient} on a private event loop, together with the node's voter if it
@@ -243,7 +244,11 @@ public final class CoordinationHost {
    */
   public <T> Future<T> call(
       Vertx application, long bytes, Function<CoordinationClient, Future<T>> action) {
-    Promise<T> promise = Callers.promise(application.getOrCreateContext());
+    return call(application.getOrCreateContext(), bytes, action);
+  }
+
+  <T> Future<T> call(Context caller, long bytes, Function<CoordinationClient, Future<T>> action) {
+    Promise<T> promise = Callers.promise(caller);
     int others = calls.getAndIncrement();
     long otherBytes = callBytes.getAndAdd(bytes);
     if (others >= CALLS_MAX || otherBytes >= CALL_BYTES_MAX) {
@@ -279,19 +284,40 @@ public final class CoordinationHost {
     }
   }
 
-  /** Reports that the voter, if there is one, is about to stop. */
-  public Future<Void> announceStop() {
-    return run(same -> voter == null ? Future.succeededFuture() : voter.announceStop(this));
+  /** Withdraws the client, and the voter if there is one. */
+  public Future<Void> withdraw() {
+    return run(
+        same ->
+            Future.join(
+                    client.withdraw(),
+                    voter == null ? Future.succeededFuture() : voter.withdraw(this))
+                .mapEmpty());
+  }
+
+  /** Like {@link #close()}, but first gives jobs, terms and lock actions a time to finish. */
+  public Future<Void> closeAfterWork(long limitMs) {
+    return close(
+        () -> {
+          Future<Void> finished = client.finishWork(limitMs);
+          if (!finished.isComplete()) {
+            withdraw();
+          }
+          return finished.transform(done -> client.close());
+        });
   }
 
   /** Closes the client, then the voter, then the threads. Never fails. Idempotent. */
   public Future<Void> close() {
+    return close(client::close);
+  }
+
+  private Future<Void> close(Supplier<Future<Void>> closeClient) {
     tasks.execute(
         () -> {
           if (!closing) {
             closing = true;
             voterStarted.tryFail(new CoordinationException(Reason.CLOSED, "the node is closed"));
-            adopt(client.close())
+            adopt(closeClient.get())
                 .transform(
                     done -> voter == null ? Future.succeededFuture() : adopt(voter.release(this)))
                 .onComplete(

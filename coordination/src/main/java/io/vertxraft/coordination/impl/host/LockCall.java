@@ -2,23 +2,28 @@ package io.vertxraft.coordination.impl.host;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertxraft.coordination.CoordinationException;
 import io.vertxraft.coordination.CoordinationException.Reason;
 import io.vertxraft.coordination.impl.client.Grant;
+import io.vertxraft.coordination.impl.client.LockHolder;
 import io.vertxraft.coordination.impl.client.LockRequest;
-import io.vertxraft.coordination.impl.codec.LockKind;
 import io.vertxraft.impl.context.CloseHook;
+import io.vertxraft.impl.context.Deployments;
+import io.vertxraft.impl.context.StopSequence;
 
 /**
  * An application's request for a lock. It is withdrawn if the calling verticle is undeployed before
  * it has received the grant, because nobody would release the lock.
  */
-public final class LockCall {
+public final class LockCall implements LockHolder {
   private final CoordinationHost host;
+  private final Context caller;
   private final String name;
+  private final boolean isAction;
 
   /** Completed by whichever comes first: the delivery of the outcome, or the undeployment. */
   private final Promise<Void> decided = Promise.promise();
@@ -26,28 +31,60 @@ public final class LockCall {
   /** Confined to the client's context. */
   private LockRequest request;
 
-  private LockCall(CoordinationHost host, String name) {
+  private LockCall(CoordinationHost host, Vertx application, String name, boolean isAction) {
     this.host = host;
+    this.caller = application.getOrCreateContext();
     this.name = name;
+    this.isAction = isAction;
   }
 
-  /** Requests a lock, and completes like {@link CoordinationHost#call}. */
+  /**
+   * Requests a lock, and completes like {@link CoordinationHost#call}.
+   *
+   * @param isAction see {@link LockHolder#isAction()}
+   */
   public static Future<Grant> acquire(
-      CoordinationHost host, Vertx application, String name, long timeoutMs, long lockDelayMs) {
-    return new LockCall(host, name).start(application, timeoutMs, lockDelayMs);
+      CoordinationHost host,
+      Vertx application,
+      String name,
+      long timeoutMs,
+      long lockDelayMs,
+      boolean isAction) {
+    return new LockCall(host, application, name, isAction).start(timeoutMs, lockDelayMs);
   }
 
-  private Future<Grant> start(Vertx application, long timeoutMs, long lockDelayMs) {
+  @Override
+  public boolean isAction() {
+    return isAction;
+  }
+
+  @Override
+  public boolean isUndeploying() {
+    return Deployments.isUndeploying(caller);
+  }
+
+  @Override
+  public boolean isGone() {
+    return StopSequence.of(caller.owner()).isStarted() && Callers.isClosing(caller);
+  }
+
+  @Override
+  public Future<?> blockingCodeEnded() {
+    return host.adopt(Callers.run(caller, () -> caller.executeBlocking(() -> null)))
+        .otherwiseEmpty();
+  }
+
+  private Future<Grant> start(long timeoutMs, long lockDelayMs) {
     Future<Grant> outcome =
         host.call(
-            application,
+            caller,
             name.length(),
             client -> {
               if (timeoutMs < 0) {
                 throw new CoordinationException(
                     Reason.INVALID, format("timeoutMs is %d; expected 0 or more", timeoutMs));
               }
-              request = client.lock(LockKind.LOCK, name, timeoutMs, lockDelayMs);
+              request = client.lock(name, timeoutMs, lockDelayMs, this);
               return request.result();
             });
     CloseHook.addToCallingVerticle(this::withdraw, decided.future());

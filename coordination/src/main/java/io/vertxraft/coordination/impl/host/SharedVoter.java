@@ -57,15 +57,15 @@ final class SharedVoter {
     return started;
   }
 
-  /** Announces the voter's stop once all its users are about to stop. */
-  Future<Void> announceStop(Object user) {
+  /** Withdraws the voter once all its users are about to stop. */
+  Future<Void> withdraw(Object user) {
     synchronized (VOTERS) {
       users.replace(user, true);
       if (users.containsValue(false)) {
         return Future.succeededFuture();
       }
     }
-    return voter.compose(Voter::announceStop);
+    return voter.compose(Voter::withdraw);
   }
 
   /** Closes the voter if this was its last user. Never fails. */

@@ -14,6 +14,7 @@ import io.vertxraft.grpc.ClientLimits;
 import io.vertxraft.grpc.GrpcClientChannelOptions;
 import io.vertxraft.grpc.GrpcTransportOptions;
 import io.vertxraft.impl.context.Contexts;
+import io.vertxraft.impl.context.StopSequence;
 import io.vertxraft.leveldb.LevelDbOptions;
 import io.vertxraft.server.impl.member.MemberAssembly;
 import java.util.function.Supplier;
@@ -24,6 +25,7 @@ public final class Voter {
 
   private final Promise<RaftNode> started = Promise.promise();
   private final MemberAssembly member;
+  private final StopSequence sequence;
 
   /** Starts the voter that validated options name, on threads of its own. */
   Voter(CoordinationOptions options) {
@@ -31,7 +33,7 @@ public final class Voter {
     Vertx vertx = PrivateVertx.create(EVENT_LOOPS);
     Context context = Contexts.newEventLoop(vertx);
     member = new MemberAssembly(context, raft);
-    member.add("the voter's threads", vertx::close);
+    sequence = StopSequence.closing(vertx);
     context.runOnContext(
         ignored ->
             Callers.guarded(() -> start(context, options, raft))
@@ -107,10 +109,11 @@ public final class Voter {
 
   /** Stops the node, which first transfers its leadership, and then its threads. Never fails. */
   Future<Void> close() {
-    return member.stopOrLog().andThen(closed -> started.tryFail("the voter is closed"));
+    return sequence.run().andThen(closed -> started.tryFail("the voter is closed"));
   }
 
-  Future<Void> announceStop() {
-    return member.announceStop();
+  /** Reports that the node is not ready, and transfers its leadership. */
+  Future<Void> withdraw() {
+    return sequence.withdraw();
   }
 }

@@ -67,6 +67,8 @@ final class Queries {
           .write(out);
     } else if (query instanceof Query.Grants grants) {
       next = grants(store.session(grants.sessionId()), cursor, out);
+    } else if (query instanceof Query.Ephemeral owned) {
+      next = ephemeral(store.session(owned.sessionId()), cursor, out);
     } else if (!(query instanceof Query.Feed)) {
       next = list(query, cursor == null ? null : Key.read(new In(cursor)), out);
     }
@@ -177,6 +179,30 @@ final class Queries {
     return null;
   }
 
+  private Bytes ephemeral(Store.Session session, Bytes cursor, Out out) {
+    if (session == null) {
+      return null;
+    }
+    Set<Key> keys =
+        cursor == null ? session.others : session.others.tailSet(Key.read(new In(cursor)), false);
+    for (Key key : keys) {
+      if (isCurrentEntry(key)) {
+        long version = store.get(key, Item.Entry.class).revision();
+        new Views.Ephemeral(Generations.mapOf(key), key.sub(), version).write(out);
+        if (out.length() >= PAGE_BYTES) {
+          return key.write(new Out()).toBytes();
+        }
+      }
+    }
+    return null;
+  }
+
+  /** The entries of a cleared generation are still stored. */
+  private boolean isCurrentEntry(Key key) {
+    return (key.table() == Key.Table.ENTRY || key.table() == Key.Table.LATER_ENTRY)
+        && key.isBelow(new Generations(store).entries(key.cluster(), Generations.mapOf(key)));
+  }
+
   private void entry(Key key, boolean keyOnly, Out out) {
     Item.Entry entry = store.get(key, Item.Entry.class);
     if (entry != null) {
@@ -202,19 +228,10 @@ final class Queries {
     Item.Node node = store.get(key, Item.Node.class);
     Set<String> maps = new TreeSet<>();
     long entries = 0;
-    Key current = null;
     for (Key owned : store.session(node.sessionId()).others) {
-      if (owned.table() != Key.Table.ENTRY && owned.table() != Key.Table.LATER_ENTRY) {
-        continue;
-      }
-      String map = Generations.mapOf(owned);
-      if (current == null || !map.equals(Generations.mapOf(current))) {
-        current = new Generations(store).entries(key.cluster(), map);
-      }
-      // The entries of a cleared generation are still stored.
-      if (owned.isBelow(current)) {
+      if (isCurrentEntry(owned)) {
         entries++;
-        maps.add(map);
+        maps.add(Generations.mapOf(owned));
       }
     }
     return new Views.Owner(

@@ -26,6 +26,7 @@ class CampaignsTest {
     long stopMs = 2_900;
     long stopRequestedMs;
     boolean running;
+    Future<Void> drained = Future.succeededFuture();
 
     Service(SimGroup.Node node) {
       this.node = node;
@@ -39,6 +40,11 @@ class CampaignsTest {
       running = true;
       tokens.add(grant.token());
       return Future.succeededFuture();
+    }
+
+    @Override
+    public Future<Void> drain() {
+      return drained;
     }
 
     @Override
@@ -136,6 +142,64 @@ class CampaignsTest {
     first.node.submit(new Op.Add("c", 1));
 
     assertThat(group.until(() -> second.running)).isBetween(2_800L, 3_200L);
+  }
+
+  @Test
+  void aWithdrawnNodeStopsItAtOnceAndKeepsTheTermUntilItHasStopped() {
+    forbidOverlap();
+    first.stopMs = 60_000;
+
+    first.node.on(CoordinationClient::withdraw);
+
+    assertThat(group.until(() -> first.stopRequestedMs > 0)).isLessThan(100);
+    assertThat(group.until(() -> second.running)).isBetween(60_000L, 60_200L);
+  }
+
+  @Test
+  void aWithdrawnNodeKeepsATermThatNoOtherNodeWaitsFor() {
+    second.node.on(CoordinationClient::withdraw);
+    group.run(100);
+
+    first.node.on(CoordinationClient::withdraw);
+    group.run(10_000);
+
+    assertThat(first.stopRequestedMs).isZero();
+    group.await(first.node.on(client -> client.finishWork(21_000)));
+    group.run(1_000);
+    assertThat(List.of(first.running, second.running)).containsOnly(false);
+  }
+
+  @Test
+  void itIsStoppedOnlyAfterItsRequestsUnlessItsNodeIsCutOff() {
+    forbidOverlap();
+    first.drained = Promise.<Void>promise().future();
+    first.node.on(CoordinationClient::withdraw);
+    group.run(30_000);
+    assertThat(first.stopRequestedMs).isZero();
+
+    first.node.requestsLost = true;
+
+    assertThat(group.until(() -> second.running)).isLessThan(10_500);
+  }
+
+  @Test
+  void aStopInOrderThatHangsEndsAtItsLimit() {
+    first.stopMs = 3_600_000;
+
+    Future<Void> finished = first.node.on(client -> client.finishWork(21_000));
+
+    assertThat(group.until(() -> second.running)).isBetween(21_000L, 21_200L);
+    group.await(finished);
+  }
+
+  @Test
+  void aNodeThatIsCutOffWhileItStopsHasOnlyTheStopTimeout() {
+    first.stopMs = 3_600_000;
+    Future<Void> finished = first.node.on(client -> client.finishWork(600_000));
+
+    first.node.requestsLost = true;
+
+    assertThat(group.until(finished::isComplete)).isLessThan(10_500);
   }
 
   @Test

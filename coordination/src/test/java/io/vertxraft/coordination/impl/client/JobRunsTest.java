@@ -137,7 +137,7 @@ class JobRunsTest {
     a.repliesLost = true;
     group.run(300);
 
-    assertThat(a.on(CoordinationClient::closeActivities).isComplete()).isTrue();
+    assertThat(a.on(CoordinationClient::stopAllWork).isComplete()).isTrue();
     a.repliesLost = false;
     group.await(a.on(CoordinationClient::close));
     schedule("b", MINUTELY);
@@ -240,6 +240,50 @@ class JobRunsTest {
     old.on(CoordinationClient::close);
     group.until(() -> !first.grant.isValid());
     assertThat(group.until(() -> calls.size() == 2)).isGreaterThan(900);
+  }
+
+  @Test
+  void aNodeThatStopsKeepsItsClaimForARunOfTenMinutes() {
+    SimGroup.Node old = schedule("a", "0 * * * *");
+    group.run(3_590_000);
+    Call first = call(0);
+    schedule("b", "0 * * * *");
+
+    old.on(CoordinationClient::withdraw);
+    group.run(30_000);
+    Future<Void> finished = old.on(client -> client.finishWork(600_000));
+    group.run(570_000);
+
+    assertThat(first.grant.isValid()).isTrue();
+    assertThat(finished.isComplete()).isFalse();
+    first.succeed();
+    group.await(finished);
+    assertThat(outcomes()).containsExactly(JobOutcome.SUCCEEDED);
+    assertThat(calls).hasSize(1);
+  }
+
+  @Test
+  void aRunThatOutlastsTheStopIsToldAndThenRepeated() {
+    SimGroup.Node old = schedule("a", MINUTELY);
+    Call first = call(0);
+    schedule("b", MINUTELY);
+
+    old.on(client -> client.finishWork(21_000));
+
+    assertThat(group.until(() -> !first.grant.isValid())).isBetween(19_990L, 20_010L);
+    assertThat(group.until(() -> calls.size() == 2)).isBetween(990L, 1_200L);
+    assertThat(call(1).second).isEqualTo(60);
+  }
+
+  @Test
+  void aWithdrawnNodeClaimsNoRunEvenOfALaterJob() {
+    SimGroup.Node old = schedule("a", MINUTELY);
+    old.on(CoordinationClient::withdraw);
+    schedule(old, MINUTELY);
+
+    group.run(180_000);
+
+    assertThat(calls).isEmpty();
   }
 
   @Test

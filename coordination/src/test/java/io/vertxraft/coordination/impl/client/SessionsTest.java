@@ -194,15 +194,6 @@ class SessionsTest {
     assertThat(node.client.isSuspended()).isFalse();
   }
 
-  @Test
-  void onlyAScopedLockDelaysTheVerticles() {
-    SimGroup.Node a = group.join("a");
-    Grant held = group.await(a.lock("l", 0));
-    assertThat(a.on(CoordinationClient::closeActivities).isComplete()).isTrue();
-    held.markScoped();
-    assertThat(a.on(CoordinationClient::closeActivities).isComplete()).isFalse();
-  }
-
   @ParameterizedTest
   @CsvSource({"SESSION_EXPIRED, true", "SKIPPED, false"})
   void aWriteWithAnUnknownOutcomeIsNotCalledUnapplied(String rejection, boolean isRetry) {

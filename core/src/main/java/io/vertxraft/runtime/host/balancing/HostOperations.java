@@ -42,6 +42,7 @@ public final class HostOperations {
   private final NodeAlarms alarms;
   private final LeaderOffers offers;
   private final LeaderBalancer balancer;
+  private final LeaderDrain drain;
   private final NodeDuties duties;
   private final OperationCalls operations;
   private final HostUpgrade upgrade;
@@ -58,12 +59,13 @@ public final class HostOperations {
     this.alarms = new NodeAlarms(parts, lifecycle.registry());
     this.offers = new LeaderOffers(parts);
     this.balancer = new LeaderBalancer(parts, offers);
+    this.drain = new LeaderDrain(parts, offers);
     this.duties =
         new NodeDuties(
             parts,
             lifecycle.registry().client(),
             census,
-            new LeaderDrain(parts, offers),
+            drain,
             step -> lifecycle.moveReplica(step.groupId(), step.from(), step.to()));
     this.operations = new OperationCalls(parts);
     this.upgrade = new HostUpgrade(parts, lifecycle);
@@ -79,6 +81,13 @@ public final class HostOperations {
     balancer.start();
     duties.start();
     tick();
+  }
+
+  /** Transfers the leaderships, and accepts no more. Completes after one attempt for each. */
+  public Future<Void> withdraw() {
+    balancer.stop();
+    offers.refuseAll();
+    return drain.transferAll();
   }
 
   public Future<Void> close() {

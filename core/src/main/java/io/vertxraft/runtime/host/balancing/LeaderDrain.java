@@ -2,6 +2,8 @@ package io.vertxraft.runtime.host.balancing;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertxraft.DrainReport;
 import io.vertxraft.DrainReport.Step;
 import io.vertxraft.protocol.MembershipEntry;
@@ -31,6 +33,9 @@ final class LeaderDrain {
   private boolean isBusy;
   private int done;
 
+  /** Completes after the one pass of a node that stops; null before that. */
+  private Promise<Void> lastPass;
+
   LeaderDrain(HostParts parts, LeaderOffers offers) {
     this.parts = parts;
     this.offers = offers;
@@ -48,9 +53,23 @@ final class LeaderDrain {
     }
   }
 
+  /** Makes one pass without draining the node, which would outlast its restart. */
+  Future<Void> transferAll() {
+    lastPass = Promise.promise();
+    tick();
+    if (!isBusy) {
+      lastPass.tryComplete();
+    }
+    return lastPass.future();
+  }
+
+  private boolean isWanted() {
+    return isOn || (lastPass != null && !lastPass.future().isComplete());
+  }
+
   /** Starts a pass over the leaderships, unless one is in progress. */
   void tick() {
-    if (isOn && !isBusy && parts.liveness().leaders() > 0) {
+    if (isWanted() && !isBusy && parts.liveness().leaders() > 0) {
       Map<String, ArrayDeque<Replica>> byTarget = new TreeMap<>();
       for (Step step : plan()) {
         if (step.to() != null) {
@@ -69,8 +88,11 @@ final class LeaderDrain {
 
   private void next(Map<String, ArrayDeque<Replica>> byTarget) {
     byTarget.values().removeIf(ArrayDeque::isEmpty);
-    isBusy = isOn && !byTarget.isEmpty();
+    isBusy = isWanted() && !byTarget.isEmpty();
     if (!isBusy) {
+      if (lastPass != null) {
+        lastPass.tryComplete();
+      }
       return;
     }
     String target = byTarget.keySet().iterator().next();

@@ -56,6 +56,8 @@ final class LeaderOffers {
   /** When each group was accepted whose transfer may still be in flight. */
   private final Map<String, Long> awaited = new LinkedHashMap<>();
 
+  private boolean isRefusing;
+
   LeaderOffers(HostParts parts) {
     this.parts = parts;
     parts.calls().handle(KIND, (from, offer) -> answer(from, offer));
@@ -187,13 +189,18 @@ final class LeaderOffers {
     int count = senderLeaders == DRAIN ? ready.size() : (senderLeaders - own) / 2;
     JsonArray accepted = new JsonArray();
     for (String id : ready) {
-      if (accepted.size() < count && !parts.liveness().isDraining(parts.nodeId())) {
+      if (accepted.size() < count && !isRefusing && !parts.liveness().isDraining(parts.nodeId())) {
         accepted.add(id);
         awaited.put(id, now);
         rest(id);
       }
     }
     return accepted;
+  }
+
+  /** Declines all further offers, because this node is about to stop. */
+  void refuseAll() {
+    isRefusing = true;
   }
 
   // --- rules for both balancing and draining ----------------------------------------------------

@@ -48,7 +48,6 @@ public final class HttpVerticle extends VerticleBase {
   private long warningTimer = -1;
   private BlockingWork blocking;
   private RoleCheck roles;
-  private HealthRoutes health;
   private RaftConsole console;
   private HttpServer server;
   private boolean retiring;
@@ -124,16 +123,9 @@ public final class HttpVerticle extends VerticleBase {
     }
   }
 
-  /**
-   * Starts draining: {@code /health} reports down, and clients are asked to reconnect. Requests are
-   * still served.
-   */
+  /** Asks clients to reconnect from now on. Their requests are still served. */
   public void retire() {
-    context.runOnContext(
-        v -> {
-          retiring = true;
-          health.retire(shuttingDown());
-        });
+    context.runOnContext(v -> retiring = true);
   }
 
   private String shuttingDown() {
@@ -192,7 +184,7 @@ public final class HttpVerticle extends VerticleBase {
 
   private Router operations(HttpServices services) {
     Router router = Router.router(vertx);
-    health = new HealthRoutes(vertx, backend, responses, roles);
+    HealthRoutes health = new HealthRoutes(vertx, backend, responses, roles);
     readOnly(router, "/health", health);
     readOnly(router, "/health/live", health::live);
     readOnly(router, "/metrics", roles.require(AccessRole.MONITOR, this::scrape));

@@ -85,9 +85,14 @@ public final class OperationsPort {
         .deployVerticle(http)
         .map(
             id -> {
-              member.add("the HTTP server", () -> vertx.undeploy(id));
+              member.add("the HTTP server", () -> undeploy(id));
               return id;
             });
+  }
+
+  /** The stop sequence undeploys it earlier, with the other verticles. */
+  private Future<Void> undeploy(String id) {
+    return vertx.deploymentIDs().contains(id) ? vertx.undeploy(id) : Future.succeededFuture();
   }
 
   /** Vert.x would undeploy a child verticle before the member has begun to stop. */

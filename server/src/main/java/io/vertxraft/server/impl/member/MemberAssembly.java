@@ -88,8 +88,9 @@ public final class MemberAssembly {
     this.vertx = context.owner();
     this.options = options;
     CloseHook.setOrderedStop(context, this::stop);
-    StopSequence.of(vertx).add(Phase.ANNOUNCE, this::announceStop, stopped.future());
-    StopSequence.of(vertx).add(Phase.MEMBERS, this::stop, stopped.future());
+    StopSequence sequence = StopSequence.closing(vertx);
+    sequence.add(Phase.WITHDRAW, limitMs -> announceStop(), stopped.future());
+    sequence.add(Phase.MEMBERS, limitMs -> stop(), stopped.future());
   }
 
   /** Creates LevelDB storage and the gRPC transport, which open when the member starts. */

@@ -8,6 +8,7 @@ import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import io.vertxraft.console.RaftConsoleOptions;
 import io.vertxraft.console.impl.cluster.ClusterSampler;
+import io.vertxraft.impl.context.StopSequence;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Admits up to {@code clientsMax} event streams and releases their slots when they end. */
@@ -70,6 +71,7 @@ final class StreamAdmission {
       hub.release();
       throw e;
     }
+    StopSequence.of(request.vertx()).streams().add(request.vertx(), response, client::end);
     response.write("retry: 2000\n\n").onFailure(gone -> leave(client, left));
     if (response.closed()) {
       // It closed on another thread before the end handler was installed.

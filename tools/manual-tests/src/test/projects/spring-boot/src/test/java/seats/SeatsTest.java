@@ -6,19 +6,23 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
 import io.vertxraft.CommandRefusedException;
+import io.vertxraft.GracefulStop;
 import io.vertxraft.RaftException;
 import io.vertxraft.app.*;
 import java.net.URI;
 import java.net.http.*;
 import java.time.Duration;
 import java.util.*;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.*;
-import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.Lifecycle;
 import org.springframework.context.annotation.*;
+import org.springframework.context.event.*;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.*;
 import org.springframework.web.context.request.async.*;
@@ -30,6 +34,7 @@ import org.springframework.web.context.request.async.*;
 @SpringBootApplication
 @RestController
 class Server {
+  static final CompletableFuture<Void> accepted = new CompletableFuture<>();
   static volatile RaftException failure;
 
   private final RaftApp<Seats> app;
@@ -41,6 +46,13 @@ class Server {
   @PostMapping("/hold")
   CompletionStage<Long> hold() {
     return app.apply(new Seats.Hold("A1", "ada")).toCompletionStage();
+  }
+
+  @PostMapping("/slow")
+  Long slow() throws InterruptedException {
+    accepted.complete(null);
+    Thread.sleep(2 * GracefulStop.DEFAULT_DELAY_MS);
+    return app.apply(new Seats.Hold("B1", "ada")).await();
   }
 
   @PostMapping("/fail")
@@ -66,8 +78,14 @@ class SeatsTest {
   }
 
   @AfterAll
-  static void stop() {
+  static void aRequestThatOutlastsTheDelayStillWrites() throws Exception {
+    var slow = new FutureTask<>(() -> post(port, "/slow"));
+    new Thread(slow).start();
+    Server.accepted.get();
+    RaftApp<?> app = spring.getBean(RaftApp.class);
     spring.close();
+    assertEquals(200, slow.get());
+    assertThrows(Exception.class, () -> URI.create(app.consoleUrl()).toURL().openStream());
   }
 
   @Test

@@ -1,0 +1,58 @@
+package io.vertxraft.cluster.impl.bus;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import org.junit.jupiter.api.Test;
+
+class AcceptedRequestsTest {
+  private final Promise<Void> late = Promise.promise();
+  private long nanos;
+  private final AcceptedRequests requests = new AcceptedRequests(() -> nanos);
+
+  private Future<?> answered(long limitMs) {
+    return requests.answered("orders"::equals, limitMs, late.future());
+  }
+
+  @Test
+  void laterRequestsAndThoseOfOtherVerticlesDoNotProlongTheWait() {
+    requests.received("first", "orders");
+    requests.received("other", null);
+    Future<?> answered = answered(10_000);
+    requests.received("later", "orders");
+    assertThat(answered.isComplete()).isFalse();
+
+    requests.sent("first");
+
+    assertThat(answered.isComplete()).isTrue();
+  }
+
+  @Test
+  void aRequestThatIsNeverAnsweredIsAwaitedOnceAndNotAfterItsTimeout() {
+    requests.received("never", "orders");
+    nanos += SECONDS.toNanos(31);
+    assertThat(answered(10_000).isComplete()).isTrue();
+    Future<?> patient = answered(60_000);
+    assertThat(patient.isComplete()).isFalse();
+
+    late.complete();
+
+    assertThat(patient.isComplete()).isTrue();
+  }
+
+  @Test
+  void unansweredRequestsMakeWayForNewOnes() {
+    for (int i = 0; i < AcceptedRequests.REQUESTS_MAX; i++) {
+      requests.received("never " + i, null);
+    }
+    requests.received("too many", "orders");
+    assertThat(answered(10_000).isComplete()).isTrue();
+
+    nanos += SECONDS.toNanos(30);
+    requests.received("new", "orders");
+
+    assertThat(answered(10_000).isComplete()).isFalse();
+  }
+}

@@ -1,0 +1,29 @@
+package io.vertxraft.coordination.impl.client;
+
+import io.vertx.core.Future;
+
+/** What a stop needs to know about the code that has requested a lock. */
+public interface LockHolder {
+  /** A holder of which nothing is known. */
+  LockHolder UNKNOWN = new LockHolder() {};
+
+  /** Returns whether an action works under the lock, and releases it when it ends. */
+  default boolean isAction() {
+    return false;
+  }
+
+  /** Returns whether its verticle is stopping, and may need the lock for that. */
+  default boolean isUndeploying() {
+    return false;
+  }
+
+  /** Returns whether the process is stopping and has closed the holder's context. */
+  default boolean isGone() {
+    return false;
+  }
+
+  /** Completes, on the client's context, after the blocking code that the holder has queued. */
+  default Future<?> blockingCodeEnded() {
+    return Future.succeededFuture();
+  }
+}

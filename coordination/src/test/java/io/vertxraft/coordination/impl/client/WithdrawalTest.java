@@ -1,0 +1,158 @@
+package io.vertxraft.coordination.impl.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
+import io.vertxraft.coordination.CoordinationException.Reason;
+import io.vertxraft.coordination.impl.codec.Bytes;
+import io.vertxraft.coordination.impl.codec.Condition;
+import io.vertxraft.coordination.impl.codec.LockKind;
+import io.vertxraft.coordination.impl.codec.Op;
+import io.vertxraft.coordination.impl.codec.Query;
+import io.vertxraft.coordination.impl.codec.Reply;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The locks and ephemeral entries of a node that stops, in virtual time. */
+class WithdrawalTest {
+  private static final LockHolder ACTION =
+      new LockHolder() {
+        @Override
+        public boolean isAction() {
+          return true;
+        }
+      };
+
+  private final SimGroup group = new SimGroup();
+  private final SimGroup.Node node = group.join("a");
+  private final SimGroup.Node other = group.join("b");
+
+  private Future<Grant> lock(String name, LockHolder holder) {
+    return node.on(client -> client.lock(name, LockRequest.FOREVER, 0, holder).result());
+  }
+
+  private void release(Grant grant) {
+    node.on(client -> grant.release());
+  }
+
+  @Test
+  void anActionKeepsItsLockAndGetsFurtherOnesUntilItEnds() {
+    Grant outer = group.await(lock("outer", ACTION));
+    Future<Grant> successor = other.lock("outer", LockRequest.FOREVER);
+    node.on(CoordinationClient::withdraw);
+    Future<Void> finished = node.on(client -> client.finishWork(600_000));
+    group.run(500_000);
+
+    release(group.await(lock("inner", ACTION)));
+
+    assertThat(List.of(finished.isComplete(), successor.isComplete())).containsOnly(false);
+    release(outer);
+    group.await(finished);
+    group.await(successor);
+  }
+
+  @Test
+  void theDrainWaitsForLateGrantsAndFailsOtherRequests() {
+    Grant first = group.await(lock("first", ACTION));
+    Grant contended = group.await(other.lock("second", 0));
+    group.await(other.lock("never", 0));
+    Future<Grant> second = lock("second", ACTION);
+    Future<Grant> never = lock("never", ACTION);
+
+    Future<Void> drained = node.on(client -> client.drainLocks(21_000));
+    group.failure(lock("new", ACTION), Reason.CLOSED);
+    other.on(client -> contended.release());
+    group.await(second);
+    release(first);
+    group.run(10_000);
+
+    assertThat(drained.isComplete()).isFalse();
+    release(second.result());
+    group.await(drained);
+    group.failure(never, Reason.CLOSED);
+  }
+
+  @Test
+  void aVerticleThatStopsStillGetsALock() {
+    group.await(node.on(client -> client.drainLocks(21_000)));
+    LockHolder stopping =
+        new LockHolder() {
+          @Override
+          public boolean isUndeploying() {
+            return true;
+          }
+        };
+
+    assertThat(group.await(lock("l", stopping)).isValid()).isTrue();
+  }
+
+  @Test
+  void aLockWithoutAnActionDelaysTheStopOnlyByItsBlockingCode() {
+    Promise<Void> blocking = Promise.promise();
+    LockHolder holder =
+        new LockHolder() {
+          @Override
+          public boolean isGone() {
+            return true;
+          }
+
+          @Override
+          public Future<?> blockingCodeEnded() {
+            return blocking.future();
+          }
+        };
+    group.await(lock("l", holder));
+    assertThat(node.on(client -> client.finishWork(21_000)).isComplete()).isTrue();
+    Future<Void> closed =
+        node.on(client -> client.drainLocks(21_000).compose(drained -> client.close()));
+    group.run(1_000);
+    assertThat(closed.isComplete()).isFalse();
+
+    node.on(client -> blocking.tryComplete());
+
+    assertThat(group.until(closed::isComplete)).isLessThan(100);
+  }
+
+  @Test
+  void aLockThatIsGrantedDuringTheStopGetsTheStopTimeout() {
+    node.on(CoordinationClient::withdraw);
+    group.await(lock("l", LockHolder.UNKNOWN));
+
+    Future<Void> drained = node.on(client -> client.drainLocks(21_000));
+
+    assertThat(group.until(drained::isComplete)).isBetween(2_990L, 3_010L);
+  }
+
+  private static Future<Reply> put(SimGroup.Node writer, String key, boolean ephemeral) {
+    Bytes bytes = Bytes.of(Buffer.buffer(key));
+    Op.Put put = new Op.Put("m", bytes, bytes, 0, Condition.ALWAYS, false);
+    return writer.submit(ephemeral ? new Op.Bound(true, null, LockKind.LOCK, 0, put) : put);
+  }
+
+  private List<String> keys() {
+    group.run(2_000);
+    return group.read(new Query.Entries("default", "m", Bytes.EMPTY, true)).stream()
+        .map(entry -> entry.key().text())
+        .toList();
+  }
+
+  @Test
+  void itsOwnEphemeralEntriesAreRemovedAndDoNotComeBack() {
+    for (int i = 0; i < 20; i++) {
+      group.await(put(node, i + " needs two pages".repeat(1_000), true));
+    }
+    group.await(put(node, "kept", false));
+    group.await(put(node, "taken over", true));
+    group.await(put(other, "taken over", true));
+    put(node, "in flight", true);
+
+    node.on(CoordinationClient::withdraw);
+
+    assertThat(keys()).containsExactly("kept", "taken over");
+    assertThat(group.await(put(node, "in flight", true)).isOk()).isTrue();
+    put(node, "of a request", true);
+    assertThat(keys()).containsExactly("kept", "of a request", "taken over");
+  }
+}
