@@ -9,30 +9,30 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Keeps the manual short. Words are counted as {@code wc -w} does, with code and tables. */
+/** Limits all Markdown together, so that moving text gains nothing. Words are counted as {@code wc -w} does, with code and tables. */
 class ManualSizeTest {
-  private static final long WORDS_MAX = 56_000;
+  private static final long WORDS_MAX = 83_000;
   private static final Pattern WORD = Pattern.compile("\\S+");
 
   @Test
-  void the_manual_stays_within_its_limit() {
+  void all_pages_together_stay_within_the_limit() {
     assertThat(wordsOf(SourceTree.ofRepository()))
-        .as("words in docs; remove a duplicate, or move details to Javadoc or a module's README")
+        .as("words in Markdown; remove a repetition, or a topic that no reader needs")
         .isLessThanOrEqualTo(WORDS_MAX);
   }
 
   @Test
-  void only_the_pages_of_the_manual_count(@TempDir Path root) throws IOException {
+  void every_markdown_file_counts(@TempDir Path root) throws IOException {
     Path guide = Files.createDirectories(root.resolve("docs/guide"));
     Files.writeString(guide.resolve("a.md"), "# Two\n\n  more `words()`\n");
     Files.writeString(guide.resolve("api.yaml"), "not a page");
-    Files.writeString(root.resolve("README.md"), "not in the manual");
+    Files.writeString(root.resolve("README.md"), "counts as well");
 
-    assertThat(wordsOf(new SourceTree(root))).isEqualTo(4);
+    assertThat(wordsOf(new SourceTree(root))).isEqualTo(7);
   }
 
   private static long wordsOf(SourceTree tree) {
-    return tree.files(name -> name.matches("docs/.*\\.md")).stream()
+    return tree.files(name -> name.endsWith(".md")).stream()
         .flatMap(page -> SourceTree.linesOf(page).stream())
         .mapToLong(line -> WORD.matcher(line).results().count())
         .sum();
