@@ -29,6 +29,7 @@ public class RaftStatus {
   private String votedFor;
   private String leaderId;
   private boolean leaderReady;
+  private boolean leaderChanging;
   private long roleSinceMs;
   private long leaderContactAgeMs = -1;
   private long firstIndex = 1;
@@ -229,6 +230,17 @@ public class RaftStatus {
   /** Sets {@link #isLeaderReady()}. */
   public RaftStatus setLeaderReady(boolean leaderReady) {
     this.leaderReady = leaderReady;
+    return this;
+  }
+
+  /** Returns whether this member has lost a leader less than an election timeout ago. */
+  public boolean isLeaderChanging() {
+    return leaderChanging;
+  }
+
+  /** Sets {@link #isLeaderChanging()}. */
+  public RaftStatus setLeaderChanging(boolean leaderChanging) {
+    this.leaderChanging = leaderChanging;
     return this;
   }
 
@@ -663,10 +675,7 @@ public class RaftStatus {
     return this;
   }
 
-  /**
-   * Returns the newest {@linkplain StateMachine#applicationVersion() application version} that this
-   * member supports.
-   */
+  /** Returns the newest {@link StateMachine#applicationVersion()} that this member supports. */
   public int getApplicationVersion() {
     return applicationVersion;
   }
@@ -677,9 +686,7 @@ public class RaftStatus {
     return this;
   }
 
-  /**
-   * Returns the group's effective application version, as far as this member has applied the log.
-   */
+  /** Returns the group's application version, as far as this member has applied the log. */
   public int getEffectiveApplicationVersion() {
     return effectiveApplicationVersion;
   }

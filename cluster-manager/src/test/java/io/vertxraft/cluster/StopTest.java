@@ -9,12 +9,17 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.Message;
+import io.vertx.core.eventbus.MessageConsumer;
+import io.vertxraft.Consistency;
 import io.vertxraft.GracefulStop;
 import io.vertxraft.coordination.Coordination;
 import io.vertxraft.coordination.Singleton;
+import io.vertxraft.coordination.impl.codec.Query;
+import io.vertxraft.coordination.impl.codec.Views;
 import io.vertxraft.examples.harness.Await;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The event bus of a node that stops. */
@@ -78,23 +83,67 @@ class StopTest extends ClusterTestBase {
   }
 
   @Test
-  void aSingletonAnswersTheRequestsOfItsChildrenBeforeItMoves() {
+  void aSingletonAnswersItsRequestsAndLaterOnesWaitForItsSuccessor() {
     Deployable parent = context -> leaving.vertx.deployVerticle(new Slow());
     Singleton first = await(Coordination.of(leaving.vertx).singleton("s", () -> parent));
     until("the first term", first::isActive);
     Coordination next = Coordination.of(staying.vertx);
-    Singleton second = await(next.singleton("s", () -> context -> Future.succeededFuture()));
+    Singleton second =
+        await(next.singleton("s", () -> context -> staying.consume("slow").completion()));
     await(next.counter("after the offer").incrementAndGet());
     Future<Message<Object>> request = staying.vertx.eventBus().request("slow", "");
     await(accepted.future());
 
     await(stop.withdraw());
-    until("the withdrawal", () -> staying.consumersOf("slow").isEmpty());
+    until("the move", () -> consumersInGroup("slow").equals(List.of(Long.MAX_VALUE)));
     awaitOtherStop();
+    List<Future<Message<Object>>> meanwhile =
+        List.of(
+            staying.vertx.eventBus().request("slow", ""),
+            leaving.vertx.eventBus().request("slow", ""));
     answer(request);
 
+    meanwhile.forEach(each -> assertThat(await(each).body()).isEqualTo(staying.id()));
+    until("the end of the move", () -> !consumersInGroup("slow").contains(Long.MAX_VALUE));
     until("the second term", second::isActive);
     assertThat(events).containsExactly("answered", "undeployed");
+  }
+
+  @Test
+  void thePausedConsumersBacklogIsAnswered() {
+    Deployable oneAtATime =
+        context -> {
+          MessageConsumer<Object> consumer = leaving.vertx.eventBus().consumer("queue");
+          return consumer
+              .handler(
+                  message -> {
+                    consumer.pause();
+                    leaving.vertx.setTimer(
+                        100,
+                        over -> {
+                          message.reply("done");
+                          consumer.resume();
+                        });
+                  })
+              .completion();
+        };
+    await(leaving.vertx.deployVerticle(oneAtATime));
+    List<Future<Message<Object>>> requests =
+        Stream.generate(() -> staying.vertx.eventBus().request("queue", "")).limit(12).toList();
+    await(requests.get(0));
+
+    await(stop.stop());
+
+    requests.forEach(each -> assertThat(await(each).body()).isEqualTo("done"));
+  }
+
+  private List<Long> consumersInGroup(String address) {
+    Query.Address query = new Query.Address(options.getClusterName(), address);
+    return await(staying.host.run(client -> client.readAll(Consistency.LINEARIZABLE, query)))
+        .items()
+        .stream()
+        .map(Views.Subscriber::seq)
+        .toList();
   }
 
   /** Lets the time pass that a node without open requests needs to stop. */

@@ -77,9 +77,9 @@ public interface ScheduledJob {
   <T> Future<Void> run(Function<JobRun, Future<@Nullable T>> task);
 
   /**
-   * Starts no more runs here, and waits for the current one as long as a {@link
-   * io.vertxraft.GracefulStop} would. It counts as interrupted unless it succeeds by then. Called
-   * by that run, it does not wait. Idempotent.
+   * Starts no more runs here, invalidates the current one after two thirds of the stop timeout, and
+   * waits for it as long as a {@link io.vertxraft.GracefulStop} would. It counts as interrupted
+   * unless it succeeds by then. Called by that run, it does not wait. Idempotent.
    */
   Future<Void> cancel();
 

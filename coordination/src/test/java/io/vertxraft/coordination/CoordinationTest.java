@@ -452,7 +452,8 @@ class CoordinationTest {
         };
     result(vertx.timer(200));
 
-    assertThat(run.isValid()).isTrue();
+    assertThat(stopped.isComplete()).isFalse();
+    assertThat(run.isValid()).isEqualTo(!closed.equals("job"));
     work.complete();
     result(stopped);
     result(other.close());

@@ -462,6 +462,7 @@ final class GroupMember {
         .setMembersIndex(core.log().memberships().committedIndex(core.commitIndex()))
         .setSnapshots(snapshots.describe(now))
         .setRoleCause(notices.roleCause())
+        .setLeaderChanging(notices.isLeaderChanging(now))
         .setDamage(damaged ? opened.log().health().detail() : null)
         .setGroupIdentity(Origin.text(identity.origin().groupId()))
         .setIncarnation(Origin.text(identity.origin().incarnation()))

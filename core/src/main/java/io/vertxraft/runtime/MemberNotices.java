@@ -20,6 +20,7 @@ import io.vertxraft.runtime.context.StatusBuilder;
 import io.vertxraft.runtime.health.MemberHealth;
 import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.RaftScheduler;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -44,6 +45,8 @@ final class MemberNotices {
   private long votedTerm;
   private String votedFor;
   private long roleSince;
+  private boolean hasLostLeader;
+  private long leaderLostAt;
   private String roleCause;
   private RoleKind role = RoleKind.FOLLOWER;
   private volatile String leaderId;
@@ -87,6 +90,12 @@ final class MemberNotices {
   /** Returns the time of the last role change. */
   long roleSince() {
     return roleSince;
+  }
+
+  /** See {@link io.vertxraft.RaftStatus#isLeaderChanging()}. */
+  boolean isLeaderChanging(long now) {
+    return hasLostLeader
+        && now - leaderLostAt < TimeUnit.MILLISECONDS.toNanos(options.getElectionTimeoutMs());
   }
 
   /** Returns the cause of the last role change, or null if there was none. */
@@ -150,6 +159,10 @@ final class MemberNotices {
   private void leaderChanged(String newLeaderId) {
     String before = leaderId;
     leaderId = newLeaderId;
+    if (before != null) {
+      hasLostLeader = true;
+      leaderLostAt = scheduler.nanoTime();
+    }
     peerCalls.leaderChanged(newLeaderId);
     if (newLeaderId == null) {
       events.publish(health.leaderLost(before));

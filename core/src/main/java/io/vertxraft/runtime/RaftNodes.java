@@ -37,6 +37,7 @@ import io.vertxraft.runtime.context.VertxStateMachineContext;
 import io.vertxraft.spi.ClientChannel;
 import io.vertxraft.spi.RaftStorage;
 import io.vertxraft.spi.Transport;
+import java.util.function.BiConsumer;
 
 /** Creates nodes, clients and streams. This is the API's only dependency on the runtime. */
 public final class RaftNodes {
@@ -137,13 +138,15 @@ public final class RaftNodes {
     CloseHook.add(owner(vertx, context), node::close, node.closed());
     StopSequence stop = StopSequence.of(vertx);
     stop.keep(owner(vertx, context), node.closed());
-    stop.add(Phase.WITHDRAW, limitMs -> withdraw(node), node.closed());
+    stop.add(Phase.WITHDRAW, limitMs -> announceStop(node::advertise), node.closed());
+    // The member stays eligible, because its group may need it until it closes.
+    stop.add(Phase.TRANSFER, limitMs -> node.transferLeadership().otherwiseEmpty(), node.closed());
     return node;
   }
 
-  /** The member stays eligible, because its group may need it until it closes. */
-  private static Future<?> withdraw(RaftNode node) {
-    node.advertise(Observation.STOPPING, "true");
-    return node.transferLeadership().otherwiseEmpty();
+  /** Publishes that a node or host is about to stop, which fails its readiness check. */
+  public static Future<Void> announceStop(BiConsumer<String, String> advertise) {
+    advertise.accept(Observation.STOPPING, "true");
+    return Future.succeededFuture();
   }
 }

@@ -51,7 +51,8 @@ public final class RaftHealth {
    * Returns a procedure that is up while the member can serve reads and writes: it is running, is
    * not stopping or isolated, has replayed its log and knows a leader. A leader must also have
    * applied the first entry of its term. A member that has lost data is down until it counts for
-   * the quorum again, so that a rolling restart does not proceed to the next one.
+   * the quorum again, so that a rolling restart does not proceed to the next one. A change of the
+   * leader counts only if it outlasts an election timeout.
    */
   public static Handler<Promise<Status>> readiness(RaftNode node) {
     return promise -> report(node.status().map(RaftHealth::ready), promise);
@@ -156,10 +157,12 @@ public final class RaftHealth {
           "is replaying its log: applied index %d of %d",
           status.getAppliedIndex(), status.getCommitIndex());
     }
-    if (status.getLeaderId() == null) {
+    // Calls wait for an election, and every member would be down during it.
+    boolean isBriefPause = status.isLeaderChanging() && !status.isRecovering();
+    if (status.getLeaderId() == null && !isBriefPause) {
       return whyLeaderless(status);
     }
-    if (status.getRole() == RaftRole.LEADER && !status.isLeaderReady()) {
+    if (status.getRole() == RaftRole.LEADER && !status.isLeaderReady() && !isBriefPause) {
       return format(
           "is the leader of term %d, but has not yet applied the term's first entry",
           status.getTerm());

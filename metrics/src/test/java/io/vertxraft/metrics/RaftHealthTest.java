@@ -15,7 +15,9 @@ import io.vertxraft.RaftNode;
 import io.vertxraft.RaftRole;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.ReplicaVerdict;
+import io.vertxraft.impl.quorum.Observation;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -42,6 +44,24 @@ class RaftHealthTest {
             true,
             false,
             "n1 is the leader of term 7, but has not yet applied the term's first entry"),
+        Arguments.of(
+            "a follower whose leader hands over",
+            Scripted.follower().setLeaderId(null).setLeaderChanging(true),
+            true,
+            true,
+            "n2 is ready: follower in term 7, no leader"),
+        Arguments.of(
+            "a leader that has just taken over",
+            Scripted.leader().setLeaderReady(false).setLeaderChanging(true),
+            true,
+            true,
+            "n1 is ready: leader in term 7"),
+        Arguments.of(
+            "one that stops",
+            Scripted.follower().setAttributes(Map.of(Observation.STOPPING, "true")),
+            true,
+            false,
+            "n2 is shutting down: use another member"),
         Arguments.of(
             "one that recovers",
             Scripted.follower().setRecovering(true),

@@ -14,6 +14,7 @@ import io.vertxraft.GroupOptions;
 import io.vertxraft.NodeInfo;
 import io.vertxraft.RaftException;
 import io.vertxraft.RaftHost;
+import io.vertxraft.RaftNode;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.app.AppGroups;
 import io.vertxraft.app.RaftApp;
@@ -144,8 +145,17 @@ class StartAndStopTest {
     Await.until("readiness", () -> get(health).contains("UP"));
     long term = app.node().status().await().getTerm();
 
+    List<Boolean> changing = new CopyOnWriteArrayList<>();
+    RaftNode other = apps.get(IDS.get((IDS.indexOf(id) + 1) % IDS.size())).node();
+    other.whenReady().await();
+    other
+        .events()
+        .handler(event -> other.status().map(now -> changing.add(now.isLeaderChanging())));
+
     GracefulStop.of(instances.get(id)).setDelayMs(0).withdraw().await();
 
+    Await.until("the change on a follower", () -> changing.contains(true));
+    Await.until("its end", () -> !other.status().await().isLeaderChanging());
     assertThat(get(health)).contains("DOWN", id + " is shutting down");
     Await.until("a successor", () -> app.node().status().await().getTerm() > term);
     assertThat(app.apply(new Add("a", 1)).await()).isEqualTo(1);

@@ -8,8 +8,8 @@ import io.vertxraft.impl.context.StopSequence.Phase;
  * @param delayMs how long the process keeps serving after it has withdrawn
  * @param timeoutMs the limit for all phases after the delay
  * @param isGraceful false for a plain {@code vertx.close()}, which keeps its own rules: verticles
- *     take as long as they need, and requests get little time, because Vert.x has already closed
- *     the timers and clients outside verticles
+ *     take as long as they need, and the withdrawal and requests get little time, because Vert.x
+ *     has already closed the timers and clients outside verticles
  */
 public record StopLimits(long delayMs, long timeoutMs, boolean isGraceful) {
   /** Container platforms kill a process after 30 s. */
@@ -21,7 +21,7 @@ public record StopLimits(long delayMs, long timeoutMs, boolean isGraceful) {
 
   /** Returns the limit of a phase that begins a given time after the end of the delay. */
   public long of(Phase phase, long elapsedMs) {
-    if (!isGraceful && (phase == Phase.REQUESTS || phase == Phase.ADDRESSES)) {
+    if (!isGraceful && (phase.compareTo(Phase.REQUESTS) <= 0 || phase == Phase.ADDRESSES)) {
       return PLAIN_REQUESTS_MS;
     } else if (!isGraceful && phase.compareTo(Phase.VERTICLES) >= 0) {
       return NONE;

@@ -35,7 +35,9 @@ public final class StopSequence implements Shareable {
    */
   public enum Phase {
     /** Tells everyone else to stop using this process, which keeps serving during the delay. */
-    WITHDRAW("withdrawing the node", 10, 0),
+    WITHDRAW("withdrawing the node", 20, 0),
+    /** Runs during the delay. An election would slow down the writes of the withdrawal. */
+    TRANSFER("transferring leaderships", 10, 0),
     REQUESTS("finishing requests", 40, 16),
     WORK("finishing jobs, singletons and lock actions", 100, 16),
     /** The work may have needed event bus addresses that no other node serves. */
@@ -97,6 +99,9 @@ public final class StopSequence implements Shareable {
 
   private volatile Supplier<StopLimits> limits = () -> StopLimits.PLAIN;
   private volatile boolean started;
+
+  /** Guarded by this. */
+  private boolean isTransferring;
 
   StopSequence(LongSupplier clockMs, LongFunction<Future<?>> timers, Executor threads) {
     this.clockMs = clockMs;
@@ -176,7 +181,7 @@ public final class StopSequence implements Shareable {
     Entry entry = new Entry(phase, step);
     boolean isLate;
     synchronized (this) {
-      isLate = started && phase == Phase.WITHDRAW;
+      isLate = started && (phase == Phase.WITHDRAW || (phase == Phase.TRANSFER && isTransferring));
       entries.add(entry);
     }
     closed.onComplete(done -> entries.remove(entry));
@@ -201,7 +206,7 @@ public final class StopSequence implements Shareable {
     return started;
   }
 
-  /** Runs the first phase and the delay, once. The result is like that of {@link #run()}. */
+  /** Runs the withdrawal and the delay, once. The result is like that of {@link #run()}. */
   public Future<Void> withdraw() {
     List<Entry> steps;
     synchronized (this) {
@@ -212,10 +217,19 @@ public final class StopSequence implements Shareable {
       steps = stepsOf(Phase.WITHDRAW);
     }
     StopLimits current = limits.get();
-    long limitMs = current.delayMs() + current.of(Phase.WITHDRAW, 0);
-    Future.join(run(Phase.WITHDRAW, steps, limitMs), timers.apply(current.delayMs()))
+    run(Phase.WITHDRAW, steps, current.of(Phase.WITHDRAW, 0))
+        .compose(done -> Future.join(transfer(current), timers.apply(current.delayMs())))
         .onComplete(done -> withdrawn.complete());
     return withdrawn.future();
+  }
+
+  private Future<Void> transfer(StopLimits current) {
+    List<Entry> steps;
+    synchronized (this) {
+      isTransferring = true;
+      steps = stepsOf(Phase.TRANSFER);
+    }
+    return run(Phase.TRANSFER, steps, current.delayMs() + current.of(Phase.TRANSFER, 0));
   }
 
   /**

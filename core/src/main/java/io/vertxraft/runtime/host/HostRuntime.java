@@ -219,9 +219,8 @@ public final class HostRuntime implements RaftHost, GroupOverview.Source {
     return onContext(scheduler, this::shutDown);
   }
 
-  /** Announces the stop and transfers the leaderships. The host keeps serving. */
-  Future<Void> withdraw() {
-    advertise(Observation.STOPPING, "true");
+  /** Transfers the leaderships before a stop. The host keeps serving. */
+  Future<Void> transferLeaderships() {
     return onContext(
         scheduler,
         () ->

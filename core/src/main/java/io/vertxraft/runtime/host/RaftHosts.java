@@ -7,6 +7,7 @@ import io.vertxraft.RaftHostOptions;
 import io.vertxraft.StateMachine;
 import io.vertxraft.impl.context.CloseHook;
 import io.vertxraft.impl.context.StopSequence;
+import io.vertxraft.impl.context.StopSequence.Phase;
 import io.vertxraft.runtime.RaftNodes;
 import io.vertxraft.runtime.host.link.VertxHostContexts;
 import io.vertxraft.spi.RaftStorage;
@@ -32,7 +33,8 @@ public final class RaftHosts {
     CloseHook.add(RaftNodes.owner(vertx, context), host::close, host.closed());
     StopSequence stop = StopSequence.of(vertx);
     stop.keep(RaftNodes.owner(vertx, context), host.closed());
-    stop.add(StopSequence.Phase.WITHDRAW, limitMs -> host.withdraw(), host.closed());
+    stop.add(Phase.WITHDRAW, limitMs -> RaftNodes.announceStop(host::advertise), host.closed());
+    stop.add(Phase.TRANSFER, limitMs -> host.transferLeaderships(), host.closed());
     return host;
   }
 }

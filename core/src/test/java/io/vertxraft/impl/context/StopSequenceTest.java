@@ -56,12 +56,27 @@ class StopSequenceTest {
     limit(500, 1_000);
     Future<Void> stopped = sequence.run();
     advanceTo(499);
-    assertThat(begun).containsOnlyKeys(Phase.WITHDRAW);
+    assertThat(begun).containsOnlyKeys(Phase.WITHDRAW, Phase.TRANSFER);
 
     advanceTo(500);
     assertThat(stopped.succeeded()).isTrue();
     assertThat(sequence.run().succeeded()).isTrue();
     assertThat(begun).containsOnlyKeys(Phase.values());
+  }
+
+  @Test
+  void theDelayAndTheTransfersBeginWhenTheWithdrawalIsAcknowledged() {
+    addSteps(Future.succeededFuture());
+    Promise<Void> acknowledged = Promise.promise();
+    sequence.add(Phase.WITHDRAW, limitMs -> acknowledged.future());
+    limit(1_000, 25_000);
+    sequence.run();
+    advanceTo(2_000);
+
+    acknowledged.complete();
+    advanceTo(10_000);
+
+    assertThat(begun).containsEntry(Phase.TRANSFER, 2_000L).containsEntry(Phase.REQUESTS, 3_000L);
   }
 
   @Test
@@ -99,7 +114,7 @@ class StopSequenceTest {
     Future<Void> withdrawn = sequence.withdraw();
     advanceTo(60_000);
     assertThat(withdrawn.succeeded()).isTrue();
-    assertThat(begun).containsOnlyKeys(Phase.WITHDRAW);
+    assertThat(begun).containsOnlyKeys(Phase.WITHDRAW, Phase.TRANSFER);
 
     sequence.run();
     advanceTo(100_000);
@@ -125,7 +140,7 @@ class StopSequenceTest {
 
     addSteps(Future.succeededFuture());
 
-    assertThat(begun).containsOnlyKeys(Phase.WITHDRAW);
+    assertThat(begun).containsOnlyKeys(Phase.WITHDRAW, Phase.TRANSFER);
   }
 
   @Test

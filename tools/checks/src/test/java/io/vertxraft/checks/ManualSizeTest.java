@@ -9,7 +9,10 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Limits all Markdown together, so that moving text gains nothing. Words are counted as {@code wc -w} does, with code and tables. */
+/**
+ * Limits all Markdown together, so that moving text gains nothing. Words are counted as {@code wc
+ * -w} does, with code and tables.
+ */
 class ManualSizeTest {
   private static final long WORDS_MAX = 83_000;
   private static final Pattern WORD = Pattern.compile("\\S+");

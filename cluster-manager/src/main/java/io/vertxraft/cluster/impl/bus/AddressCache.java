@@ -36,6 +36,13 @@ import java.util.function.Supplier;
 public final class AddressCache implements ClientListener {
   private static final System.Logger LOG = Logs.of(AddressCache.class);
 
+  /**
+   * The sequence number of a registration that is no consumer. It says that a singleton of its node
+   * is moving, so lookups that find no consumer wait. It ends with that node's session at the
+   * latest.
+   */
+  static final long MOVING = Long.MAX_VALUE;
+
   /** How long a lookup waits for a quorum, and then for any voter, before it settles for less. */
   private static final long PATIENCE_MS = 1_000;
 
@@ -55,6 +62,9 @@ public final class AddressCache implements ClientListener {
     /** The unanswered lookups, with their timers. */
     final Map<Lookup, RaftScheduler.Timer> lookups = new LinkedHashMap<>(2);
 
+    /** The lookups that have found only a moving singleton. */
+    final List<Lookup> awaitingMove = new ArrayList<>(0);
+
     /** The number of answers on their way to the event bus. */
     int undelivered;
 
@@ -68,6 +78,10 @@ public final class AddressCache implements ClientListener {
 
     Address(String name) {
       this.name = name;
+    }
+
+    boolean isLookedUp() {
+      return !lookups.isEmpty() || !awaitingMove.isEmpty() || undelivered > 0;
     }
   }
 
@@ -125,7 +139,7 @@ public final class AddressCache implements ClientListener {
       return;
     }
     address.needsQuery = false;
-    if (address.lookups.isEmpty() && address.undelivered == 0 && !isWanted(address.name)) {
+    if (!address.isLookedUp() && !isWanted(address.name)) {
       addresses.remove(address.name);
       return;
     }
@@ -189,18 +203,43 @@ public final class AddressCache implements ClientListener {
     RaftScheduler.Timer timer = address.lookups.remove(lookup);
     if (timer != null) {
       timer.cancel();
-      address.undelivered++;
-      lookup.answer(
-          cause == null ? list(address) : null,
-          cause,
-          () -> {
-            address.undelivered--;
-            settle(address);
-          });
+      if (cause == null && isMoving(address)) {
+        address.awaitingMove.add(lookup);
+      } else {
+        deliver(address, lookup, cause);
+      }
     }
   }
 
+  private void deliver(Address address, Lookup lookup, Throwable cause) {
+    address.undelivered++;
+    lookup.answer(
+        cause == null ? list(address) : null,
+        cause,
+        () -> {
+          address.undelivered--;
+          settle(address);
+        });
+  }
+
+  private void endMove(Address address, Throwable cause) {
+    List<Lookup> waiting = List.copyOf(address.awaitingMove);
+    address.awaitingMove.clear();
+    waiting.forEach(lookup -> deliver(address, lookup, cause));
+  }
+
+  private boolean isMoving(Address address) {
+    List<RegistrationInfo> all = registrations(address);
+    return !all.isEmpty() && all.stream().allMatch(each -> each.seq() == MOVING);
+  }
+
   private List<RegistrationInfo> list(Address address) {
+    List<RegistrationInfo> consumers = registrations(address);
+    consumers.removeIf(each -> each.seq() == MOVING);
+    return consumers;
+  }
+
+  private List<RegistrationInfo> registrations(Address address) {
     List<RegistrationInfo> all = new ArrayList<>(own.apply(address.name));
     address.remote.addTo(all, client.settings().nodeId());
     return all;
@@ -282,7 +321,10 @@ public final class AddressCache implements ClientListener {
     if (addresses.get(address.name) != address) {
       return;
     }
-    boolean isLookedUp = !address.lookups.isEmpty() || address.undelivered > 0;
+    if (!address.awaitingMove.isEmpty() && !isMoving(address)) {
+      endMove(address, null);
+    }
+    boolean isLookedUp = address.isLookedUp();
     boolean isIdle = !isLookedUp && !address.needsQuery && !address.remote.isQuerying();
     boolean isWanted = isWanted(address.name);
     if (isWanted && address.isDirty && address.remote.isKnown()) {
@@ -317,6 +359,7 @@ public final class AddressCache implements ClientListener {
     closed = why;
     List<Address> all = List.copyOf(addresses.values());
     addresses.clear();
+    all.forEach(address -> endMove(address, why));
     all.forEach(
         address ->
             List.copyOf(address.lookups.keySet()).forEach(lookup -> answer(address, lookup, why)));

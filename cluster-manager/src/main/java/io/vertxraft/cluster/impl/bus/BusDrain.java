@@ -12,7 +12,9 @@ import io.vertxraft.impl.context.StopSequence.Phase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -26,21 +28,31 @@ public final class BusDrain {
   /** The time for other nodes to hear of a withdrawal, and for a message to cross the network. */
   private static final long SETTLE_MS = 200;
 
+  /** How long senders wait for the successor of a singleton that has answered its requests. */
+  private static final long MOVE_MS_MAX = 5_000;
+
   private static final int LOOKUPS_MAX = 64;
 
   private final Vertx vertx;
   private final CoordinationHost host;
   private final OwnRegistrations own;
+  private final AddressCache addresses;
   private final BooleanSupplier hasPeers;
   private final StopSequence sequence;
   private final AcceptedRequests requests = new AcceptedRequests(System::nanoTime);
+  private final List<Future<?>> moves = new CopyOnWriteArrayList<>();
 
   /** Creates the steps; {@code hasPeers} returns whether the cluster has another node. */
   public BusDrain(
-      Vertx vertx, CoordinationHost host, OwnRegistrations own, BooleanSupplier hasPeers) {
+      Vertx vertx,
+      CoordinationHost host,
+      OwnRegistrations own,
+      AddressCache addresses,
+      BooleanSupplier hasPeers) {
     this.vertx = vertx;
     this.host = host;
     this.own = own;
+    this.addresses = addresses;
     this.hasPeers = hasPeers;
     this.sequence = StopSequence.of(vertx);
   }
@@ -49,38 +61,72 @@ public final class BusDrain {
   public void start() {
     requests.observe(vertx.eventBus());
     sequence.add(Phase.WITHDRAW, limitMs -> withdrawShared(), host.closed());
-    sequence.add(Phase.REQUESTS, limitMs -> answered(any -> true, limitMs), host.closed());
+    sequence.add(
+        Phase.REQUESTS,
+        limitMs -> requests.answered(any -> true, true, limitMs, StopSequence.after(limitMs)),
+        host.closed());
     sequence.add(Phase.ADDRESSES, limitMs -> drain(any -> true, limitMs), host.closed());
+    sequence.add(Phase.ADDRESSES, limitMs -> Future.join(List.copyOf(moves)), host.closed());
   }
 
-  /** Withdraws the consumers of a verticle and its children, and waits for their answers. */
-  public Future<?> drainVerticle(String deploymentId) {
+  /**
+   * Withdraws the consumers of a singleton and its children, and waits for their answers.
+   *
+   * @param isMoving whether further messages wait for its successor
+   */
+  public Future<?> drainVerticle(String deploymentId, boolean isMoving) {
     Set<String> ids = Deployments.withDescendants(vertx, deploymentId);
-    return drain(ids::contains, sequence.limitMs(Phase.REQUESTS));
+    long limitMs = sequence.limitMs(Phase.REQUESTS);
+    if (!isMoving) {
+      return drain(ids::contains, limitMs);
+    }
+    Promise<Void> late = Promise.promise();
+    return withdraw(address -> move(address, ids::contains, late.future()))
+        .compose(withdrawn -> answered(ids::contains, limitMs))
+        .onComplete(
+            done ->
+                host.run(
+                    client -> Future.succeededFuture(client.after(MOVE_MS_MAX, late::complete))));
+  }
+
+  /** This node's own lookup waits like any other, so it ends when the successor has registered. */
+  private List<Future<Void>> move(String address, Predicate<String> ofDeployment, Future<?> late) {
+    List<Future<Void>> answers = own.beginMove(address, ofDeployment);
+    if (!answers.isEmpty()) {
+      Promise<Void> served = Promise.promise();
+      addresses.lookUp(
+          address,
+          (consumers, cause, delivered) -> {
+            served.complete();
+            host.scheduler().execute(delivered);
+          });
+      moves.add(Future.any(served.future(), late).onComplete(done -> own.endMove(address)));
+    }
+    return answers;
   }
 
   private Future<?> withdrawShared() {
     return host.run(
         client -> {
-          List<String> addresses = hasPeers.getAsBoolean() ? own.published() : List.of();
-          if (addresses.isEmpty()) {
+          List<String> published = own.addresses().stream().filter(own::isPublished).toList();
+          if (published.isEmpty() || !hasPeers.getAsBoolean()) {
             return Future.succeededFuture();
           }
           Promise<Void> done = Promise.promise();
-          withdrawShared(addresses, done);
+          withdrawShared(published, done);
           return settled(done.future());
         });
   }
 
-  private void withdrawShared(List<String> addresses, Promise<Void> done) {
-    int count = Math.min(addresses.size(), LOOKUPS_MAX);
-    Future.all(addresses.subList(0, count).stream().map(this::withdrawIfShared).toList())
+  private void withdrawShared(List<String> left, Promise<Void> done) {
+    int count = Math.min(left.size(), LOOKUPS_MAX);
+    Future.all(left.subList(0, count).stream().map(this::withdrawIfShared).toList())
         .onComplete(
             batch -> {
-              if (batch.failed() || count == addresses.size()) {
+              if (batch.failed() || count == left.size()) {
                 done.complete();
               } else {
-                withdrawShared(addresses.subList(count, addresses.size()), done);
+                withdrawShared(left.subList(count, left.size()), done);
               }
             });
   }
@@ -97,27 +143,49 @@ public final class BusDrain {
   }
 
   private Future<?> drain(Predicate<String> ofDeployment, long limitMs) {
-    return host.run(
-            client -> {
-              List<Future<Void>> answers = new ArrayList<>();
-              own.published().forEach(each -> answers.addAll(own.withdraw(each, ofDeployment)));
-              return answers.isEmpty() || !hasPeers.getAsBoolean()
-                  ? Future.succeededFuture()
-                  : settled(Future.join(answers));
-            })
+    return withdraw(address -> own.withdraw(address, ofDeployment))
         .compose(withdrawn -> answered(ofDeployment, limitMs));
   }
 
-  /** Does not wait for a group that is silent. */
-  private Future<Void> settled(Future<?> withdrawal) {
-    return host.client()
-        .unlessStopping(withdrawal, true)
-        .compose(known -> StopSequence.after(SETTLE_MS));
+  private Future<Void> withdraw(Function<String, List<Future<Void>>> atAddress) {
+    return host.run(
+        client -> {
+          List<Future<Void>> answers = new ArrayList<>();
+          own.addresses().forEach(address -> answers.addAll(atAddress.apply(address)));
+          return answers.isEmpty() || !hasPeers.getAsBoolean()
+              ? Future.succeededFuture()
+              : settled(Future.join(answers));
+        });
   }
 
-  /** A reply may still wait for the connection to its node when the handler has sent it. */
+  private Future<Void> settled(Future<?> withdrawal) {
+    return host.client().whileConnected(withdrawal).compose(known -> StopSequence.after(SETTLE_MS));
+  }
+
+  /** Waits for the requests of withdrawn consumers. */
   private Future<?> answered(Predicate<String> ofDeployment, long limitMs) {
-    Future<?> answers = requests.answered(ofDeployment, limitMs, StopSequence.after(limitMs));
-    return answers.isComplete() ? answers : answers.compose(all -> StopSequence.after(SETTLE_MS));
+    Promise<Void> done = Promise.promise();
+    awaitAnswers(ofDeployment, true, limitMs, StopSequence.after(limitMs), done);
+    return done.future();
+  }
+
+  /**
+   * Looks again after a pause, because a consumer receives buffered requests only when it resumes,
+   * and a reply may still wait for the connection to its node.
+   */
+  private void awaitAnswers(
+      Predicate<String> ofDeployment,
+      boolean isFirst,
+      long limitMs,
+      Future<?> late,
+      Promise<Void> done) {
+    Future<?> answers = requests.answered(ofDeployment, isFirst, limitMs, late);
+    if (answers.isComplete() || late.isComplete()) {
+      done.complete();
+    } else {
+      answers
+          .compose(all -> StopSequence.after(SETTLE_MS))
+          .onComplete(settled -> awaitAnswers(ofDeployment, false, limitMs, late, done));
+    }
   }
 }

@@ -105,14 +105,17 @@ public final class OwnRegistrations implements ClientListener {
         .compose(done -> seenHere);
   }
 
-  /** Returns the addresses at which other nodes see a consumer of this one. */
-  List<String> published() {
-    return consumers.keySet().stream()
-        .filter(address -> at(address).stream().anyMatch(this::isPublished))
-        .toList();
+  /** Returns the addresses of this node's consumers. */
+  List<String> addresses() {
+    return List.copyOf(consumers.keySet());
   }
 
-  private boolean isPublished(RegistrationInfo info) {
+  /** Returns whether other nodes see a consumer of an address on this one. */
+  boolean isPublished(String address) {
+    return at(address).stream().anyMatch(this::isVisible);
+  }
+
+  private boolean isVisible(RegistrationInfo info) {
     return !info.localOnly() && !withdrawn.contains(info);
   }
 
@@ -124,16 +127,48 @@ public final class OwnRegistrations implements ClientListener {
    */
   List<Future<Void>> withdraw(String address, Predicate<String> ofDeployment) {
     List<Future<Void>> answers = new ArrayList<>();
-    consumers
-        .getOrDefault(address, Map.of())
-        .forEach(
-            (info, deployment) -> {
-              if (closed == null && isPublished(info) && ofDeployment.test(deployment)) {
-                withdrawn.add(info);
-                answers.add(enqueue(false, address, info).future());
-              }
-            });
+    for (RegistrationInfo info : select(address, ofDeployment)) {
+      if (withdrawn.add(info)) {
+        answers.add(enqueue(false, address, info).future());
+      }
+    }
     return answers;
+  }
+
+  /**
+   * Removes the consumers of an address for this node too, and makes the senders of all nodes wait
+   * for their successor until {@link #endMove}.
+   *
+   * @return the group's answer for each consumer
+   */
+  List<Future<Void>> beginMove(String address, Predicate<String> ofDeployment) {
+    List<RegistrationInfo> moving = select(address, ofDeployment);
+    if (!moving.isEmpty()) {
+      add(address, marker(), null);
+    }
+    List<Future<Void>> answers = new ArrayList<>();
+    for (RegistrationInfo info : moving) {
+      forget(address, info);
+      withdrawn.remove(info);
+      answers.add(enqueue(false, address, info).future());
+    }
+    return answers;
+  }
+
+  void endMove(String address) {
+    remove(address, marker(), true);
+  }
+
+  private RegistrationInfo marker() {
+    return new RegistrationInfo(client.settings().nodeId(), AddressCache.MOVING, false);
+  }
+
+  private List<RegistrationInfo> select(String address, Predicate<String> ofDeployment) {
+    Map<RegistrationInfo, String> all = consumers.getOrDefault(address, Map.of());
+    return all.keySet().stream()
+        .filter(info -> closed == null && !info.localOnly() && info.seq() != AddressCache.MOVING)
+        .filter(info -> ofDeployment.test(all.get(info)))
+        .toList();
   }
 
   private boolean forget(String address, RegistrationInfo info) {
@@ -245,7 +280,7 @@ public final class OwnRegistrations implements ClientListener {
     consumers.forEach(
         (address, infos) ->
             infos.keySet().stream()
-                .filter(this::isPublished)
+                .filter(this::isVisible)
                 .forEach(info -> all.add(new Registration(address, info.seq()))));
     for (int start = 0; start < all.size(); start += Protocol.REGISTRATIONS_MAX) {
       int end = Math.min(all.size(), start + Protocol.REGISTRATIONS_MAX);

@@ -102,7 +102,8 @@ public final class ClusterNode {
     if (warning != null) {
       LOG.log(System.Logger.Level.WARNING, warning);
     }
-    BusDrain drain = new BusDrain(vertx, host, own, () -> membership.newest().ids().size() > 1);
+    BusDrain drain =
+        new BusDrain(vertx, host, own, addresses, () -> membership.newest().ids().size() > 1);
     drain.start();
     CoordinationImpl.attach(vertx, host, drain::drainVerticle);
     host.run(this::connect)

@@ -13,15 +13,15 @@ class AcceptedRequestsTest {
   private final AcceptedRequests requests = new AcceptedRequests(() -> nanos);
 
   private Future<?> answered(long limitMs) {
-    return requests.answered("orders"::equals, limitMs, late.future());
+    return requests.answered("orders"::equals, true, limitMs, late.future());
   }
 
   @Test
   void laterRequestsAndThoseOfOtherVerticlesDoNotProlongTheWait() {
-    requests.received("first", "orders");
-    requests.received("other", null);
+    requests.received("a", "first", "orders");
+    requests.received("a", "other", null);
     Future<?> answered = answered(10_000);
-    requests.received("later", "orders");
+    requests.received("a", "later", "orders");
     assertThat(answered.isComplete()).isFalse();
 
     requests.sent("first");
@@ -31,7 +31,7 @@ class AcceptedRequestsTest {
 
   @Test
   void aRequestThatIsNeverAnsweredIsAwaitedOnceAndNotAfterItsTimeout() {
-    requests.received("never", "orders");
+    requests.received("a", "never", "orders");
     nanos += SECONDS.toNanos(31);
     assertThat(answered(10_000).isComplete()).isTrue();
     Future<?> patient = answered(60_000);
@@ -43,15 +43,25 @@ class AcceptedRequestsTest {
   }
 
   @Test
+  void theNodesOwnNewRequestsCanBeIgnored() {
+    answered(10_000);
+    requests.requested("own");
+    requests.received("a", "own", "orders");
+
+    assertThat(requests.answered(any -> true, false, 10_000, late.future()).isComplete()).isTrue();
+    assertThat(answered(10_000).isComplete()).isFalse();
+  }
+
+  @Test
   void unansweredRequestsMakeWayForNewOnes() {
     for (int i = 0; i < AcceptedRequests.REQUESTS_MAX; i++) {
-      requests.received("never " + i, null);
+      requests.received("a", "never " + i, null);
     }
-    requests.received("too many", "orders");
+    requests.received("a", "too many", "orders");
     assertThat(answered(10_000).isComplete()).isTrue();
 
     nanos += SECONDS.toNanos(30);
-    requests.received("new", "orders");
+    requests.received("a", "new", "orders");
 
     assertThat(answered(10_000).isComplete()).isFalse();
   }

@@ -46,7 +46,7 @@ final class ActivityHandle {
   /** Closes the activity once its work has ended. The result is bound to no context. */
   Future<Void> close() {
     long limitMs = owner.workLimitMs();
-    return close(open -> open.finish(limitMs).compose(done -> open.close()));
+    return close(open -> open.cancel(limitMs));
   }
 
   private Future<Void> close(Function<Activity, Future<Void>> how) {

@@ -54,23 +54,28 @@ public final class CoordinationImpl implements Coordination {
   /** How long {@code withLock} or an undeployment waits for a release to be acknowledged. */
   private static final long RELEASE_WAIT_MS = 1_000;
 
+  /** Finishes the event bus requests of a singleton. */
+  @FunctionalInterface
+  public interface VerticleDrain {
+    /** Completes when the verticle may stop; {@code moves} if another node will then start it. */
+    Future<?> drain(String deploymentId, boolean moves);
+  }
+
   private final Vertx vertx;
   private final CoordinationHost host;
   private final boolean ownsHost;
   private final StopSequence stop;
-  private final Function<String, Future<?>> drainVerticle;
+  private final VerticleDrain verticles;
 
   private CoordinationImpl(
-      Vertx vertx,
-      CoordinationHost host,
-      boolean ownsHost,
-      Function<String, Future<?>> drainVerticle) {
+      Vertx vertx, CoordinationHost host, boolean ownsHost, VerticleDrain verticles) {
     this.vertx = vertx;
     this.host = host;
     this.ownsHost = ownsHost;
-    this.drainVerticle = drainVerticle;
+    this.verticles = verticles;
     this.stop = StopSequence.closing(vertx);
-    stop.add(Phase.WITHDRAW, limitMs -> host.withdraw(), host.closed());
+    stop.add(Phase.WITHDRAW, limitMs -> host.run(CoordinationClient::withdraw), host.closed());
+    stop.add(Phase.TRANSFER, limitMs -> host.withdrawVoter(), host.closed());
     stop.add(Phase.WORK, limitMs -> host.run(client -> client.finishWork(limitMs)), host.closed());
     stop.add(Phase.LOCKS, limitMs -> host.run(client -> client.drainLocks(limitMs)), host.closed());
     if (ownsHost) {
@@ -86,7 +91,7 @@ public final class CoordinationImpl implements Coordination {
   /** Starts a host, and closes it with the calling verticle or else with Vert.x. */
   public static Coordination owning(Vertx vertx, CoordinationHost host) {
     CoordinationImpl coordination =
-        new CoordinationImpl(vertx, host, true, id -> Future.succeededFuture());
+        new CoordinationImpl(vertx, host, true, (id, moves) -> Future.succeededFuture());
     coordination.closeWithVerticle();
     host.start()
         .onFailure(
@@ -105,12 +110,9 @@ public final class CoordinationImpl implements Coordination {
   /**
    * Makes a cluster manager's host the result of {@link Coordination#of} until it is closed. When
    * Vert.x closes, its singletons and jobs stop first; the manager closes the host.
-   *
-   * @param drainVerticle finishes the event bus requests of the deployment with an id
    */
-  public static void attach(
-      Vertx vertx, CoordinationHost host, Function<String, Future<?>> drainVerticle) {
-    CoordinationImpl coordination = new CoordinationImpl(vertx, host, false, drainVerticle);
+  public static void attach(Vertx vertx, CoordinationHost host, VerticleDrain verticles) {
+    CoordinationImpl coordination = new CoordinationImpl(vertx, host, false, verticles);
     OF_MANAGERS.put(vertx, coordination);
     host.closed().onComplete(done -> OF_MANAGERS.remove(vertx, coordination));
   }
@@ -163,8 +165,8 @@ public final class CoordinationImpl implements Coordination {
   }
 
   /** Finishes the requests that a verticle has accepted, if the process is stopping. */
-  Future<?> drain(String deploymentId) {
-    return isStopping() ? drainVerticle.apply(deploymentId) : Future.succeededFuture();
+  Future<?> drain(String deploymentId, boolean moves) {
+    return isStopping() ? verticles.drain(deploymentId, moves) : Future.succeededFuture();
   }
 
   Vertx vertx() {

@@ -110,8 +110,8 @@ public final class SingletonImpl extends Leadership implements Singleton {
   }
 
   @Override
-  Future<?> finishRequests() {
-    return owner.drain(current.id);
+  Future<?> finishRequests(boolean hasSuccessor) {
+    return owner.drain(current.id, hasSuccessor);
   }
 
   @Override

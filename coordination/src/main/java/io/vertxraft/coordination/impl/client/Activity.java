@@ -4,8 +4,10 @@ import io.vertx.core.Future;
 
 /** A campaign, job or watch, which a client stops before it closes its session. */
 public interface Activity {
-  /** Takes no more grants, and passes on what another node can take over. */
-  default void withdraw() {}
+  /** Takes no more grants, and begins to pass on what another node can take over. */
+  default Future<Void> withdraw() {
+    return Future.succeededFuture();
+  }
 
   /**
    * Takes no more grants, and keeps the current one until its work has ended or the limit has
@@ -13,6 +15,11 @@ public interface Activity {
    */
   default Future<Void> finish(long limitMs) {
     return Future.succeededFuture();
+  }
+
+  /** Stops for good at the application's request, and keeps its grant like {@link #finish}. */
+  default Future<Void> cancel(long limitMs) {
+    return finish(limitMs).compose(finished -> close());
   }
 
   /** Stops for good; completes when it has stopped or the stop timeout is over. Idempotent. */

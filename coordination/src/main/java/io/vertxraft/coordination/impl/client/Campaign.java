@@ -35,8 +35,12 @@ public final class Campaign implements ClientListener, Activity {
     /** Stops; called once after each {@link #start}, possibly before that has completed. */
     Future<Void> stop();
 
-    /** Finishes the requests that it has accepted, before a stop that need not hurry. */
-    default Future<Void> drain() {
+    /**
+     * Finishes the requests that it has accepted, before a stop that need not hurry.
+     *
+     * @param hasSuccessor whether another node is known to wait for the lock
+     */
+    default Future<Void> drain(boolean hasSuccessor) {
       return Future.succeededFuture();
     }
   }
@@ -58,6 +62,7 @@ public final class Campaign implements ClientListener, Activity {
   private RaftScheduler.Timer backoff;
   private int failures;
   private boolean closing;
+  private boolean hasSuccessor;
 
   /** The time limit of a stop in order, from before the candidate drains; otherwise null. */
   private Work finishing;
@@ -211,19 +216,21 @@ public final class Campaign implements ClientListener, Activity {
 
   /** A term that no other node waits for lasts until the requests of this one are finished. */
   @Override
-  public void withdraw() {
+  public Future<Void> withdraw() {
     if (run == null) {
       finish(Work.UNLIMITED);
-      return;
+      return Future.succeededFuture();
     }
-    client
+    return client
         .readAll(Consistency.LINEARIZABLE, new Query.Holders(client.settings().cluster(), name))
         .onSuccess(
             page -> {
               if (page.items().stream().anyMatch(one -> one.kind() == kind && one.waiting() > 0)) {
+                hasSuccessor = true;
                 finish(Work.UNLIMITED);
               }
-            });
+            })
+        .mapEmpty();
   }
 
   @Override
@@ -232,7 +239,7 @@ public final class Campaign implements ClientListener, Activity {
       closing = true;
     } else if (finishing == null) {
       finishing = new Work(client, kind.word(), name);
-      Future.any(candidate.drain().otherwiseEmpty(), finishing.over())
+      Future.any(candidate.drain(hasSuccessor).otherwiseEmpty(), finishing.over())
           .onComplete(
               drained -> {
                 closing = true;

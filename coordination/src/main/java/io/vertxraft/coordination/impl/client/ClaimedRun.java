@@ -190,6 +190,12 @@ final class ClaimedRun {
     }
   }
 
+  /** Like {@link #finishWithin}, but tells the task as early as {@link #stop} does. */
+  void cancel(long limitMs) {
+    finishWithin(limitMs);
+    revokeBefore(client.settings().stopTimeoutMs());
+  }
+
   /** Returns whether the task is running; otherwise the run ends. */
   private boolean markStopped(JobOutcome why) {
     if (stoppedAs == null || stoppedAs == JobOutcome.INTERRUPTED) {

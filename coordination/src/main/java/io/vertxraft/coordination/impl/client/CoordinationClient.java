@@ -322,8 +322,12 @@ public final class CoordinationClient {
       return Future.succeededFuture();
     }
     withdrawn = true;
-    List.copyOf(activities).forEach(Activity::withdraw);
-    return unlessStopping(ephemeral.withdraw(), true);
+    return whileConnected(Future.join(all(Activity::withdraw), ephemeral.withdraw()));
+  }
+
+  /** Succeeds with the group's answer to a withdrawal, or when the node loses contact. */
+  public Future<Void> whileConnected(Future<?> answer) {
+    return waits.whileConnected(answer);
   }
 
   boolean isWithdrawn() {

@@ -15,6 +15,7 @@ final class GroupWaits implements ClientListener {
 
   private final CoordinationClient client;
   private final Set<Promise<Void>> waits = new LinkedHashSet<>();
+  private final Set<Promise<Void>> patient = new LinkedHashSet<>();
   private int stopping;
 
   GroupWaits(CoordinationClient client) {
@@ -25,28 +26,39 @@ final class GroupWaits implements ClientListener {
     if (stopping > 0 || !client.hasTimeToStop()) {
       return Future.succeededFuture();
     }
-    Promise<Void> wait = Promise.promise();
-    waits.add(wait);
+    Promise<Void> wait = add(answer, waits);
     if (isUndeploying) {
       client.after(UNDEPLOYING_MS_MAX, wait::tryComplete);
     }
+    return wait.future();
+  }
+
+  /** Waits also while a singleton stops, for as long as the node is connected. */
+  Future<Void> whileConnected(Future<?> answer) {
+    return client.hasTimeToStop() ? add(answer, patient).future() : Future.succeededFuture();
+  }
+
+  private static Promise<Void> add(Future<?> answer, Set<Promise<Void>> all) {
+    Promise<Void> wait = Promise.promise();
+    all.add(wait);
     answer.onComplete(
         done -> {
-          waits.remove(wait);
+          all.remove(wait);
           wait.tryComplete();
         });
-    return wait.future();
+    return wait;
   }
 
   /** Lets nothing wait until a singleton or leader has stopped. */
   void skipUntil(Future<?> stopped) {
     stopping++;
     stopped.onComplete(done -> stopping--);
-    endAll();
+    List.copyOf(waits).forEach(Promise::tryComplete);
   }
 
   private void endAll() {
     List.copyOf(waits).forEach(Promise::tryComplete);
+    List.copyOf(patient).forEach(Promise::tryComplete);
   }
 
   @Override

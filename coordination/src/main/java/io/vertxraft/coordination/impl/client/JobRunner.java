@@ -250,13 +250,19 @@ public final class JobRunner implements ClientListener, Activity {
   }
 
   @Override
-  public void withdraw() {
+  public Future<Void> withdraw() {
     finish(Work.UNLIMITED);
+    return Future.succeededFuture();
   }
 
   @Override
   public Future<Void> finish(long limitMs) {
     return close(last -> last.finishWithin(limitMs));
+  }
+
+  @Override
+  public Future<Void> cancel(long limitMs) {
+    return close(last -> last.cancel(limitMs));
   }
 
   private Future<Void> close(Consumer<ClaimedRun> limit) {

@@ -12,8 +12,8 @@ public interface LockHolder {
     return false;
   }
 
-  /** Returns whether its verticle is stopping, and may need the lock for that. */
-  default boolean isUndeploying() {
+  /** Returns whether it belongs to a verticle that has not begun to stop. */
+  default boolean isDeployed() {
     return false;
   }
 

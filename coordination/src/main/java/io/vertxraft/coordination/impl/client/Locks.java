@@ -35,7 +35,9 @@ final class Locks implements ClientListener {
   private long resyncs;
 
   private boolean hasUndelivered;
-  private boolean isDraining;
+
+  /** Null until {@link #drain} is called. */
+  private Promise<Void> drained;
 
   Locks(CoordinationClient client) {
     this.client = client;
@@ -48,7 +50,7 @@ final class Locks implements ClientListener {
     try {
       op.check();
       client.requireOpen();
-      if (isDraining && !holder.isUndeploying()) {
+      if (drained != null && (!drained.future().isComplete() || holder.isDeployed())) {
         throw stopping();
       }
     } catch (CoordinationException e) {
@@ -83,10 +85,11 @@ final class Locks implements ClientListener {
   /**
    * Refuses new requests, waits for the work under locks, and then fails the requests that still
    * wait. Without an action, only blocking code and a grant during the stop indicate work: any
-   * other lock may be held until its verticle stops.
+   * other lock may be held until its verticle stops. Afterwards it refuses only the verticles that
+   * would be undeployed under their locks, because those that stop may need one, on any thread.
    */
   Future<Void> drain(long limitMs) {
-    isDraining = true;
+    drained = Promise.promise();
     Promise<Void> timedOut = Promise.promise();
     RaftScheduler.Timer timer = client.after(client.settings().stopTimeoutMs(), timedOut::complete);
     List<Future<?>> blocking = new ArrayList<>();
@@ -97,8 +100,7 @@ final class Locks implements ClientListener {
                 Future.any(work.over(), held.holder().blockingCodeEnded(), timedOut.future()));
           }
         });
-    Promise<Void> drained = Promise.promise();
-    Future.join(blocking).onComplete(done -> awaitWork(limitMs, drained));
+    Future.join(blocking).onComplete(done -> awaitWork(limitMs));
     return drained.future().andThen(done -> timer.cancel());
   }
 
@@ -107,16 +109,16 @@ final class Locks implements ClientListener {
   }
 
   /** A request that was waiting, such as that of a nested lock, may be granted meanwhile. */
-  private void awaitWork(long limitMs, Promise<Void> drained) {
+  private void awaitWork(long limitMs) {
     if (holders.values().stream().noneMatch(Locks::isWork)) {
       abandonAll(stopping());
-      drained.complete();
+      drained.tryComplete();
       return;
     }
     Future.join(
             finishActions(limitMs),
             forHolders(held -> held.isLate() && !held.holder().isAction(), Work::stop))
-        .onComplete(done -> awaitWork(limitMs, drained));
+        .onComplete(done -> awaitWork(limitMs));
   }
 
   private static CoordinationException stopping() {

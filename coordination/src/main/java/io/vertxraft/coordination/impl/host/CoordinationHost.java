@@ -284,14 +284,9 @@ public final class CoordinationHost {
     }
   }
 
-  /** Withdraws the client, and the voter if there is one. */
-  public Future<Void> withdraw() {
-    return run(
-        same ->
-            Future.join(
-                    client.withdraw(),
-                    voter == null ? Future.succeededFuture() : voter.withdraw(this))
-                .mapEmpty());
+  /** Makes the voter, if there is one, report the stop and transfer its leadership. */
+  public Future<Void> withdrawVoter() {
+    return run(same -> voter == null ? Future.succeededFuture() : voter.withdraw(this));
   }
 
   /** Like {@link #close()}, but first gives jobs, terms and lock actions a time to finish. */
@@ -300,7 +295,7 @@ public final class CoordinationHost {
         () -> {
           Future<Void> finished = client.finishWork(limitMs);
           if (!finished.isComplete()) {
-            withdraw();
+            client.withdraw();
           }
           return finished.transform(done -> client.close());
         });

@@ -59,8 +59,8 @@ public final class LockCall implements LockHolder {
   }
 
   @Override
-  public boolean isUndeploying() {
-    return Deployments.isUndeploying(caller);
+  public boolean isDeployed() {
+    return caller.deploymentID() != null && !Deployments.isUndeploying(caller);
   }
 
   @Override

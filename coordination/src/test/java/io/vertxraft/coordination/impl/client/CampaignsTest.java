@@ -43,7 +43,7 @@ class CampaignsTest {
     }
 
     @Override
-    public Future<Void> drain() {
+    public Future<Void> drain(boolean hasSuccessor) {
       return drained;
     }
 

@@ -276,6 +276,21 @@ class JobRunsTest {
   }
 
   @Test
+  void aCancelledRunIsToldEarlyAndStillCompletesOnce() {
+    SimGroup.Node old = schedule("a", MINUTELY);
+    JobRunner cancelled = runner;
+    Call first = call(0);
+    schedule("b", MINUTELY);
+
+    old.on(client -> cancelled.cancel(21_000));
+
+    assertThat(group.until(() -> !first.grant.isValid())).isBetween(1_990L, 2_010L);
+    group.run(10_000);
+    first.succeed();
+    assertThat(outcomes()).containsExactly(JobOutcome.SUCCEEDED);
+  }
+
+  @Test
   void aWithdrawnNodeClaimsNoRunEvenOfALaterJob() {
     SimGroup.Node old = schedule("a", MINUTELY);
     old.on(CoordinationClient::withdraw);

@@ -75,17 +75,18 @@ class WithdrawalTest {
   }
 
   @Test
-  void aVerticleThatStopsStillGetsALock() {
+  void afterTheDrainOnlyAVerticleThatHasNotBegunToStopGetsNoLock() {
     group.await(node.on(client -> client.drainLocks(21_000)));
-    LockHolder stopping =
+    LockHolder deployed =
         new LockHolder() {
           @Override
-          public boolean isUndeploying() {
+          public boolean isDeployed() {
             return true;
           }
         };
 
-    assertThat(group.await(lock("l", stopping)).isValid()).isTrue();
+    group.failure(lock("l", deployed), Reason.CLOSED);
+    assertThat(group.await(lock("l", ACTION)).isValid()).isTrue();
   }
 
   @Test
@@ -136,6 +137,20 @@ class WithdrawalTest {
     return group.read(new Query.Entries("default", "m", Bytes.EMPTY, true)).stream()
         .map(entry -> entry.key().text())
         .toList();
+  }
+
+  @Test
+  void theWithdrawalWaitsForASlowGroupButNotForALostOne() {
+    group.await(put(node, "address", true));
+    group.await(put(other, "other", true));
+    group.pauseVoters(2_000);
+    other.requestsLost = true;
+
+    Future<Void> lost = other.on(CoordinationClient::withdraw);
+
+    assertThat(group.until(node.on(CoordinationClient::withdraw)::isComplete)).isGreaterThan(1_900);
+    group.await(lost);
+    assertThat(other.client.isSuspended()).isFalse();
   }
 
   @Test
