@@ -84,14 +84,28 @@ class StopTest extends ClusterTestBase {
 
   @Test
   void aSingletonAnswersItsRequestsAndLaterOnesWaitForItsSuccessor() {
-    Deployable parent = context -> leaving.vertx.deployVerticle(new Slow());
+    Deployable parent =
+        new VerticleBase() {
+          @Override
+          public Future<?> start() {
+            return Future.all(
+                leaving.consume("store").completion(), vertx.deployVerticle(new Slow()));
+          }
+
+          @Override
+          public Future<?> stop() {
+            return vertx.eventBus().request("store", "").map(reply -> events.add("flushed"));
+          }
+        };
     Singleton first = await(Coordination.of(leaving.vertx).singleton("s", () -> parent));
     until("the first term", first::isActive);
     Coordination next = Coordination.of(staying.vertx);
-    Singleton second =
-        await(next.singleton("s", () -> context -> staying.consume("slow").completion()));
+    Deployable successor =
+        context ->
+            Future.all(staying.consume("slow").completion(), staying.consume("store").completion());
+    Singleton second = await(next.singleton("s", () -> successor));
     await(next.counter("after the offer").incrementAndGet());
-    Future<Message<Object>> request = staying.vertx.eventBus().request("slow", "");
+    Future<Message<Object>> request = leaving.vertx.eventBus().request("slow", "");
     await(accepted.future());
 
     await(stop.withdraw());
@@ -106,7 +120,7 @@ class StopTest extends ClusterTestBase {
     meanwhile.forEach(each -> assertThat(await(each).body()).isEqualTo(staying.id()));
     until("the end of the move", () -> !consumersInGroup("slow").contains(Long.MAX_VALUE));
     until("the second term", second::isActive);
-    assertThat(events).containsExactly("answered", "undeployed");
+    assertThat(events).containsExactly("answered", "undeployed", "flushed");
   }
 
   @Test

@@ -12,7 +12,6 @@ import io.vertxraft.impl.context.StopSequence.Phase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -28,19 +27,15 @@ public final class BusDrain {
   /** The time for other nodes to hear of a withdrawal, and for a message to cross the network. */
   private static final long SETTLE_MS = 200;
 
-  /** How long senders wait for the successor of a singleton that has answered its requests. */
-  private static final long MOVE_MS_MAX = 5_000;
-
   private static final int LOOKUPS_MAX = 64;
 
   private final Vertx vertx;
   private final CoordinationHost host;
   private final OwnRegistrations own;
-  private final AddressCache addresses;
+  private final SingletonMoves moves;
   private final BooleanSupplier hasPeers;
   private final StopSequence sequence;
   private final AcceptedRequests requests = new AcceptedRequests(System::nanoTime);
-  private final List<Future<?>> moves = new CopyOnWriteArrayList<>();
 
   /** Creates the steps; {@code hasPeers} returns whether the cluster has another node. */
   public BusDrain(
@@ -52,7 +47,7 @@ public final class BusDrain {
     this.vertx = vertx;
     this.host = host;
     this.own = own;
-    this.addresses = addresses;
+    this.moves = new SingletonMoves(vertx, host, own, addresses);
     this.hasPeers = hasPeers;
     this.sequence = StopSequence.of(vertx);
   }
@@ -65,8 +60,9 @@ public final class BusDrain {
         Phase.REQUESTS,
         limitMs -> requests.answered(any -> true, true, limitMs, StopSequence.after(limitMs)),
         host.closed());
-    sequence.add(Phase.ADDRESSES, limitMs -> drain(any -> true, limitMs), host.closed());
-    sequence.add(Phase.ADDRESSES, limitMs -> Future.join(List.copyOf(moves)), host.closed());
+    sequence.add(Phase.ADDRESSES, this::drainAll, host.closed());
+    sequence.add(
+        Phase.ADDRESSES, limitMs -> host.run(client -> moves.ended().mapEmpty()), host.closed());
   }
 
   /**
@@ -77,32 +73,9 @@ public final class BusDrain {
   public Future<?> drainVerticle(String deploymentId, boolean isMoving) {
     Set<String> ids = Deployments.withDescendants(vertx, deploymentId);
     long limitMs = sequence.limitMs(Phase.REQUESTS);
-    if (!isMoving) {
-      return drain(ids::contains, limitMs);
-    }
-    Promise<Void> late = Promise.promise();
-    return withdraw(address -> move(address, ids::contains, late.future()))
-        .compose(withdrawn -> answered(ids::contains, limitMs))
-        .onComplete(
-            done ->
-                host.run(
-                    client -> Future.succeededFuture(client.after(MOVE_MS_MAX, late::complete))));
-  }
-
-  /** This node's own lookup waits like any other, so it ends when the successor has registered. */
-  private List<Future<Void>> move(String address, Predicate<String> ofDeployment, Future<?> late) {
-    List<Future<Void>> answers = own.beginMove(address, ofDeployment);
-    if (!answers.isEmpty()) {
-      Promise<Void> served = Promise.promise();
-      addresses.lookUp(
-          address,
-          (consumers, cause, delivered) -> {
-            served.complete();
-            host.scheduler().execute(delivered);
-          });
-      moves.add(Future.any(served.future(), late).onComplete(done -> own.endMove(address)));
-    }
-    return answers;
+    return withdraw(
+            address -> isMoving ? moves.begin(address, ids) : own.withdraw(address, ids::contains))
+        .compose(withdrawn -> answered(ids::contains, limitMs));
   }
 
   private Future<?> withdrawShared() {
@@ -142,9 +115,9 @@ public final class BusDrain {
                     : Future.join(own.withdraw(address, any -> true)));
   }
 
-  private Future<?> drain(Predicate<String> ofDeployment, long limitMs) {
-    return withdraw(address -> own.withdraw(address, ofDeployment))
-        .compose(withdrawn -> answered(ofDeployment, limitMs));
+  private Future<?> drainAll(long limitMs) {
+    return withdraw(address -> own.withdraw(address, any -> true))
+        .compose(withdrawn -> answered(any -> true, limitMs));
   }
 
   private Future<Void> withdraw(Function<String, List<Future<Void>>> atAddress) {

@@ -45,6 +45,7 @@ public final class OwnRegistrations implements ClientListener {
   /** The consumers that other nodes no longer see. They still receive what is on its way. */
   private final Set<RegistrationInfo> withdrawn = new HashSet<>();
 
+  private final Map<RegistrationInfo, Promise<Void>> removals = new HashMap<>();
   private List<Change> unsent = new ArrayList<>();
   private Set<String> unreported = new LinkedHashSet<>();
   private Promise<Void> reported;
@@ -97,6 +98,10 @@ public final class OwnRegistrations implements ClientListener {
       return Future.succeededFuture();
     }
     Future<Void> seenHere = report(address);
+    Promise<Void> awaited = removals.remove(info);
+    if (awaited != null) {
+      seenHere.onComplete(awaited);
+    }
     if (info.localOnly() || withdrawn.remove(info)) {
       return seenHere;
     }
@@ -135,35 +140,13 @@ public final class OwnRegistrations implements ClientListener {
     return answers;
   }
 
-  /**
-   * Removes the consumers of an address for this node too, and makes the senders of all nodes wait
-   * for their successor until {@link #endMove}.
-   *
-   * @return the group's answer for each consumer
-   */
-  List<Future<Void>> beginMove(String address, Predicate<String> ofDeployment) {
-    List<RegistrationInfo> moving = select(address, ofDeployment);
-    if (!moving.isEmpty()) {
-      add(address, marker(), null);
-    }
-    List<Future<Void>> answers = new ArrayList<>();
-    for (RegistrationInfo info : moving) {
-      forget(address, info);
-      withdrawn.remove(info);
-      answers.add(enqueue(false, address, info).future());
-    }
-    return answers;
+  /** Completes when a consumer has been removed, and the event bus of this node knows it. */
+  Future<Void> removed(RegistrationInfo info) {
+    return removals.computeIfAbsent(info, first -> Promise.promise()).future();
   }
 
-  void endMove(String address) {
-    remove(address, marker(), true);
-  }
-
-  private RegistrationInfo marker() {
-    return new RegistrationInfo(client.settings().nodeId(), AddressCache.MOVING, false);
-  }
-
-  private List<RegistrationInfo> select(String address, Predicate<String> ofDeployment) {
+  /** Returns the consumers of an address that are not local, by the id of their deployment. */
+  List<RegistrationInfo> select(String address, Predicate<String> ofDeployment) {
     Map<RegistrationInfo, String> all = consumers.getOrDefault(address, Map.of());
     return all.keySet().stream()
         .filter(info -> closed == null && !info.localOnly() && info.seq() != AddressCache.MOVING)
