@@ -157,7 +157,7 @@ public final class RaftHealth {
           "is replaying its log: applied index %d of %d",
           status.getAppliedIndex(), status.getCommitIndex());
     }
-    // Calls wait for an election, and every member would be down during it.
+    // Clients retry through an election, during which every member would otherwise be down.
     boolean isBriefPause = status.isLeaderChanging() && !status.isRecovering();
     if (status.getLeaderId() == null && !isBriefPause) {
       return whyLeaderless(status);
