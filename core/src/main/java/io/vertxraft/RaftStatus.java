@@ -233,7 +233,7 @@ public class RaftStatus {
     return this;
   }
 
-  /** Returns whether this member has lost a leader less than an election timeout ago. */
+  /** Returns whether this member has lost a leader less than three election timeouts ago. */
   public boolean isLeaderChanging() {
     return leaderChanging;
   }

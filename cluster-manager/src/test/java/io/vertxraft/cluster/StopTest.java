@@ -3,6 +3,7 @@ package io.vertxraft.cluster;
 import static io.vertxraft.cluster.Outcomes.await;
 import static io.vertxraft.examples.harness.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
@@ -121,6 +122,26 @@ class StopTest extends ClusterTestBase {
     until("the end of the move", () -> !consumersInGroup("slow").contains(Long.MAX_VALUE));
     until("the second term", second::isActive);
     assertThat(events).containsExactly("answered", "undeployed", "flushed");
+  }
+
+  @Test
+  void waitingRequestsFailIfTheSuccessorHasWithdrawn() {
+    until(
+        "the first term",
+        await(Coordination.of(leaving.vertx).singleton("s", Slow::new))::isActive);
+    Coordination next = Coordination.of(staying.vertx);
+    Singleton second = await(next.singleton("s", Slow::new));
+    await(next.counter("after the offer").incrementAndGet());
+    Future<Message<Object>> request = staying.vertx.eventBus().request("slow", "");
+    await(accepted.future());
+    await(stop.withdraw());
+    until("the move", () -> consumersInGroup("slow").equals(List.of(Long.MAX_VALUE)));
+    Future<Message<Object>> waiting = staying.vertx.eventBus().request("slow", "");
+
+    await(second.close());
+    answer(request);
+
+    assertThatThrownBy(() -> await(waiting)).hasMessageContaining("No handlers");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.vertxraft.runtime;
 
 import static io.vertxraft.impl.text.Text.format;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftEventType;
@@ -20,7 +21,6 @@ import io.vertxraft.runtime.context.StatusBuilder;
 import io.vertxraft.runtime.health.MemberHealth;
 import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.RaftScheduler;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -29,6 +29,9 @@ import java.util.function.Consumer;
  * components, and publishes them as events. Confined to the node's context.
  */
 final class MemberNotices {
+  /** A randomized election timeout lasts up to two, and then the election needs its time. */
+  private static final int CHANGE_TIMEOUTS = 3;
+
   private final RaftOptions options;
   private final RaftCore core;
   private final RaftScheduler scheduler;
@@ -94,8 +97,10 @@ final class MemberNotices {
 
   /** See {@link io.vertxraft.RaftStatus#isLeaderChanging()}. */
   boolean isLeaderChanging(long now) {
-    return hasLostLeader
-        && now - leaderLostAt < TimeUnit.MILLISECONDS.toNanos(options.getElectionTimeoutMs());
+    long changeNanosMax = MILLISECONDS.toNanos(CHANGE_TIMEOUTS * options.getElectionTimeoutMs());
+    // The core may have lost its leader in this turn, before the notice.
+    return (leaderId != null && !leaderId.equals(core.leaderId()))
+        || (hasLostLeader && now - leaderLostAt < changeNanosMax);
   }
 
   /** Returns the cause of the last role change, or null if there was none. */

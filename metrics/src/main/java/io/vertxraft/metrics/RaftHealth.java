@@ -52,7 +52,7 @@ public final class RaftHealth {
    * not stopping or isolated, has replayed its log and knows a leader. A leader must also have
    * applied the first entry of its term. A member that has lost data is down until it counts for
    * the quorum again, so that a rolling restart does not proceed to the next one. A change of the
-   * leader counts only if it outlasts an election timeout.
+   * leader counts only if it outlasts three election timeouts.
    */
   public static Handler<Promise<Status>> readiness(RaftNode node) {
     return promise -> report(node.status().map(RaftHealth::ready), promise);

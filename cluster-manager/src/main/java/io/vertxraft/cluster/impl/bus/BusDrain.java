@@ -68,13 +68,16 @@ public final class BusDrain {
   /**
    * Withdraws the consumers of a singleton and its children, and waits for their answers.
    *
-   * @param isMoving whether further messages wait for its successor
+   * @param moving its name if further messages wait for its successor, otherwise null
    */
-  public Future<?> drainVerticle(String deploymentId, boolean isMoving) {
+  public Future<?> drainVerticle(String deploymentId, String moving) {
     Set<String> ids = Deployments.withDescendants(vertx, deploymentId);
     long limitMs = sequence.limitMs(Phase.REQUESTS);
     return withdraw(
-            address -> isMoving ? moves.begin(address, ids) : own.withdraw(address, ids::contains))
+            address ->
+                moving != null
+                    ? moves.begin(address, moving, ids)
+                    : own.withdraw(address, ids::contains))
         .compose(withdrawn -> answered(ids::contains, limitMs));
   }
 

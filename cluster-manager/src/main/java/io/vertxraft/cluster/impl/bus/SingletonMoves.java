@@ -6,6 +6,9 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryContext;
 import io.vertx.core.spi.cluster.RegistrationInfo;
+import io.vertxraft.Consistency;
+import io.vertxraft.coordination.impl.codec.LockKind;
+import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.host.Callers;
 import io.vertxraft.coordination.impl.host.CoordinationHost;
 import io.vertxraft.impl.context.Contexts;
@@ -24,6 +27,8 @@ final class SingletonMoves {
   /** How long senders wait for the successor once a singleton has stopped. */
   private static final long SUCCESSOR_MS_MAX = 5_000;
 
+  private static final long POLL_MS = 50;
+
   private record Hold(Set<String> singleton, List<DeliveryContext<Object>> messages) {}
 
   private final Vertx vertx;
@@ -36,6 +41,10 @@ final class SingletonMoves {
 
   // Confined to the client's context.
   private final List<Future<?>> moves = new ArrayList<>();
+
+  /** Completes when a singleton's successor is no longer expected, by name. */
+  private final Map<String, Future<Void>> waits = new HashMap<>();
+
   private boolean intercepts;
 
   SingletonMoves(Vertx vertx, CoordinationHost host, OwnRegistrations own, AddressCache addresses) {
@@ -51,7 +60,7 @@ final class SingletonMoves {
    * @param singleton the ids of its deployments
    * @return the group's answer for each consumer
    */
-  List<Future<Void>> begin(String address, Set<String> singleton) {
+  List<Future<Void>> begin(String address, String name, Set<String> singleton) {
     List<RegistrationInfo> consumers = own.select(address, singleton::contains);
     if (consumers.isEmpty()) {
       return List.of();
@@ -62,7 +71,7 @@ final class SingletonMoves {
     moves.add(
         Future.join(consumers.stream().map(own::removed).toList())
             .compose(gone -> host.adopt(release(address)))
-            .transform(released -> successor(address))
+            .transform(released -> successor(address, name))
             .onComplete(done -> own.remove(address, marker, true)));
     return own.withdraw(address, singleton::contains);
   }
@@ -110,9 +119,9 @@ final class SingletonMoves {
   }
 
   /** This node's lookup waits like any other, so it ends when the successor has registered. */
-  private Future<Void> successor(String address) {
+  private Future<Void> successor(String address, String name) {
     Promise<Void> served = Promise.promise();
-    host.client().after(SUCCESSOR_MS_MAX, served::tryComplete);
+    waits.computeIfAbsent(name, this::awaitSuccessor).onComplete(done -> served.tryComplete());
     addresses.lookUp(
         address,
         (consumers, cause, delivered) -> {
@@ -120,5 +129,27 @@ final class SingletonMoves {
           host.scheduler().execute(served::tryComplete);
         });
     return served.future();
+  }
+
+  private Future<Void> awaitSuccessor(String name) {
+    Promise<Void> over = Promise.promise();
+    host.client().after(SUCCESSOR_MS_MAX, over::tryComplete);
+    endIfFree(name, over);
+    return over.future();
+  }
+
+  /** The nodes that waited for the singleton may be stopping too. */
+  private void endIfFree(String name, Promise<Void> over) {
+    Query.Holders query = new Query.Holders(host.options().getClusterName(), name);
+    host.client()
+        .readAll(Consistency.LINEARIZABLE, query)
+        .onSuccess(
+            page -> {
+              if (page.items().stream().noneMatch(each -> each.kind() == LockKind.SINGLETON)) {
+                over.tryComplete();
+              } else if (!over.future().isComplete()) {
+                host.client().after(POLL_MS, () -> endIfFree(name, over));
+              }
+            });
   }
 }

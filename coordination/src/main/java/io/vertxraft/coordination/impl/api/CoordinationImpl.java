@@ -57,8 +57,12 @@ public final class CoordinationImpl implements Coordination {
   /** Finishes the event bus requests of a singleton. */
   @FunctionalInterface
   public interface VerticleDrain {
-    /** Completes when the verticle may stop; {@code moves} if another node will then start it. */
-    Future<?> drain(String deploymentId, boolean moves);
+    /**
+     * Completes when the verticle may stop.
+     *
+     * @param moving the singleton's name if another node waits for it, otherwise null
+     */
+    Future<?> drain(String deploymentId, String moving);
   }
 
   private final Vertx vertx;
@@ -91,7 +95,7 @@ public final class CoordinationImpl implements Coordination {
   /** Starts a host, and closes it with the calling verticle or else with Vert.x. */
   public static Coordination owning(Vertx vertx, CoordinationHost host) {
     CoordinationImpl coordination =
-        new CoordinationImpl(vertx, host, true, (id, moves) -> Future.succeededFuture());
+        new CoordinationImpl(vertx, host, true, (id, moving) -> Future.succeededFuture());
     coordination.closeWithVerticle();
     host.start()
         .onFailure(
@@ -165,8 +169,8 @@ public final class CoordinationImpl implements Coordination {
   }
 
   /** Finishes the requests that a verticle has accepted, if the process is stopping. */
-  Future<?> drain(String deploymentId, boolean moves) {
-    return isStopping() ? verticles.drain(deploymentId, moves) : Future.succeededFuture();
+  Future<?> drain(String deploymentId, String moving) {
+    return isStopping() ? verticles.drain(deploymentId, moving) : Future.succeededFuture();
   }
 
   Vertx vertx() {

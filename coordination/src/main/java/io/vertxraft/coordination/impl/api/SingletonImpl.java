@@ -20,6 +20,7 @@ public final class SingletonImpl extends Leadership implements Singleton {
   private static final String TERM_KEY = LeaderTerm.class.getName();
 
   private final CoordinationImpl owner;
+  private final String name;
   private final Vertx vertx;
   private final Supplier<? extends Deployable> verticles;
   private final DeploymentOptions options;
@@ -32,6 +33,7 @@ public final class SingletonImpl extends Leadership implements Singleton {
       DeploymentOptions options) {
     super(owner, LockKind.SINGLETON, name);
     this.owner = owner;
+    this.name = name;
     this.vertx = owner.vertx();
     this.verticles = verticles;
     this.options = options;
@@ -111,7 +113,7 @@ public final class SingletonImpl extends Leadership implements Singleton {
 
   @Override
   Future<?> finishRequests(boolean hasSuccessor) {
-    return owner.drain(current.id, hasSuccessor);
+    return owner.drain(current.id, hasSuccessor ? name : null);
   }
 
   @Override
