@@ -45,24 +45,6 @@ class RaftHealthTest {
             false,
             "n1 is the leader of term 7, but has not yet applied the term's first entry"),
         Arguments.of(
-            "a follower whose leader hands over",
-            Scripted.follower().setLeaderId(null).setLeaderChanging(true),
-            true,
-            true,
-            "n2 is ready: follower in term 7, no leader"),
-        Arguments.of(
-            "a leader that has just taken over",
-            Scripted.leader().setLeaderReady(false).setLeaderChanging(true),
-            true,
-            true,
-            "n1 is ready: leader in term 7"),
-        Arguments.of(
-            "one that stops",
-            Scripted.follower().setAttributes(Map.of(Observation.STOPPING, "true")),
-            true,
-            false,
-            "n2 is shutting down: use another member"),
-        Arguments.of(
             "one that recovers",
             Scripted.follower().setRecovering(true),
             true,
@@ -131,6 +113,28 @@ class RaftHealthTest {
     assertThat(ask(RaftHealth::readiness, learner).isOk()).isTrue();
   }
 
+  static Stream<Arguments> stops() {
+    return Stream.of(
+        Arguments.of(
+            "a follower whose leader hands over",
+            Scripted.follower().setLeaderId(null).setLeaderChanging(true),
+            true,
+            true,
+            "n2 is ready: follower in term 7, no leader"),
+        Arguments.of(
+            "a leader that has just taken over",
+            Scripted.leader().setLeaderReady(false).setLeaderChanging(true),
+            true,
+            true,
+            "n1 is ready: leader in term 7"),
+        Arguments.of(
+            "one that stops",
+            Scripted.follower().setAttributes(Map.of(Observation.STOPPING, "true")),
+            true,
+            false,
+            "n2 is shutting down: use another member"));
+  }
+
   static Stream<Arguments> leaderless() {
     return Stream.of(
         Arguments.of(
@@ -181,7 +185,7 @@ class RaftHealthTest {
   }
 
   @ParameterizedTest(name = "{0}")
-  @MethodSource({"situations", "leaderless"})
+  @MethodSource({"situations", "stops", "leaderless"})
   void a_member_lives_until_it_fails_and_is_ready_while_it_serves(
       String who, RaftStatus status, boolean lives, boolean ready, String explanation) {
     Status readiness = ask(RaftHealth::readiness, status);

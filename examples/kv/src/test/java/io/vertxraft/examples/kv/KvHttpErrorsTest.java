@@ -364,10 +364,8 @@ class KvHttpErrorsTest extends HttpStory {
     try {
       for (int i = 0; i < CONNECTIONS_MAX; i++) {
         slow.add(http.open());
-        send(
-            slow.get(i),
-            "PUT /kv/a HTTP/1.1\r\nHost: localhost\r\nContent-Length: 9\r\n"
-                + "Expect: 100-continue\r\n\r\n");
+        String headers = "Host: localhost\r\nContent-Length: 9\r\nExpect: 100-continue";
+        send(slow.get(i), "PUT /kv/a HTTP/1.1\r\n" + headers + "\r\n\r\n");
         assertThat(Http.readAnswer(slow.get(i))).startsWith("HTTP/1.1 100");
       }
       // Each rejection prolongs the overload, until slow uploads have been ended.

@@ -22,6 +22,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.Lifecycle;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.*;
 import org.springframework.context.event.*;
 import org.springframework.http.ResponseEntity;
@@ -34,8 +35,9 @@ import org.springframework.web.context.request.async.*;
 
 @SpringBootApplication
 @RestController
-class Server {
+class Server implements SmartLifecycle {
   static final CompletableFuture<Void> accepted = new CompletableFuture<>();
+  static final CompletableFuture<Void> draining = new CompletableFuture<>();
   static volatile RaftException failure;
 
   private final RaftApp<Seats> app;
@@ -44,15 +46,29 @@ class Server {
     this.app = app;
   }
 
+  @Override
+  public void start() {}
+
+  @Override
+  public boolean isRunning() {
+    return !draining.isDone();
+  }
+
+  /** Spring calls this after the withdrawal, and before it finishes its requests. */
+  @Override
+  public void stop() {
+    draining.complete(null);
+  }
+
   @PostMapping("/hold")
   CompletionStage<Long> hold() {
     return app.apply(new Seats.Hold("A1", "ada")).toCompletionStage();
   }
 
   @PostMapping("/slow")
-  Long slow() throws InterruptedException {
+  Long slow() {
     accepted.complete(null);
-    Thread.sleep(2 * GracefulStop.DEFAULT_DELAY_MS);
+    draining.join();
     return app.apply(new Seats.Hold("B1", "ada")).await();
   }
 
