@@ -164,7 +164,7 @@ public final class GracefulStop {
 
   /**
    * Adds a step after all requests, jobs and lock actions, such as closing a connection pool. It
-   * can still write, but gets no lock. It runs like those of {@link #onWithdraw}.
+   * runs like those of {@link #onWithdraw}.
    */
   public GracefulStop onDrained(Callable<Future<?>> step) {
     return add(Phase.DRAINED, step);

@@ -3,6 +3,7 @@ package io.vertxraft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Context;
+import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
@@ -20,6 +21,7 @@ import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.http.WebSocket;
 import io.vertx.core.http.WebSocketClient;
 import io.vertxraft.examples.harness.Await;
+import io.vertxraft.impl.context.StopSequence;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -85,23 +87,41 @@ class GracefulStopTest {
             "withdrawn, may block: true", "drained", "own context: true", "undeployed");
   }
 
+  private VerticleBase slowToStop(String name, long stopMs, Deployable child) {
+    return new VerticleBase() {
+      @Override
+      public Future<?> start() {
+        return child == null ? Future.succeededFuture() : vertx.deployVerticle(child);
+      }
+
+      @Override
+      public Future<?> stop() {
+        events.add(name + " stops");
+        return caller.timer(stopMs).compose(over -> note(name + " has stopped"));
+      }
+    };
+  }
+
   @Test
   void theSequenceWaitsForAnUndeploymentThatHasBegun() {
-    Promise<Void> stopping = Promise.promise();
-    VerticleBase slow =
-        new VerticleBase() {
-          @Override
-          public Future<?> stop() {
-            stopping.complete();
-            return caller.timer(200).compose(over -> note("undeployed"));
-          }
-        };
-    vertx.undeploy(vertx.deployVerticle(slow).await());
-    stopping.future().await();
+    vertx.undeploy(vertx.deployVerticle(slowToStop("it", 200, null)).await());
+    Await.until("its stop", () -> !events.isEmpty());
 
     stop.stop().await();
 
-    assertThat(events).containsExactly("undeployed");
+    assertThat(events).containsExactly("it stops", "it has stopped");
+  }
+
+  @Test
+  void aPlainCloseWaitsForASlowChildBeforeItStopsTheParent() {
+    Vertx plain = Vertx.vertx();
+    StopSequence.closing(plain);
+    plain.deployVerticle(slowToStop("parent", 1, slowToStop("child", 2_300, null))).await();
+
+    plain.close().await();
+
+    assertThat(events)
+        .containsExactly("child stops", "child has stopped", "parent stops", "parent has stopped");
   }
 
   @ParameterizedTest

@@ -2,10 +2,12 @@ package io.vertxraft.impl.context;
 
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.internal.deployment.DeploymentContext;
+import io.vertx.core.internal.deployment.DeploymentManager;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -15,6 +17,8 @@ import java.util.function.Predicate;
 
 /** Navigates the tree of a Vert.x instance's verticles, for which Vert.x has no getters. */
 public final class Deployments {
+  private static final long RETRY_MS = 20;
+
   private Deployments() {}
 
   /** Undeploys the verticles other than the kept ones, their ancestors and their descendants. */
@@ -59,19 +63,28 @@ public final class Deployments {
     return relatives;
   }
 
-  private static Future<?> undeploy(Vertx vertx, DeploymentContext deployment) {
-    boolean hasBegun = isUndeploying(deployment);
-    Future<Void> undeployed = ((VertxInternal) vertx).deploymentManager().undeploy(deployment.id());
-    // Vert.x fails a second undeployment at once, and logs an error if it closes meanwhile.
-    return hasBegun ? undeployed.recover(again -> ended(deployment)) : undeployed;
+  private static Future<Void> undeploy(Vertx vertx, DeploymentContext deployment) {
+    Promise<Void> done = Promise.promise();
+    undeploy(vertx, deployment, done);
+    return done.future();
   }
 
-  private static Future<Void> ended(DeploymentContext deployment) {
-    List<Future<Void>> ends =
-        deployment.deployment().contexts().stream()
-            .map(context -> ((ContextInternal) context).closeFuture().future())
-            .toList();
-    return Future.join(ends).mapEmpty();
+  /**
+   * Vert.x fails a second undeployment at once, so this repeats it until the first has ended. That
+   * one leaves the verticle deployed if a child fails to stop.
+   */
+  private static void undeploy(Vertx vertx, DeploymentContext deployment, Promise<Void> done) {
+    DeploymentManager manager = ((VertxInternal) vertx).deploymentManager();
+    if (manager.deployment(deployment.id()) == null) {
+      done.complete();
+    } else if (isUndeploying(deployment)) {
+      manager
+          .undeploy(deployment.id())
+          .recover(again -> StopSequence.after(RETRY_MS))
+          .onComplete(tried -> undeploy(vertx, deployment, done));
+    } else {
+      manager.undeploy(deployment.id()).onComplete(done);
+    }
   }
 
   private static boolean isParent(DeploymentContext parent, DeploymentContext child) {

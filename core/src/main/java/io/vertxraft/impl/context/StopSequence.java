@@ -133,8 +133,17 @@ public final class StopSequence implements Shareable {
   }
 
   private void tieTo(Vertx vertx) {
-    add(Phase.VERTICLES, limitMs -> Deployments.undeployExcept(vertx, this::isKept));
-    add(Phase.OWNERS, limitMs -> Deployments.undeployExcept(vertx, any -> false));
+    Promise<Void> undeployed = Promise.promise();
+    add(
+        Phase.VERTICLES,
+        limitMs ->
+            Deployments.undeployExcept(vertx, this::isKept).andThen(done -> undeployed.complete()));
+    // A second undeployment would stop a parent before its child has stopped.
+    add(
+        Phase.OWNERS,
+        limitMs ->
+            (limitMs == StopLimits.NONE ? undeployed.future() : Future.succeededFuture())
+                .compose(others -> Deployments.undeployExcept(vertx, any -> false)));
     Promise<Void> mayClose = Promise.promise();
     add(
         Phase.VERTX,
@@ -301,7 +310,11 @@ public final class StopSequence implements Shareable {
             });
   }
 
-  private static String late(Phase phase, long limitMs) {
+  /** Returns null if a later phase waits for the step. */
+  private String late(Phase phase, long limitMs) {
+    if (phase == Phase.VERTICLES && !limits.get().isGraceful()) {
+      return null;
+    }
     return format(
         "did not end within %d ms (raise GracefulStop.setTimeoutMs%s)",
         limitMs, phase == Phase.REQUESTS ? ", or pass endless responses to addStream" : "");

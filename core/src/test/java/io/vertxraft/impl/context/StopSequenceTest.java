@@ -123,15 +123,19 @@ class StopSequenceTest {
   }
 
   @Test
-  void aPlainCloseHurriesRequestsAndWaitsForVerticles() {
+  void aPlainCloseHurriesRequestsAndMembersAndWaitsForVerticles() {
     addSteps(Future.succeededFuture());
     hang(Phase.REQUESTS);
     hang(Phase.VERTICLES);
+    hang(Phase.OWNERS);
     sequence.run();
 
     advanceTo(3_600_000);
 
-    assertThat(begun).containsEntry(Phase.VERTICLES, 2_000L).doesNotContainKey(Phase.CLIENTS);
+    assertThat(begun)
+        .containsEntry(Phase.VERTICLES, 2_000L)
+        .containsEntry(Phase.MEMBERS, 4_000L)
+        .doesNotContainKey(Phase.COORDINATION);
   }
 
   @Test
