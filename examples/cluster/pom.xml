@@ -28,6 +28,11 @@
       <groupId>io.vertxraft</groupId>
       <artifactId>vertx-raft-cluster-manager</artifactId>
     </dependency>
+    <!-- The voter's operations port, and the readiness check. -->
+    <dependency>
+      <groupId>io.vertxraft</groupId>
+      <artifactId>vertx-raft</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.vertxraft</groupId>
       <artifactId>vertx-raft-harness</artifactId>

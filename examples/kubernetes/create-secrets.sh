@@ -16,7 +16,7 @@ chmod 700 "$directory"
 
 java -jar "$raftctl" certs "$directory/ca" --members "$members" "${@:4}" >/dev/null
 cp "$directory/ca/ca.crt" "$directory/server"
-for id in ${members//,/ }; do cp "$directory/ca/$id".{crt,key} "$directory/server"; done
+for id in ${members//,/ } client; do cp "$directory/ca/$id".{crt,key} "$directory/server"; done
 
 # One HTTPS certificate for all members, because clients reach any of them under the same name.
 openssl req -new -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj '/CN=raft-kv https' \

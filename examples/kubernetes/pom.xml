@@ -12,7 +12,7 @@
 
   <artifactId>vertx-raft-kubernetes</artifactId>
   <name>vertx-raft on Kubernetes</name>
-  <description>Manifests for the key-value server, and their tests</description>
+  <description>Manifests for the key-value server and for applications, and their tests</description>
 
   <properties>
     <!-- Not published, and not API. -->
@@ -25,6 +25,18 @@
     <dependency>
       <groupId>io.vertxraft</groupId>
       <artifactId>vertx-raft-kv</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.vertxraft</groupId>
+      <artifactId>vertx-raft-seats</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.vertxraft</groupId>
+      <artifactId>vertx-raft-cluster-examples</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>

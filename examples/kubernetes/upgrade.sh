@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
-# Replaces the pods of the StatefulSet kv that differ from its template, one at a time, and each only once
+# Replaces the pods of a StatefulSet that differ from its template, one at a time, and each only once
 # "raftctl safe-to-stop" allows it. It may be interrupted and run again. Do not run two at once.
 set -euo pipefail
 
+statefulset=${STATEFULSET:-kv}
 patience=${WAIT_SECONDS:-600}
 if (($# < 1)) || [[ ! -f $1 || ! -r $1 || ! $patience =~ ^[1-9][0-9]*$ ]]; then
-  echo "usage: [WAIT_SECONDS=600] $0 TOKEN_FILE [KUBECTL_OPTION...]" >&2
+  echo "usage: [STATEFULSET=kv] [WAIT_SECONDS=600] $0 TOKEN_FILE [KUBECTL_OPTION...]" >&2
   exit 2
 fi
 token=$1
@@ -15,10 +16,10 @@ kubectl=(kubectl "${@:2}")
 plan() {
   local state generation observed replicas wanted name revision ready deleted count=0 witness='' unready=''
   next='' obstacle=''
-  state=$("${kubectl[@]}" get statefulset kv \
+  state=$("${kubectl[@]}" get statefulset "$statefulset" \
     -o 'jsonpath={.metadata.generation},{.status.observedGeneration},{.spec.replicas},{.status.updateRevision}')
   IFS=, read -r generation observed replicas wanted <<<"$state"
-  state=$("${kubectl[@]}" get pods -l app=kv -o 'jsonpath={range .items[*]}{.metadata.name},'\
+  state=$("${kubectl[@]}" get pods -l "app=$statefulset" -o 'jsonpath={range .items[*]}{.metadata.name},'\
 '{.metadata.labels.controller-revision-hash},{.status.conditions[?(@.type=="Ready")].status},'\
 '{.metadata.deletionTimestamp}{"\n"}{end}')
   while IFS=, read -r name revision ready deleted; do
@@ -41,7 +42,7 @@ plan() {
   if [[ $observed != "$generation" ]]; then
     obstacle='the controller has not seen the change yet'
   elif ((count != replicas)); then
-    obstacle="there are $count pods instead of $replicas; see kubectl describe statefulset kv"
+    obstacle="there are $count pods instead of $replicas; see kubectl describe statefulset $statefulset"
   elif [[ -z $obstacle && -n $next ]]; then
     check "$next" "$witness"
   fi

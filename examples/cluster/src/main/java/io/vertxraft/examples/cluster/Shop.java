@@ -5,10 +5,15 @@ import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.http.CookieSameSite;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.net.SocketAddress;
+import io.vertx.ext.healthchecks.HealthChecks;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.SessionHandler;
+import io.vertx.ext.web.healthchecks.HealthCheckHandler;
 import io.vertx.ext.web.sstore.ClusteredSessionStore;
+import io.vertxraft.GracefulStop;
 import java.util.Locale;
 import java.util.Objects;
 
@@ -18,12 +23,14 @@ final class Shop extends VerticleBase {
   private static final int QUOTE_ATTEMPTS = 3;
 
   private final String name;
-  private final int port;
+  private final SocketAddress address;
+  private final HealthChecks readiness;
   private SessionHandler sessions;
 
-  Shop(String name, int port) {
+  Shop(String name, SocketAddress address, HealthChecks readiness) {
     this.name = name;
-    this.port = port;
+    this.address = address;
+    this.readiness = readiness;
   }
 
   @Override
@@ -34,16 +41,18 @@ final class Shop extends VerticleBase {
             .setCookieHttpOnlyFlag(true)
             .setCookieSameSite(CookieSameSite.STRICT);
     Router router = Router.router(vertx);
+    // Before the session handler, so that a probe creates no session.
+    router.get("/health").handler(HealthCheckHandler.createWithHealthChecks(readiness));
     router.route().handler(sessions);
     router.get("/").handler(this::show);
     router.post("/cart").handler(this::add);
+    HttpServer server = vertx.createHttpServer().requestHandler(router);
+    GracefulStop.install(vertx, server);
     return vertx
         .eventBus()
         .consumer(PRICES, this::price)
         .completion()
-        .compose(
-            registered ->
-                vertx.createHttpServer().requestHandler(router).listen(port, "127.0.0.1"));
+        .compose(registered -> server.listen(address));
   }
 
   private void price(Message<Integer> packets) {

@@ -1,11 +1,15 @@
 package io.vertxraft.examples.cluster;
 
 import io.vertx.core.Vertx;
+import io.vertx.core.net.SocketAddress;
+import io.vertx.ext.healthchecks.HealthChecks;
 import io.vertxraft.GracefulStop;
 import io.vertxraft.cluster.RaftClusterManager;
+import io.vertxraft.coordination.Coordination;
+import io.vertxraft.coordination.monitoring.CoordinationMonitoring;
 import io.vertxraft.examples.harness.LocalCluster;
 
-/** A clustered Vert.x application. Only this class knows which cluster manager it runs on. */
+/** A clustered Vert.x application. {@link Shop} itself would run on any cluster manager. */
 public final class ShopNode {
   private ShopNode() {}
 
@@ -16,7 +20,15 @@ public final class ShopNode {
     Vertx vertx = Vertx.builder().withClusterManager(manager).buildClustered().await();
     GracefulStop.install(vertx);
 
-    vertx.deployVerticle(new Shop(arguments[0], Integer.parseInt(arguments[2]))).await();
+    deployShop(vertx, arguments[0], "127.0.0.1", Integer.parseInt(arguments[2]));
+  }
+
+  static void deployShop(Vertx vertx, String name, String host, int port) {
+    HealthChecks readiness =
+        HealthChecks.create(vertx)
+            .register("cluster", CoordinationMonitoring.readiness(Coordination.of(vertx)));
+    SocketAddress address = SocketAddress.inetSocketAddress(port, host);
+    vertx.deployVerticle(new Shop(name, address, readiness)).await();
     System.out.println("is ready");
   }
 }

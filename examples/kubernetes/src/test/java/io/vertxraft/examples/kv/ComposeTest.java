@@ -35,7 +35,7 @@ class ComposeTest {
     JsonObject file = new JsonObject(Json.encode(yaml));
     JsonObject services = file.getJsonObject("services");
     Secrets.createPlaceholders(
-        directory.resolve("secrets/server"), Path.of("../compose/README.md"));
+        directory.resolve("secrets/server"), Files.readString(Path.of("../compose/README.md")));
     assertThat(services.fieldNames()).hasSize(3);
 
     for (String name : services.fieldNames()) {

@@ -6,6 +6,7 @@ import io.vertxraft.examples.harness.Await;
 import io.vertxraft.examples.harness.Launcher;
 import io.vertxraft.examples.harness.ManagedProcess;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,7 +23,6 @@ import java.util.stream.Stream;
  * namespaces only.
  */
 final class PodNetwork {
-  private static final Path SERVER = Path.of("../kv/target/raft-kv.jar");
   private static final Path RAFTCTL = Path.of("../../cli/target/raftctl.jar");
   private static final String SUBNET = "10.77.0.";
   private static final int HTTP_PORT = 8101;
@@ -62,7 +62,7 @@ final class PodNetwork {
   }
 
   /** Skips the test, and says why, where this cannot be done. */
-  static void assumePossible() throws IOException, InterruptedException {
+  static void assumePossible(Manifest manifest) throws IOException, InterruptedException {
     assume(System.getProperty("os.name").equals("Linux"), "this is not Linux");
     assume(run("id", "-u").equals("0"), "this is not root");
     for (String command : List.of("ip", "nsenter", "unshare", "curl", "openssl")) {
@@ -70,7 +70,7 @@ final class PodNetwork {
           Launcher.of("sh", "-c", "command -v " + command).run(TIMEOUT).exitCode() == 0;
       assume(isThere, command + " is not installed");
     }
-    for (Path jar : List.of(SERVER, RAFTCTL)) {
+    for (Path jar : List.of(manifest.jar(), RAFTCTL)) {
       assume(
           Files.exists(jar),
           String.format(Locale.ROOT, "there is no %s: run 'mvn package' first", jar));
@@ -118,11 +118,14 @@ final class PodNetwork {
     run("ip", "-n", namespace, "link", "set", "eth0", "up");
     run("ip", "-n", namespace, "link", "set", "lo", "up");
     Path output = Files.createTempFile(directory, pod, ".txt");
-    pods.put(pod, new Pod(address, Launcher.of(command(pod, namespace)).start(output)));
+    Manifest.Start start = manifest.start(pod, address, secrets.resolve("server"), volume(pod));
+    Launcher process =
+        Launcher.of(command(namespace)).arguments(start.arguments()).environment(start.variables());
+    pods.put(pod, new Pod(address, process.start(output)));
     writeHosts();
   }
 
-  private List<String> command(String pod, String namespace) {
+  private List<String> command(String namespace) {
     List<String> command = new ArrayList<>();
     // Each step replaces the one before, so that signals reach the server.
     command.addAll(
@@ -134,10 +137,11 @@ final class PodNetwork {
             "mount --bind \"$0\" /etc/hosts && exec nsenter \"$@\"",
             hosts.toString(),
             "--net=/run/netns/" + namespace));
-    command.addAll(java("-Xmx128m", SERVER));
-    for (String argument : manifest.arguments(pod, secrets.resolve("server"))) {
-      command.add(argument.replace("=/data/", "=" + volume(pod) + "/"));
+    List<String> java = new ArrayList<>(java("-Xmx128m", manifest.jar()));
+    if (manifest.container().getJsonArray("command").contains("-cp")) {
+      java.set(java.indexOf("-jar"), "-cp");
     }
+    command.addAll(java);
     return command;
   }
 
@@ -155,7 +159,9 @@ final class PodNetwork {
   private void writeHosts() throws IOException {
     StringBuilder text = new StringBuilder("127.0.0.1 localhost\n");
     pods.forEach(
-        (pod, life) -> text.append(String.format(Locale.ROOT, "%s %s.kv%n", life.address, pod)));
+        (pod, life) ->
+            text.append(
+                String.format(Locale.ROOT, "%s %s.%s%n", life.address, pod, manifest.name())));
     Files.writeString(hosts, text);
   }
 
@@ -163,6 +169,11 @@ final class PodNetwork {
   void stop(String pod) throws IOException, InterruptedException {
     pods.get(pod).process.terminate();
     remove(pod);
+  }
+
+  /** Sends SIGTERM, and returns while the process stops. */
+  void beginStop(String pod) {
+    pods.get(pod).process.terminate();
   }
 
   /** Ends a pod at once. */
@@ -196,7 +207,7 @@ final class PodNetwork {
     return all;
   }
 
-  private String token(String role) throws IOException {
+  String token(String role) throws IOException {
     return Files.readString(secrets.resolve("tokens").resolve(role)).strip();
   }
 
@@ -204,29 +215,16 @@ final class PodNetwork {
     return secrets.resolve("server/ca.crt").toString();
   }
 
-  /** Asks a member without credentials, as a probe does; status 0 if it does not answer. */
-  Answer get(String pod, String path) throws IOException, InterruptedException {
-    return call(pod, path);
+  /** Sends the request of one of the manifest's probes. */
+  Answer probe(String pod, String probe) throws IOException, InterruptedException {
+    return call(pod, manifest.probe(probe));
   }
 
-  /** Reads a key through a member. */
-  Answer read(String pod, String key) throws IOException, InterruptedException {
-    return call(pod, "/kv/" + key, "--oauth2-bearer", token("read"));
-  }
-
-  /** Writes a key through a member. */
-  Answer put(String pod, String key, String value) throws IOException, InterruptedException {
-    return call(
-        pod, "/kv/" + key, "-X", "PUT", "--data-binary", value, "--oauth2-bearer", token("write"));
-  }
-
-  private Answer call(String pod, String path, String... more)
-      throws IOException, InterruptedException {
+  /** Calls a pod with further options of curl; the status is 0 if it does not answer. */
+  Answer call(String pod, URI url, String... more) throws IOException, InterruptedException {
     List<String> curl = new ArrayList<>(List.of("curl", "-s", "-m", "15", "-w", "\n%{http_code}"));
-    String service = "kv-http:" + HTTP_PORT;
-    curl.addAll(
-        List.of("--cacert", authority(), "--resolve", service + ":" + pods.get(pod).address));
-    curl.add("https://" + service + path);
+    String target = url.getAuthority() + ":" + pods.get(pod).address;
+    curl.addAll(List.of("--cacert", authority(), "--resolve", target, url.toString()));
     curl.addAll(List.of(more));
     String said = Launcher.of(inside(curl)).run(TIMEOUT).output();
     int line = said.lastIndexOf('\n');
@@ -254,8 +252,17 @@ final class PodNetwork {
 
   /** Waits for a status or an exit code. */
   Answer await(int wanted, Question question) throws IOException, InterruptedException {
+    return await(wanted, "", question);
+  }
+
+  /** Waits for a status or an exit code, in an answer that contains a text. */
+  Answer await(int wanted, String text, Question question)
+      throws IOException, InterruptedException {
     try {
-      return Await.value("the status " + wanted, question::ask, answer -> answer.status == wanted);
+      return Await.value(
+          "the status " + wanted + " with '" + text + "'",
+          question::ask,
+          answer -> answer.status == wanted && answer.text.contains(text));
     } catch (AssertionError e) {
       throw new AssertionError(e.getMessage() + "; " + outputs(), e);
     }

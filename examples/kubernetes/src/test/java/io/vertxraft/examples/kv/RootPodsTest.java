@@ -4,56 +4,39 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertxraft.examples.kv.PodNetwork.Answer;
 import java.io.IOException;
-import java.nio.file.Path;
+import java.net.URI;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/** Members with the options of the manifest live through what happens to pods. */
-@Tag("root")
-class RootPodsTest {
-  private static final List<String> FOUNDERS = List.of("kv-0", "kv-1", "kv-2");
+/** The key-value server, which also stands for the others in changes of the membership. */
+class RootPodsTest extends PodsContract {
   private static final long BOOTSTRAP_SECONDS = 8;
 
-  @TempDir static Path secrets;
-  @TempDir Path directory;
-  private PodNetwork network;
-
-  @BeforeAll
-  static void createSecrets() throws Exception {
-    PodNetwork.assumePossible();
-    Secrets.create(secrets, Path.of("README.md"));
-    assertThat(secrets.resolve("server").toFile().list())
-        .containsExactlyInAnyOrderElementsOf(Secrets.serverFiles(Path.of("README.md")));
+  RootPodsTest() {
+    super("kv");
   }
 
-  @BeforeEach
-  void start() throws Exception {
-    network = new PodNetwork(Manifest.forFirstStart(), directory, secrets);
+  private URI url(String key) {
+    return manifest.url("https", "http", "/kv/" + key);
   }
 
-  @AfterEach
-  void stop() throws Exception {
-    if (network != null) {
-      network.close();
-    }
+  private Answer put(String pod, String key, String value)
+      throws IOException, InterruptedException {
+    String token = network.token("write");
+    return network.call(
+        pod, url(key), "-X", "PUT", "--data-binary", value, "--oauth2-bearer", token);
   }
 
-  private void awaitReady(String pod) throws IOException, InterruptedException {
-    network.await(200, () -> network.get(pod, "/health"));
+  @Override
+  void awaitWrite(String pod, String key) throws IOException, InterruptedException {
+    network.await(200, () -> put(pod, key, "of " + key));
   }
 
-  private void awaitWrite(String pod, String key) throws IOException, InterruptedException {
-    network.await(200, () -> network.put(pod, key, "of " + key));
-  }
-
-  private void awaitRead(String pod, String key) throws IOException, InterruptedException {
-    Answer read = network.await(200, () -> network.read(pod, key));
+  @Override
+  void awaitRead(String pod, String key) throws IOException, InterruptedException {
+    String token = network.token("read");
+    Answer read = network.await(200, () -> network.call(pod, url(key), "--oauth2-bearer", token));
     assertThat(read.text()).isEqualTo("of " + key);
   }
 
@@ -61,21 +44,18 @@ class RootPodsTest {
   void pods_that_start_in_order_form_a_group_that_grows_to_five_and_shrinks_again()
       throws Exception {
     network.start("kv-0");
-    network.await(200, () -> network.get("kv-0", "/health/live"));
-    assertThat(network.get("kv-0", "/health").status()).isEqualTo(503);
+    awaitLiveButNotReady("kv-0");
     network.start("kv-1");
     awaitReady("kv-0");
     network.start("kv-2");
     awaitReady("kv-2");
     awaitWrite("kv-2", "three");
-    assertThat(network.get("kv-2", "/kv/three").status()).isEqualTo(401);
-    assertThat(network.get("kv-2", "/raft/api/v1/state").status()).isEqualTo(401);
-    network.apply(Manifest.read());
+    assertThat(network.call("kv-2", url("three")).status()).isEqualTo(401);
+    network.apply(manifest);
 
     for (String later : List.of("kv-3", "kv-4")) {
       network.start(later);
-      network.await(200, () -> network.get(later, "/health/live"));
-      assertThat(network.get(later, "/health").status()).isEqualTo(503);
+      awaitLiveButNotReady(later);
     }
     Answer added =
         network.raftctl("kv-0", "members", "add", "kv-3=kv-3.kv:7101", "kv-4=kv-4.kv:7101");
@@ -95,14 +75,14 @@ class RootPodsTest {
   @Test
   void after_scaling_down_to_one_an_empty_majority_waits_to_be_added() throws Exception {
     List<String> emptied = List.of("kv-1", "kv-2");
-    for (String pod : FOUNDERS) {
+    for (String pod : initialPods()) {
       network.start(pod);
     }
-    for (String pod : FOUNDERS) {
+    for (String pod : initialPods()) {
       awaitReady(pod);
     }
     awaitWrite("kv-0", "first");
-    network.apply(Manifest.read());
+    network.apply(manifest);
     network.await(0, () -> network.raftctl("kv-0", "members", "remove", "kv-1", "kv-2"));
 
     network.kill("kv-0");
@@ -114,12 +94,12 @@ class RootPodsTest {
       network.start(pod);
     }
     for (String pod : emptied) {
-      network.await(200, () -> network.get(pod, "/health/live"));
+      awaitLiveButNotReady(pod);
     }
     // Nothing signals that no group was created, so allow the time that a bootstrap takes.
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(BOOTSTRAP_SECONDS);
     while (System.nanoTime() < end) {
-      assertThat(network.put("kv-1", "second", "of a second group").status()).isEqualTo(503);
+      assertThat(put("kv-1", "second", "of a second group").status()).isEqualTo(503);
     }
 
     network.start("kv-0");
@@ -128,42 +108,5 @@ class RootPodsTest {
         network.raftctl("kv-0", "members", "add", "kv-1=kv-1.kv:7101", "kv-2=kv-2.kv:7101");
     assertThat(added.status()).as(added.text()).isZero();
     awaitRead("kv-2", "first");
-  }
-
-  @Test
-  void pods_come_back_at_other_addresses_and_one_of_them_with_an_empty_volume() throws Exception {
-    for (String pod : FOUNDERS) {
-      network.start(pod);
-    }
-    awaitWrite("kv-0", "first");
-    for (String pod : FOUNDERS) {
-      awaitReady(pod);
-    }
-    network.apply(Manifest.read());
-
-    for (String pod : FOUNDERS) {
-      network.stop(pod);
-      network.start(pod);
-      awaitReady(pod);
-    }
-    awaitRead("kv-2", "first");
-
-    for (String pod : FOUNDERS) {
-      network.kill(pod);
-    }
-    for (String pod : FOUNDERS) {
-      network.start(pod);
-    }
-    awaitWrite("kv-1", "second");
-
-    network.stop("kv-1");
-    network.emptyVolume("kv-1");
-    network.start("kv-1");
-    awaitReady("kv-1");
-    network.await(0, () -> network.raftctl("kv-0", "status"));
-    // The new disk counts: without it, nobody could decide.
-    network.kill("kv-2");
-    awaitWrite("kv-0", "third");
-    awaitRead("kv-1", "first");
   }
 }

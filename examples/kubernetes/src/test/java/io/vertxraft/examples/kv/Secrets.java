@@ -14,27 +14,32 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The secrets that the command in a README creates. */
+/** The secrets that the command in the text of a README creates. */
 final class Secrets {
   private static final Pattern COMMAND = Pattern.compile("create-secrets.sh secrets (\\S+) (\\S+)");
 
   private Secrets() {}
 
-  private static Matcher command(Path readme) throws IOException {
-    Matcher command = COMMAND.matcher(Files.readString(readme));
-    assertThat(command.find()).as("%s runs create-secrets.sh", readme).isTrue();
+  private static Matcher command(String readme) {
+    Matcher command = COMMAND.matcher(readme);
+    assertThat(command.find()).as("the instructions run create-secrets.sh").isTrue();
     return command;
   }
 
+  /** Returns the first name of the HTTPS certificate. */
+  static String hostName(String readme) {
+    return command(readme).group(2).split(",", 2)[0];
+  }
+
   /** Runs the README's command, with another directory. */
-  static void create(Path directory, Path readme) throws IOException, InterruptedException {
+  static void create(Path directory, String readme) throws IOException, InterruptedException {
     Matcher command = command(readme);
     Launcher.of("./create-secrets.sh", directory.toString(), command.group(1), command.group(2))
         .runChecked();
   }
 
   /** Creates files with the names of those in {@code secrets/server}; each contains its name. */
-  static void createPlaceholders(Path directory, Path readme) {
+  static void createPlaceholders(Path directory, String readme) {
     assertDoesNotThrow(
         () -> {
           Files.createDirectories(directory);
@@ -45,9 +50,10 @@ final class Secrets {
   }
 
   /** Returns the names of the files in {@code secrets/server}. */
-  static List<String> serverFiles(Path readme) throws IOException {
+  static List<String> serverFiles(String readme) {
     List<String> names =
-        new ArrayList<>(List.of("ca.crt", "https.crt", "https.key", "credentials"));
+        new ArrayList<>(
+            List.of("ca.crt", "client.crt", "client.key", "https.crt", "https.key", "credentials"));
     for (String id : command(readme).group(1).split(",", -1)) {
       names.addAll(List.of(id + ".crt", id + ".key"));
     }

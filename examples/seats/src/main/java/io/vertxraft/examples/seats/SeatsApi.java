@@ -6,6 +6,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.net.SocketAddress;
 import io.vertx.core.streams.ReadStream;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -29,27 +30,33 @@ final class SeatsApi extends VerticleBase {
   private static final String TOKEN = "Buyer-Token";
 
   private final RaftApp<Theatre> app;
-  private final int port;
+  private final SocketAddress address;
   private final List<String> servers;
   private HttpServer server;
 
-  /** Creates the API of one node; {@code servers} are the URLs that the page may fail over to. */
-  SeatsApi(RaftApp<Theatre> app, int port, List<String> servers) {
+  /**
+   * Creates the API of one node.
+   *
+   * @param servers the URLs that the page may fail over to; none behind a load balancer
+   */
+  SeatsApi(RaftApp<Theatre> app, SocketAddress address, List<String> servers) {
     this.app = app;
-    this.port = port;
+    this.address = address;
     this.servers = servers;
   }
 
   @Override
   public Future<?> start() {
     Router router = Router.router(vertx);
-    router
-        .route("/api/*")
-        .handler(
-            CorsHandler.create()
-                .addOrigins(servers)
-                .allowedMethod(HttpMethod.PUT)
-                .allowedHeader(TOKEN));
+    if (!servers.isEmpty()) {
+      router
+          .route("/api/*")
+          .handler(
+              CorsHandler.create()
+                  .addOrigins(servers)
+                  .allowedMethod(HttpMethod.PUT)
+                  .allowedHeader(TOKEN));
+    }
     router.get("/api/node").respond(http -> describeNode());
     router.get("/api/seats").respond(http -> app.read(new Plan()).map(SeatsApi::toJson));
     router.get("/api/events").handler(this::streamEvents);
@@ -65,7 +72,7 @@ final class SeatsApi extends VerticleBase {
     router.get().handler(StaticHandler.create("io/vertxraft/examples/seats/page"));
     router.route().failureHandler(SeatsApi::badRequest).failureHandler(HttpFailures::respond);
     server = vertx.createHttpServer().requestHandler(router);
-    return server.listen(port, "127.0.0.1");
+    return server.listen(address);
   }
 
   /** Answers the requests in flight while the member stops. */

@@ -2,6 +2,7 @@ package io.vertxraft.examples.seats;
 
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.net.SocketAddress;
 import io.vertxraft.GracefulStop;
 import io.vertxraft.app.RaftApp;
 import io.vertxraft.app.RaftAppOptions;
@@ -25,16 +26,23 @@ public final class SeatsNode {
         JsonObject.of("nodeId", id, "members", arguments[1], "data", id, "console", arguments[3]);
 
     RaftApp<Theatre> app = new RaftApp<>(Theatre.MODEL, new RaftAppOptions(config));
+    sendTicketsWhileLeader(app);
+    Vertx vertx = Vertx.vertx();
+    GracefulStop.install(vertx);
+    vertx.deployVerticle(app).await();
+    vertx
+        .deployVerticle(
+            new SeatsApi(app, SocketAddress.inetSocketAddress(port, "127.0.0.1"), servers))
+        .await();
+    System.out.println("serves http://127.0.0.1:" + port + "/ and the console " + app.consoleUrl());
+  }
+
+  static void sendTicketsWhileLeader(RaftApp<Theatre> app) {
     app.whileLeader(
         term -> {
           System.out.println("leads in term " + term + ", and sends the tickets");
           return new TicketSender(app, term, SeatsNode::mail);
         });
-    Vertx vertx = Vertx.vertx();
-    GracefulStop.install(vertx);
-    vertx.deployVerticle(app).await();
-    vertx.deployVerticle(new SeatsApi(app, port, servers)).await();
-    System.out.println("serves http://127.0.0.1:" + port + "/ and the console " + app.consoleUrl());
   }
 
   private static void mail(Ticket ticket) {

@@ -54,7 +54,7 @@ async function choose(seat) {
 
 async function describe(url) {
   const node = await (await fetch(`${url}/api/node`)).json();
-  servers = node.servers;
+  servers = node.servers.length > 0 ? node.servers : [location.origin];
   show('connection', `Connected to ${node.nodeId}.`);
   Object.assign(document.getElementById('console'), { href: node.console, hidden: false });
 }

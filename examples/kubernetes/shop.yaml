@@ -1,0 +1,167 @@
+# Three nodes of a clustered Vert.x application, the shop in ../cluster, each with an embedded voter. As written, this
+# file never creates a group: applications.md shows the first start, and how to create the Secret "shop".
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: shop
+data:
+  # Only the first start overrides this. It is not part of the pod template, so resetting it restarts no pod and
+  # "kubectl rollout undo" cannot bring the override back.
+  bootstrap: never
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: shop
+spec:
+  clusterIP: None
+  # Members have to find each other before any of them is ready.
+  publishNotReadyAddresses: true
+  selector: {app: shop}
+  ports:
+    - {name: raft, port: 7101}
+---
+# For clients: pods that are ready.
+apiVersion: v1
+kind: Service
+metadata:
+  name: shop-http
+spec:
+  selector: {app: shop}
+  ports:
+    - {name: http, port: 80, targetPort: http}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: shop
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: {app: shop}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: shop
+spec:
+  serviceName: shop
+  replicas: 3
+  # Start in parallel: the first member alone has no quorum and would never become ready.
+  podManagementPolicy: Parallel
+  # upgrade.sh replaces the pods. A RollingUpdate would stop a member while another is down, and ignore the disruption
+  # budget. The null lets "kubectl apply" convert a StatefulSet that has that strategy.
+  updateStrategy: {type: OnDelete, rollingUpdate: null}
+  selector:
+    matchLabels: {app: shop}
+  template:
+    metadata:
+      labels: {app: shop}
+    spec:
+      # More than STOP_DELAY_MS plus STOP_TIMEOUT_MS, so that the process is not killed while it stops.
+      terminationGracePeriodSeconds: 70
+      # Service environment variables could be mistaken for options.
+      enableServiceLinks: false
+      automountServiceAccountToken: false
+      # With the container's securityContext, this meets the Pod Security Standard "restricted".
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        fsGroup: 10001
+        seccompProfile: {type: RuntimeDefault}
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels: {app: shop}
+      containers:
+        - name: shop
+          image: shop:1
+          command: [java, -Xms512m, -Xmx512m, -XX:+ExitOnOutOfMemoryError, -cp, /opt/application.jar]
+          args: [io.vertxraft.examples.cluster.ShopService]
+          env:
+            - name: POD_NAME
+              valueFrom:
+                fieldRef: {fieldPath: metadata.name}
+            - {name: VERTX_RAFT_MODE, value: production}
+            - {name: VERTX_RAFT_CLUSTER_NAME, value: shop}
+            # A pod waits for a quorum while the others are scheduled, instead of exiting after a minute.
+            - {name: VERTX_RAFT_JOIN_TIMEOUT_MS, value: "600000"}
+            - name: VERTX_RAFT_BOOTSTRAP
+              valueFrom:
+                configMapKeyRef: {name: shop, key: bootstrap}
+            - {name: VERTX_RAFT_NODE_ID, value: $(POD_NAME)}
+            - name: VERTX_RAFT_MEMBERS
+              value: shop-0=shop-0.shop:7101,shop-1=shop-1.shop:7101,shop-2=shop-2.shop:7101
+            - {name: VERTX_RAFT_ADDRESS, value: "$(POD_NAME).shop:7101"}
+            - {name: VERTX_RAFT_DATA, value: /data/raft}
+            - {name: VERTX_RAFT_TRANSPORT_BIND_HOST, value: 0.0.0.0}
+            - {name: VERTX_RAFT_TRANSPORT_KEY_CERT_OPTIONS_CERT_PATH, value: /secrets/$(POD_NAME).crt}
+            - {name: VERTX_RAFT_TRANSPORT_KEY_CERT_OPTIONS_KEY_PATH, value: /secrets/$(POD_NAME).key}
+            - {name: VERTX_RAFT_TRANSPORT_TRUST_OPTIONS_CERT_PATHS, value: /secrets/ca.crt}
+            # The node's session, which may use any voter.
+            - {name: VERTX_RAFT_CLIENT_KEY_CERT_OPTIONS_CERT_PATH, value: /secrets/client.crt}
+            - {name: VERTX_RAFT_CLIENT_KEY_CERT_OPTIONS_KEY_PATH, value: /secrets/client.key}
+            - {name: VERTX_RAFT_CLIENT_TRUST_OPTIONS_CERT_PATHS, value: /secrets/ca.crt}
+            # The operations port: health checks, metrics, the console and raftctl.
+            - {name: VERTX_RAFT_CONSOLE_HOST, value: 0.0.0.0}
+            - {name: VERTX_RAFT_CONSOLE_PORT, value: "8101"}
+            - {name: VERTX_RAFT_CONSOLE_TLS_CERT, value: /secrets/https.crt}
+            - {name: VERTX_RAFT_CONSOLE_TLS_KEY, value: /secrets/https.key}
+            - {name: VERTX_RAFT_CONSOLE_CREDENTIALS, value: /secrets/credentials}
+            - {name: VERTX_RAFT_CONSOLE_ACTIONS, value: "true"}
+            # ShopService reads these itself.
+            - {name: HTTP_HOST, value: 0.0.0.0}
+            - {name: HTTP_PORT, value: "8080"}
+            # An address, because the pod's DNS name may not exist yet, or still lead to its predecessor.
+            - name: EVENT_BUS_HOST
+              valueFrom:
+                fieldRef: {fieldPath: status.podIP}
+            - {name: EVENT_BUS_PORT, value: "7102"}
+            # How long a terminating pod keeps serving, until no Service or ingress routes to it.
+            - {name: STOP_DELAY_MS, value: "5000"}
+            # The time limit for the rest of the stop. Choose more than your longest job or lock action takes.
+            - {name: STOP_TIMEOUT_MS, value: "60000"}
+            - {name: RAFTCTL_URL, value: "https://127.0.0.1:8101/raft/"}
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities: {drop: [ALL]}
+          ports:
+            - {name: raft, containerPort: 7101}
+            - {name: event-bus, containerPort: 7102}
+            - {name: http, containerPort: 8080}
+            - {name: operations, containerPort: 8101}
+          # A large data directory can take long to open.
+          startupProbe:
+            httpGet: {path: /health/live, port: operations, scheme: HTTPS}
+            periodSeconds: 5
+            failureThreshold: 120
+          # Fails only if a restart is required; a member without a leader is still live.
+          livenessProbe:
+            httpGet: {path: /health/live, port: operations, scheme: HTTPS}
+            periodSeconds: 10
+            timeoutSeconds: 5
+            failureThreshold: 6
+          # On the application's port, because the voter is ready before the node has joined and deployed its verticles.
+          readinessProbe:
+            httpGet: {path: /health, port: http, scheme: HTTP}
+            periodSeconds: 2
+            timeoutSeconds: 3
+          resources:
+            requests: {cpu: "1", memory: 1280Mi}
+            limits: {memory: 1280Mi}
+          volumeMounts:
+            - {name: data, mountPath: /data}
+            # Without subPath, so that a changed Secret reaches running pods.
+            - {name: secrets, mountPath: /secrets, readOnly: true}
+      volumes:
+        - name: secrets
+          secret: {secretName: shop, defaultMode: 0440}
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests: {storage: 10Gi}
