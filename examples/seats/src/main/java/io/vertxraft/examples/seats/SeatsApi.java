@@ -12,6 +12,7 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.CorsHandler;
 import io.vertx.ext.web.handler.StaticHandler;
+import io.vertxraft.GracefulStop;
 import io.vertxraft.app.Event;
 import io.vertxraft.app.HttpFailures;
 import io.vertxraft.app.RaftApp;
@@ -23,7 +24,6 @@ import io.vertxraft.examples.seats.Theatre.Plan;
 import io.vertxraft.examples.seats.Theatre.Status;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /** The HTTP API and the page. Every node serves both. */
 final class SeatsApi extends VerticleBase {
@@ -32,7 +32,7 @@ final class SeatsApi extends VerticleBase {
   private final RaftApp<Theatre> app;
   private final SocketAddress address;
   private final List<String> servers;
-  private HttpServer server;
+  private GracefulStop stop;
 
   /**
    * Creates the API of one node.
@@ -71,14 +71,9 @@ final class SeatsApi extends VerticleBase {
                     .map(ticket -> JsonObject.of("ticket", ticket)));
     router.get().handler(StaticHandler.create("io/vertxraft/examples/seats/page"));
     router.route().failureHandler(SeatsApi::badRequest).failureHandler(HttpFailures::respond);
-    server = vertx.createHttpServer().requestHandler(router);
+    HttpServer server = vertx.createHttpServer().requestHandler(router);
+    stop = GracefulStop.of(vertx, server);
     return server.listen(address);
-  }
-
-  /** Answers the requests in flight while the member stops. */
-  @Override
-  public Future<?> stop() {
-    return server.shutdown(10, TimeUnit.SECONDS);
   }
 
   private static String token(RoutingContext http) {
@@ -112,19 +107,18 @@ final class SeatsApi extends VerticleBase {
 
   /** Sends the plan, and then every later change, as server-sent events. */
   private void streamEvents(RoutingContext http) {
+    stop.addStream(http.request());
     app.readWithRevision(new Plan()).onComplete(plan -> follow(plan, http.response()), http::fail);
   }
 
   private void follow(Revised<Map<String, Status>> plan, HttpServerResponse response) {
-    if (response.closed()) {
+    if (response.closed() || response.ended()) {
       return;
     }
     response.setChunked(true).putHeader("Content-Type", "text/event-stream");
     send(response, "plan", toJson(plan.value()));
     ReadStream<Event<Changed>> changes = app.events(Changed.class, plan.revision());
-    response
-        .closeHandler(closed -> changes.handler(null))
-        .drainHandler(drained -> changes.resume());
+    response.endHandler(ended -> changes.handler(null)).drainHandler(drained -> changes.resume());
     // The page reconnects when the response ends, and starts again from a plan.
     changes.exceptionHandler(failure -> response.end()).endHandler(ended -> response.end());
     changes.handler(
