@@ -158,7 +158,8 @@ public final class RaftHealth {
           status.getAppliedIndex(), status.getCommitIndex());
     }
     // Clients retry through an election, during which every member would otherwise be down.
-    boolean isBriefPause = status.isLeaderChanging() && !status.isRecovering();
+    boolean isBriefPause =
+        status.isLeaderChanging() && !status.isRecovering() && !lacksQuorum(status);
     if (status.getLeaderId() == null && !isBriefPause) {
       return whyLeaderless(status);
     }
@@ -168,6 +169,16 @@ public final class RaftHealth {
           status.getTerm());
     }
     return hasLostData(status) ? "has lost data, and does not count for the quorum yet" : null;
+  }
+
+  /** Returns whether the connections to so many voters have failed that no election can succeed. */
+  private static boolean lacksQuorum(RaftStatus status) {
+    long unreachable =
+        status.getContacts().stream()
+            .filter(contact -> contact.getTrouble() != null)
+            .filter(contact -> !status.getLearners().contains(contact.getNodeId()))
+            .count();
+    return 2 * unreachable >= status.getMembers().size() - status.getLearners().size();
   }
 
   private static boolean hasLostData(RaftStatus status) {

@@ -128,6 +128,18 @@ class RaftHealthTest {
             true,
             "n1 is ready: leader in term 7"),
         Arguments.of(
+            "one whose peers have stopped",
+            Scripted.follower()
+                .setLeaderId(null)
+                .setLeaderChanging(true)
+                .setContacts(
+                    List.of(
+                        new PeerContact().setNodeId("n1").setTrouble("refused"),
+                        new PeerContact().setNodeId("n3").setTrouble("refused"))),
+            true,
+            false,
+            "n2 has no leader: it cannot reach n1 (refused), n3 (refused)"),
+        Arguments.of(
             "one that stops",
             Scripted.follower().setAttributes(Map.of(Observation.STOPPING, "true")),
             true,

@@ -148,7 +148,7 @@ class KvClusterTest {
     assertThat(refused.status()).isEqualTo(503);
     assertThat(refused.json().getString("outcome")).isEqualTo("rejected");
     assertThat(refused.header("retry-after")).isEqualTo("1");
-    assertThat(alone.get("/health").status()).isEqualTo(503);
+    Await.until("the failed readiness", () -> alone.get("/health").status() == 503);
     assertThat(alone.get("/raft/api/v1/state").status()).isEqualTo(200);
   }
 

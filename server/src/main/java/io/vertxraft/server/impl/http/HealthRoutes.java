@@ -5,6 +5,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.healthchecks.CheckResult;
 import io.vertx.ext.healthchecks.HealthChecks;
+import io.vertx.ext.healthchecks.Status;
 import io.vertx.ext.web.RoutingContext;
 import io.vertxraft.console.AccessRole;
 
@@ -26,6 +27,13 @@ final class HealthRoutes implements Handler<RoutingContext> {
     this.responses = responses;
     this.checks = HealthChecks.create(vertx).register("raft", TIMEOUT_MS, backend.readiness());
     this.life = HealthChecks.create(vertx).register("raft", TIMEOUT_MS, backend.liveness());
+  }
+
+  /** Reports down from now on, regardless of the node's state. */
+  void retire(String explanation) {
+    checks.register(
+        "serving",
+        promise -> promise.complete(Status.KO(new JsonObject().put("explanation", explanation))));
   }
 
   @Override

@@ -48,6 +48,7 @@ public final class HttpVerticle extends VerticleBase {
   private long warningTimer = -1;
   private BlockingWork blocking;
   private RoleCheck roles;
+  private HealthRoutes health;
   private RaftConsole console;
   private HttpServer server;
   private boolean retiring;
@@ -123,9 +124,16 @@ public final class HttpVerticle extends VerticleBase {
     }
   }
 
-  /** Asks clients to reconnect from now on. Their requests are still served. */
+  /**
+   * Starts draining: {@code /health} reports down, and clients are asked to reconnect. Requests are
+   * still served.
+   */
   public void retire() {
-    context.runOnContext(v -> retiring = true);
+    context.runOnContext(
+        v -> {
+          retiring = true;
+          health.retire(shuttingDown());
+        });
   }
 
   private String shuttingDown() {
@@ -184,7 +192,7 @@ public final class HttpVerticle extends VerticleBase {
 
   private Router operations(HttpServices services) {
     Router router = Router.router(vertx);
-    HealthRoutes health = new HealthRoutes(vertx, backend, responses, roles);
+    health = new HealthRoutes(vertx, backend, responses, roles);
     readOnly(router, "/health", health);
     readOnly(router, "/health/live", health::live);
     readOnly(router, "/metrics", roles.require(AccessRole.MONITOR, this::scrape));
