@@ -10,7 +10,7 @@ import java.util.List;
 enum InjectedBug {
   DEADLINE_FROM_THE_ANSWER(
       Rule.EXCLUSION,
-      28,
+      49,
       edit("client.SessionDeadline", "proven = sending;", "proven = Sending.now(scheduler);")),
 
   TIMEOUT_DECIDED_BY_THE_CLIENT(
@@ -36,7 +36,7 @@ enum InjectedBug {
 
   NO_RESYNC_AFTER_A_SNAPSHOT(
       Rule.VIEW,
-      23,
+      26,
       edit(
           "coordination.impl.state.CoordinationStateMachine",
           "events.reset(reader.lastIndex());",
@@ -92,7 +92,7 @@ enum InjectedBug {
   /** The sequence stays legal, so only the comparison with the grants finds this. */
   LISTENER_MISSES_A_SUSPENSION(
       Rule.LISTENER,
-      1,
+      2,
       edit(
           "coordination.impl.client.StateTracker",
           "state = next;",
@@ -100,7 +100,7 @@ enum InjectedBug {
 
   LISTENER_MISSES_A_RESUMPTION(
       Rule.LISTENER,
-      1,
+      2,
       edit(
           "coordination.impl.client.StateTracker",
           "@Override\n  public void resumed()",
@@ -109,7 +109,7 @@ enum InjectedBug {
   /** The TTLs are static, so that replicas still agree after one has loaded a snapshot. */
   TTL_RESTARTS_WITH_EACH_LEADER(
       Rule.TTL,
-      2,
+      4,
       edit(
           "coordination.impl.state.DataTable",
           "final class DataTable {",
