@@ -173,6 +173,11 @@ public final class StopSequence implements Shareable {
     return limits.get().of(phase, 0);
   }
 
+  /** Returns false for a plain {@code vertx.close()}; see {@link StopLimits#isGraceful()}. */
+  public boolean isGraceful() {
+    return limits.get().isGraceful();
+  }
+
   /** Returns the endless responses, which are ended when the requests are finished. */
   public OpenStreams streams() {
     return streams;
@@ -312,7 +317,7 @@ public final class StopSequence implements Shareable {
 
   /** Returns null if a later phase waits for the step. */
   private String late(Phase phase, long limitMs) {
-    if (phase == Phase.VERTICLES && !limits.get().isGraceful()) {
+    if (phase == Phase.VERTICLES && !isGraceful()) {
       return null;
     }
     return format(

@@ -118,7 +118,11 @@ public final class BusDrain {
                     : Future.join(own.withdraw(address, any -> true)));
   }
 
+  /** Vert.x promises that consumers are reachable while their verticles stop in a plain close. */
   private Future<?> drainAll(long limitMs) {
+    if (!sequence.isGraceful()) {
+      return answered(any -> true, limitMs);
+    }
     return withdraw(address -> own.withdraw(address, any -> true))
         .compose(withdrawn -> answered(any -> true, limitMs));
   }
