@@ -185,6 +185,6 @@ class StopTest extends ClusterTestBase {
   private void awaitOtherStop() {
     TestNode idle = node();
     await(idle.consume("idle").completion());
-    await(idle.vertx.close());
+    await(GracefulStop.of(idle.vertx).stop());
   }
 }

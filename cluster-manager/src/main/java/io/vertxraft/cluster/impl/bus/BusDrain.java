@@ -27,6 +27,9 @@ public final class BusDrain {
   /** The time for other nodes to hear of a withdrawal, and for a message to cross the network. */
   private static final long SETTLE_MS = 200;
 
+  /** The same for a singleton, which stops without the delay that protects other consumers. */
+  private static final long SINGLETON_SETTLE_MS = 1_000;
+
   private static final int LOOKUPS_MAX = 64;
 
   private final Vertx vertx;
@@ -77,7 +80,8 @@ public final class BusDrain {
             address ->
                 moving != null
                     ? moves.begin(address, moving, ids)
-                    : own.withdraw(address, ids::contains))
+                    : own.withdraw(address, ids::contains),
+            sequence.isGraceful() ? SINGLETON_SETTLE_MS : SETTLE_MS)
         .compose(withdrawn -> answered(ids::contains, limitMs));
   }
 
@@ -90,7 +94,7 @@ public final class BusDrain {
           }
           Promise<Void> done = Promise.promise();
           withdrawShared(published, done);
-          return settled(done.future());
+          return settled(done.future(), SETTLE_MS);
         });
   }
 
@@ -123,23 +127,23 @@ public final class BusDrain {
     if (!sequence.isGraceful()) {
       return answered(any -> true, limitMs);
     }
-    return withdraw(address -> own.withdraw(address, any -> true))
+    return withdraw(address -> own.withdraw(address, any -> true), SETTLE_MS)
         .compose(withdrawn -> answered(any -> true, limitMs));
   }
 
-  private Future<Void> withdraw(Function<String, List<Future<Void>>> atAddress) {
+  private Future<Void> withdraw(Function<String, List<Future<Void>>> atAddress, long settleMs) {
     return host.run(
         client -> {
           List<Future<Void>> answers = new ArrayList<>();
           own.addresses().forEach(address -> answers.addAll(atAddress.apply(address)));
           return answers.isEmpty() || !hasPeers.getAsBoolean()
               ? Future.succeededFuture()
-              : settled(Future.join(answers));
+              : settled(Future.join(answers), settleMs);
         });
   }
 
-  private Future<Void> settled(Future<?> withdrawal) {
-    return host.client().whileConnected(withdrawal).compose(known -> StopSequence.after(SETTLE_MS));
+  private Future<Void> settled(Future<?> withdrawal, long settleMs) {
+    return host.client().whileConnected(withdrawal).compose(known -> StopSequence.after(settleMs));
   }
 
   /** Waits for the requests of withdrawn consumers. */
