@@ -52,6 +52,12 @@ public class RaftAlarm {
   /** The state machine's latest snapshot has failed, so the log is not compacted. */
   public static final String SNAPSHOT_FAILING = "SNAPSHOT_FAILING";
 
+  /**
+   * A model's JSON omits a field that is not {@code transient}, or a load has not restored a
+   * constant, so a member loses that data when it restarts.
+   */
+  public static final String DATA_NOT_SAVED = "DATA_NOT_SAVED";
+
   /** A peer certificate expires within weeks, has expired, or is unusable. */
   public static final String CERTIFICATE_EXPIRES = "CERTIFICATE_EXPIRES";
 

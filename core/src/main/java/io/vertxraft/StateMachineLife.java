@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.impl.state.ObservedState;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
 import java.lang.reflect.Field;
@@ -18,7 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * holds its old state, on top of which the log would be replayed. It is rejected unless it reports
  * a durable applied index.
  */
-final class StateMachineLife extends DelegatingStateMachine {
+final class StateMachineLife extends DelegatingStateMachine implements ObservedState.Wrapper {
   /** Weak references to the instances in this process that have been used. */
   private static final Set<Key> USED = ConcurrentHashMap.newKeySet();
 
@@ -60,6 +61,11 @@ final class StateMachineLife extends DelegatingStateMachine {
       subject = wrapper.delegate();
     }
     return subject instanceof TypedAdapter<?, ?> adapter ? adapter.stateMachine() : subject;
+  }
+
+  @Override
+  public Object wrapped() {
+    return subject;
   }
 
   @Override

@@ -19,6 +19,7 @@ import io.vertxraft.consensus.Mark;
 import io.vertxraft.consensus.Probe;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.consensus.WakeCause;
+import io.vertxraft.impl.state.ObservedState;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.protocol.StatusReply;
 import io.vertxraft.runtime.apply.AppliedView;
@@ -164,7 +165,14 @@ final class GroupMember {
             this::storageFailed);
     this.health =
         new MemberHealth(
-            options, scheduler, core, events, unvalidated, proposals, calls.shared().supervision());
+            options,
+            scheduler,
+            core,
+            events,
+            unvalidated,
+            ObservedState.of(stateMachine),
+            proposals,
+            calls.shared().supervision());
     this.parts = newContext(probe);
     this.logWriter = new LogWriter(parts, this::storageFailed);
     this.logReader = new LogReader(parts, this::storageFailed);

@@ -248,6 +248,7 @@ final class Catalogue {
           RaftAlarm.SECOND_GROUP,
           RaftAlarm.MEMBERS_UNBOUND,
           RaftAlarm.SNAPSHOT_FAILING,
+          RaftAlarm.DATA_NOT_SAVED,
           RaftAlarm.STATE_DIVERGED);
 
   /** The published latency quantiles, by tag value. */

@@ -7,6 +7,7 @@ import io.vertxraft.StateMachine;
 import io.vertxraft.consensus.PeerTroubles;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.consensus.RoleKind;
+import io.vertxraft.impl.state.ObservedState;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.protocol.VoteReply;
 import io.vertxraft.runtime.command.PendingProposals;
@@ -45,11 +46,13 @@ public final class MemberHealth {
       RaftCore core,
       MemberEvents events,
       StateMachine stateMachine,
+      ObservedState observed,
       PendingProposals proposals,
       Supervision supervision) {
     this.core = core;
     this.monitor =
-        new MemberMonitor(options, scheduler, core, events, stateMachine, supervision.liveness());
+        new MemberMonitor(
+            options, scheduler, core, events, stateMachine, observed, supervision.liveness());
     this.vitals = new MemberVitals(options, scheduler, events, supervision);
     this.leaderLoss =
         new LeaderLoss(

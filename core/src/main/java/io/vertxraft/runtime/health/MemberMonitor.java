@@ -14,6 +14,7 @@ import io.vertxraft.consensus.PeerTroubles;
 import io.vertxraft.consensus.Progress;
 import io.vertxraft.consensus.Quorum;
 import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.impl.state.ObservedState;
 import io.vertxraft.protocol.Configuration;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Origin;
@@ -55,6 +56,7 @@ final class MemberMonitor {
   private final Alarms alarms;
   private final PeerContacts contacts;
   private final StateMachineCalls stateMachine;
+  private final ObservedState observed;
 
   /** Null without a host. A host reports dead nodes and certificates once for all groups. */
   private final NodeLiveness nodes;
@@ -79,6 +81,7 @@ final class MemberMonitor {
       RaftCore core,
       MemberEvents events,
       StateMachine stateMachine,
+      ObservedState observed,
       NodeLiveness nodes) {
     this.nodes = nodes;
     this.options = options;
@@ -87,6 +90,7 @@ final class MemberMonitor {
     this.alarms = new Alarms(options, events, nodes != null);
     this.contacts = new PeerContacts(options.getNodeId());
     this.stateMachine = new StateMachineCalls(stateMachine, scheduler::nanoTime);
+    this.observed = observed;
     this.ledAt = scheduler.nanoTime();
     this.lookedAt = ledAt;
   }
@@ -572,6 +576,7 @@ final class MemberMonitor {
     } else {
       alarms.raise(RaftAlarm.STATE_MACHINE_SLOW, null, call.since(), call.words(), now);
     }
+    report(RaftAlarm.DATA_NOT_SAVED, observed.loss(), "no data is being lost", now);
   }
 
   private long electionTimeoutNanos() {
