@@ -11,6 +11,7 @@ import io.vertxraft.app.impl.json.JsonFormat;
 import io.vertxraft.app.impl.model.Model;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -119,6 +120,16 @@ public interface RaftModel<S> {
    * switched to its version.
    */
   RaftModel<S> migrate(Migration migration);
+
+  /**
+   * Sets the function that rebuilds derived data, such as an index in a {@code transient} field. It
+   * runs once on every new state object before a handler gets it: on the initial state, and on a
+   * worker thread after each load of a snapshot. It must not change saved fields, because members
+   * load at different times. An exception stops the member.
+   */
+  default RaftModel<S> afterLoad(Consumer<S> rebuild) {
+    throw new UnsupportedOperationException("this model does not support afterLoad");
+  }
 
   /**
    * Replaces JSON for one class of write, query, reply or event, for example with protobuf. Call it

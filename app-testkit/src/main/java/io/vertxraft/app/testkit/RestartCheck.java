@@ -7,40 +7,139 @@ import io.vertxraft.CommandRefusedException;
 import io.vertxraft.app.impl.json.HashOrder;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.ModelStateMachine;
+import io.vertxraft.app.impl.model.ModelStateMachine.Copies;
+import io.vertxraft.app.impl.model.Registered;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
- * Repeats a call on loaded copies of the state before it, as a member does that has restarted.
+ * Repeats calls on loaded copies of a JSON state, as a member does that has restarted. The methods
+ * throw {@link AssertionError} if a copy behaves differently.
  *
  * @param <S> the type of the state
  */
-record RestartCheck<S>(Model<S> model, ModelStateMachine.Copies<S> copies, RecordedCall call) {
-  /** The results of the call; both are null if it has failed. */
+final class RestartCheck<S> {
+  /** Each call pays for the check of so much JSON, which keeps long tests linear. */
+  private static final long CHECKED_BYTES_PER_CALL = 8 * 1024;
+
+  /** The results of a call; both are null if it has failed. */
   private record Outcome<S>(
       RecordedCall results, ModelStateMachine<S> machine, Throwable failure) {}
 
-  /**
-   * Compares the copies with the state machine that has applied the call.
-   *
-   * @throws AssertionError if they differ
-   */
-  void requireSame(ModelStateMachine<S> live) throws IOException {
+  private final Model<S> model;
+
+  /** By the kind of call, so that a rare one is checked in a large state too. */
+  private final Map<String, Long> bytesUntilCheck = new HashMap<>();
+
+  RestartCheck(Model<S> model) {
+    this.model = model;
+  }
+
+  /** Checks that the handler receives all fields of a write or query. */
+  static void requireComplete(Registered<?> registered, Object value) {
+    try {
+      String lost =
+          registered
+              .encoding()
+              .losses()
+              .in(value, () -> registered.decode(registered.encode(value)));
+      if (lost != null) {
+        throw new AssertionError(format("%s loses data in its JSON: %s", registered, lost));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Lets {@code apply} run a call on the live state, and checks the result. */
+  RecordedCall write(ModelStateMachine<S> live, String subject, Supplier<RecordedCall> apply) {
+    if (!isDue(subject)) {
+      return apply.get();
+    }
+    try {
+      Copies<S> before = live.copies();
+      RecordedCall call = apply.get();
+      bytesUntilCheck.put(subject, live.verifyState());
+      if (before != null) {
+        requireNoLoss(live, call);
+        requireSame(live, before, call);
+      }
+      return call;
+    } catch (IOException e) {
+      throw cannotBeSaved(e);
+    }
+  }
+
+  /** Checks the reply of the live state to a query. */
+  void query(ModelStateMachine<S> live, Registered<S> registered, Buffer query, Buffer reply) {
+    if (!isDue(registered.toString())) {
+      return;
+    }
+    try {
+      bytesUntilCheck.put(registered.toString(), live.verifyState());
+      Copies<S> copies = live.copies();
+      if (copies == null) {
+        return;
+      }
+      Function<ModelStateMachine<S>, Object> answer =
+          machine -> Answers.withoutOrder(registered, machine.query(query).result());
+      Object expected = Answers.withoutOrder(registered, reply);
+      // A query may read a clock, or select by the order of a hash table.
+      if (!expected.equals(answer.apply(copies.load(null)))
+          && expected.equals(answer.apply(live))
+          && answer
+              .apply(copies.load(new HashOrder(property -> false)))
+              .equals(answer.apply(copies.load(new HashOrder(property -> true))))) {
+        throw new AssertionError(
+            format(
+                "%s has another result on a loaded copy of the state: use only the saved fields, and rebuild transient ones with RaftModel.afterLoad",
+                registered));
+      }
+    } catch (IOException e) {
+      throw cannotBeSaved(e);
+    }
+  }
+
+  private boolean isDue(String subject) {
+    return bytesUntilCheck.merge(subject, -CHECKED_BYTES_PER_CALL, Long::sum) <= 0;
+  }
+
+  private static AssertionError cannotBeSaved(IOException cause) {
+    return new AssertionError("the state cannot be saved: " + cause.getMessage(), cause);
+  }
+
+  private void requireNoLoss(ModelStateMachine<S> live, RecordedCall call) throws IOException {
+    String lost = model.stateLosses().in(live.state(), () -> live.copies().load(null).state());
+    if (lost != null) {
+      throw new AssertionError(
+          format("after %s, a restart would lose data: %s", call.describe(), lost));
+    }
+  }
+
+  /** Compares copies of the state before a call with the state machine that has applied it. */
+  private void requireSame(ModelStateMachine<S> live, Copies<S> before, RecordedCall call)
+      throws IOException {
     Outcome<S> expected = new Outcome<>(call, live, null);
     HashOrder all = new HashOrder(property -> true);
-    Outcome<S> reversed = run(all);
+    Outcome<S> reversed = run(before, call, all);
     if (difference(expected, reversed) == null) {
       return;
     }
     // The tables of these copies are substitutes, so only a difference between them shows the
     // order.
-    Outcome<S> forward = run(new HashOrder(property -> false));
+    Outcome<S> forward = run(before, call, new HashOrder(property -> false));
     String ofOrder = difference(forward, reversed);
-    if (ofOrder != null && difference(forward, run(new HashOrder(property -> false))) == null) {
+    if (ofOrder != null
+        && difference(forward, run(before, call, new HashOrder(property -> false))) == null) {
       List<String> tables = new ArrayList<>();
       for (String property : all.properties()) {
-        if (difference(forward, run(new HashOrder(property::equals))) != null) {
+        if (difference(forward, run(before, call, new HashOrder(property::equals))) != null) {
           tables.add(property);
         }
       }
@@ -51,7 +150,7 @@ record RestartCheck<S>(Model<S> model, ModelStateMachine.Copies<S> copies, Recor
               String.join(" and ", tables.isEmpty() ? all.properties() : tables),
               ofOrder));
     }
-    Outcome<S> loaded = run(null);
+    Outcome<S> loaded = run(before, call, null);
     String ofLoad = difference(expected, loaded);
     if (ofLoad != null) {
       throw new AssertionError(
@@ -62,7 +161,7 @@ record RestartCheck<S>(Model<S> model, ModelStateMachine.Copies<S> copies, Recor
     }
   }
 
-  private Outcome<S> run(HashOrder order) {
+  private Outcome<S> run(Copies<S> copies, RecordedCall call, HashOrder order) {
     try {
       ModelStateMachine<S> copy = copies.load(order);
       return new Outcome<>(call.applyTo(model, copy), copy, null);

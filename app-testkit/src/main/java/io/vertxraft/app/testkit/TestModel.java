@@ -15,19 +15,16 @@ import io.vertxraft.app.impl.model.Registered;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Replies;
 import io.vertxraft.app.impl.model.Worker;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Runs a model's handlers on the calling thread, with virtual time and without Vert.x. Values pass
  * through their codecs, as they do in a group. After a write, it checks that a snapshot would load
  * as the same state. With a JSON state, each write also runs on a loaded copy whose hash tables
- * iterate in reverse, and must have the same results there. The larger the state, the more writes
- * of one kind pass between these checks. Not thread-safe.
+ * iterate in reverse, and must have the same results there; each query runs on a loaded copy too.
+ * The larger the state, the more calls of one kind pass between these checks. Not thread-safe.
  *
  * <pre>{@code
  * var seats = TestModel.of(SEATS);
@@ -39,10 +36,8 @@ import java.util.Map;
  * @param <S> the type of the state
  */
 public final class TestModel<S> {
-  /** Each write pays for the check of so much JSON, which keeps long tests linear. */
-  private static final long CHECKED_BYTES_PER_WRITE = 8 * 1024;
-
   private final Model<S> model;
+  private final RestartCheck<S> check;
   private final List<Object> events = new ArrayList<>();
   private ModelStateMachine<S> stateMachine;
   private long index;
@@ -50,14 +45,12 @@ public final class TestModel<S> {
   private long sessionId = 1;
   private int version;
 
-  /** By the kind of call, so that a rare one is checked in a large state too. */
-  private final Map<String, Long> bytesUntilCheck = new HashMap<>();
-
   /** Everything that was applied; null if the model has begun with another one's snapshot. */
   private List<RecordedCall> log = new ArrayList<>();
 
   private TestModel(Model<S> model) {
     this.model = model;
+    this.check = new RestartCheck<>(model);
     this.stateMachine = new ModelStateMachine<>(model, Worker.INLINE);
     this.version = stateMachine.applicationVersion();
   }
@@ -72,8 +65,9 @@ public final class TestModel<S> {
    *
    * @throws CommandRefusedException if the handler refuses it
    * @throws AssertionError if the handler throws anything else, which would stop a member, if the
-   *     write needs a higher version, if the state can no longer be saved, or if the results depend
-   *     on the order of a hash table or on a restart
+   *     write needs a higher version, if the state can no longer be saved, if a field that is not
+   *     {@code transient} loses its value in JSON, or if the results depend on the order of a hash
+   *     table or on a restart
    */
   public <R> R apply(Write<R> write) {
     Registered<S> registered = model.registered(Kind.WRITE, write);
@@ -83,24 +77,29 @@ public final class TestModel<S> {
               "%s needs version %d, but the group is at version %d",
               registered, registered.since(), version));
     }
+    RestartCheck.requireComplete(registered, write);
     return Replies.decode(registered, execute(Frame.of(registered, write), sessionId));
   }
 
   /**
    * Runs a query and returns its result, or throws its failure.
    *
-   * @throws AssertionError if the handler changes the state's checksum
+   * @throws AssertionError if the handler changes the state's checksum, or if the result on a
+   *     loaded copy of a JSON state differs in more than its order
    */
   public <R> R read(Query<R> query) {
     Registered<S> registered = model.registered(Kind.QUERY, query);
+    RestartCheck.requireComplete(registered, query);
+    Buffer frame = Frame.of(registered, query).toBuffer();
     long before = stateMachine.fullHash();
-    Buffer reply = stateMachine.query(Frame.of(registered, query).toBuffer()).result();
+    Buffer reply = stateMachine.query(frame).result();
     if (before != stateMachine.fullHash()) {
       throw new AssertionError(
           format(
               "the handler of %s changed the state, but it runs on only one member: make it a write",
               registered));
     }
+    check.query(stateMachine, registered, frame, reply);
     return Replies.<R>decodeRevised(registered, reply).value();
   }
 
@@ -208,20 +207,7 @@ public final class TestModel<S> {
             write,
             null,
             List.of());
-    if (bytesUntilCheck.merge(next.subject(), -CHECKED_BYTES_PER_WRITE, Long::sum) > 0) {
-      return record(next).reply();
-    }
-    try {
-      ModelStateMachine.Copies<S> before = stateMachine.copies();
-      RecordedCall call = record(next);
-      bytesUntilCheck.put(call.subject(), stateMachine.verifyState());
-      if (before != null) {
-        new RestartCheck<>(model, before, call).requireSame(stateMachine);
-      }
-      return call.reply();
-    } catch (IOException e) {
-      throw new AssertionError("the state cannot be saved: " + e.getMessage(), e);
-    }
+    return check.write(stateMachine, next.subject(), () -> record(next)).reply();
   }
 
   private RecordedCall record(RecordedCall next) {

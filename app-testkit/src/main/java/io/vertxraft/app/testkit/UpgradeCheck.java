@@ -262,6 +262,9 @@ final class UpgradeCheck {
     try {
       TestModel.require(
           machine.loadSnapshot(release.snapshot.reader()), "the snapshot cannot be loaded");
+      if (machine.lossOfLoad() != null) {
+        both("constants", machine.lossOfLoad());
+      }
       return true;
     } catch (AssertionError e) {
       upgrade.put("load", e.getMessage());

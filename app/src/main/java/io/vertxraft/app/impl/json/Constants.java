@@ -1,5 +1,7 @@
 package io.vertxraft.app.impl.json;
 
+import static io.vertxraft.impl.text.Text.format;
+
 import com.fasterxml.jackson.databind.BeanProperty;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import com.fasterxml.jackson.databind.util.ClassUtil;
@@ -7,6 +9,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -43,7 +46,11 @@ final class Constants {
   /** The hash of each constant so far. */
   private final IdentityHashMap<Object, Long> hashes = new IdentityHashMap<>(2);
 
-  Constants(Shapes shapes) {
+  private final Consumer<String> lost;
+
+  /** Takes the receiver of the text that names a constant which no longer exists. */
+  Constants(Shapes shapes, Consumer<String> lost) {
+    this.lost = lost;
     this.shapes = shapes;
   }
 
@@ -75,6 +82,12 @@ final class Constants {
    */
   Object restore(Object copy, String name, BeanProperty property) {
     Field field = find(copy, property, each -> name.equals(each.getName()));
+    if (field == null) {
+      lost.accept(
+          format(
+              "the snapshot refers to the constant %s of type %s, which no longer exists, so it is loaded as a copy that == does not find: keep a static final field of that name, or compare with equals",
+              name, copy.getClass().getName()));
+    }
     Object constant = field == null ? null : Initializers.valueOf(field, copy);
     if (constant == null || constant.getClass() != copy.getClass()) {
       return copy;

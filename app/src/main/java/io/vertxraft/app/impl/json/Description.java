@@ -10,9 +10,11 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import com.fasterxml.jackson.databind.ser.impl.UnknownSerializer;
 import com.fasterxml.jackson.databind.ser.std.BeanSerializerBase;
 import com.fasterxml.jackson.databind.util.ClassUtil;
 import java.io.IOException;
@@ -21,6 +23,7 @@ import java.io.StringWriter;
 import java.lang.reflect.Field;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -140,6 +143,7 @@ public record Description(
     /** The first path of each class that is written by its properties. */
     private final Map<JavaType, String> beans = new LinkedHashMap<>();
 
+    private final Set<Class<?>> plainClasses = new LinkedHashSet<>();
     private boolean hasAliases;
 
     Builder(ObjectMapper mapper, JavaType root) {
@@ -154,6 +158,11 @@ public record Description(
 
     Map<JavaType, String> beans() {
       return beans;
+    }
+
+    /** Returns the classes without a serializer of their own, also those with no property. */
+    Set<Class<?>> plainClasses() {
+      return plainClasses;
     }
 
     /** Returns whether a property or a constant is also read under another name. */
@@ -239,7 +248,11 @@ public record Description(
 
     private boolean properties(JavaType type, String path) {
       try {
-        if (!(serializers.findValueSerializer(type) instanceof BeanSerializerBase bean)) {
+        JsonSerializer<?> serializer = serializers.findValueSerializer(type);
+        if (serializer instanceof BeanSerializerBase || serializer instanceof UnknownSerializer) {
+          plainClasses.add(type.getRawClass());
+        }
+        if (!(serializer instanceof BeanSerializerBase bean)) {
           return false;
         }
         beans.putIfAbsent(type, path);

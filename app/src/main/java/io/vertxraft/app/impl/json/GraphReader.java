@@ -30,6 +30,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** Restores the identities and classes that a {@link GraphWriter} has marked, in one load. */
 @SuppressWarnings("serial")
@@ -60,6 +61,9 @@ final class GraphReader {
 
   /** Null unless the load yields a state that is used. */
   Constants constants;
+
+  /** Receives the text of anything that the load cannot restore, although it succeeds. */
+  Consumer<String> lost = text -> {};
 
   /** Whether constructors and setters get writable containers in place of read-only ones. */
   boolean hasWritableArguments;

@@ -83,6 +83,7 @@ public final class JsonFormat {
   /** For values that leave the state, whose containers keep the order that a handler gave them. */
   private final JsonMapping<Object> outputs;
 
+  private final Shapes inputShapes;
   private final Shapes outputShapes;
 
   /** The mappings that few models need, or that need not delay the first one. */
@@ -95,6 +96,7 @@ public final class JsonFormat {
     this.base = byFields(mapper);
     this.inputs = mapping(strict(current(base.copy())), new Containers(Use.INPUT));
     this.outputs = mapping(current(base.copy()).registerModule(sortedProperties()), orderedSets());
+    this.inputShapes = new Shapes(inputs);
     this.outputShapes = new Shapes(outputs);
   }
 
@@ -311,6 +313,12 @@ public final class JsonFormat {
   /** Describes the JSON of a write, query, reply or event. */
   public Description describe(JavaType type) {
     return new Description.Builder(inputs.extendedMapper(), type).description();
+  }
+
+  /** Returns the fields that the JSON of a write or query omits. */
+  public Losses lossesOf(JavaType type) {
+    return new Losses(
+        inputShapes, new Description.Builder(inputs.extendedMapper(), type).plainClasses());
   }
 
   /** Returns whether encoding a reply would keep an event loop busy for long. Takes little time. */

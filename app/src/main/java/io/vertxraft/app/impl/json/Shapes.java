@@ -115,6 +115,11 @@ final class Shapes {
     return known;
   }
 
+  /** Returns the fields of a class that its JSON must preserve. */
+  List<Field> fieldsOf(Class<?> type) {
+    return mapping.fieldsOf(type);
+  }
+
   /**
    * Returns 0 if a value cannot change, 1 if only behind a read-only wrapper, or {@link #WRITABLE}.
    *

@@ -22,6 +22,7 @@ import java.io.Reader;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -87,6 +88,7 @@ public final class StateJson<S> {
   private final Aliases aliases;
   private final Description description;
   private final boolean hasAliases;
+  private final Losses losses;
 
   /** Checks the initial state, and a new instance of every class that it can reach. */
   StateJson(JsonMapping<Object> mapping, JavaType type, S initial) {
@@ -118,6 +120,7 @@ public final class StateJson<S> {
     }
     this.description = builder.description();
     this.hasAliases = builder.hasAliases();
+    this.losses = new Losses(shapes, builder.plainClasses());
   }
 
   private Object template(JavaType bean) {
@@ -189,6 +192,11 @@ public final class StateJson<S> {
   /** Returns the structure of the JSON. */
   public Description description() {
     return description;
+  }
+
+  /** Returns the fields that snapshots omit. */
+  public Losses losses() {
+    return losses;
   }
 
   /** Returns whether a property is also read under an earlier name. */
@@ -328,9 +336,13 @@ public final class StateJson<S> {
     }
   }
 
-  /** Reads a state, and rejects properties that the classes lack. */
-  public S read(Chunks json, Marks marks) throws IOException {
-    return read(mapper.readerFor(type), json, marks, null);
+  /**
+   * Reads a state, and rejects properties that the classes lack.
+   *
+   * @param lost receives the text of anything that is not restored
+   */
+  public S read(Chunks json, Marks marks, Consumer<String> lost) throws IOException {
+    return read(mapper.readerFor(type), json, marks, null, lost);
   }
 
   /**
@@ -339,7 +351,8 @@ public final class StateJson<S> {
    *
    * @param newer their description; null if it is not known
    */
-  public S readNewer(Chunks json, Marks marks, Description newer) throws IOException {
+  public S readNewer(Chunks json, Marks marks, Description newer, Consumer<String> lost)
+      throws IOException {
     DeserializationProblemHandler dropsInitial =
         new DeserializationProblemHandler() {
           @Override
@@ -353,11 +366,12 @@ public final class StateJson<S> {
             return (newer == null ? UNKNOWN : newer).isInitial(name, parser);
           }
         };
-    return read(mapper.readerFor(type).withHandler(dropsInitial), json, marks, null);
+    return read(mapper.readerFor(type).withHandler(dropsInitial), json, marks, null, lost);
   }
 
   /** Reads a state after converting its JSON. */
-  public S readConverted(Chunks json, Marks marks, UnaryOperator<JsonObject> conversion)
+  public S readConverted(
+      Chunks json, Marks marks, UnaryOperator<JsonObject> conversion, Consumer<String> lost)
       throws IOException {
     Chunks converted = new Chunks();
     Marks newMarks =
@@ -380,6 +394,7 @@ public final class StateJson<S> {
             });
     GraphReader graph = new GraphReader(null, null);
     graph.isMigrated = true;
+    graph.lost = lost;
     return DeepStack.call(
         () ->
             load(
@@ -389,9 +404,12 @@ public final class StateJson<S> {
                 graph));
   }
 
-  private S read(ObjectReader reader, Chunks json, Marks marks, HashOrder order)
+  private S read(
+      ObjectReader reader, Chunks json, Marks marks, HashOrder order, Consumer<String> lost)
       throws IOException {
-    return DeepStack.call(() -> load(reader, json, marks, new GraphReader(null, order)));
+    GraphReader graph = new GraphReader(null, order);
+    graph.lost = lost;
+    return DeepStack.call(() -> load(reader, json, marks, graph));
   }
 
   private S load(ObjectReader reader, Chunks json, Marks marks, GraphReader graph)
@@ -404,7 +422,7 @@ public final class StateJson<S> {
     if (!saved.isVerified) {
       verify(saved);
     }
-    S copy = read(mapper.readerFor(type), saved.json.copy(), saved.marks, order);
+    S copy = read(mapper.readerFor(type), saved.json.copy(), saved.marks, order, lost -> {});
     if (order != null) {
       order.apply();
     }
@@ -415,7 +433,7 @@ public final class StateJson<S> {
   private <T> T parse(ObjectReader base, Chunks json, Marks marks, GraphReader graph)
       throws IOException {
     ObjectReader reader = base.withAttribute(GraphReader.class, graph);
-    graph.constants = graph.isVerification() ? null : new Constants(shapes);
+    graph.constants = graph.isVerification() ? null : new Constants(shapes, graph.lost);
     graph.hasWritableArguments = marks.hasWritableArguments();
     graph.loader = type.getRawClass().getClassLoader();
     try (Marks.Input ahead = marks.hasLinks() ? input(json.copy(), marks) : null;

@@ -5,6 +5,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Codec;
 import io.vertxraft.app.impl.json.Description;
 import io.vertxraft.app.impl.json.JsonFormat;
+import io.vertxraft.app.impl.json.Losses;
 import io.vertxraft.app.impl.json.SortedInputs;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -15,6 +16,7 @@ import java.util.function.Predicate;
  * @param codec for the current {@linkplain Replica#FORMAT_VERSION format version}
  * @param ofFormat1 for format version 1
  * @param legacy for format version 0
+ * @param losses the fields that a write or query loses on its way to the handler
  * @param isLarge whether encoding a value takes too long for an event loop
  */
 public record Encoding(
@@ -22,9 +24,10 @@ public record Encoding(
     Codec<Object> ofFormat1,
     Codec<Object> legacy,
     Description description,
+    Losses losses,
     Predicate<Object> isLarge) {
   static Encoding of(Codec<Object> own) {
-    return new Encoding(own, own, own, Description.OPAQUE, value -> false);
+    return new Encoding(own, own, own, Description.OPAQUE, Losses.NONE, value -> false);
   }
 
   static Encoding json(JsonFormat json, JavaType type, boolean isInput, String what) {
@@ -39,6 +42,7 @@ public record Encoding(
         isInput ? unmarked : codec,
         json.legacyCodec(type, isInput, what),
         json.describe(type),
+        isInput ? json.lossesOf(type) : Losses.NONE,
         json::isLarge);
   }
 
@@ -49,7 +53,7 @@ public record Encoding(
   /** Returns the encoding of an {@code Optional} of this type. */
   Encoding optional() {
     return new Encoding(
-        optional(codec), optional(ofFormat1), optional(legacy), description, isLarge);
+        optional(codec), optional(ofFormat1), optional(legacy), description, losses, isLarge);
   }
 
   /** Encodes an empty value as no bytes, and marks a present one, whose bytes may be empty too. */

@@ -16,6 +16,7 @@ import io.vertxraft.app.WriteContext;
 import io.vertxraft.app.WriteHandler;
 import io.vertxraft.app.impl.json.Description;
 import io.vertxraft.app.impl.json.JsonFormat;
+import io.vertxraft.app.impl.json.Losses;
 import io.vertxraft.app.impl.json.StateJson;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import java.lang.reflect.Modifier;
@@ -25,6 +26,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
@@ -33,6 +35,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The definition of a model. It is never changed after the method that copies it has returned.
@@ -60,6 +63,7 @@ public final class Model<S> implements RaftModel<S> {
   private int retainEventBytes = DEFAULT_RETAIN_EVENT_BYTES;
   private BiConsumer<S, WriteContext> sessionEnd = (state, context) -> {};
   private Migration migration;
+  private Consumer<S> afterLoad = state -> {};
   private BiFunction<S, SnapshotWriter, Future<Void>> save;
   private Function<SnapshotReader, Future<S>> load;
   private ToLongFunction<S> checksum;
@@ -116,6 +120,7 @@ public final class Model<S> implements RaftModel<S> {
     copy.retainEventBytes = retainEventBytes;
     copy.sessionEnd = sessionEnd;
     copy.migration = migration;
+    copy.afterLoad = afterLoad;
     copy.save = save;
     copy.load = load;
     copy.checksum = checksum;
@@ -290,6 +295,11 @@ public final class Model<S> implements RaftModel<S> {
   }
 
   @Override
+  public RaftModel<S> afterLoad(Consumer<S> rebuild) {
+    return with(copy -> copy.afterLoad = requireNonNull(rebuild, "rebuild"));
+  }
+
+  @Override
   public RaftModel<S> snapshots(
       BiFunction<S, SnapshotWriter, Future<Void>> newSave,
       Function<SnapshotReader, Future<S>> newLoad) {
@@ -379,8 +389,29 @@ public final class Model<S> implements RaftModel<S> {
     return migration != null || (save == null && stateJson.hasAliases());
   }
 
+  /** Returns the fields that the snapshots of a JSON state omit. */
+  public Losses stateLosses() {
+    return save == null ? stateJson.losses() : Losses.NONE;
+  }
+
+  /** Names the fields that the state, or else a write or query, omits; null if there are none. */
+  String loss() {
+    return Stream.concat(
+            Stream.of(stateLosses()), all().stream().map(each -> each.encoding().losses()))
+        .map(Losses::text)
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(null);
+  }
+
   S newState() {
-    return newState(initial);
+    return prepared(newState(initial));
+  }
+
+  /** Runs {@link #afterLoad} on a state that no handler has seen. */
+  S prepared(S state) {
+    afterLoad.accept(state);
+    return state;
   }
 
   private static <S> S newState(Supplier<S> initial) {

@@ -22,6 +22,7 @@ import io.vertxraft.app.impl.json.Marks;
 import io.vertxraft.app.impl.json.StateJson;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.SnapshotFiles.Details;
+import io.vertxraft.impl.state.ObservedState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -39,7 +40,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  *
  * @param <S> the type of the state
  */
-public final class ModelStateMachine<S> implements StateMachine {
+public final class ModelStateMachine<S> implements StateMachine, ObservedState {
   private static final Reply NO_REPLY = Reply.encoded(Buffer.buffer(0));
 
   private static final long TIMER_BYTES = 256;
@@ -47,6 +48,11 @@ public final class ModelStateMachine<S> implements StateMachine {
   private final Model<S> model;
   private final Worker worker;
   private Replica<S> replica;
+
+  private final String lossOfModel;
+
+  /** Names what the latest load has not restored; null if it was complete. */
+  private volatile String lossOfLoad;
 
   /** The last task that reads the state on the worker. */
   private Future<?> reading = Future.succeededFuture();
@@ -61,12 +67,24 @@ public final class ModelStateMachine<S> implements StateMachine {
   private ModelStateMachine(Replica<S> replica, Worker worker) {
     this.model = replica.model();
     this.worker = worker;
+    this.lossOfModel = model.loss();
     this.replica = replica;
   }
 
   /** Returns the live state; only for use on the state machine's context. */
   public S state() {
     return replica.state();
+  }
+
+  @Override
+  public String loss() {
+    String ofLoad = lossOfLoad;
+    return ofLoad == null ? lossOfModel : ofLoad;
+  }
+
+  /** Names a constant that the latest load has not restored, or returns null. */
+  public String lossOfLoad() {
+    return lossOfLoad;
   }
 
   @Override
@@ -294,7 +312,8 @@ public final class ModelStateMachine<S> implements StateMachine {
 
     Replica<S> rest = replica.withState(null);
     return order ->
-        new ModelStateMachine<>(rest.withState(model.stateJson().copy(saved, order)), worker);
+        new ModelStateMachine<>(
+            rest.withState(model.prepared(model.stateJson().copy(saved, order))), worker);
   }
 
   @Override
@@ -379,6 +398,7 @@ public final class ModelStateMachine<S> implements StateMachine {
                   SnapshotFiles.HEAD_FILE)));
     }
     replica.dropState();
+    lossOfLoad = null;
     Future<Details> details =
         reader.files().contains(SnapshotFiles.MODEL_FILE)
             ? collect(reader, SnapshotFiles.MODEL_FILE)
@@ -411,7 +431,11 @@ public final class ModelStateMachine<S> implements StateMachine {
     if (reader.files().contains(SnapshotFiles.STATE_FILE)) {
       return collect(reader, SnapshotFiles.STATE_FILE)
           .compose(
-              file -> worker.run(() -> SnapshotFiles.readState(model, writtenBy, details, file)));
+              file ->
+                  worker.run(
+                      () ->
+                          SnapshotFiles.readState(
+                              model, writtenBy, details, file, lost -> lossOfLoad = lost)));
     }
     if (model.load() == null) {
       return Future.failedFuture(

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** The snapshot format. All methods block for a time that is proportional to the state. */
 final class SnapshotFiles {
@@ -149,7 +150,7 @@ final class SnapshotFiles {
     Revisions revisions =
         new Revisions(
             details.formatVersion(), head.revision(), details.lastCall(), details.lastTimer());
-    Replica<S> replica = new Replica<>(model, state, revisions, head.lostEvent());
+    Replica<S> replica = new Replica<>(model, model.prepared(state), revisions, head.lostEvent());
     head.timers().forEach(replica.timers()::add);
     head.events().forEach(replica.events()::add);
     return replica;
@@ -173,7 +174,8 @@ final class SnapshotFiles {
     return head;
   }
 
-  static <S> S readState(Model<S> model, int writtenBy, Details details, Chunks file)
+  static <S> S readState(
+      Model<S> model, int writtenBy, Details details, Chunks file, Consumer<String> lost)
       throws IOException {
     StateJson<S> json = model.stateJson();
     if (json == null) {
@@ -197,11 +199,11 @@ final class SnapshotFiles {
     try {
       if (migrates) {
         return json.readConverted(
-            file, details.marks(), state -> model.migration().migrate(writtenBy, state));
+            file, details.marks(), state -> model.migration().migrate(writtenBy, state), lost);
       }
       return writtenBy > model.version()
-          ? json.readNewer(file, details.marks(), details.state())
-          : json.read(file, details.marks());
+          ? json.readNewer(file, details.marks(), details.state(), lost)
+          : json.read(file, details.marks(), lost);
     } catch (JsonMappingException e) {
       throw misfit(model, writtenBy, json.describe(e, ""), e);
     }
