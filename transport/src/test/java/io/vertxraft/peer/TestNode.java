@@ -15,17 +15,20 @@ import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.PeerAddress;
 import io.vertxraft.spi.PeerResolver;
 import io.vertxraft.spi.Transport;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /** A member of a group as seen by the transport: its endpoint and what it has received. */
 public final class TestNode {
   public static final String HOST = "127.0.0.1";
   public static final long WAIT_SECONDS = Await.TIMEOUT.toSeconds();
+  private static final long LAST_PROBE_WAIT_MS = 2_000;
 
   public final PeerTransport transport;
   public final Transport.Endpoint endpoint;
@@ -180,17 +183,27 @@ public final class TestNode {
     long probe = System.nanoTime();
     reach(other, otherId, new StatusRequest(probe));
     reach(other, otherId, new AppendEntries(probe, 0, 0, 0, List.of()));
-    // What is still under way of the repeated probes arrives before this one.
-    StatusRequest last = new StatusRequest(probe + 1);
-    var lastBulk = new AppendEntries(probe + 1, 0, 0, 0, List.of());
-    endpoint.send(otherId, last);
-    endpoint.send(otherId, lastBulk);
-    int left = 2;
-    while (left > 0) {
-      Message message = other.next().message();
-      if (message.equals(last) || message.equals(lastBulk)) {
-        left--;
+    AtomicLong number = new AtomicLong(probe);
+    Await.until(() -> deliversLastProbes(other, otherId, number.incrementAndGet()));
+  }
+
+  /**
+   * Sends one probe on each lasting stream, and discards messages until both have arrived. No
+   * earlier probe can arrive after them. Returns false if one is late or was lost in a reconnect;
+   * the next attempt needs another number, so that a late probe is not taken for its own.
+   */
+  private boolean deliversLastProbes(TestNode other, String otherId, long number) {
+    List<Message> missing = new ArrayList<>();
+    missing.add(new StatusRequest(number));
+    missing.add(new AppendEntries(number, 0, 0, 0, List.of()));
+    missing.forEach(probe -> endpoint.send(otherId, probe));
+    while (!missing.isEmpty()) {
+      Received got = other.poll(LAST_PROBE_WAIT_MS);
+      if (got == null) {
+        return false;
       }
+      missing.remove(got.message());
     }
+    return true;
   }
 }
