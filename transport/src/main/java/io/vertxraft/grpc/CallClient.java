@@ -2,7 +2,11 @@ package io.vertxraft.grpc;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.SocketAddress;
 import io.vertx.grpc.client.GrpcClient;
+import io.vertx.grpc.client.GrpcClientRequest;
+import io.vertx.grpc.common.ServiceMethod;
 import io.vertxraft.peer.impl.EventLoops;
 import java.util.function.Supplier;
 
@@ -15,6 +19,7 @@ final class CallClient {
   private final Supplier<GrpcClient> factory;
   private GrpcClient client;
   private Promise<Void> released;
+  private Future<Void> connected = Future.succeededFuture();
   private Future<Void> closed = Future.succeededFuture();
 
   /**
@@ -34,11 +39,31 @@ final class CallClient {
     return client;
   }
 
-  /** Closes the client and aborts its calls. The next call creates a new client. */
+  /** Connects, and returns the request of a call. */
+  Future<GrpcClientRequest<Buffer, Buffer>> request(
+      SocketAddress address, ServiceMethod<Buffer, Buffer> method) {
+    Future<GrpcClientRequest<Buffer, Buffer>> request =
+        get().request(new ResolvedAddress(address), method);
+    connected = request.mapEmpty();
+    return request;
+  }
+
+  /**
+   * Closes the client and aborts its calls. The next call creates a new client.
+   *
+   * <p>A pending connection attempt first gets a short time to end, because Vert.x logs the warning
+   * "Connection evicted" if it closes a connection before the peer's settings have arrived.
+   */
   Future<Void> close() {
     if (client != null) {
+      GrpcClient closing = client;
       Promise<Void> ofThisClient = released;
-      closed = EventLoops.closedSoon(client.close()).andThen(done -> ofThisClient.tryComplete());
+      Future<Void> done =
+          connected.isComplete()
+              ? closing.close()
+              : EventLoops.closedSoon(connected).compose(ended -> closing.close());
+      closed = EventLoops.closedSoon(done).andThen(ended -> ofThisClient.tryComplete());
+      connected = Future.succeededFuture();
       client = null;
     }
     return closed;

@@ -125,8 +125,7 @@ final class OutboundCall implements CallLife.Call {
     connecting = true;
     try {
       client
-          .get()
-          .request(new ResolvedAddress(address), dialogue.method())
+          .request(address, dialogue.method())
           .onComplete(
               this::connected,
               e -> {

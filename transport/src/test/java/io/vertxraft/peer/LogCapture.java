@@ -31,7 +31,12 @@ public final class LogCapture implements AutoCloseable {
       };
 
   public LogCapture(Class<?> transport) {
-    logger = Logger.getLogger(transport.getName());
+    this(transport.getName());
+  }
+
+  /** Captures a logger and those below it. */
+  public LogCapture(String loggerName) {
+    logger = Logger.getLogger(loggerName);
     logger.addHandler(handler);
   }
 
