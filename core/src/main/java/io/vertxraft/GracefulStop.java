@@ -12,6 +12,7 @@ import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.shareddata.Shareable;
+import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.context.CloseHook;
 import io.vertxraft.impl.context.Contexts;
 import io.vertxraft.impl.context.ExitHook;
@@ -181,19 +182,11 @@ public final class GracefulStop {
         phase,
         limitMs -> {
           Promise<Object> done = Promise.promise();
-          thread.execute(() -> call(step).onComplete(done::complete, done::fail));
+          thread.execute(() -> CallerFutures.guarded(step).onComplete(done));
           return done.future();
         },
         CloseHook.endOfCaller(vertx));
     return this;
-  }
-
-  private static Future<?> call(Callable<Future<?>> step) {
-    try {
-      return requireNonNull(step.call(), "the step returned null instead of a future");
-    } catch (Throwable t) {
-      return Future.failedFuture(t);
-    }
   }
 
   /**

@@ -1,10 +1,13 @@
 package io.vertxraft.impl.context;
 
+import static java.util.Objects.requireNonNull;
+
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.FutureInternal;
 import io.vertxraft.spi.RaftScheduler;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
@@ -77,6 +80,17 @@ public final class CallerFutures {
                 .onComplete(
                     (result, cause) -> caller.execute(() -> promise.complete(result, cause))));
     return promise.future();
+  }
+
+  /** Calls application code, and returns a failed future if it throws or returns null. */
+  @SuppressWarnings("unchecked") // A future only produces values.
+  public static <T> Future<T> guarded(Callable<? extends Future<? extends T>> action) {
+    try {
+      return (Future<T>)
+          requireNonNull(action.call(), "the handler returned null instead of a future");
+    } catch (Throwable t) {
+      return Future.failedFuture(t);
+    }
   }
 
   /** Returns the outcome of {@code future} in a later task of {@code context}. */

@@ -282,7 +282,7 @@ public final class CoordinationImpl implements Coordination {
                     unwatched.tryComplete();
                   },
                   unwatched.future());
-              return Callers.guarded(() -> action.apply(lock))
+              return CallerFutures.guarded(() -> action.apply(lock))
                   .eventually(
                       () -> {
                         unwatched.tryComplete();

@@ -11,7 +11,7 @@ import io.vertx.core.Vertx;
 import io.vertxraft.coordination.LeaderTerm;
 import io.vertxraft.coordination.Singleton;
 import io.vertxraft.coordination.impl.codec.LockKind;
-import io.vertxraft.coordination.impl.host.Callers;
+import io.vertxraft.impl.context.CallerFutures;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
@@ -73,7 +73,7 @@ public final class SingletonImpl extends Leadership implements Singleton {
 
         @Override
         public Future<?> undeploy(Context context) {
-          return Callers.guarded(() -> verticle.undeploy(context).mapEmpty())
+          return CallerFutures.guarded(() -> verticle.undeploy(context).mapEmpty())
               .andThen(done -> instanceStopped());
         }
       };

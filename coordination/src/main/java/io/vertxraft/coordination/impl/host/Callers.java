@@ -1,7 +1,5 @@
 package io.vertxraft.coordination.impl.host;
 
-import static java.util.Objects.requireNonNull;
-
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -33,20 +31,12 @@ public final class Callers {
   public static <T> Future<Void> run(Context context, Callable<Future<T>> action) {
     Promise<Void> done = Promise.promise();
     try {
-      context.runOnContext(ignored -> guarded(action).<Void>mapEmpty().onComplete(done));
+      context.runOnContext(
+          ignored -> CallerFutures.guarded(action).<Void>mapEmpty().onComplete(done));
     } catch (RejectedExecutionException e) {
       done.fail(e);
     }
     return done.future();
-  }
-
-  /** Calls application code, and turns what it throws into a failed future. */
-  public static <T> Future<T> guarded(Callable<Future<T>> action) {
-    try {
-      return requireNonNull(action.call(), "the handler returned null instead of a future");
-    } catch (Throwable t) {
-      return Future.failedFuture(t);
-    }
   }
 
   /** Returns whether a context's verticle is being undeployed, or its Vert.x is closing. */

@@ -7,6 +7,7 @@ import io.vertxraft.Member;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.coordination.Coordination;
+import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.context.Contexts;
 import io.vertxraft.impl.memory.InMemoryNetwork;
 import io.vertxraft.impl.memory.InMemoryStorage;
@@ -35,7 +36,7 @@ final class DevelopmentGroup {
       Vertx vertx = PrivateVertx.acquire();
       Promise<RaftNode> started = Promise.promise();
       Contexts.newEventLoop(vertx)
-          .runOnContext(ignored -> Callers.guarded(() -> start(vertx)).onComplete(started));
+          .runOnContext(ignored -> CallerFutures.guarded(() -> start(vertx)).onComplete(started));
       node = started.future();
     }
     return node;

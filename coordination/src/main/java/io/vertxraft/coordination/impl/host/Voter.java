@@ -13,6 +13,7 @@ import io.vertxraft.coordination.impl.state.CoordinationStateMachine;
 import io.vertxraft.grpc.ClientLimits;
 import io.vertxraft.grpc.GrpcClientChannelOptions;
 import io.vertxraft.grpc.GrpcTransportOptions;
+import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.context.Contexts;
 import io.vertxraft.impl.context.StopSequence;
 import io.vertxraft.leveldb.LevelDbOptions;
@@ -36,7 +37,7 @@ public final class Voter {
     sequence = StopSequence.closing(vertx);
     context.runOnContext(
         ignored ->
-            Callers.guarded(() -> start(context, options, raft))
+            CallerFutures.guarded(() -> start(context, options, raft))
                 .map(done -> member.node())
                 .onComplete(started::tryComplete, started::tryFail));
   }
