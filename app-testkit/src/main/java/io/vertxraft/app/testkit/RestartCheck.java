@@ -9,12 +9,16 @@ import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.ModelStateMachine;
 import io.vertxraft.app.impl.model.ModelStateMachine.Copies;
 import io.vertxraft.app.impl.model.Registered;
+import io.vertxraft.logging.Logs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.System.Logger;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -25,6 +29,8 @@ import java.util.function.Supplier;
  * @param <S> the type of the state
  */
 final class RestartCheck<S> {
+  private static final Logger LOG = Logs.of(RestartCheck.class);
+
   /** Each call pays for the check of so much JSON, which keeps long tests linear. */
   private static final long CHECKED_BYTES_PER_CALL = 8 * 1024;
 
@@ -36,6 +42,9 @@ final class RestartCheck<S> {
 
   /** By the kind of call, so that a rare one is checked in a large state too. */
   private final Map<String, Long> bytesUntilCheck = new HashMap<>();
+
+  /** The kinds of write of which a warning has been logged. */
+  private final Set<String> warned = new HashSet<>();
 
   RestartCheck(Model<S> model) {
     this.model = model;
@@ -69,6 +78,7 @@ final class RestartCheck<S> {
       if (before != null) {
         requireNoLoss(live, call);
         requireSame(live, before, call);
+        warnOfKeptChange(live, before, call);
       }
       return call;
     } catch (IOException e) {
@@ -119,6 +129,26 @@ final class RestartCheck<S> {
     if (lost != null) {
       throw new AssertionError(
           format("after %s, a restart would lose data: %s", call.describe(), lost));
+    }
+  }
+
+  /** Does not fail, because a handler may count its refusals on purpose. */
+  private void warnOfKeptChange(ModelStateMachine<S> live, Copies<S> before, RecordedCall call)
+      throws IOException {
+    if (CommandRefusedException.in(call.reply()) == null || warned.contains(call.subject())) {
+      return;
+    }
+    ModelStateMachine<S> earlier = before.load(null);
+    boolean hasFiredTimer = earlier.wakeAtMs() <= call.timeMs();
+    String changed =
+        hasFiredTimer ? null : model.stateJson().difference(earlier.state(), live.state());
+    if (changed != null) {
+      warned.add(call.subject());
+      LOG.log(
+          Logger.Level.WARNING,
+          format(
+              "%s was refused after it had changed %s, and the change stays: refuse before the first change",
+              call.describe(), changed));
     }
   }
 

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.vertxraft.CommandRefusedException;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.app.Query;
 import io.vertxraft.app.RaftApp;
@@ -19,7 +20,13 @@ import io.vertxraft.examples.harness.Await;
 import java.io.IOException;
 import java.io.ObjectOutputStream;
 import java.io.Serializable;
+import java.util.AbstractCollection;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -118,10 +125,12 @@ class LossesTest {
   }
 
   /** Keeps its content as the containers of libraries do. */
-  static final class Bag implements Serializable {
-    private static final long serialVersionUID = 1L;
-
+  abstract static class AbstractBag {
     transient List<String> items = new ArrayList<>();
+  }
+
+  static final class Bag extends AbstractBag implements Serializable {
+    private static final long serialVersionUID = 1L;
 
     private void writeObject(ObjectOutputStream out) throws IOException {
       out.writeObject(items);
@@ -139,8 +148,68 @@ class LossesTest {
             .writeVoid("register", Register.class, (s, w, ctx) -> s.bag.items.add(w.name()));
 
     assertThatThrownBy(() -> TestModel.of(model).apply(new Register("ada", null)))
-        .hasMessageContainingAll("Bag.items is not saved", "Jackson module");
-    assertThat(alarmOf(model)).startsWith("Bag.items is not saved");
+        .hasMessageContainingAll("AbstractBag.items is not saved", "Jackson module");
+    assertThat(alarmOf(model)).startsWith("AbstractBag.items is not saved");
+  }
+
+  /** Drops its oldest element when it is full. */
+  static final class Ring<E> extends AbstractCollection<E> {
+    private final int capacity;
+    private final transient Deque<E> elements = new ArrayDeque<>();
+
+    Ring() {
+      this(32);
+    }
+
+    Ring(int capacity) {
+      this.capacity = capacity;
+    }
+
+    @Override
+    public boolean add(E element) {
+      if (size() == capacity) {
+        elements.remove();
+      }
+      return elements.add(element);
+    }
+
+    @Override
+    public Iterator<E> iterator() {
+      return elements.iterator();
+    }
+
+    @Override
+    public int size() {
+      return elements.size();
+    }
+  }
+
+  static final class Recent {
+    final Ring<String> names = new Ring<>(5);
+  }
+
+  static final class RecentByName {
+    final Map<String, Ring<String>> hashes = new TreeMap<>();
+  }
+
+  @Test
+  void theCapacityOfALibrarysContainerIsALossUnlessItIsTheDefault() {
+    assertThat(alarmOf(RaftModel.json(Recent.class, Recent::new)))
+        .startsWith("Ring.capacity is not saved");
+
+    RaftModel<RecentByName> model =
+        RaftModel.json(RecentByName.class, RecentByName::new)
+            .writeVoid(
+                "register",
+                Register.class,
+                (s, w, ctx) ->
+                    s.hashes.put(w.name(), w.hash() == null ? new Ring<>() : new Ring<>(5)));
+    TestModel<RecentByName> test = TestModel.of(model);
+    test.apply(new Register("guest", null));
+
+    assertThat(alarmOf(model)).isNull();
+    assertThatThrownBy(() -> test.apply(new Register("ada", "9f86d0")))
+        .hasMessageContaining("Ring.capacity is not saved");
   }
 
   @JsonIgnoreProperties("length")
@@ -181,6 +250,46 @@ class LossesTest {
     TestModel.of(model).apply(new Register("ada", null));
 
     assertThat(alarmOf(model)).contains("Name.length", "Name.lookups", "transient");
+  }
+
+  static final class Visits {
+    final Map<String, Long> byName = new HashMap<>();
+  }
+
+  private static final RaftModel<Visits> VISITS =
+      RaftModel.json(Visits.class, Visits::new)
+          .writeVoid(
+              "visit",
+              Register.class,
+              (s, w, ctx) -> {
+                if (w.hash() == null || s.byName.merge(w.name(), 1L, Long::sum) > 1) {
+                  throw new CommandRefusedException("DENIED", "the visit is denied");
+                }
+              });
+
+  @Test
+  void aTestFailsAtTheWriteThatStoresANullKey() {
+    assertThatThrownBy(() -> TestModel.of(VISITS).apply(new Register(null, "9f86d0")))
+        .isInstanceOf(AssertionError.class)
+        .hasMessageContaining("Visits.byName has a null key");
+  }
+
+  @Test
+  void aTestWarnsOnceOfAChangeBeforeARefusal() {
+    TestModel<Visits> test = TestModel.of(VISITS);
+    test.apply(new Register("ada", "9f86d0"));
+
+    try (Warnings warnings = new Warnings()) {
+      for (String hash : Arrays.asList(null, "9f86d0", "9f86d0")) {
+        assertThatThrownBy(() -> test.apply(new Register("ada", hash)))
+            .isInstanceOf(CommandRefusedException.class);
+      }
+
+      assertThat(warnings.containing("write 'visit'"))
+          .singleElement()
+          .asString()
+          .contains("log index 3 was refused after it had changed Visits.byName");
+    }
   }
 
   static final class Before {

@@ -144,6 +144,7 @@ public record Description(
     private final Map<JavaType, String> beans = new LinkedHashMap<>();
 
     private final Set<Class<?>> plainClasses = new LinkedHashSet<>();
+    private final Set<Class<?>> containers = new LinkedHashSet<>();
     private boolean hasAliases;
 
     Builder(ObjectMapper mapper, JavaType root) {
@@ -163,6 +164,11 @@ public record Description(
     /** Returns the classes without a serializer of their own, also those with no property. */
     Set<Class<?>> plainClasses() {
       return plainClasses;
+    }
+
+    /** Returns the declared classes of containers. */
+    Set<Class<?>> containers() {
+      return containers;
     }
 
     /** Returns whether a property or a constant is also read under another name. */
@@ -210,6 +216,7 @@ public record Description(
         return "text";
       }
       if (type.getContentType() != null && !type.hasRawClass(byte[].class)) {
+        containers.add(type.getRawClass());
         add(type.getContentType(), path + "[*]");
         if (type.isMapLikeType()) {
           add(type.getKeyType(), path + "[key]");

@@ -323,7 +323,7 @@ final class Fingerprint {
       }
     }
     return pathOfDifference(loaded)
-        + " would be loaded with another value, order or capacity: declare the exact types of its numbers, check its keys, its comparator, its constructor and its serializer, or exclude it with transient";
+        + " would be loaded with another value, order or capacity: declare the exact types of its numbers, check its keys, its comparator, its constructor and its serializer, which must not follow the order of a hash table, or exclude it with transient";
   }
 
   /** Returns the path of the innermost field that differs. */
@@ -338,16 +338,22 @@ final class Fingerprint {
         .orElse("");
   }
 
-  private static String lost(Class<?> type) {
+  private String lost(Class<?> type) {
     if (Comparator.class.isAssignableFrom(type)) {
       return LOST_COMPARATOR;
     }
     String remedy =
-        "declare its exact type, or a sealed interface; in a JSON tree, store its JSON, as from JsonObject.mapFrom";
+        "declare its exact type, or a sealed interface; in a JSON tree, store its JSON, as from JsonObject.mapFrom; make a lock transient";
     if (Map.Entry.class.isAssignableFrom(type)) {
       remedy = "copy it with Map.entry(key, value)";
     } else if (Map.class.isAssignableFrom(type) || Collection.class.isAssignableFrom(type)) {
-      remedy = "create it in the initializer of a field, or use a plain container";
+      remedy =
+          Containers.isOfJdk(type)
+              ? "create it in the initializer of a field, or use a plain container"
+              : "use a container of the JDK, and evict elements in the handler";
+    } else if (shapes.of(type).form() == Form.JSON && !Containers.isOfJdk(type)) {
+      remedy =
+          "use maps and lists of the JDK, or declare a class whose serializer has a fixed order, such as a sorted one";
     }
     return format(
         " holds a %s, which would be loaded as another class: %s", type.getName(), remedy);

@@ -53,6 +53,12 @@ final class GraphWriter {
     return ContainerKind.of(own);
   }
 
+  /** Returns the id of a repeated object of which a load must not make two; otherwise 0. */
+  int idToKeep(Object value) {
+    Sharing.Shared shared = sharing.of(value);
+    return shared != null && shared.loss != null && shared.role == Role.COPY ? shared.id : 0;
+  }
+
   /**
    * Marks the element that is written next. Returns false if it has written a reference instead.
    */

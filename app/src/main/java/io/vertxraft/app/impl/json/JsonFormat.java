@@ -144,7 +144,8 @@ public final class JsonFormat {
         AnnotationIntrospector.pair(
             mapper.getSerializationConfig().getAnnotationIntrospector(), new KotlinData()),
         AnnotationIntrospector.pair(
-            mapper.getDeserializationConfig().getAnnotationIntrospector(), new KotlinData()));
+            mapper.getDeserializationConfig().getAnnotationIntrospector(),
+            AnnotationIntrospector.pair(new KotlinData(), new BuilderMethods())));
     if (mapper.findMixInClassFor(BitSet.class) == null) {
       mapper.addMixIn(BitSet.class, Bits.class);
     }
@@ -317,8 +318,7 @@ public final class JsonFormat {
 
   /** Returns the fields that the JSON of a write or query omits. */
   public Losses lossesOf(JavaType type) {
-    return new Losses(
-        inputShapes, new Description.Builder(inputs.extendedMapper(), type).plainClasses());
+    return new Losses(inputShapes, new Description.Builder(inputs.extendedMapper(), type));
   }
 
   /** Returns whether encoding a reply would keep an event loop busy for long. Takes little time. */

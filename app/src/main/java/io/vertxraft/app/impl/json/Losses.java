@@ -7,22 +7,24 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
  * The fields of a type that its JSON omits, although they are not declared as derived. Neither the
- * verification nor the checksum covers them. Immutable.
+ * verification nor the checksum covers them. Thread-safe once it is built.
  */
 public final class Losses {
   /** For a value that has a codec of the application. */
-  public static final Losses NONE = new Losses(null, List.of());
+  public static final Losses NONE = new Losses(null);
 
   private static final Set<String> SERIALIZATION_METHODS =
       Set.of("writeObject", "writeReplace", "writeExternal");
@@ -40,14 +42,49 @@ public final class Losses {
   /** The reason and the remedy for each field. */
   private final Map<Field, String> omitted = new LinkedHashMap<>();
 
-  private final String text;
+  /** The texts of the fields that the classes or a {@link #sample} show to be omitted. */
+  private final Set<String> certain = new LinkedHashSet<>();
 
-  /** Inspects the classes that are written by their properties. */
-  Losses(Shapes shapes, Collection<Class<?>> classes) {
+  private Losses(Shapes shapes) {
     this.shapes = shapes;
-    classes.forEach(this::inspect);
-    List<String> texts = omitted.values().stream().distinct().limit(NAMED_MAX).toList();
-    this.text = texts.isEmpty() ? null : String.join("; ", texts);
+  }
+
+  /** Inspects the classes that a type declares. */
+  Losses(Shapes shapes, Description.Builder type) {
+    this(shapes);
+    type.plainClasses().forEach(this::inspect);
+    certain.addAll(omitted.values());
+    type.containers().forEach(this::addSettings);
+  }
+
+  /** JSON has only the elements of a container, so a load gives it the default settings. */
+  private void addSettings(Class<?> container) {
+    for (Field field : Initializers.fieldsOf(container).toList()) {
+      if (field.getType().isPrimitive()
+          && Modifier.isFinal(field.getModifiers())
+          && !Initializers.isUnsaved(field)) {
+        omitted.put(
+            field,
+            format(
+                "%s.%s is not saved, because JSON has only the elements of a container: use one of the JDK, and evict elements in the handler",
+                field.getDeclaringClass().getSimpleName(), field.getName()));
+      }
+    }
+  }
+
+  /**
+   * Finds the settings that a new instance loses. Runs on the calling thread, before this object is
+   * shared.
+   *
+   * @param instances returns null if there is none
+   * @param reload returns null if it fails
+   */
+  void sample(Supplier<Object> instances, UnaryOperator<Object> reload) {
+    Object instance = certain.containsAll(omitted.values()) ? null : instances.get();
+    Object loaded = instance == null ? null : reload.apply(instance);
+    if (loaded != null) {
+      differing(contentOf(instance), contentOf(loaded)).map(omitted::get).forEach(certain::add);
+    }
   }
 
   private void inspect(Class<?> type) {
@@ -55,7 +92,7 @@ public final class Losses {
     for (Field field : Initializers.fieldsOf(type).toList()) {
       String name = field.getDeclaringClass().getSimpleName() + "." + field.getName();
       if (Modifier.isTransient(field.getModifiers())) {
-        if (serializesItself(field.getDeclaringClass())) {
+        if (serializesItself(type, field.getDeclaringClass())) {
           omitted.put(
               field,
               format(
@@ -74,14 +111,17 @@ public final class Losses {
     }
   }
 
-  private static boolean serializesItself(Class<?> type) {
-    return Stream.of(type.getDeclaredMethods())
+  /** Returns whether the owner of a field, or a subclass up to a type, has such a method. */
+  private static boolean serializesItself(Class<?> type, Class<?> owner) {
+    return Stream.<Class<?>>iterate(
+            type, each -> each != null && owner.isAssignableFrom(each), Class::getSuperclass)
+        .flatMap(each -> Stream.of(each.getDeclaredMethods()))
         .anyMatch(method -> SERIALIZATION_METHODS.contains(method.getName()));
   }
 
   /** Names the fields, with the remedies; returns null if there are none. */
   public String text() {
-    return text;
+    return certain.isEmpty() ? null : String.join("; ", certain.stream().limit(NAMED_MAX).toList());
   }
 
   /**
@@ -93,19 +133,27 @@ public final class Losses {
     if (omitted.isEmpty()) {
       return null;
     }
-    Map<Field, Set<Long>> original = contentOf(value);
-    Map<Field, Set<Long>> loaded = contentOf(copies.load());
-    Map<Field, Set<Long>> again = original.equals(loaded) ? loaded : contentOf(copies.load());
-    return omitted.keySet().stream()
-        .filter(field -> !original.get(field).equals(loaded.get(field)))
+    Map<Field, Set<Long>> original = DeepStack.call(() -> contentOf(value));
+    Map<Field, Set<Long>> loaded = contentOfCopy(copies);
+    Map<Field, Set<Long>> again = original.equals(loaded) ? loaded : contentOfCopy(copies);
+    return differing(original, loaded)
         .filter(field -> loaded.get(field).equals(again.get(field)))
         .map(omitted::get)
         .findFirst()
         .orElse(null);
   }
 
+  private Stream<Field> differing(Map<Field, Set<Long>> one, Map<Field, Set<Long>> other) {
+    return omitted.keySet().stream().filter(field -> !one.get(field).equals(other.get(field)));
+  }
+
+  private Map<Field, Set<Long>> contentOfCopy(Loader copies) throws IOException {
+    Object copy = copies.load();
+    return DeepStack.call(() -> contentOf(copy));
+  }
+
   /** Returns the hashes of the values that each omitted field has in a graph. */
-  private Map<Field, Set<Long>> contentOf(Object root) throws IOException {
+  private Map<Field, Set<Long>> contentOf(Object root) {
     Map<Field, Set<Long>> content = new HashMap<>();
     omitted.keySet().forEach(field -> content.put(field, new HashSet<>()));
     Fingerprint walk = new Fingerprint(shapes, Fingerprint.Mode.VALUES);
@@ -118,7 +166,7 @@ public final class Losses {
                     hashes.add(hashOf(Initializers.valueOf(field, object)));
                   }
                 });
-    DeepStack.call(() -> walk.of(root));
+    walk.of(root);
     return content;
   }
 

@@ -183,6 +183,9 @@ public record Marks(
     private Mark next;
     private boolean isAnnounced;
 
+    /** The id in the latest announcement, until its object starts. */
+    private int announcedId;
+
     Output(JsonGenerator target, GraphWriter writer, boolean hasLinks) {
       super(target, false);
       this.writer = writer;
@@ -205,11 +208,23 @@ public record Marks(
     void markNext(Mark mark) {
       next = mark;
       isAnnounced = true;
+      announcedId = mark == null ? 0 : mark.id();
       if (getOutputContext().inRoot() && graph.size() == 2) {
         valueStarts();
       } else if (getOutputContext().inRoot()) {
         next = null;
       }
+    }
+
+    /** Keeps a mutable object shared although a serializer of a library has not announced it. */
+    @Override
+    public void writeStartObject(Object value) throws IOException {
+      int id = writer.idToKeep(value);
+      if (id != 0 && id != announcedId && next == null) {
+        next = new Mark(null, 0, id, Role.COPY, null);
+      }
+      announcedId = 0;
+      super.writeStartObject(value);
     }
 
     @Override

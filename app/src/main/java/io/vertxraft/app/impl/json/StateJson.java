@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.deser.DefaultDeserializationContext;
 import com.fasterxml.jackson.databind.deser.DeserializationProblemHandler;
+import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.app.impl.json.Fingerprint.Mode;
@@ -103,6 +104,15 @@ public final class StateJson<S> {
         .forEach(
             bean ->
                 aliases.find(bean.getRawClass(), () -> template(bean), each -> reload(each, bean)));
+    this.losses = new Losses(shapes, builder);
+    builder
+        .beans()
+        .keySet()
+        .forEach(
+            bean ->
+                losses.sample(
+                    () -> bean.equals(type) ? initial : template(bean),
+                    each -> reload(each, bean)));
     try {
       // On this thread, which may be initializing the classes that another would wait for.
       builder.addInitial(text(verify(save(initial, type, "", true), type, "").json));
@@ -120,7 +130,6 @@ public final class StateJson<S> {
     }
     this.description = builder.description();
     this.hasAliases = builder.hasAliases();
-    this.losses = new Losses(shapes, builder.plainClasses());
   }
 
   private Object template(JavaType bean) {
@@ -332,7 +341,9 @@ public final class StateJson<S> {
       String lost = saved.original.lostComparator();
       return lost != null && e.getCause() instanceof ClassCastException
           ? name(path) + lost
-          : "the state cannot be read back from its JSON: " + describe(e, path);
+          : "the state cannot be read back from its JSON: "
+              + describe(e, path)
+              + (e instanceof InvalidDefinitionException ? TypeCheck.IF_OF_LIBRARY : "");
     }
   }
 

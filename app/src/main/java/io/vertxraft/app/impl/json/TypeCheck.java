@@ -41,6 +41,12 @@ final class TypeCheck {
   /** Stops the descent into generic types that contain ever larger instances of themselves. */
   private static final int TYPES_MAX = 10_000;
 
+  private static final String IF_NO_DATA =
+      "; if it holds no data, make the field static or transient";
+
+  static final String IF_OF_LIBRARY =
+      "; if it belongs to a library, pass its Jackson module, such as GuavaModule, to RaftModel.json, or use types of the JDK";
+
   /** Classes of the JDK whose fields are closed, with what to use instead. */
   private static final Map<Class<?>, String> SUBSTITUTES =
       Map.of(
@@ -126,14 +132,15 @@ final class TypeCheck {
     } catch (JsonMappingException | RuntimeException e) {
       return ofProperty != null
           ? ofProperty
-          : describe(path, type, "which Jackson cannot read: " + JsonFormat.reason(e));
+          : describe(
+              path, type, "which Jackson cannot read: " + JsonFormat.reason(e) + IF_OF_LIBRARY);
     }
   }
 
   private static String closed(JavaType type, String path) {
     String substitute =
         SUBSTITUTES.getOrDefault(
-            type.getRawClass(), "a record, or register a Jackson module for it");
+            type.getRawClass(), "a record, or register a Jackson module for it" + IF_NO_DATA);
     return describe(path, type, "whose content Jackson cannot read: use " + substitute);
   }
 
@@ -209,14 +216,19 @@ final class TypeCheck {
         type,
         isInner
             ? "an inner class, which cannot be created alone: make it static"
-            : "which has no constructor for Jackson: make it a record, or add a constructor"
-                + " without parameters");
+            : "which has no constructor for Jackson: make it a record, add a constructor"
+                + " without parameters, or annotate one with @JsonCreator"
+                + IF_OF_LIBRARY);
   }
 
   private String subtypes(JavaType type, String path) throws JsonMappingException {
     if (context.getFactory().findTypeDeserializer(config, type) == null) {
       return describe(
-          path, type, "which is abstract: make it a sealed interface, or declare a concrete class");
+          path,
+          type,
+          Containers.isOfJdk(type.getRawClass())
+              ? "which is abstract: declare a supported class" + IF_NO_DATA
+              : "which is abstract: make it a sealed interface" + IF_NO_DATA + IF_OF_LIBRARY);
     }
     return ofSubtypes(type, path);
   }

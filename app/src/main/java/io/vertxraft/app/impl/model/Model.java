@@ -438,7 +438,8 @@ public final class Model<S> implements RaftModel<S> {
     return sessionEnd;
   }
 
-  StateJson<S> stateJson() {
+  /** Returns the JSON form of the state; null if it has none. */
+  public StateJson<S> stateJson() {
     return stateJson;
   }
 
