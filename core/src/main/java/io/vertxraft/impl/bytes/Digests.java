@@ -23,6 +23,13 @@ public final class Digests {
     return HexFormat.of().formatHex(sha256().digest(bytes));
   }
 
+  /** Returns the SplitMix64 finalizer of a number, so that similar ones give unrelated bits. */
+  public static long mix(long bits) {
+    long mixed = (bits ^ (bits >>> 30)) * 0xbf58476d1ce4e5b9L;
+    mixed = (mixed ^ (mixed >>> 27)) * 0x94d049bb133111ebL;
+    return mixed ^ (mixed >>> 31);
+  }
+
   /** Returns the CRC-32C of a range. */
   public static int crc32c(byte[] bytes, int from, int length) {
     CRC32C crc = new CRC32C();

@@ -1,8 +1,13 @@
 package io.vertxraft.examples.kv;
 
+import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.SnapshotWriter;
+import io.vertxraft.impl.rows.EntryFiles;
+import java.util.Map;
 
 /**
  * Saves and loads snapshots. Format version 1, big-endian:
@@ -14,9 +19,7 @@ import io.vertxraft.SnapshotWriter;
  *                                       u32 m, m bytes of value)
  * </pre>
  *
- * <p>File boundaries are content-defined: they depend only on nearby keys. Snapshots of a map that
- * has changed little therefore share most files, which are not sent to a member that already has
- * them.
+ * <p>{@link EntryFiles} chooses where a file ends.
  */
 final class KvSnapshot {
   /** The version written. */
@@ -28,20 +31,20 @@ final class KvSnapshot {
   /** The target size of an entries file. */
   private static final long FILE_BYTES = 16L * 1024 * 1024;
 
-  private final long fileBytes;
+  /** Bytes written per event-loop turn, which takes tens of microseconds. */
+  private static final int SLICE_BYTES = 64 * 1024;
+
+  private static final int SLICE_ENTRIES = 512;
+
+  private final EntryFiles.Layout layout;
 
   KvSnapshot() {
     this(FILE_BYTES);
   }
 
-  /**
-   * Creates a format with another file size.
-   *
-   * @param fileBytes the target size of an entries file; every file but the last has at least half
-   *     of it, and none exceeds four times this size plus one entry
-   */
+  /** Creates a format with another target size of an entries file. */
   KvSnapshot(long fileBytes) {
-    this.fileBytes = fileBytes;
+    this.layout = new EntryFiles.Layout(ENTRIES_FILE, fileBytes, SLICE_BYTES, SLICE_ENTRIES);
   }
 
   /**
@@ -50,7 +53,32 @@ final class KvSnapshot {
    * @return completes when everything is written; fails if the snapshot is aborted
    */
   Future<Void> save(KvState state, SnapshotWriter writer) {
-    return new KvSnapshotSave(state, writer, fileBytes).start();
+    Context context = Vertx.currentContext();
+    return writer
+        .write(HEAD_FILE, new KvSnapshotHead(state.entries().size(), state.bytes()).encode())
+        .compose(
+            written ->
+                EntryFiles.save(
+                    layout,
+                    state.entries().entrySet().iterator(),
+                    KvSnapshot::append,
+                    writer,
+                    slice ->
+                        Future.<Void>future(turn -> context.runOnContext(turn::complete))
+                            .map(now -> slice.get())));
+  }
+
+  private static int append(Map.Entry<KvKey, KvState.Entry> row, Buffer slice) {
+    KvKey key = row.getKey();
+    KvState.Entry entry = row.getValue();
+    slice
+        .appendUnsignedShort(key.bytes())
+        .appendBytes(key.utf8())
+        .appendLong(entry.index())
+        .appendLong(entry.term())
+        .appendInt(entry.length());
+    entry.appendTo(slice);
+    return key.hashCode();
   }
 
   /**

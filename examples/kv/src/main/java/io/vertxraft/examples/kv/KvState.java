@@ -1,5 +1,7 @@
 package io.vertxraft.examples.kv;
 
+import static io.vertxraft.impl.bytes.Digests.mix;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.buffer.Buffer;
@@ -61,6 +63,7 @@ record KvState(TreePMap<KvKey, Entry> entries, long bytes, long checksum) {
         tail[i] = chunk(value, length, i + 1, valueCrc);
       }
       long content = (keyCrc.getValue() << Integer.SIZE) | valueCrc.getValue();
+      // Without mixing, two keys that swap values would keep the sum.
       return new Entry(head, tail, index, term, mix(mix(mix(content) + index) + term));
     }
 
@@ -101,13 +104,6 @@ record KvState(TreePMap<KvKey, Entry> entries, long bytes, long checksum) {
     /** Returns a copy of the value. */
     Buffer value() {
       return appendTo(Buffer.buffer(length()));
-    }
-
-    /** The SplitMix64 finalizer. Without it, two keys that swap values would keep the sum. */
-    private static long mix(long bits) {
-      long mixed = (bits ^ (bits >>> 30)) * 0xbf58476d1ce4e5b9L;
-      mixed = (mixed ^ (mixed >>> 27)) * 0x94d049bb133111ebL;
-      return mixed ^ (mixed >>> 31);
     }
   }
 

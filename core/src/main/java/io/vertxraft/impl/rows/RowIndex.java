@@ -1,0 +1,75 @@
+package io.vertxraft.impl.rows;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.impl.json.JsonLists;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The content of {@link #FILE}, which says what the row files of a managed state hold.
+ *
+ * @param containers in the order of their rows
+ * @param types the kind of value at each path, such as {@code .accounts[*].balance}
+ */
+public record RowIndex(List<Container> containers, Map<String, String> types) {
+  /** The name of the index in a snapshot. */
+  public static final String FILE = "raft-app-rows.json";
+
+  /** The name of the container that holds the pending timers; no component can have it. */
+  public static final String TIMERS = "raft.timers";
+
+  private static final int FORMAT = 1;
+
+  /**
+   * A map, or a value, whose only row has an empty key.
+   *
+   * @param keyParts the name of each part of a key that is a record, such as {@code bin.sku};
+   *     otherwise empty
+   */
+  public record Container(String name, long rows, List<String> keyParts) {}
+
+  /** Returns the content of the file. */
+  public Buffer toBuffer() {
+    return new JsonObject()
+        .put("format", FORMAT)
+        .put(
+            "containers",
+            JsonLists.array(
+                containers,
+                each ->
+                    new JsonObject()
+                        .put("name", each.name())
+                        .put("rows", each.rows())
+                        .put("keyParts", each.keyParts())))
+        .put("types", JsonLists.object(new TreeMap<>(types)))
+        .toBuffer();
+  }
+
+  /**
+   * Parses the file.
+   *
+   * @throws IllegalArgumentException if a newer release has written it
+   */
+  public static RowIndex parse(Buffer file) {
+    JsonObject json = file.toJsonObject();
+    if (json.getInteger("format") != FORMAT) {
+      throw new IllegalArgumentException(
+          format(
+              "%s has format %d, but this release reads only format %d: upgrade vertx-raft",
+              FILE, json.getInteger("format"), FORMAT));
+    }
+    return new RowIndex(
+        JsonLists.objects(
+            json.getJsonArray("containers"),
+            each ->
+                new Container(
+                    each.getString("name"),
+                    each.getLong("rows"),
+                    JsonLists.strings(each.getJsonArray("keyParts")))),
+        JsonLists.texts(json.getJsonObject("types")));
+  }
+}
