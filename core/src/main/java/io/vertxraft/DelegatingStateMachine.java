@@ -86,6 +86,11 @@ public abstract class DelegatingStateMachine implements StateMachine {
   }
 
   @Override
+  public boolean wantsWakeUpAt(int applicationVersion) {
+    return delegate.wantsWakeUpAt(applicationVersion);
+  }
+
+  @Override
   public int formatVersion() {
     return delegate.formatVersion();
   }

@@ -213,6 +213,18 @@ public interface StateMachine {
   }
 
   /**
+   * Returns whether the entry with which the group reaches an {@linkplain #applicationVersion()
+   * application version} delivers a {@linkplain Command#isWakeUp() wake-up}. The state machine can
+   * then convert its state at that log index, even if no command follows. The result must be a
+   * constant; any thread may ask for it.
+   *
+   * @return false by default
+   */
+  default boolean wantsWakeUpAt(int applicationVersion) {
+    return false;
+  }
+
+  /**
    * Returns the newest version of the encodings that a framework, such as {@code RaftModel}, uses
    * beneath its application. It rises through the log like {@link #applicationVersion()}, but
    * independently of it; see {@link Command#formatVersion()}. A new group applies its first command

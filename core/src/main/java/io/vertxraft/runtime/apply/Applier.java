@@ -557,7 +557,8 @@ public final class Applier {
       return;
     }
     CommittedBatch batch =
-        new CommittedBatch(available, sessions, stateIndex, tellsSessionEnds, skips);
+        new CommittedBatch(
+            available, sessions, stateIndex, tellsSessionEnds, stateMachine::wantsWakeUpAt, skips);
     requireSupportedVersion();
     givenIndex = batch.lastIndex();
     sizes.add(givenIndex, batch.bytes());

@@ -14,6 +14,8 @@ import io.vertxraft.protocol.ReplicaCheckEntry;
 import io.vertxraft.runtime.command.CommandBodies;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
  * Passes a batch of committed entries through the session table, and matches the state machine's
@@ -52,6 +54,7 @@ final class CommittedBatch {
   private final SessionTable sessions;
   private final long stateIndex;
   private final boolean tellsSessionEnds;
+  private final IntPredicate wakesAtVersion;
   private final EntrySkips skips;
   private final List<Command> commands;
   private LogEntry last;
@@ -71,6 +74,7 @@ final class CommittedBatch {
    * @param stateIndex the last index already included in the state; entries up to it only update
    *     the session table
    * @param tellsSessionEnds whether the state machine is notified of ended sessions
+   * @param wakesAtVersion whether the state machine wants a wake-up at an application version
    * @param skips the entries that must not be applied
    * @throws IllegalStateException if this member's state differs or would differ from the group's
    */
@@ -79,7 +83,9 @@ final class CommittedBatch {
       SessionTable sessions,
       long stateIndex,
       boolean tellsSessionEnds,
+      IntPredicate wakesAtVersion,
       EntrySkips skips) {
+    this.wakesAtVersion = wakesAtVersion;
     this.skips = skips;
     this.sessions = sessions;
     this.stateIndex = stateIndex;
@@ -151,6 +157,7 @@ final class CommittedBatch {
   private void admit(LogEntry entry) {
     listPlainOnes();
     Envelope envelope = envelope(entry);
+    int versionBefore = sessions.versions().effective();
     SessionTable.Admission admission = sessions.admit(entry.index(), envelope);
     boolean skipped = skips.skips(entry.index());
     // If the entry has no new command, a notification is what stopped the state machine.
@@ -172,7 +179,7 @@ final class CommittedBatch {
         ends = admission.ended().size();
         admission.ended().forEach(id -> add(Command.sessionEnded(entry, id)));
       }
-      if (envelope.wakesUp() && !skipsEnds) {
+      if ((envelope.wakesUp() || wakesAbove(versionBefore)) && !skipsEnds) {
         ends++;
         add(Command.wakeUp(entry));
       }
@@ -185,6 +192,12 @@ final class CommittedBatch {
       }
     }
     items.add(new Item(entry.index(), entry.term(), ends, own, envelope.several(), admission));
+  }
+
+  /** Returns whether the group has just reached a version at which a wake-up is wanted. */
+  private boolean wakesAbove(int before) {
+    int now = sessions.versions().effective();
+    return now > before && IntStream.rangeClosed(before + 1, now).anyMatch(wakesAtVersion);
   }
 
   private void omit(LogEntry entry) {
