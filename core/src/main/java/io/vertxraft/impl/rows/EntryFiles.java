@@ -25,13 +25,13 @@ public final class EntryFiles<E> {
   /**
    * How entries become files.
    *
-   * @param fileName the name of a file, with a placeholder for its number
+   * @param prefix the name of a file before its number
    * @param fileBytes the target size of a file; every file but the last has at least half of it,
    *     and none exceeds four times this size plus one entry
    * @param sliceBytes the bytes that one task encodes
    * @param sliceEntries the most entries that one task encodes
    */
-  public record Layout(String fileName, long fileBytes, int sliceBytes, int sliceEntries) {}
+  public record Layout(String prefix, long fileBytes, int sliceBytes, int sliceEntries) {}
 
   /**
    * Encodes entries.
@@ -128,7 +128,7 @@ public final class EntryFiles<E> {
       return done.future();
     }
     if (file == null) {
-      file = writer.file(format(layout.fileName(), files++));
+      file = writer.file(format("%s%06d", layout.prefix(), files++));
       file.exceptionHandler(this::fail);
     }
     WriteStream<Buffer> current = file;

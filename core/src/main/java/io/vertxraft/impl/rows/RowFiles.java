@@ -23,7 +23,7 @@ public final class RowFiles {
 
   /** The names and sizes of the files. */
   public static final EntryFiles.Layout LAYOUT =
-      new EntryFiles.Layout(PREFIX + "%06d", 4 * 1024 * 1024, 256 * 1024, Integer.MAX_VALUE);
+      new EntryFiles.Layout(PREFIX, 4 * 1024 * 1024, 256 * 1024, Integer.MAX_VALUE);
 
   private static final int HEAD_BYTES = Short.BYTES + Integer.BYTES;
 

@@ -26,7 +26,7 @@ final class KvSnapshot {
   static final int VERSION = 1;
 
   static final String HEAD_FILE = "head";
-  static final String ENTRIES_FILE = "entries-%06d";
+  private static final String ENTRIES_PREFIX = "entries-";
 
   /** The target size of an entries file. */
   private static final long FILE_BYTES = 16L * 1024 * 1024;
@@ -44,7 +44,7 @@ final class KvSnapshot {
 
   /** Creates a format with another target size of an entries file. */
   KvSnapshot(long fileBytes) {
-    this.layout = new EntryFiles.Layout(ENTRIES_FILE, fileBytes, SLICE_BYTES, SLICE_ENTRIES);
+    this.layout = new EntryFiles.Layout(ENTRIES_PREFIX, fileBytes, SLICE_BYTES, SLICE_ENTRIES);
   }
 
   /**

@@ -13,7 +13,6 @@ import io.vertxraft.examples.kv.KvReply.Status;
 import io.vertxraft.server.impl.http.Problem;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -60,7 +59,7 @@ class KvSnapshotTest {
     fill(10);
     MemorySnapshot snapshot = new MemorySnapshot();
     SnapshotWriter writer = snapshot.writer();
-    writer.file(String.format(Locale.ROOT, KvSnapshot.ENTRIES_FILE, 0));
+    writer.file("entries-000000");
 
     assertThatThrownBy(() -> onContext(() -> machine.saveSnapshot(writer)))
         .hasMessageContaining("was given before");
