@@ -20,15 +20,16 @@ public final class HttpFailures {
   /**
    * Responds with {@code {"error": code, "message": text}}. The status is 422 for a refusal, 413 or
    * 400 for a write that is too large or invalid, 404 or 410 for a group that is unknown or
-   * destroyed, 503 for other rejections, which are safe to retry, and 500 if the outcome is
-   * unknown. Other failures go to the next handler.
+   * destroyed, 503 for other rejections, which are safe to retry, and 500 if the outcome is unknown
+   * or the handler has {@linkplain WriteHandler#FAILED failed}. Other failures go to the next
+   * handler.
    */
   public static void respond(RoutingContext context) {
     Throwable failure = context.failure();
     if (context.response().headWritten()) {
       passOn(context);
     } else if (failure instanceof CommandRefusedException refused) {
-      end(context, 422, refused.kind());
+      end(context, refused.kind().equals(WriteHandler.FAILED) ? 500 : 422, refused.kind());
     } else if (failure instanceof RaftException.Rejected rejected) {
       int status =
           switch (rejected.reason()) {

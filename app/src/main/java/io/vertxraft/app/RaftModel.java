@@ -20,18 +20,20 @@ import java.util.function.ToLongFunction;
  * Describes a replicated state with its writes, queries and events.
  *
  * <pre>{@code
- * static final RaftModel<Accounts> BANK = RaftModel.json(Accounts.class, Accounts::new)
- *     .write("deposit", Deposit.class, (s, d, ctx) -> s.balances.merge(d.account(), d.amount(), Long::sum))
- *     .query("balance", Balance.class, (s, q) -> s.balances.getOrDefault(q.account(), 0L));
+ * record Accounts(StateMap<String, Long> balances) {}
+ *
+ * static final RaftModel<Accounts> BANK = RaftModel.managed(Accounts.class)
+ *     .write("deposit", Deposit.class, (s, d, ctx) -> s.balances().merge(d.account(), d.amount(), Long::sum))
+ *     .query("balance", Balance.class, (s, q) -> s.balances().getOrDefault(q.account(), 0L));
  * }</pre>
  *
  * <p>A model is immutable and thread-safe: each method returns a new one. Tags identify types in
  * the log and on the network, so classes can be renamed but tags cannot. A tag has 1 to 64
- * characters of {@code A-Z a-z 0-9 . _ -}. Values are mapped to JSON by their fields, whatever the
- * visibility; {@code transient} fields are omitted.
+ * characters of {@code A-Z a-z 0-9 . _ -}. Writes, queries, replies and events are mapped to JSON
+ * by their fields, whatever the visibility; {@code transient} fields are omitted.
  *
  * <p>The methods throw {@link IllegalArgumentException} for a tag or class that is registered
- * twice, and for a type that cannot be read back from JSON.
+ * twice, and for a type that cannot be stored or read back.
  *
  * <p>Not to be implemented by applications.
  *
@@ -42,7 +44,33 @@ public interface RaftModel<S> {
   int DEFAULT_RETAIN_EVENT_BYTES = 4 * 1024 * 1024;
 
   /**
-   * Creates a model whose snapshots and checksums are derived from the state's JSON form.
+   * Creates a model whose state the library holds in encoded form. Writes are atomic, a restart
+   * changes nothing, and snapshots and checksums do not pause writes.
+   *
+   * <p>A key is a string, a whole number, a boolean, a {@code BigDecimal}, {@code UUID}, {@code
+   * Instant}, {@code LocalDate} or enum, or a record of these. A value is one of these, another
+   * immutable value of the JDK, a {@code byte[]}, a record, a sealed interface, an {@code
+   * Optional}, {@code List}, {@code Set} or {@code Map}, or a class with a {@linkplain #codec
+   * codec}. A Kotlin data class counts as a record. Every component is stored, by its name,
+   * whatever its annotations. Any other type fails the registration of the first write or query.
+   *
+   * @param type a record whose components are each a {@link StateMap} or a {@link StateValue}
+   */
+  static <S> RaftModel<S> managed(Class<S> type) {
+    return Model.managed(JsonFormat.standard(), type);
+  }
+
+  /**
+   * Like {@link #managed(Class)}, with a mapper for writes, queries, replies and events, as in
+   * {@link #json(ObjectMapper, Class, Supplier)}. It has no effect on the state.
+   */
+  static <S> RaftModel<S> managed(ObjectMapper mapper, Class<S> type) {
+    return Model.managed(new JsonFormat(mapper), type);
+  }
+
+  /**
+   * Creates a model whose state is a graph of objects, which snapshots and checksums read as JSON
+   * while writes wait. Prefer {@link #managed(Class)} for a new model.
    *
    * @param type the state's class
    * @param initial returns a new initial state, the same each time and on every member
@@ -115,6 +143,22 @@ public interface RaftModel<S> {
   RaftModel<S> since(int version);
 
   /**
+   * Makes this managed model the successor of one with another state, from the {@link #version}
+   * that was set before this call. Until the group switches to that version, the earlier model runs
+   * and saves, so members can be rolled back. At the switch every member converts its state at the
+   * same log index, while calls wait. Timers, events and revisions continue.
+   *
+   * <p>This model must register every write of the earlier one. Its other writes are rejected until
+   * the switch. The call can be removed once every member has taken two snapshots after the switch.
+   *
+   * @param earlier the model that the group runs, with a lower version
+   * @param convert fills the empty new state from the old one, on a worker thread. It must be
+   *     deterministic, like a handler. An exception stops the member, so a member rehearses the
+   *     conversion on a copy whenever it loads a snapshot of the earlier model
+   */
+  <E> RaftModel<S> after(RaftModel<E> earlier, BiConsumer<E, S> convert);
+
+  /**
    * Sets the conversion of JSON snapshots that a model with a lower {@link #version} has written.
    * Older members cannot read the new form, so this model takes no snapshots until the group has
    * switched to its version.
@@ -133,7 +177,8 @@ public interface RaftModel<S> {
 
   /**
    * Replaces JSON for one class of write, query, reply or event, for example with protobuf. Call it
-   * before registering anything that uses the class.
+   * before registering anything that uses the class. A managed state stores values of the class
+   * with it too, so it must then give equal values the same bytes, on every member.
    */
   <T> RaftModel<S> codec(Class<T> type, Codec<T> codec);
 

@@ -12,12 +12,17 @@ import io.vertxraft.CommandRefusedException;
  */
 @FunctionalInterface
 public interface WriteHandler<S, W, R> {
+  /** The kind of the refusal that a caller receives if a managed model's handler has thrown. */
+  String FAILED = "HANDLER_FAILED";
+
   /**
-   * Changes the state. Any exception other than a refusal stops the member.
+   * Changes the state. With a {@linkplain RaftModel#managed managed state}, a {@link
+   * RuntimeException} undoes the call, fails it with the kind {@link #FAILED} and raises an alarm;
+   * an {@link Error} stops the member. With any other state, every exception but a refusal does.
    *
    * @return the reply, which is encoded at once and so may refer to the state
    * @throws CommandRefusedException to fail only this call. Its timers and events are discarded,
-   *     but changes to the state are not undone, so validate first
+   *     and so are its changes to a managed state. Any other state keeps them, so validate first
    */
   R handle(S state, W write, WriteContext context);
 

@@ -249,6 +249,7 @@ final class Catalogue {
           RaftAlarm.MEMBERS_UNBOUND,
           RaftAlarm.SNAPSHOT_FAILING,
           RaftAlarm.DATA_NOT_SAVED,
+          RaftAlarm.HANDLER_FAILED,
           RaftAlarm.STATE_DIVERGED);
 
   /** The published latency quantiles, by tag value. */

@@ -20,26 +20,29 @@ import java.util.function.Function;
  * <pre>{@code
  * AppSimulation.of(BANK)
  *     .writes(random -> new Deposit("a" + random.below(5), random.below(100)))
- *     .invariant(accounts -> assertThat(accounts.balances.values()).allMatch(b -> b >= 0))
+ *     .invariant(accounts -> assertThat(accounts.balances().values()).allMatch(b -> b >= 0))
  *     .run();
  * }</pre>
  *
  * <p>Each seed runs real members in virtual time, under crashes, partitions and slow disks. Members
- * take snapshots in every run. Their replies, states, timers and events are compared.
+ * take snapshots in every run. Their replies, states, timers and events are compared. A handler
+ * that throws anything but a refusal fails the run.
  *
  * @param <S> the type of the state
  */
 public final class AppSimulation<S> {
   private final Model<S> model;
   private final RaftSimulation<ModelStateMachine<S>> simulation;
+  private Consumer<? super S> invariant = state -> {};
   private boolean hasWrites;
 
   private AppSimulation(Model<S> model) {
     this.model = model;
     this.simulation =
-        RaftSimulation.of(() -> new ModelStateMachine<>(model, Worker.INLINE))
+        RaftSimulation.of(() -> new ModelStateMachine<>(model, Worker.INLINE).checkingMutations())
             .profile(Profile.SNAPSHOTS)
             .sessions(true)
+            .invariant(this::check)
             .stateHash(ModelStateMachine::fullHash);
   }
 
@@ -63,8 +66,15 @@ public final class AppSimulation<S> {
 
   /** Sets a check that throws if a state is invalid. It runs after each batch and each load. */
   public AppSimulation<S> invariant(Consumer<? super S> invariant) {
-    simulation.invariant(stateMachine -> invariant.accept(stateMachine.state()));
+    this.invariant = invariant;
     return this;
+  }
+
+  private void check(ModelStateMachine<S> member) {
+    TestModel.requireNoFailure(member, null);
+    if (member.running() == model) {
+      invariant.accept(member.state());
+    }
   }
 
   /** Sets the inclusive range of seeds; 1 to 100 by default. */

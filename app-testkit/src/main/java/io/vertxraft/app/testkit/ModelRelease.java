@@ -48,6 +48,9 @@ public final class ModelRelease {
   /** The name of the state among the {@link #types}. */
   static final String STATE = "state";
 
+  /** The kind of a managed state among the {@link #types}. */
+  private static final String MANAGED = "managed";
+
   final int version;
 
   /** The paths in the state and in each write, query, reply and event, with their kinds. */
@@ -122,9 +125,7 @@ public final class ModelRelease {
   static Map<String, Map<String, String>> describe(
       Model<?> model, Function<Description, Map<String, String>> part) {
     Map<String, Map<String, String>> types = new TreeMap<>();
-    types.put(
-        STATE,
-        part.apply(Objects.requireNonNullElse(model.stateDescription(), Description.OPAQUE)));
+    types.put(STATE, part.apply(stateOf(model)));
     for (Registered<?> each : model.all()) {
       types.put(each.toString(), part.apply(each.encoding().description()));
       if (each.reply() != null) {
@@ -132,6 +133,19 @@ public final class ModelRelease {
       }
     }
     return types;
+  }
+
+  private static Description stateOf(Model<?> model) {
+    if (!model.isManaged()) {
+      return Objects.requireNonNullElse(model.stateDescription(), Description.OPAQUE);
+    }
+    TreeMap<String, String> kinds = new TreeMap<>(model.schema().kinds());
+    kinds.put("", MANAGED);
+    return new Description(kinds, new TreeMap<>(), Map.of());
+  }
+
+  boolean isManaged() {
+    return MANAGED.equals(types.get(STATE).get(""));
   }
 
   static String replyOf(String request) {
@@ -222,7 +236,8 @@ public final class ModelRelease {
    * Runs an upgrade to the next release, and a rollback. The next release loads the snapshot and
    * replays the log. Its replies, events and state checksums are compared with the recorded ones,
    * and its snapshots must pass the load rules of this release. The types are compared too, which
-   * covers values that no recorded call produces.
+   * covers values that no recorded call produces. A {@linkplain RaftModel#after conversion} runs on
+   * the recorded state.
    */
   public UpgradeReport check(RaftModel<?> next) {
     return new UpgradeCheck(this, Model.of(next)).run();

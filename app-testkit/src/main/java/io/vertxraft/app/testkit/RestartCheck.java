@@ -76,7 +76,9 @@ final class RestartCheck<S> {
       RecordedCall call = apply.get();
       bytesUntilCheck.put(subject, live.verifyState());
       if (before != null) {
-        requireNoLoss(live, call);
+        if (model.isJson()) {
+          requireNoLoss(live, call);
+        }
         requireSame(live, before, call);
         warnOfKeptChange(live, before, call);
       }
@@ -94,7 +96,7 @@ final class RestartCheck<S> {
     try {
       bytesUntilCheck.put(registered.toString(), live.verifyState());
       Copies<S> copies = live.copies();
-      if (copies == null) {
+      if (copies == null || live.running() != model) {
         return;
       }
       Function<ModelStateMachine<S>, Object> answer =

@@ -15,16 +15,19 @@ import io.vertxraft.app.impl.model.Registered;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Replies;
 import io.vertxraft.app.impl.model.Worker;
+import io.vertxraft.impl.state.ObservedState.Failure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * Runs a model's handlers on the calling thread, with virtual time and without Vert.x. Values pass
- * through their codecs, as they do in a group. After a write, it checks that a snapshot would load
- * as the same state. With a JSON state, each write also runs on a loaded copy whose hash tables
- * iterate in reverse, and must have the same results there; each query runs on a loaded copy too.
- * The larger the state, the more calls of one kind pass between these checks. Not thread-safe.
+ * through their codecs, as they do in a group. Not thread-safe.
+ *
+ * <p>With a managed state, a write fails if it changes a value in place without storing it. With a
+ * JSON state, it checks after a write that a snapshot would load as the same state, and repeats
+ * writes and queries on a loaded copy whose hash tables iterate in reverse. The larger that state,
+ * the more calls of one kind pass between these checks.
  *
  * <pre>{@code
  * var seats = TestModel.of(SEATS);
@@ -51,7 +54,7 @@ public final class TestModel<S> {
   private TestModel(Model<S> model) {
     this.model = model;
     this.check = new RestartCheck<>(model);
-    this.stateMachine = new ModelStateMachine<>(model, Worker.INLINE);
+    this.stateMachine = new ModelStateMachine<>(model, Worker.INLINE).checkingMutations();
     this.version = stateMachine.applicationVersion();
   }
 
@@ -64,21 +67,22 @@ public final class TestModel<S> {
    * Applies a write and returns its reply.
    *
    * @throws CommandRefusedException if the handler refuses it
-   * @throws AssertionError if the handler throws anything else, which would stop a member, if the
-   *     write needs a higher version, if the state can no longer be saved, if a field that is not
-   *     {@code transient} loses its value in JSON, or if the results depend on the order of a hash
-   *     table or on a restart
+   * @throws AssertionError if the handler throws anything else, if the write needs a higher
+   *     version, if the state can no longer be saved, if a field that is not {@code transient}
+   *     loses its value in JSON, or if the results depend on the order of a hash table or on a
+   *     restart
    */
   public <R> R apply(Write<R> write) {
     Registered<S> registered = model.registered(Kind.WRITE, write);
-    if (registered.since() > version) {
+    Frame frame = Frame.of(registered, write);
+    int needed = model.at(version) == model ? registered.since() : model.versionFor(frame);
+    if (needed > version) {
       throw new AssertionError(
           format(
-              "%s needs version %d, but the group is at version %d",
-              registered, registered.since(), version));
+              "%s needs version %d, but the group is at version %d", registered, needed, version));
     }
     RestartCheck.requireComplete(registered, write);
-    return Replies.decode(registered, execute(Frame.of(registered, write), sessionId));
+    return Replies.decode(registered, execute(frame, sessionId));
   }
 
   /**
@@ -90,10 +94,12 @@ public final class TestModel<S> {
   public <R> R read(Query<R> query) {
     Registered<S> registered = model.registered(Kind.QUERY, query);
     RestartCheck.requireComplete(registered, query);
+    convertIfDue();
     Buffer frame = Frame.of(registered, query).toBuffer();
-    long before = stateMachine.fullHash();
+    boolean canChange = !stateMachine.running().isManaged();
+    long before = canChange ? stateMachine.fullHash() : 0;
     Buffer reply = stateMachine.query(frame).result();
-    if (before != stateMachine.fullHash()) {
+    if (canChange && before != stateMachine.fullHash()) {
       throw new AssertionError(
           format(
               "the handler of %s changed the state, but it runs on only one member: make it a write",
@@ -126,7 +132,10 @@ public final class TestModel<S> {
     return this;
   }
 
-  /** Sets the group's effective version, to test the behaviour during a rolling upgrade. */
+  /**
+   * Sets the group's effective version, to test the behaviour during a rolling upgrade. Below the
+   * version of a {@linkplain RaftModel#after conversion}, the earlier model runs.
+   */
   public TestModel<S> version(int effectiveVersion) {
     version = effectiveVersion;
     return this;
@@ -141,6 +150,7 @@ public final class TestModel<S> {
 
   /** Returns the live state. */
   public S state() {
+    convertIfDue();
     return stateMachine.state();
   }
 
@@ -155,7 +165,7 @@ public final class TestModel<S> {
   }
 
   /**
-   * Returns a newer model that has loaded a snapshot of this one, to test its migration.
+   * Returns a newer model that has loaded a snapshot of this one, to test its conversion.
    *
    * @throws AssertionError if the snapshot cannot be saved or loaded
    */
@@ -180,19 +190,28 @@ public final class TestModel<S> {
       throw new IllegalStateException(
           "a release needs the log from its start: record it with TestModel.of(model)");
     }
+    convertIfDue();
     return ModelRelease.of(model, List.copyOf(log), save());
   }
 
   private MemorySnapshot save() {
+    convertIfDue();
     MemorySnapshot snapshot = new MemorySnapshot(index, version);
     require(stateMachine.saveSnapshot(snapshot.writer()), "the snapshot cannot be saved");
     return snapshot;
   }
 
   private <T> ModelStateMachine<T> loaded(Model<T> loader) {
-    ModelStateMachine<T> fresh = new ModelStateMachine<>(loader, Worker.INLINE);
+    ModelStateMachine<T> fresh = new ModelStateMachine<>(loader, Worker.INLINE).checkingMutations();
     require(fresh.loadSnapshot(save().reader()), "the snapshot cannot be loaded");
     return fresh;
+  }
+
+  /** Delivers the wake-up with which a group switches to a model's successor. */
+  private void convertIfDue() {
+    if (stateMachine.convertsAt(version)) {
+      execute(null, 0);
+    }
   }
 
   /** Applies a write; without one, the end of a session, or a wake-up for session 0. */
@@ -207,7 +226,19 @@ public final class TestModel<S> {
             write,
             null,
             List.of());
-    return check.write(stateMachine, next.subject(), () -> record(next)).reply();
+    Failure before = stateMachine.handlerFailure();
+    String subject = stateMachine.convertsAt(version) ? "the conversion" : next.subject();
+    Buffer reply = check.write(stateMachine, subject, () -> record(next)).reply();
+    requireNoFailure(stateMachine, before);
+    return reply;
+  }
+
+  /** Fails for a handler's exception that a group would undo and report as an alarm. */
+  static void requireNoFailure(ModelStateMachine<?> machine, Failure known) {
+    Failure failure = machine.handlerFailure();
+    if (failure != null && !failure.equals(known)) {
+      throw new AssertionError(failure.text(), failure.cause());
+    }
   }
 
   private RecordedCall record(RecordedCall next) {

@@ -9,6 +9,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.CommandRefusedException;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.app.impl.json.Description;
+import io.vertxraft.app.impl.managed.Schema;
 import io.vertxraft.app.impl.model.Frame;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.ModelStateMachine;
@@ -84,8 +85,40 @@ final class UpgradeCheck {
           "version", format("the version must not fall: call version(%d)", release.version));
     }
     compareTypes();
-    compareStates(next);
+    if (isConverted()) {
+      // Until the switch, the predecessor must be able to replace the recorded release.
+      UpgradeCheck before = new UpgradeCheck(release, next.at(release.version));
+      before.run();
+      before.upgrade.forEach(upgrade::putIfAbsent);
+      before.rollback.forEach(rollback::putIfAbsent);
+      convert(next);
+    } else {
+      compareStates(next);
+    }
     return new UpgradeReport(changes, named(upgrade), named(rollback));
+  }
+
+  private boolean isConverted() {
+    return next.at(release.version) != next;
+  }
+
+  /** Converts the recorded state, also with its hash tables reversed. */
+  private <S> void convert(Model<S> model) {
+    changes.add("state is converted");
+    ModelStateMachine<S> machine = new ModelStateMachine<>(model, Worker.INLINE);
+    if (!load(machine)) {
+      return;
+    }
+    long index = release.log.size() + 1L;
+    RecordedCall wakeUp =
+        new RecordedCall(
+            index, 0, 0, model.version(), machine.formatVersion(), null, null, List.of());
+    try {
+      new RestartCheck<>(model)
+          .write(machine, "the conversion", () -> wakeUp.applyTo(model, machine));
+    } catch (AssertionError e) {
+      upgrade.put("conversion", "the conversion fails: " + e.getMessage());
+    }
   }
 
   private static List<String> named(Map<String, String> problems) {
@@ -111,9 +144,7 @@ final class UpgradeCheck {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    if (difference == null
-        && model.stateDescription() == null
-        && !haveSameOwnState(loaded, replayed)) {
+    if (difference == null && !model.isJson() && !haveSameOwnState(loaded, replayed)) {
       difference = "the state";
     }
     if (difference != null) {
@@ -121,8 +152,9 @@ final class UpgradeCheck {
           "replay of " + difference,
           format(
               "a replay of the log and the snapshot differ in %s: make the change depend on"
-                  + " ctx.version(), and let migrate give what the handlers give",
-              difference));
+                  + " ctx.version()%s",
+              difference,
+              model.isManaged() ? "" : ", and let migrate give what the handlers give"));
     }
   }
 
@@ -153,7 +185,7 @@ final class UpgradeCheck {
     for (Registered<?> each : next.all()) {
       if (!recordedTypes.containsKey(each.toString())) {
         changes.add(each + " is new");
-        if (each.kind() == Kind.WRITE && each.since() <= release.version) {
+        if (each.kind() == Kind.WRITE && each.since() <= release.version && !isConverted()) {
           both(
               each.toString(),
               format(
@@ -164,7 +196,15 @@ final class UpgradeCheck {
     }
     recordedTypes.forEach(
         (name, before) -> {
-          if (name.equals(STATE) && hadJsonState() && next.stateDescription() == null) {
+          if (name.equals(STATE) && isConverted()) {
+            return;
+          }
+          if (name.equals(STATE) && release.isManaged() != next.isManaged()) {
+            changes.add("state changes its form");
+            both(
+                STATE,
+                "only one of the releases has a managed state: convert the state with after");
+          } else if (name.equals(STATE) && hadJsonState() && !next.isJson()) {
             gainsOwnFormat();
           } else if (types.containsKey(name)) {
             compare(name, before, types.get(name));
@@ -175,7 +215,7 @@ final class UpgradeCheck {
   }
 
   private boolean hadJsonState() {
-    return !release.types.get(STATE).equals(Description.OPAQUE.types());
+    return !release.isManaged() && !release.types.get(STATE).equals(Description.OPAQUE.types());
   }
 
   private void gainsOwnFormat() {
@@ -201,13 +241,19 @@ final class UpgradeCheck {
                 format(
                     "%s changes %s from %s to %s",
                     name, path.isEmpty() ? "its type" : path, from, to),
-                name.equals(STATE) && Description.isReadableAs(from, to),
-                Description.isReadableAs(to, from));
+                name.equals(STATE) && isReadableAs(from, to),
+                (name.equals(STATE) && next.isManaged())
+                    ? isReadableAs(from, to)
+                    : Description.isReadableAs(to, from));
           }
         });
     after.keySet().stream()
         .filter(path -> !before.containsKey(path) && isOutermost(path, after, before))
         .forEach(path -> judge(name, path, format("%s gains %s", name, path), true, true));
+  }
+
+  private boolean isReadableAs(String from, String to) {
+    return next.isManaged() ? Schema.holds(to, from) : Description.isReadableAs(from, to);
   }
 
   /** Judges a change of a type, whether or not a recorded call reaches it. */
@@ -234,7 +280,8 @@ final class UpgradeCheck {
       both(
           name,
           change
-              + ", so the two releases cannot load each other's snapshots: convert the state with migrate");
+              + ", so the two releases cannot load each other's snapshots: convert the state with "
+              + (next.isManaged() ? "after" : "migrate"));
     } else if (!readsNew && !postpones) {
       rollback.putIfAbsent(name, cannotLoad(change));
     }
@@ -308,19 +355,22 @@ final class UpgradeCheck {
             call.describe(), result));
   }
 
-  /** Members compare their checksums only if they have the same version. */
+  /**
+   * Members compare their checksums only if they have the same version. Managed rows must stay the
+   * same until the switch even so: the recorded release can then load them.
+   */
   private void compareChecksum(RecordedCall call, ModelStateMachine<?> machine) {
     String before = release.checksums.get(Long.toString(call.index()));
-    String after =
-        before == null || next.version() != release.version
-            ? null
-            : ModelRelease.checksumOf(machine);
+    boolean isComparable =
+        next.version() == release.version || (release.isManaged() && next.isManaged());
+    String after = before == null || !isComparable ? null : ModelRelease.checksumOf(machine);
     if (after != null && !after.equals(before)) {
       both(
           "checksum",
           format(
-              "the state has another checksum after %s, so an upgraded member is reported as diverged: raise the version",
-              call.describe()));
+              "the state has another checksum after %s, so an upgraded member is reported as diverged: %s",
+              call.describe(),
+              isRaised ? "make the change depend on ctx.version()" : "raise the version"));
     }
   }
 

@@ -317,10 +317,10 @@ class SnapshotTest {
   @Test
   void aSnapshotOfALaterFormatOrAnotherApplicationIsRejected() {
     MemorySnapshot later = new MemorySnapshot(1, 0);
-    later.writer().write(HEAD, Buffer.buffer("{\"format\":3,\"other\":[]}"));
+    later.writer().write(HEAD, Buffer.buffer("{\"format\":4,\"other\":[]}"));
 
     assertThat(machine(Shop.MODEL).loadSnapshot(later.reader()).cause())
-        .hasMessageContainingAll("has format 3", "upgrade vertx-raft");
+        .hasMessageContainingAll("has format 4", "upgrade vertx-raft");
     assertThat(machine(Shop.MODEL).loadSnapshot(new MemorySnapshot(1, 0).reader()).cause())
         .hasMessageContaining("no RaftModel has written it");
   }

@@ -1,5 +1,7 @@
 package io.vertxraft.impl.state;
 
+import java.util.List;
+
 /**
  * Implemented by a state machine that reports on its state. The member polls it from the node's
  * context, so the methods must be thread-safe and return at once.
@@ -7,6 +9,12 @@ package io.vertxraft.impl.state;
 public interface ObservedState {
   /** Reports nothing. */
   ObservedState NONE = new ObservedState() {};
+
+  /** An exception that a handler has thrown, with the text of its alarm. */
+  record Failure(String text, Throwable cause) {}
+
+  /** The size of a part of the state; the bytes are those of its encoded keys and values. */
+  record Container(String name, long rows, long bytes) {}
 
   /** A state machine that wraps the application's. */
   interface Wrapper {
@@ -23,5 +31,15 @@ public interface ObservedState {
   /** Returns the text of the alarm {@code DATA_NOT_SAVED}, or null if there is no reason for it. */
   default String loss() {
     return null;
+  }
+
+  /** Returns the latest reason for the alarm {@code HANDLER_FAILED}, or null. */
+  default Failure handlerFailure() {
+    return null;
+  }
+
+  /** Returns the containers of a managed state; otherwise none. */
+  default List<Container> containers() {
+    return List.of();
   }
 }

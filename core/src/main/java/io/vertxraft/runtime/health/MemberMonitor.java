@@ -50,6 +50,8 @@ final class MemberMonitor {
   /** A member that takes part in elections sends messages more often than this. */
   private static final int HEARD_TIMEOUTS = 4;
 
+  private static final long HANDLER_FAILED_NANOS = TimeUnit.MINUTES.toNanos(10);
+
   private final RaftOptions options;
   private final RaftScheduler scheduler;
   private final RaftCore core;
@@ -68,6 +70,8 @@ final class MemberMonitor {
   private long lookedAt;
   private int looksWhileForgotten;
   private boolean hasEnded;
+  private ObservedState.Failure handlerFailure;
+  private long handlerFailedAt;
   private Supplier<Map<String, String>> strangers = Map::of;
   private Set<String> reportedStrangers = Set.of();
   private Supplier<String> certificates = () -> null;
@@ -577,6 +581,17 @@ final class MemberMonitor {
       alarms.raise(RaftAlarm.STATE_MACHINE_SLOW, null, call.since(), call.words(), now);
     }
     report(RaftAlarm.DATA_NOT_SAVED, observed.loss(), "no data is being lost", now);
+    ObservedState.Failure latest = observed.handlerFailure();
+    if (latest != null && !latest.equals(handlerFailure)) {
+      handlerFailure = latest;
+      handlerFailedAt = now;
+    }
+    boolean isRecent = handlerFailure != null && now - handlerFailedAt < HANDLER_FAILED_NANOS;
+    report(
+        RaftAlarm.HANDLER_FAILED,
+        isRecent ? handlerFailure.text() : null,
+        "no handler has failed for ten minutes",
+        now);
   }
 
   private long electionTimeoutNanos() {

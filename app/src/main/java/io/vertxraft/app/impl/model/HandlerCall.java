@@ -4,6 +4,7 @@ import io.vertxraft.app.Write;
 import io.vertxraft.app.WriteContext;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Timers.Timer;
+import io.vertxraft.impl.bytes.Digests;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,10 +20,11 @@ final class HandlerCall implements WriteContext {
   private final long index;
   private final long timeMs;
   private final long sessionId;
+  private final boolean isTimer;
+  private final Timers timersBefore;
 
   private long revision;
   private Random random;
-  private List<Runnable> undo;
   private List<EventLog.Entry> emitted;
   private boolean ended;
 
@@ -38,6 +40,8 @@ final class HandlerCall implements WriteContext {
     this.index = index;
     this.timeMs = timeMs;
     this.sessionId = sessionId;
+    this.isTimer = isTimer;
+    this.timersBefore = replica.timers();
     this.revision = replica.revisions().nextCall(isTimer);
   }
 
@@ -75,11 +79,8 @@ final class HandlerCall implements WriteContext {
   public Random random() {
     requireOpen();
     if (random == null) {
-      // The SplitMix64 finalizer: similar seeds would give similar first values.
-      long seed = revision() * 0x9e3779b97f4a7c15L;
-      seed = (seed ^ (seed >>> 30)) * 0xbf58476d1ce4e5b9L;
-      seed = (seed ^ (seed >>> 27)) * 0x94d049bb133111ebL;
-      random = new Random(seed ^ (seed >>> 31));
+      // Similar seeds would give similar first values.
+      random = new Random(Digests.mix(revision() * 0x9e3779b97f4a7c15L));
     }
     return random;
   }
@@ -97,17 +98,17 @@ final class HandlerCall implements WriteContext {
             ? 1
             : Math.max(1, (delay.compareTo(DELAY_MAX) > 0 ? DELAY_MAX : delay).toMillis());
     long id = replica.revisions().nextTimer();
-    replica.timers().add(new Timer(id, timeMs + delayMs, index, registered.tag(), payload));
-    onRefusal(() -> replica.timers().remove(id));
+    Timer timer = new Timer(id, timeMs + delayMs, index, registered.tag(), payload);
+    replica.timers(replica.timers().with(timer));
     return id;
   }
 
   @Override
   public boolean cancel(long timerId) {
     requireOpen();
-    Timer timer = replica.timers().remove(timerId);
+    Timer timer = replica.timers().get(timerId);
     if (timer != null) {
-      onRefusal(() -> replica.timers().add(timer));
+      replica.timers(replica.timers().without(timer));
     }
     return timer != null;
   }
@@ -124,11 +125,8 @@ final class HandlerCall implements WriteContext {
         new EventLog.Entry(replica.revisions().nextEvent(), at.index(), registered.tag(), payload));
   }
 
-  private void onRefusal(Runnable step) {
-    if (undo == null) {
-      undo = new ArrayList<>();
-    }
-    undo.add(step);
+  boolean isTimer() {
+    return isTimer;
   }
 
   void commit() {
@@ -140,9 +138,7 @@ final class HandlerCall implements WriteContext {
 
   void rollBack() {
     ended = true;
-    for (int i = undo == null ? -1 : undo.size() - 1; i >= 0; i--) {
-      undo.get(i).run();
-    }
+    replica.timers(timersBefore);
   }
 
   private void requireOpen() {

@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import com.fasterxml.jackson.databind.JavaType;
 import io.vertx.core.Future;
 import io.vertxraft.Codec;
+import io.vertxraft.CodecException;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.SnapshotWriter;
 import io.vertxraft.StateMachine;
@@ -18,6 +19,8 @@ import io.vertxraft.app.impl.json.Description;
 import io.vertxraft.app.impl.json.JsonFormat;
 import io.vertxraft.app.impl.json.Losses;
 import io.vertxraft.app.impl.json.StateJson;
+import io.vertxraft.app.impl.managed.ManagedState;
+import io.vertxraft.app.impl.managed.Schema;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -48,8 +51,16 @@ public final class Model<S> implements RaftModel<S> {
   private final JsonFormat json;
   private final Supplier<S> initial;
 
-  /** Null if the application saves and loads the state itself. */
+  /** Null unless the state is saved as JSON, or was. */
   private final StateJson<S> stateJson;
+
+  /** Null unless the state is managed. */
+  private final Class<S> managedType;
+
+  /** Derived from the type with the first registration, so that codecs can come before it. */
+  private Schema<S> schema;
+
+  private Conversion<?, S> conversion;
 
   private final Map<String, Registered<S>> byTag = new LinkedHashMap<>();
   private final Map<Kind, Map<Class<?>, Registered<S>>> byClass = new HashMap<>();
@@ -68,9 +79,11 @@ public final class Model<S> implements RaftModel<S> {
   private Function<SnapshotReader, Future<S>> load;
   private ToLongFunction<S> checksum;
 
-  private Model(JsonFormat json, Supplier<S> initial, StateJson<S> stateJson) {
+  private Model(
+      JsonFormat json, Supplier<S> initial, StateJson<S> stateJson, Class<S> managedType) {
     this.json = json;
-    this.initial = requireNonNull(initial, "initial");
+    this.initial = initial;
+    this.managedType = managedType;
     this.stateJson = stateJson;
     for (Kind kind : Kind.values()) {
       byClass.put(kind, new HashMap<>());
@@ -79,12 +92,18 @@ public final class Model<S> implements RaftModel<S> {
 
   /** See {@link RaftModel#json(Class, Supplier)}. */
   public static <S> Model<S> json(JsonFormat json, Class<S> type, Supplier<S> initial) {
-    return new Model<>(json, initial, json.state(requireNonNull(type, "type"), newState(initial)));
+    return new Model<>(
+        json, initial, json.state(requireNonNull(type, "type"), newState(initial)), null);
   }
 
   /** See {@link RaftModel#of}. */
   public static <S> Model<S> custom(Supplier<S> initial) {
-    return new Model<>(JsonFormat.standard(), initial, null);
+    return new Model<>(JsonFormat.standard(), requireNonNull(initial, "initial"), null, null);
+  }
+
+  /** See {@link RaftModel#managed(Class)}. */
+  public static <S> Model<S> managed(JsonFormat json, Class<S> type) {
+    return new Model<>(json, null, null, requireNonNull(type, "type"));
   }
 
   /**
@@ -94,10 +113,13 @@ public final class Model<S> implements RaftModel<S> {
    */
   public static <S> Model<S> of(RaftModel<S> model) {
     Model<S> complete = (Model<S>) requireNonNull(model, "model");
-    if (complete.stateJson == null && complete.save == null) {
+    if (complete.isManaged() && complete.schema == null) {
+      return of(complete.with(Model::deriveSchema));
+    }
+    if (!complete.isManaged() && complete.stateJson == null && complete.save == null) {
       throw new IllegalArgumentException(
           "the model has no snapshots, so its log would grow without bound: call snapshots(save,"
-              + " load), or create it with RaftModel.json");
+              + " load), or create it with RaftModel.managed");
     }
     for (Registered<S> write : complete.byTag.values()) {
       if (write.since() > complete.version) {
@@ -107,14 +129,44 @@ public final class Model<S> implements RaftModel<S> {
                 write, write.since(), complete.version));
       }
     }
+    if (complete.conversion != null) {
+      complete.requireSuccessor();
+    }
     return complete;
   }
 
+  /** A write that the earlier model has accepted or scheduled may be applied after the switch. */
+  private void requireSuccessor() {
+    if (version < conversion.version()) {
+      throw new IllegalArgumentException(
+          format(
+              "the state is converted at version %d, but the model has version %d: call version(%1$d)",
+              conversion.version(), version));
+    }
+    for (Registered<?> each : conversion.earlier().all()) {
+      if (each.kind() == Kind.WRITE && !has(Kind.WRITE, each.tag())) {
+        throw new IllegalArgumentException(
+            format(
+                "the earlier model has %s, which the log or a timer may hold at the switch: register"
+                    + " it in this model too",
+                each));
+      }
+    }
+  }
+
+  private void deriveSchema() {
+    if (isManaged() && schema == null) {
+      schema = new Schema<>(managedType, codecs);
+    }
+  }
+
   private Model<S> with(Consumer<Model<S>> change) {
-    Model<S> copy = new Model<>(json, initial, stateJson);
+    Model<S> copy = new Model<>(json, initial, stateJson, managedType);
     byTag.values().forEach(copy::put);
     copy.codecs.putAll(codecs);
     copy.encoded.addAll(encoded);
+    copy.schema = schema;
+    copy.conversion = conversion;
     copy.last = last;
     copy.version = version;
     copy.retainEventBytes = retainEventBytes;
@@ -174,6 +226,7 @@ public final class Model<S> implements RaftModel<S> {
     JavaType resolved = json.typeOf(type);
     return with(
         copy -> {
+          copy.deriveSchema();
           Encoding encoding = copy.encodingOf(resolved, kind != Kind.EVENT, what);
           Encoding reply =
               kind == Kind.EVENT
@@ -241,7 +294,11 @@ public final class Model<S> implements RaftModel<S> {
               type.getName()));
     }
     Codec<Object> untyped = Codec.of(value -> codec.encode(type.cast(value)), codec::decode);
-    return with(copy -> copy.codecs.put(type, untyped));
+    return with(
+        copy -> {
+          copy.codecs.put(type, untyped);
+          copy.schema = null;
+        });
   }
 
   // --- settings ---------------------------------------------------------------------------------
@@ -285,7 +342,36 @@ public final class Model<S> implements RaftModel<S> {
   }
 
   @Override
+  public <E> RaftModel<S> after(RaftModel<E> earlier, BiConsumer<E, S> convert) {
+    Model<E> complete = of(earlier);
+    String problem = null;
+    if (!isManaged()) {
+      problem = "this model is not managed: create it with RaftModel.managed";
+    } else if (conversion != null) {
+      problem = "it has been called already: call it on the earlier model for the step before";
+    } else if (version <= complete.version) {
+      problem =
+          format(
+              "this model has version %d, and the earlier one %d: first call version(%d)",
+              version, complete.version, complete.version + 1);
+    }
+    if (problem != null) {
+      throw new IllegalArgumentException("after cannot convert the state, because " + problem);
+    }
+    requireNonNull(convert, "convert");
+    return with(copy -> copy.conversion = new Conversion<>(complete, version, convert));
+  }
+
+  private void requireUnmanaged(String method, String remedy) {
+    if (isManaged()) {
+      throw new IllegalArgumentException(
+          format("%s does not apply to a managed state: %s", method, remedy));
+    }
+  }
+
+  @Override
   public RaftModel<S> migrate(Migration newMigration) {
+    requireUnmanaged("migrate", "convert it with after");
     if (stateJson == null) {
       throw new IllegalArgumentException(
           "migrate converts JSON snapshots, which this model does not have: convert older"
@@ -296,6 +382,7 @@ public final class Model<S> implements RaftModel<S> {
 
   @Override
   public RaftModel<S> afterLoad(Consumer<S> rebuild) {
+    requireUnmanaged("afterLoad", "keep derived data in a StateMap of its own");
     return with(copy -> copy.afterLoad = requireNonNull(rebuild, "rebuild"));
   }
 
@@ -303,6 +390,7 @@ public final class Model<S> implements RaftModel<S> {
   public RaftModel<S> snapshots(
       BiFunction<S, SnapshotWriter, Future<Void>> newSave,
       Function<SnapshotReader, Future<S>> newLoad) {
+    requireUnmanaged("snapshots", "remove the call, because the library saves it");
     return with(
         copy -> {
           copy.save = requireNonNull(newSave, "save");
@@ -312,6 +400,7 @@ public final class Model<S> implements RaftModel<S> {
 
   @Override
   public RaftModel<S> checksum(ToLongFunction<S> newChecksum) {
+    requireUnmanaged("checksum", "remove the call, because the library keeps one");
     return with(copy -> copy.checksum = requireNonNull(newChecksum, "checksum"));
   }
 
@@ -344,14 +433,46 @@ public final class Model<S> implements RaftModel<S> {
    * @throws IllegalArgumentException if there is none
    */
   public Registered<S> tagged(Kind kind, String tag) {
-    Registered<S> registered = byTag.get(tag);
-    if (registered == null || registered.kind() != kind) {
+    if (!has(kind, tag)) {
       throw new IllegalArgumentException(
           format(
               "the model of this member has no %s '%s': deploy a model that registers it",
               kind, tag));
     }
-    return registered;
+    return byTag.get(tag);
+  }
+
+  boolean has(Kind kind, String tag) {
+    Registered<S> registered = byTag.get(tag);
+    return registered != null && registered.kind() == kind;
+  }
+
+  /**
+   * Returns the version that a group needs for a write. Before a conversion, that is one which the
+   * earlier model can apply too.
+   *
+   * @throws RuntimeException if this model cannot decode the write
+   */
+  public int versionFor(Frame frame) {
+    Registered<S> write = tagged(Kind.WRITE, frame.tag());
+    write.decode(frame.payload());
+    if (conversion == null || write.since() >= conversion.version()) {
+      return write.since();
+    }
+    try {
+      return conversion.earlier().has(Kind.WRITE, frame.tag())
+          ? Math.max(write.since(), conversion.earlier().versionFor(frame))
+          : conversion.version();
+    } catch (CodecException ofAnotherForm) {
+      return conversion.version();
+    }
+  }
+
+  /** Returns the model that runs while the group has a version: this one, or a predecessor. */
+  public Model<?> at(int groupVersion) {
+    return conversion == null || groupVersion >= conversion.version()
+        ? this
+        : conversion.earlier().at(groupVersion);
   }
 
   /**
@@ -379,19 +500,34 @@ public final class Model<S> implements RaftModel<S> {
     return byTag.values();
   }
 
-  /** Returns the structure of the state's JSON; null if the model saves the state itself. */
+  /** Returns whether the state is managed. */
+  public boolean isManaged() {
+    return managedType != null;
+  }
+
+  /** Returns whether the state is saved as JSON. */
+  public boolean isJson() {
+    return stateJson != null && save == null;
+  }
+
+  /** Returns the types of a managed state; otherwise null. */
+  public Schema<S> schema() {
+    return schema;
+  }
+
+  /** Returns the structure of a JSON state; otherwise null. */
   public Description stateDescription() {
-    return save == null ? stateJson.description() : null;
+    return isJson() ? stateJson.description() : null;
   }
 
   /** Returns whether older members may be unable to load this model's snapshots. */
   public boolean convertsState() {
-    return migration != null || (save == null && stateJson.hasAliases());
+    return migration != null || (isJson() && stateJson.hasAliases());
   }
 
   /** Returns the fields that the snapshots of a JSON state omit. */
   public Losses stateLosses() {
-    return save == null ? stateJson.losses() : Losses.NONE;
+    return isJson() ? stateJson.losses() : Losses.NONE;
   }
 
   /** Names the fields that the state, or else a write or query, omits; null if there are none. */
@@ -404,14 +540,18 @@ public final class Model<S> implements RaftModel<S> {
         .orElse(null);
   }
 
-  S newState() {
-    return prepared(newState(initial));
+  Replica.State<S> newState() {
+    if (!isManaged()) {
+      return prepared(newState(initial));
+    }
+    ManagedState<S> rows = new ManagedState<>(schema);
+    return new Replica.State<>(this, rows.state(), rows);
   }
 
-  /** Runs {@link #afterLoad} on a state that no handler has seen. */
-  S prepared(S state) {
+  /** Runs {@link #afterLoad} on a state that is not managed, and that no handler has seen. */
+  Replica.State<S> prepared(S state) {
     afterLoad.accept(state);
-    return state;
+    return new Replica.State<>(this, state, null);
   }
 
   private static <S> S newState(Supplier<S> initial) {
@@ -441,6 +581,10 @@ public final class Model<S> implements RaftModel<S> {
   /** Returns the JSON form of the state; null if it has none. */
   public StateJson<S> stateJson() {
     return stateJson;
+  }
+
+  Conversion<?, S> conversion() {
+    return conversion;
   }
 
   Migration migration() {

@@ -5,6 +5,8 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.VertxException;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.CommandRefusedException;
+import io.vertxraft.app.WriteHandler;
+import io.vertxraft.app.impl.managed.ManagedState;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Timers.Timer;
 import io.vertxraft.logging.Logs;
@@ -29,17 +31,39 @@ final class Replica<S> {
   /** The log entry that is being applied. */
   record Position(long index, long timeMs, int version, int formatVersion) {}
 
+  /**
+   * A state with its model.
+   *
+   * @param managed null unless the model is managed
+   */
+  record State<S>(Model<S> model, S value, ManagedState<S> managed) {}
+
+  private static final String REMEDY_OF_WRITE =
+      "; to fail only the call, throw CommandRefusedException";
+  private static final String REMEDY_OF_TIMER =
+      "; skipping an entry does not remove a timer, so deploy a corrected handler";
+
   private final Model<S> model;
-  private final Timers timers = new Timers();
   private final EventLog events;
   private final Revisions revisions;
+  private final HandlerFailures failures = new HandlerFailures();
+  private Timers timers;
   private S state;
+  private volatile ManagedState<S> managed;
 
-  Replica(Model<S> model, S state, Revisions revisions, EventLog.Lost lost) {
-    this.model = model;
-    this.state = state;
+  Replica(State<S> state, Revisions revisions, Timers timers, EventLog.Lost lost) {
+    this.model = state.model();
+    this.state = state.value();
+    this.managed = state.managed();
     this.revisions = revisions;
+    this.timers = timers;
     this.events = new EventLog(model.retainEventBytes(), lost);
+  }
+
+  /** Returns a model's replica before the first entry. */
+  static <S> Replica<S> initial(Model<S> model) {
+    return new Replica<>(
+        model.newState(), new Revisions(0, 0, 0, 0), Timers.NONE, new EventLog.Lost(0, 0));
   }
 
   /**
@@ -48,25 +72,17 @@ final class Replica<S> {
    */
   void advance(Position at) {
     revisions.formatVersion(at.formatVersion());
-    for (Timer timer; (timer = timers.pollDue(at.timeMs())) != null; ) {
-      Registered<S> registered = model.tagged(Kind.WRITE, timer.tag());
-      Object write = registered.decode(Buffer.buffer(timer.payload()), at.formatVersion());
-      HandlerCall call = new HandlerCall(this, at, timer.index(), timer.dueMs(), 0, true);
-      try {
-        registered.handler().handle(state, write, call);
-        call.commit();
-      } catch (CommandRefusedException refused) {
-        call.rollBack();
-      } catch (RuntimeException | AssertionError | StackOverflowError e) {
-        throw new VertxException(
-            format(
-                "the handler of %s, scheduled at log index %d, threw %s; skipping an entry does"
-                    + " not remove a timer, so deploy a corrected handler",
-                registered, timer.index(), e),
-            e,
-            true);
-      }
+    for (Timer timer; (timer = timers.due(at.timeMs())) != null; ) {
+      timers = timers.without(timer);
+      fire(timer, at);
     }
+  }
+
+  private void fire(Timer timer, Position at) {
+    Registered<S> registered = model.tagged(Kind.WRITE, timer.tag());
+    Object write = registered.decode(Buffer.buffer(timer.payload()), at.formatVersion());
+    HandlerCall call = new HandlerCall(this, at, timer.index(), timer.dueMs(), 0, true);
+    run(call, registered.handler(), write, registered, REMEDY_OF_TIMER);
   }
 
   /** Applies a write and returns its reply. */
@@ -75,35 +91,61 @@ final class Replica<S> {
     Registered<S> registered = model.tagged(Kind.WRITE, frame.tag());
     Object write = registered.decode(frame.payload(), at.formatVersion());
     HandlerCall call = new HandlerCall(this, at, at.index(), at.timeMs(), sessionId, false);
-    Object reply;
-    try {
-      reply = registered.handler().handle(state, write, call);
-    } catch (CommandRefusedException refused) {
-      call.rollBack();
-      return Reply.encoded(refused.toReply());
-    } catch (RuntimeException | AssertionError | StackOverflowError e) {
-      throw new VertxException(
-          format(
-              "the handler of %s threw %s; to fail only the call, throw CommandRefusedException",
-              registered, e),
-          e,
-          true);
-    }
-    call.commit();
-    return Reply.of(registered, reply, at.formatVersion());
+    Object reply = run(call, registered.handler(), write, registered, REMEDY_OF_WRITE);
+    return reply instanceof CommandRefusedException refused
+        ? Reply.encoded(refused.toReply())
+        : Reply.of(registered, reply, at.formatVersion());
   }
 
   /** Takes a revision even without a handler, so that a later version can add one. */
   void sessionEnded(Position at, long sessionId) {
+    WriteHandler<S, Object, Object> handler =
+        (current, none, context) -> {
+          model.sessionEnd().accept(current, context);
+          return null;
+        };
     HandlerCall call = new HandlerCall(this, at, at.index(), at.timeMs(), sessionId, false);
-    try {
-      model.sessionEnd().accept(state, call);
-      call.commit();
-    } catch (CommandRefusedException refused) {
-      call.rollBack();
-    } catch (RuntimeException | AssertionError | StackOverflowError e) {
-      throw new VertxException(format("the handler of onSessionEnd threw %s", e), e, true);
+    run(call, handler, null, "onSessionEnd", "");
+  }
+
+  /**
+   * Runs a handler, and returns its reply or its refusal.
+   *
+   * @param subject names the handler in a failure
+   * @throws VertxException if the member must stop
+   */
+  private Object run(
+      HandlerCall call,
+      WriteHandler<S, Object, Object> handler,
+      Object write,
+      Object subject,
+      String remedy) {
+    ManagedState<S> rows = managed;
+    if (rows != null) {
+      rows.begin();
     }
+    Object reply;
+    try {
+      reply = handler.handle(state, write, call);
+    } catch (RuntimeException | AssertionError | StackOverflowError e) {
+      call.rollBack();
+      if (rows != null) {
+        rows.rollBack();
+      }
+      if (e instanceof CommandRefusedException) {
+        return e;
+      } else if (rows != null && e instanceof RuntimeException undone) {
+        return failures.add(subject.toString(), call.index(), undone);
+      }
+      String origin = call.isTimer() ? format(", scheduled at log index %d,", call.index()) : "";
+      throw new VertxException(
+          format("the handler of %s%s threw %s%s", subject, origin, e, remedy), e, true);
+    }
+    call.commit();
+    if (rows != null) {
+      rows.commit();
+    }
+    return reply;
   }
 
   /** Answers a query; its failure is part of the reply. */
@@ -156,16 +198,15 @@ final class Replica<S> {
   }
 
   /** Returns a replica with the same numbers and timers, another state and no events. */
-  Replica<S> withState(S other) {
-    Revisions same =
-        new Revisions(
-            revisions.formatVersion(),
-            revisions.revision(),
-            revisions.lastCall(),
-            revisions.lastTimer());
-    Replica<S> copy = new Replica<>(model, other, same, new EventLog.Lost(0, 0));
-    timers.all().forEach(copy.timers::add);
-    return copy;
+  <T> Replica<T> with(State<T> other) {
+    return new Replica<>(other, revisions.copy(), timers, new EventLog.Lost(0, 0));
+  }
+
+  /** Returns the empty state of a later model, with this replica's numbers, timers and events. */
+  <T> Replica<T> successor(Model<T> later) {
+    Replica<T> next = new Replica<>(later.newState(), revisions.copy(), timers, events.lost());
+    events.retained().forEach(next.events::add);
+    return next;
   }
 
   /**
@@ -191,6 +232,20 @@ final class Replica<S> {
   /** Frees the state before a snapshot replaces it. */
   void dropState() {
     state = null;
+    managed = null;
+  }
+
+  /** Returns the rows of a managed state, otherwise null; may be called on any thread. */
+  ManagedState<S> managed() {
+    return managed;
+  }
+
+  HandlerFailures failures() {
+    return failures;
+  }
+
+  void timers(Timers next) {
+    timers = next;
   }
 
   Timers timers() {

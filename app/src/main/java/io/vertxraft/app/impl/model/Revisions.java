@@ -28,6 +28,10 @@ final class Revisions {
     this.lastTimer = lastTimer;
   }
 
+  Revisions copy() {
+    return new Revisions(formatVersion, revision, lastCall(), lastTimer());
+  }
+
   /** Follows the group's format version, which only rises. */
   void formatVersion(int effective) {
     if (formatVersion == 0 && effective > 0) {

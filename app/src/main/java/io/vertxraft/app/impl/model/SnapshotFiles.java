@@ -17,6 +17,7 @@ import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Timers.Timer;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
@@ -33,6 +34,9 @@ final class SnapshotFiles {
 
   /** The same content, for a state that earlier releases must not load without its marks. */
   private static final int MARKED_FORMAT = 2;
+
+  /** The same content without the timers, for a managed state, whose rows hold them. */
+  private static final int ROWS_FORMAT = 3;
 
   private static final ObjectMapper MAPPER =
       new ObjectMapper(
@@ -52,7 +56,36 @@ final class SnapshotFiles {
       long revision,
       Collection<Timer> timers,
       EventLog.Lost lostEvent,
-      List<EventLog.Entry> events) {}
+      List<EventLog.Entry> events) {
+    /** Captures a replica, in a time that only the limit of the retained events determines. */
+    static Head of(Replica<?> replica) {
+      return new Head(
+          FORMAT,
+          replica.model().version(),
+          replica.revisions().revision(),
+          replica.timers().all(),
+          replica.events().lost(),
+          List.copyOf(replica.events().retained()));
+    }
+
+    Head marked() {
+      return new Head(MARKED_FORMAT, version, revision, timers, lostEvent, events);
+    }
+
+    Head ofRows() {
+      return new Head(ROWS_FORMAT, version, revision, List.of(), lostEvent, events);
+    }
+
+    void writeTo(OutputStream out) throws IOException {
+      MAPPER.writeValue(out, this);
+    }
+
+    Chunks toFile() throws IOException {
+      Chunks file = new Chunks();
+      writeTo(file);
+      return file;
+    }
+  }
 
   /**
    * The content of {@link #MODEL_FILE}.
@@ -117,48 +150,51 @@ final class SnapshotFiles {
 
   private SnapshotFiles() {}
 
-  static void writeHead(Replica<?> replica, boolean needsMarks, OutputStream out)
-      throws IOException {
-    MAPPER.writeValue(
-        out,
-        new Head(
-            // The release of format version 0 loses the same in its own snapshots.
-            needsMarks && replica.revisions().formatVersion() == 1 ? MARKED_FORMAT : FORMAT,
-            replica.model().version(),
-            replica.revisions().revision(),
-            replica.timers().all(),
-            replica.events().lost(),
-            replica.events().retained()));
+  static byte[] toRow(Timer timer) {
+    try {
+      return MAPPER.writeValueAsBytes(timer);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  static Timer timerOf(byte[] row) {
+    try {
+      return MAPPER.readValue(row, Timer.class);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   static Head readHead(Chunks file) throws IOException {
     try (JsonParser start = MAPPER.createParser(file.copy().drain())) {
       start.nextToken();
       int found = "format".equals(start.nextFieldName()) ? start.nextIntValue(0) : 0;
-      if (found != FORMAT && found != MARKED_FORMAT) {
+      if (found < FORMAT || found > ROWS_FORMAT) {
         throw new IOException(
             format(
                 "%s has format %d, but this release reads only formats up to %d: upgrade vertx-raft on"
                     + " this member",
-                HEAD_FILE, found, MARKED_FORMAT));
+                HEAD_FILE, found, ROWS_FORMAT));
       }
     }
     return MAPPER.readValue(file.drain(), Head.class);
   }
 
-  static <S> Replica<S> restore(Model<S> model, Head head, Details details, S state) {
+  static <S> Replica<S> restore(
+      Replica.State<S> state, Head head, Details details, Collection<Timer> timers) {
     Revisions revisions =
         new Revisions(
             details.formatVersion(), head.revision(), details.lastCall(), details.lastTimer());
-    Replica<S> replica = new Replica<>(model, model.prepared(state), revisions, head.lostEvent());
-    head.timers().forEach(replica.timers()::add);
+    Replica<S> replica = new Replica<>(state, revisions, Timers.NONE, head.lostEvent());
+    timers.forEach(timer -> replica.timers(replica.timers().with(timer)));
     head.events().forEach(replica.events()::add);
     return replica;
   }
 
   /** Fails now, while a rollback is possible, if a timer would stop every member later. */
-  static Head requireTimers(Model<?> model, Head head) throws IOException {
-    for (Timer timer : head.timers()) {
+  static void requireTimers(Model<?> model, Collection<Timer> timers) throws IOException {
+    for (Timer timer : timers) {
       try {
         model.tagged(Kind.WRITE, timer.tag()).decode(Buffer.buffer(timer.payload()));
       } catch (RuntimeException e) {
@@ -166,12 +202,11 @@ final class SnapshotFiles {
             format(
                 "the write '%s' is held by %d pending timers, but %s; keep it in the model until they have fired or are cancelled",
                 timer.tag(),
-                head.timers().stream().filter(each -> each.tag().equals(timer.tag())).count(),
+                timers.stream().filter(each -> each.tag().equals(timer.tag())).count(),
                 e.getMessage()),
             e);
       }
     }
-    return head;
   }
 
   static <S> S readState(
@@ -209,11 +244,12 @@ final class SnapshotFiles {
     }
   }
 
-  private static IOException misfit(
-      Model<?> model, int writtenBy, String problem, Throwable cause) {
+  static IOException misfit(Model<?> model, int writtenBy, String problem, Throwable cause) {
     String remedy;
     if (writtenBy > model.version()) {
       remedy = format("this version would lose that data, so run version %d again", writtenBy);
+    } else if (model.isManaged()) {
+      remedy = "restore the classes, or raise the model's version and convert the state with after";
     } else if (writtenBy == model.version()) {
       remedy =
           "restore the classes, or raise the model's version if you have changed them on purpose";

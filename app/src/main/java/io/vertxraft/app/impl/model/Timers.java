@@ -1,12 +1,12 @@
 package io.vertxraft.app.impl.model;
 
+import io.vertxraft.impl.bytes.Digests;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.TreeSet;
+import org.pcollections.TreePMap;
+import org.pcollections.TreePSet;
 
-/** The pending timers, in the order in which they fire. */
+/** The pending timers at one time. Immutable, so a refusal and a snapshot just keep a reference. */
 final class Timers {
   /**
    * A scheduled write. Its components are part of the snapshot format.
@@ -15,38 +15,66 @@ final class Timers {
    */
   record Timer(long id, long dueMs, long index, String tag, byte[] payload) {}
 
-  private final Map<Long, Timer> byId = new HashMap<>();
-  private final TreeSet<Timer> byDueTime =
-      new TreeSet<>(Comparator.comparingLong(Timer::dueMs).thenComparingLong(Timer::id));
-  private long nextDueMs = Long.MAX_VALUE;
+  static final Timers NONE =
+      new Timers(
+          TreePMap.empty(),
+          TreePSet.empty(Comparator.comparingLong(Timer::dueMs).thenComparingLong(Timer::id)),
+          0);
 
-  void add(Timer timer) {
-    byId.put(timer.id(), timer);
-    byDueTime.add(timer);
-    nextDueMs = Math.min(nextDueMs, timer.dueMs());
+  private final TreePMap<Long, Timer> byId;
+  private final TreePSet<Timer> byDueTime;
+  private final long checksum;
+
+  /** Null if there is no timer. */
+  private final Timer next;
+
+  private Timers(TreePMap<Long, Timer> byId, TreePSet<Timer> byDueTime, long checksum) {
+    this.byId = byId;
+    this.byDueTime = byDueTime;
+    this.checksum = checksum;
+    this.next = byDueTime.isEmpty() ? null : byDueTime.first();
   }
 
-  /** Removes a timer; returns null if there is none with this id. */
-  Timer remove(long id) {
-    Timer timer = byId.remove(id);
-    if (timer != null) {
-      byDueTime.remove(timer);
-      nextDueMs = byDueTime.isEmpty() ? Long.MAX_VALUE : byDueTime.first().dueMs();
-    }
-    return timer;
+  Timers with(Timer timer) {
+    return new Timers(byId.plus(timer.id(), timer), byDueTime.plus(timer), checksum + hash(timer));
   }
 
-  /** Removes the first timer if it is due; otherwise returns null. */
-  Timer pollDue(long timeMs) {
-    return nextDueMs <= timeMs && !byId.isEmpty() ? remove(byDueTime.first().id()) : null;
+  Timers without(Timer timer) {
+    return new Timers(byId.minus(timer.id()), byDueTime.minus(timer), checksum - hash(timer));
+  }
+
+  /** Members of different releases compare the sum, so this function must never change. */
+  private static long hash(Timer timer) {
+    return Digests.mix(Digests.mix(timer.id()) + timer.dueMs());
+  }
+
+  /** Returns a timer, or null. */
+  Timer get(long id) {
+    return byId.get(id);
+  }
+
+  /** Returns the first timer if it is due; otherwise null. */
+  Timer due(long timeMs) {
+    return next != null && next.dueMs() <= timeMs ? next : null;
   }
 
   /** Returns the first due time, or {@code Long.MAX_VALUE}. */
   long nextDueMs() {
-    return nextDueMs;
+    return next == null ? Long.MAX_VALUE : next.dueMs();
   }
 
+  /** Returns a sum over the ids and due times. */
+  long checksum() {
+    return checksum;
+  }
+
+  /** Returns the timers in the order in which they fire. */
   Collection<Timer> all() {
     return byDueTime;
+  }
+
+  /** Returns the timers in the order of their ids. */
+  Collection<Timer> byId() {
+    return byId.values();
   }
 }

@@ -1,0 +1,197 @@
+package io.vertxraft.app.impl.managed;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+
+/**
+ * The types that hold other values. Sets and maps are written in a fixed order, because that of a
+ * hash table differs between members.
+ */
+final class CollectionTypes {
+  private CollectionTypes() {}
+
+  /** Is written like its content, so a component may change between nullable and optional. */
+  record OptionalType(ValueType content) implements ValueType {
+    @Override
+    public void write(Object value, JsonText out) {
+      content.write(((Optional<?>) value).orElseThrow(), out);
+    }
+
+    @Override
+    public Object read(JsonParser in) throws IOException {
+      return Optional.of(content.read(in));
+    }
+
+    @Override
+    public Object absent() {
+      return Optional.empty();
+    }
+
+    @Override
+    public String kind() {
+      return content.kind();
+    }
+
+    @Override
+    public Map<String, ValueType> parts() {
+      return content.parts();
+    }
+  }
+
+  record ListType(ValueType element) implements ValueType {
+    @Override
+    public void write(Object value, JsonText out) {
+      out.open("[");
+      for (Object each : (List<?>) value) {
+        element.writeOrNull(each, out.next());
+      }
+      out.close("]");
+    }
+
+    @Override
+    public Object read(JsonParser in) throws IOException {
+      return Collections.unmodifiableList(readAll(element, in, new ArrayList<>()));
+    }
+
+    @Override
+    public String kind() {
+      return "list";
+    }
+
+    @Override
+    public Map<String, ValueType> parts() {
+      return Map.of("[*]", element);
+    }
+  }
+
+  /**
+   * A set.
+   *
+   * @param order null if the elements have no natural order
+   */
+  record SetType(ValueType element, Comparator<Object> order) implements ValueType {
+    @Override
+    public void write(Object value, JsonText out) {
+      writeSorted((Set<?>) value, each -> each, order, element::writeOrNull, out);
+    }
+
+    @Override
+    public Object read(JsonParser in) throws IOException {
+      return Collections.unmodifiableSet(readAll(element, in, new LinkedHashSet<>()));
+    }
+
+    @Override
+    public String kind() {
+      return "set";
+    }
+
+    @Override
+    public Map<String, ValueType> parts() {
+      return Map.of("[*]", element);
+    }
+  }
+
+  /**
+   * A map, as an array of pairs.
+   *
+   * @param order null if the keys have no natural order
+   */
+  record MapType(ValueType key, ValueType content, Comparator<Object> order) implements ValueType {
+    @Override
+    public void write(Object value, JsonText out) {
+      writeSorted(((Map<?, ?>) value).entrySet(), Map.Entry::getKey, order, this::writePair, out);
+    }
+
+    private void writePair(Map.Entry<?, ?> pair, JsonText out) {
+      key.writeOrNull(pair.getKey(), out.open("["));
+      content.writeOrNull(pair.getValue(), out.append(","));
+      out.close("]");
+    }
+
+    @Override
+    public Object read(JsonParser in) throws IOException {
+      ValueType.expect(in.currentToken(), JsonToken.START_ARRAY);
+      Map<Object, Object> map = new LinkedHashMap<>();
+      while (in.nextToken() != JsonToken.END_ARRAY) {
+        ValueType.expect(in.currentToken(), JsonToken.START_ARRAY);
+        in.nextToken();
+        Object read = key.readOrAbsent(in);
+        in.nextToken();
+        map.put(read, content.readOrAbsent(in));
+        ValueType.expect(in.nextToken(), JsonToken.END_ARRAY);
+      }
+      return Collections.unmodifiableMap(map);
+    }
+
+    @Override
+    public String kind() {
+      return "map";
+    }
+
+    @Override
+    public Map<String, ValueType> parts() {
+      return Map.of("[key]", key, "[*]", content);
+    }
+  }
+
+  /** Returns the order that a class would have as a key of one part; null if it can be none. */
+  @SuppressWarnings("unchecked") // all such classes are comparable
+  static Comparator<Object> orderOf(Class<?> type) {
+    if (KeyType.simple(type) == null) {
+      return null;
+    }
+    return Comparator.nullsFirst(
+        type.isEnum()
+            ? Comparator.comparing(constant -> ((Enum<?>) constant).name())
+            : (one, other) -> ((Comparable<Object>) one).compareTo(other));
+  }
+
+  private record Written(Object key, String json) {}
+
+  /** Sorts by the natural order of the keys, if they have one, and then by the JSON. */
+  private static <T> void writeSorted(
+      Collection<? extends T> elements,
+      Function<T, Object> keyOf,
+      Comparator<Object> order,
+      BiConsumer<T, JsonText> write,
+      JsonText out) {
+    out.open("[");
+    List<Written> written = new ArrayList<>();
+    long length = 0;
+    for (T element : elements) {
+      JsonText text = out.sibling();
+      write.accept(element, text);
+      String json = text.toString();
+      length += json.length();
+      JsonText.requireFits(length);
+      written.add(new Written(keyOf.apply(element), json));
+    }
+    Comparator<Written> byJson = Comparator.comparing(Written::json);
+    written.sort(
+        order == null ? byJson : Comparator.comparing(Written::key, order).thenComparing(byJson));
+    written.forEach(each -> out.next().append(each.json()));
+    out.close("]");
+  }
+
+  private static <C extends Collection<Object>> C readAll(ValueType element, JsonParser in, C into)
+      throws IOException {
+    ValueType.expect(in.currentToken(), JsonToken.START_ARRAY);
+    while (in.nextToken() != JsonToken.END_ARRAY) {
+      into.add(element.readOrAbsent(in));
+    }
+    return into;
+  }
+}

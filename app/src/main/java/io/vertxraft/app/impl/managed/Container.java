@@ -1,0 +1,75 @@
+package io.vertxraft.app.impl.managed;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * A component of a state, with the encoding of its rows.
+ *
+ * @param keyType null for a single value, whose row has an empty key
+ */
+record Container(String name, KeyType keyType, ValueType valueType) {
+  private static final byte[] NO_KEY = {};
+
+  byte[] key(Object key) {
+    try {
+      return keyType == null ? NO_KEY : keyType.encode(key);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          format("invalid key for %s: %s", name, e.getMessage()), e.getCause());
+    }
+  }
+
+  /**
+   * Encodes a value, and checks that every later read of the row will succeed.
+   *
+   * @param newKey the key if the row is new, otherwise null
+   */
+  byte[] value(byte[] newKey, Object value) {
+    try {
+      if (value == null) {
+        throw new IllegalArgumentException("the value is null: call remove to delete a row");
+      }
+      byte[] bytes = valueType.encode(value);
+      requireStable(newKey, bytes);
+      return bytes;
+    } catch (RuntimeException e) {
+      throw new IllegalArgumentException(
+          format("cannot store a row in %s: %s", name, reason(e)), e);
+    }
+  }
+
+  /**
+   * Checks that a row decodes to a key and a value that have the same bytes.
+   *
+   * @param key null to check only the value
+   * @throws RuntimeException if it does not
+   */
+  void requireStable(byte[] key, byte[] value) {
+    if (key != null && !Arrays.equals(key, key(keyType == null ? null : keyType.decode(key)))) {
+      throw unstable("key");
+    }
+    Object decoded = valueType.decode(value);
+    if (decoded == null || !Arrays.equals(value, valueType.encode(decoded))) {
+      throw unstable("value");
+    }
+  }
+
+  private static IllegalArgumentException unstable(String part) {
+    return new IllegalArgumentException(
+        format(
+            "the %s changes when it is read: a constructor or codec must keep what it is given, and"
+                + " a number must fit its type",
+            part));
+  }
+
+  List<String> keyParts() {
+    return keyType == null ? List.of() : keyType.partNames();
+  }
+
+  static String reason(RuntimeException e) {
+    return e.getClass() == IllegalArgumentException.class ? e.getMessage() : e.toString();
+  }
+}

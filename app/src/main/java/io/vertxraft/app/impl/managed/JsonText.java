@@ -1,0 +1,93 @@
+package io.vertxraft.app.impl.managed;
+
+import static io.vertxraft.impl.text.Text.format;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.vertxraft.impl.rows.RowFiles;
+import java.util.HexFormat;
+
+/**
+ * The JSON of one value while it is written, within the limits of a row. It uses no generator of a
+ * library, whose escapes could change with its version.
+ */
+final class JsonText {
+  /** Low enough for any thread's stack, which must not decide whether a write succeeds. */
+  static final int DEPTH_MAX = 100;
+
+  private final StringBuilder text = new StringBuilder(64);
+  private int depth;
+
+  /** Returns an empty text at the same depth, for an element whose position is not known yet. */
+  JsonText sibling() {
+    JsonText sibling = new JsonText();
+    sibling.depth = depth;
+    return sibling;
+  }
+
+  JsonText append(String token) {
+    requireFits((long) text.length() + token.length());
+    text.append(token);
+    return this;
+  }
+
+  JsonText quote(String value) {
+    requireFits((long) text.length() + value.length());
+    text.append('"');
+    for (int i = 0, point; i < value.length(); i += Character.charCount(point)) {
+      point = value.codePointAt(i);
+      if (point == '"' || point == '\\') {
+        text.append('\\').append((char) point);
+      } else if (point < ' ' || (point >= 0xd800 && point <= 0xdfff)) {
+        text.append("\\u").append(HexFormat.of().toHexDigits((char) point));
+      } else {
+        text.appendCodePoint(point);
+      }
+    }
+    text.append('"');
+    return this;
+  }
+
+  /** Begins an object or an array. */
+  JsonText open(String bracket) {
+    if (++depth > DEPTH_MAX) {
+      throw new IllegalArgumentException(
+          format(
+              "the value has more than %d levels: store its parts as rows that refer to each other"
+                  + " by id",
+              DEPTH_MAX));
+    }
+    return append(bracket);
+  }
+
+  /** Separates the next element from the one before, if there is one. */
+  JsonText next() {
+    char last = text.charAt(text.length() - 1);
+    return last == '{' || last == '[' ? this : append(",");
+  }
+
+  void close(String bracket) {
+    depth--;
+    append(bracket);
+  }
+
+  byte[] toBytes() {
+    byte[] bytes = text.toString().getBytes(UTF_8);
+    requireFits(bytes.length);
+    return bytes;
+  }
+
+  static void requireFits(long length) {
+    if (length > RowFiles.VALUE_BYTES_MAX) {
+      throw new IllegalArgumentException(
+          format(
+              "the value has more than %d bytes: split it into several rows, for example with a"
+                  + " position in the key",
+              RowFiles.VALUE_BYTES_MAX));
+    }
+  }
+
+  @Override
+  public String toString() {
+    return text.toString();
+  }
+}

@@ -1,0 +1,195 @@
+package io.vertxraft.app.impl.managed;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.util.ClassUtil;
+import io.vertxraft.impl.rows.KeyBytes;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+
+/** Maps the keys of one type to the parts of {@link KeyBytes}. */
+final class KeyType {
+  /** Converts a class that is one part to and from its class in {@link KeyBytes}. */
+  private record Part(String kind, UnaryOperator<Object> to, UnaryOperator<Object> from) {}
+
+  private static final Map<Class<?>, Part> PARTS = new HashMap<>();
+
+  static {
+    UnaryOperator<Object> toLong = number -> ((Number) number).longValue();
+    whole(Long.class, toLong, Long.class::cast);
+    whole(Integer.class, toLong, part -> ((Long) part).intValue());
+    whole(Short.class, toLong, part -> ((Long) part).shortValue());
+    whole(Byte.class, toLong, part -> ((Long) part).byteValue());
+    for (Class<?> type :
+        List.of(
+            String.class,
+            Boolean.class,
+            BigDecimal.class,
+            UUID.class,
+            Instant.class,
+            LocalDate.class)) {
+      PARTS.put(type, new Part(type.getSimpleName(), type::cast, type::cast));
+    }
+    PARTS.put(
+        BigInteger.class,
+        new Part(
+            "BigInteger as a decimal",
+            number -> new BigDecimal((BigInteger) number),
+            part -> ((BigDecimal) part).toBigIntegerExact()));
+  }
+
+  private static void whole(Class<?> type, UnaryOperator<Object> to, UnaryOperator<Object> from) {
+    PARTS.put(type, new Part(type.getSimpleName(), to, from));
+  }
+
+  private final Class<?> type;
+
+  /** Null for a record. */
+  private final Part part;
+
+  private final Components components;
+  private final List<KeyType> children = new ArrayList<>();
+
+  private KeyType(Class<?> type, Part part, Components components) {
+    this.type = type;
+    this.part = part;
+    this.components = components;
+  }
+
+  /** Returns the key type of a class that is one part, or null. */
+  static KeyType simple(Class<?> declared) {
+    Class<?> type = declared.isPrimitive() ? ClassUtil.wrapperType(declared) : declared;
+    Part part = PARTS.get(type);
+    if (type.isEnum()) {
+      Scalar names = Scalar.ofEnum(type);
+      part = new Part(names.kind(), names.format()::apply, name -> names.parse((String) name));
+    }
+    return part == null ? null : new KeyType(type, part, null);
+  }
+
+  /**
+   * Resolves the type of a key.
+   *
+   * @param path names the place in an error
+   * @throws IllegalArgumentException if it cannot be a key
+   */
+  static KeyType of(JavaType type, String path) {
+    return of(type, path, new ArrayList<>());
+  }
+
+  private static KeyType of(JavaType type, String path, List<JavaType> enclosing) {
+    KeyType simple = simple(type.getRawClass());
+    if (simple != null) {
+      return simple;
+    }
+    Components components = enclosing.contains(type) ? null : Components.of(type);
+    if (components == null) {
+      throw new IllegalArgumentException(
+          format(
+              "%s is a %s, which cannot be a key: use a string, a whole number, a boolean, a"
+                  + " BigDecimal, UUID, Instant, LocalDate or enum, or a record of these",
+              path, type.toCanonical()));
+    }
+    KeyType key = new KeyType(type.getRawClass(), null, components);
+    enclosing.add(type);
+    for (int i = 0; i < components.size(); i++) {
+      key.children.add(of(components.type(i), path + "." + components.name(i), enclosing));
+    }
+    enclosing.remove(type);
+    return key;
+  }
+
+  byte[] encode(Object key) {
+    KeyBytes out = new KeyBytes();
+    write(key, "the key", out);
+    return out.toArray();
+  }
+
+  /** Returns the bytes with which all keys begin that have a prefix. */
+  byte[] prefix(Object[] leading) {
+    KeyBytes out = new KeyBytes();
+    if (type == String.class && leading.length == 1 && leading[0] instanceof String text) {
+      return out.addTextPrefix(text).toArray();
+    }
+    if (leading.length > children.size()) {
+      throw new IllegalArgumentException(
+          format(
+              "a key of type %s has no such prefix: pass the first components of a record, or the"
+                  + " start of a string",
+              type.getSimpleName()));
+    }
+    for (int i = 0; i < leading.length; i++) {
+      children.get(i).write(leading[i], components.name(i), out);
+    }
+    return out.toArray();
+  }
+
+  private void write(Object key, String name, KeyBytes out) {
+    // An int in a prefix stands for a long.
+    if (!type.isInstance(key) && !(key != null && isWhole(type) && isWhole(key.getClass()))) {
+      throw new IllegalArgumentException(
+          format(
+              "%s is %s; expected a %s",
+              name, key == null ? null : "a " + key.getClass().getName(), type.getSimpleName()));
+    }
+    if (part != null) {
+      out.add(part.to().apply(key));
+    }
+    for (int i = 0; i < children.size(); i++) {
+      children.get(i).write(components.get(key, i), components.name(i), out);
+    }
+  }
+
+  private static boolean isWhole(Class<?> type) {
+    return type == Long.class || type == Integer.class || type == Short.class || type == Byte.class;
+  }
+
+  Object decode(byte[] key) {
+    return read(KeyBytes.parts(key).iterator());
+  }
+
+  private Object read(Iterator<Object> parts) {
+    if (part != null) {
+      return part.from().apply(parts.next());
+    }
+    Object[] values = new Object[children.size()];
+    for (int i = 0; i < values.length; i++) {
+      values[i] = children.get(i).read(parts);
+    }
+    return components.create(values);
+  }
+
+  /** Returns the name of each part of a record, such as {@code bin.sku}; otherwise none. */
+  List<String> partNames() {
+    List<String> names = new ArrayList<>();
+    for (int i = 0; i < children.size(); i++) {
+      String name = components.name(i);
+      if (children.get(i).part != null) {
+        names.add(name);
+      }
+      children.get(i).partNames().forEach(inner -> names.add(name + "." + inner));
+    }
+    return names;
+  }
+
+  /** Adds the kinds. That of a record lists its parts, because their order is part of the bytes. */
+  void describe(String path, Map<String, String> kinds) {
+    kinds.put(path, part != null ? part.kind() : "(" + String.join(", ", partNames()) + ")");
+    if (type.isEnum()) {
+      Scalar.ofEnum(type).parts().forEach((name, each) -> kinds.put(path + name, each.kind()));
+    }
+    for (int i = 0; i < children.size(); i++) {
+      children.get(i).describe(path + "." + components.name(i), kinds);
+    }
+  }
+}

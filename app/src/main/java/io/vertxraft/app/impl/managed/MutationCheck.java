@@ -1,0 +1,58 @@
+package io.vertxraft.app.impl.managed;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.IdentityHashMap;
+import java.util.List;
+
+/**
+ * Finds a value that a write has changed in place, such as a {@code byte[]} or a Kotlin {@code
+ * var}, although its row still has the bytes from before.
+ */
+final class MutationCheck {
+  private record Copy(Rows rows, byte[] key, byte[] bytes, Object value) {}
+
+  private final List<Copy> copies = new ArrayList<>();
+
+  /** Has only the last row of each object, so that a template may be changed between puts. */
+  private final IdentityHashMap<Object, Copy> latest = new IdentityHashMap<>();
+
+  void add(Rows rows, byte[] key, byte[] bytes, Object value) {
+    Copy copy = new Copy(rows, key, bytes, value);
+    copies.add(copy);
+    latest.put(value, copy);
+  }
+
+  void clear() {
+    copies.clear();
+    latest.clear();
+  }
+
+  /**
+   * Checks the values of one write, and forgets them.
+   *
+   * @throws AssertionError if a change is lost
+   */
+  @SuppressWarnings("ReferenceEquality")
+  void requireStored() {
+    try {
+      for (Copy copy : copies) {
+        Container container = copy.rows().container();
+        if (latest.get(copy.value()) == copy
+            && Arrays.equals(copy.bytes(), copy.rows().tree().get(copy.key()))
+            && !Arrays.equals(copy.bytes(), container.valueType().encode(copy.value()))) {
+          throw new AssertionError(
+              format(
+                  "a value of %s%s was changed after it was read or stored, but the state holds"
+                      + " only a copy: put the value after the change",
+                  container.name(),
+                  container.keyType() == null ? "" : " at " + copy.rows().decodeKey(copy.key())));
+        }
+      }
+    } finally {
+      clear();
+    }
+  }
+}

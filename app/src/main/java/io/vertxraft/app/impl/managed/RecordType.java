@@ -1,0 +1,76 @@
+package io.vertxraft.app.impl.managed;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
+
+/** A record: an object with the components in the order of their names, without absent ones. */
+final class RecordType implements ValueType {
+  private record Component(int position, String label, ValueType type) {}
+
+  private final Components components;
+  private final Map<String, Component> byName = new HashMap<>();
+  private Component[] sorted;
+  private Object[] absent;
+
+  RecordType(Components components) {
+    this.components = components;
+  }
+
+  /** Sets the types of the components, which may refer to this one. */
+  void resolve(IntFunction<ValueType> typeAt) {
+    for (int i = 0; i < components.size(); i++) {
+      String label = new JsonText().quote(components.name(i)) + ":";
+      byName.put(components.name(i), new Component(i, label, typeAt.apply(i)));
+    }
+    sorted = new TreeMap<>(byName).values().toArray(Component[]::new);
+    absent = new Object[sorted.length];
+    Arrays.stream(sorted).forEach(each -> absent[each.position()] = each.type().absent());
+  }
+
+  @Override
+  public void write(Object value, JsonText out) {
+    out.open("{");
+    for (Component each : sorted) {
+      Object component = components.get(value, each.position());
+      if (!each.type().isAbsent(component)) {
+        each.type().write(component, out.next().append(each.label()));
+      }
+    }
+    out.close("}");
+  }
+
+  @Override
+  public Object read(JsonParser in) throws IOException {
+    ValueType.expect(in.currentToken(), JsonToken.START_OBJECT);
+    Object[] values = absent.clone();
+    for (String name; (name = in.nextFieldName()) != null; ) {
+      Component component = byName.get(name);
+      if (component == null) {
+        throw new IllegalArgumentException(format("%s has no component %s", components, name));
+      }
+      in.nextToken();
+      values[component.position()] = component.type().readOrAbsent(in);
+    }
+    return components.create(values);
+  }
+
+  @Override
+  public String kind() {
+    return "record";
+  }
+
+  @Override
+  public Map<String, ValueType> parts() {
+    Map<String, ValueType> parts = new HashMap<>();
+    byName.forEach((name, component) -> parts.put("." + name, component.type()));
+    return parts;
+  }
+}

@@ -1,0 +1,91 @@
+package io.vertxraft.app.impl.managed;
+
+import io.vertxraft.impl.bytes.Digests;
+import java.util.AbstractSet;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.zip.CRC32C;
+import org.pcollections.TreePMap;
+
+/**
+ * The rows of one container at one time. Immutable.
+ *
+ * @param bytes the length of all keys and values
+ * @param checksum the sum of the rows' hashes, so it does not depend on the order of the writes
+ */
+record Table(TreePMap<byte[], byte[]> rows, long bytes, long checksum) {
+  private static final Comparator<byte[]> ORDER = Arrays::compareUnsigned;
+
+  static final Table EMPTY = new Table(TreePMap.empty(ORDER), 0, 0);
+
+  /** Builds a table in linear time from rows that are in order. */
+  static Table ofSorted(List<Map.Entry<byte[], byte[]>> rows) {
+    long bytes = 0;
+    long checksum = 0;
+    for (Map.Entry<byte[], byte[]> row : rows) {
+      bytes += size(row.getKey(), row.getValue());
+      checksum += hash(row.getKey(), row.getValue());
+    }
+    return new Table(TreePMap.fromSortedMap(new Presorted(rows)), bytes, checksum);
+  }
+
+  /**
+   * Returns the table with a row replaced.
+   *
+   * @param current the key's value in this table, or null
+   * @param next null removes the key
+   */
+  Table with(byte[] key, byte[] current, byte[] next) {
+    return new Table(
+        next == null ? rows.minus(key) : rows.plus(key, next),
+        bytes - size(key, current) + size(key, next),
+        checksum - hash(key, current) + hash(key, next));
+  }
+
+  private static long size(byte[] key, byte[] value) {
+    return value == null ? 0 : key.length + value.length;
+  }
+
+  /** Members of different releases compare the sum, so this function must never change. */
+  static long hash(byte[] key, byte[] value) {
+    if (value == null) {
+      return 0;
+    }
+    CRC32C crc = new CRC32C();
+    crc.update(key);
+    long ofKey = crc.getValue();
+    crc.update(value);
+    return Digests.mix((ofKey << Integer.SIZE) | crc.getValue());
+  }
+
+  /** Offers the two methods that {@link TreePMap#fromSortedMap} calls. */
+  @SuppressWarnings("serial")
+  private static final class Presorted extends TreeMap<byte[], byte[]> {
+    private final List<Map.Entry<byte[], byte[]>> rows;
+
+    Presorted(List<Map.Entry<byte[], byte[]>> rows) {
+      super(ORDER);
+      this.rows = rows;
+    }
+
+    @Override
+    public Set<Map.Entry<byte[], byte[]>> entrySet() {
+      return new AbstractSet<>() {
+        @Override
+        public Iterator<Map.Entry<byte[], byte[]>> iterator() {
+          return rows.iterator();
+        }
+
+        @Override
+        public int size() {
+          return rows.size();
+        }
+      };
+    }
+  }
+}

@@ -1,0 +1,89 @@
+package io.vertxraft.app.impl.managed;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import java.io.IOException;
+import java.util.Map;
+
+/** Maps the values of one type to canonical JSON, in which equal values have equal bytes. */
+interface ValueType {
+  /** Reads everything that {@link JsonText} can write. */
+  JsonFactory PARSERS =
+      JsonFactory.builder()
+          .streamReadConstraints(
+              StreamReadConstraints.builder().maxNumberLength(Integer.MAX_VALUE).build())
+          .disable(JsonFactory.Feature.CHARSET_DETECTION)
+          // The symbol table's seed differs between members, and so would this failure.
+          .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
+          .build();
+
+  /** Writes a value that is not {@linkplain #isAbsent absent}. */
+  void write(Object value, JsonText out);
+
+  /** Reads a value from its first token, which is not null, to its last. */
+  Object read(JsonParser in) throws IOException;
+
+  /** Names the type in snapshots. A row can be loaded only as a type of the same kind. */
+  String kind();
+
+  /** Returns the types within this one, by the suffix of their path. */
+  default Map<String, ValueType> parts() {
+    return Map.of();
+  }
+
+  /** Returns the value that a record omits, and that a list writes as null. */
+  default Object absent() {
+    return null;
+  }
+
+  default boolean isAbsent(Object value) {
+    return value == null || (absent() != null && absent().equals(value));
+  }
+
+  default void writeOrNull(Object value, JsonText out) {
+    if (isAbsent(value)) {
+      out.append("null");
+    } else {
+      write(value, out);
+    }
+  }
+
+  default Object readOrAbsent(JsonParser in) throws IOException {
+    return in.currentToken() == JsonToken.VALUE_NULL ? absent() : read(in);
+  }
+
+  /**
+   * Encodes a whole value.
+   *
+   * @throws IllegalArgumentException if it exceeds a limit, or its codec fails
+   */
+  default byte[] encode(Object value) {
+    JsonText out = new JsonText();
+    writeOrNull(value, out);
+    return out.toBytes();
+  }
+
+  /**
+   * Decodes a whole value.
+   *
+   * @throws IllegalArgumentException if the bytes are no value of this type
+   */
+  default Object decode(byte[] bytes) {
+    try (JsonParser in = PARSERS.createParser(bytes)) {
+      in.nextToken();
+      Object value = readOrAbsent(in);
+      expect(in.nextToken(), null);
+      return value;
+    } catch (IOException e) {
+      throw new IllegalArgumentException("it is not valid JSON", e);
+    }
+  }
+
+  static void expect(JsonToken found, JsonToken expected) {
+    if (found != expected) {
+      throw new IllegalArgumentException("it has " + found + " instead of " + expected);
+    }
+  }
+}

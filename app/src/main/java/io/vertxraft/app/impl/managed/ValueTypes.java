@@ -1,0 +1,111 @@
+package io.vertxraft.app.impl.managed;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.vertxraft.Codec;
+import io.vertxraft.app.impl.managed.CollectionTypes.ListType;
+import io.vertxraft.app.impl.managed.CollectionTypes.MapType;
+import io.vertxraft.app.impl.managed.CollectionTypes.OptionalType;
+import io.vertxraft.app.impl.managed.CollectionTypes.SetType;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Chooses the encoding of each type. This is the complete list of what a value may contain. */
+final class ValueTypes {
+  private final Map<Class<?>, Codec<Object>> codecs;
+
+  /** Has a record or a sealed type before its parts are resolved, which may refer to it. */
+  private final Map<JavaType, ValueType> known = new HashMap<>();
+
+  ValueTypes(Map<Class<?>, Codec<Object>> codecs) {
+    this.codecs = codecs;
+  }
+
+  /**
+   * Resolves a type.
+   *
+   * @param path names the place in an error
+   * @throws IllegalArgumentException if it cannot be stored
+   */
+  ValueType of(JavaType type, String path) {
+    Class<?> raw = type.getRawClass();
+    JavaType first = type.containedTypeOrUnknown(0);
+    if (known.containsKey(type)) {
+      return known.get(type);
+    } else if (codecs.containsKey(raw)) {
+      return Scalar.ofCodec(raw, codecs.get(raw));
+    } else if (Scalar.of(raw) != null) {
+      return Scalar.of(raw);
+    } else if (raw == Optional.class && !first.hasRawClass(Optional.class)) {
+      return new OptionalType(of(first, path));
+    } else if (raw == List.class) {
+      return new ListType(of(first, path + "[*]"));
+    } else if (raw == Set.class) {
+      return new SetType(of(first, path + "[*]"), CollectionTypes.orderOf(first.getRawClass()));
+    } else if (raw == Map.class) {
+      return new MapType(
+          of(first, path + "[key]"),
+          of(type.containedTypeOrUnknown(1), path + "[*]"),
+          CollectionTypes.orderOf(first.getRawClass()));
+    } else if (isSealed(type)) {
+      SealedType sealed = new SealedType(raw);
+      known.put(type, sealed);
+      addSubtypes(sealed, type, path);
+      return sealed;
+    }
+    return ofRecord(type, path);
+  }
+
+  private boolean isSealed(JavaType type) {
+    return type.isAbstract()
+        && type.getRawClass().isSealed()
+        && !type.isEnumType()
+        && !codecs.containsKey(type.getRawClass());
+  }
+
+  private void addSubtypes(SealedType sealed, JavaType parent, String path) {
+    for (Class<?> permitted : parent.getRawClass().getPermittedSubclasses()) {
+      JavaType subtype =
+          permitted.getTypeParameters().length == 0
+              ? TypeFactory.defaultInstance().constructType(permitted)
+              : TypeFactory.defaultInstance().constructSpecializedType(parent, permitted);
+      if (isSealed(subtype)) {
+        addSubtypes(sealed, subtype, path);
+      } else {
+        sealed.add(permitted, of(subtype, path + "(" + permitted.getSimpleName() + ")"));
+      }
+    }
+  }
+
+  private ValueType ofRecord(JavaType type, String path) {
+    Components components = Components.of(type);
+    if (components == null) {
+      throw new IllegalArgumentException(
+          format("%s is a %s, which cannot be stored: %s", path, type.toCanonical(), remedy(type)));
+    }
+    RecordType record = new RecordType(components);
+    known.put(type, record);
+    record.resolve(i -> of(components.type(i), path + "." + components.name(i)));
+    return record;
+  }
+
+  private static String remedy(JavaType type) {
+    if (type.isArrayType()
+        || type.isTypeOrSubTypeOf(Collection.class)
+        || type.isTypeOrSubTypeOf(Map.class)) {
+      return "declare it as a List, a Set or a Map";
+    } else if (type.isJavaLangObject() || type.hasRawClass(Optional.class)) {
+      return "declare the type of the value";
+    }
+    return format(
+        "use a record or a sealed interface of records, or call codec(%s.class, codec) before the"
+            + " model's first write or query",
+        type.getRawClass().getSimpleName());
+  }
+}

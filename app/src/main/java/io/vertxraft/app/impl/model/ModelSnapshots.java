@@ -1,0 +1,223 @@
+package io.vertxraft.app.impl.model;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.streams.WriteStream;
+import io.vertxraft.SnapshotPostponedException;
+import io.vertxraft.SnapshotReader;
+import io.vertxraft.SnapshotWriter;
+import io.vertxraft.app.impl.json.Chunks;
+import io.vertxraft.app.impl.json.StateJson;
+import io.vertxraft.app.impl.model.SnapshotFiles.Details;
+import io.vertxraft.app.impl.model.SnapshotFiles.Head;
+import io.vertxraft.app.impl.model.Timers.Timer;
+import io.vertxraft.impl.rows.RowIndex;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+/** Saves and loads a replica, whether its state is managed, JSON or in the model's own format. */
+record ModelSnapshots(Worker worker) {
+  /**
+   * Captures a replica and writes it.
+   *
+   * @param pausing runs a task while writes wait
+   */
+  <S> Future<Void> save(Replica<S> replica, SnapshotWriter writer, Worker pausing) {
+    Model<S> model = replica.model();
+    if (model.convertsState() && writer.applicationVersion() < model.version()) {
+      return Future.failedFuture(
+          new SnapshotPostponedException(
+              format(
+                  "the snapshot is postponed, because the group is at version %d and such members"
+                      + " cannot read the converted state: run version %d on all members",
+                  writer.applicationVersion(), model.version())));
+    }
+    Head head = Head.of(replica);
+    Details details = Details.of(replica);
+    if (model.isManaged()) {
+      return new RowSnapshots(worker)
+          .save(replica, writer)
+          .compose(saved -> saveRest(head.ofRows(), details, writer));
+    } else if (model.save() != null) {
+      return Objects.requireNonNull(
+              model.save().apply(replica.state(), writer), "save returned null")
+          .compose(saved -> saveRest(head, details, writer));
+    }
+    return saveJson(replica, writer, pausing)
+        .compose(
+            saved ->
+                saveRest(
+                    // The release of format version 0 loses the same in its own snapshots.
+                    saved.needsMarks() && details.formatVersion() == 1 ? head.marked() : head,
+                    details.withMarks(saved.marks()),
+                    writer));
+  }
+
+  /** Writes wait only until the state is captured. */
+  private <S> Future<StateJson.Saved> saveJson(
+      Replica<S> replica, SnapshotWriter writer, Worker pausing) {
+    StateJson<S> json = replica.model().stateJson();
+    S state = replica.state();
+    boolean mayLink = replica.mayLink();
+    return pausing
+        .run(() -> json.save(state, mayLink))
+        .compose(
+            saved ->
+                worker.runAside(
+                    () -> {
+                      json.verify(saved);
+                      return saved;
+                    }))
+        .compose(saved -> write(saved.json(), writer.file(SnapshotFiles.STATE_FILE)).map(saved));
+  }
+
+  private Future<Void> saveRest(Head head, Details details, SnapshotWriter writer) {
+    // The load function of an earlier release may not expect another file.
+    Future<Void> detailsSaved =
+        details.state() == null && details.formatVersion() == 0
+            ? Future.succeededFuture()
+            : worker
+                .runAside(details::toFile)
+                .compose(file -> write(file, writer.file(SnapshotFiles.MODEL_FILE)));
+    return detailsSaved
+        .compose(saved -> worker.runAside(head::toFile))
+        .compose(file -> write(file, writer.file(SnapshotFiles.HEAD_FILE)));
+  }
+
+  /**
+   * Ignores backpressure, because the chunks are in memory already. A failed write fails the end.
+   */
+  private static Future<Void> write(Chunks chunks, WriteStream<Buffer> file) {
+    for (Buffer chunk; (chunk = chunks.poll()) != null; ) {
+      file.write(chunk);
+    }
+    return file.end();
+  }
+
+  /**
+   * Loads a replica of a model, or of the predecessor that has written the snapshot.
+   *
+   * @param lost is told what the load of a JSON state has not restored
+   */
+  Future<Replica<?>> load(Model<?> model, SnapshotReader reader, Consumer<String> lost) {
+    if (!reader.files().contains(SnapshotFiles.HEAD_FILE)) {
+      return failure(
+          format(
+              "the snapshot has no file %s, so no RaftModel has written it: use the data directory of"
+                  + " this application",
+              SnapshotFiles.HEAD_FILE));
+    }
+    return collect(reader, SnapshotFiles.HEAD_FILE)
+        .compose(file -> worker.run(() -> SnapshotFiles.readHead(file)))
+        .compose(
+            head -> {
+              Model<?> writer = model.at(head.version());
+              Future<?> rehearsed =
+                  writer == model
+                      ? Future.succeededFuture()
+                      : load(writer, head, reader, lost).compose(old -> rehearse(model, old));
+              return rehearsed.compose(done -> load(writer, head, reader, lost));
+            });
+  }
+
+  /**
+   * Converts a copy and discards it, so that a faulty conversion fails the start of one member,
+   * while a rollback is possible, instead of stopping all members at the switch.
+   */
+  private Future<Void> rehearse(Model<?> model, Replica<?> copy) {
+    return worker.run(
+        () -> {
+          SnapshotFiles.requireTimers(model, copy.timers().all());
+          Conversion.to(model, copy);
+          return null;
+        });
+  }
+
+  private <S> Future<Replica<?>> load(
+      Model<S> model, Head head, SnapshotReader reader, Consumer<String> lost) {
+    Future<Details> read =
+        reader.files().contains(SnapshotFiles.MODEL_FILE)
+            ? collect(reader, SnapshotFiles.MODEL_FILE)
+                .compose(file -> worker.run(() -> Details.read(file)))
+            : Future.succeededFuture(Details.NONE);
+    List<Timer> timers = new ArrayList<>(head.timers());
+    return read.compose(
+        details ->
+            loadState(model, head.version(), details, reader, timers::add, lost)
+                .compose(
+                    state ->
+                        worker.run(
+                            () -> {
+                              SnapshotFiles.requireTimers(model, timers);
+                              return SnapshotFiles.restore(state, head, details, timers);
+                            })));
+  }
+
+  /** Chooses by the files, so that a model can move from JSON to its own snapshots. */
+  private <S> Future<Replica.State<S>> loadState(
+      Model<S> model,
+      int writtenBy,
+      Details details,
+      SnapshotReader reader,
+      Consumer<Timer> timers,
+      Consumer<String> lost) {
+    boolean hasRows = reader.files().contains(RowIndex.FILE);
+    if (hasRows && model.isManaged()) {
+      return new RowSnapshots(worker)
+          .load(model, writtenBy, reader, timers)
+          .map(rows -> new Replica.State<>(model, rows.state(), rows));
+    } else if (hasRows) {
+      return failure(
+          format(
+              "version %d has saved a managed state, which this model does not have: run that version",
+              writtenBy));
+    } else if (model.isManaged()) {
+      return failure(
+          format(
+              "the state that version %d has saved is not managed: give this model a higher version,"
+                  + " and pass the earlier model to after",
+              writtenBy));
+    }
+    Future<S> state;
+    if (reader.files().contains(SnapshotFiles.STATE_FILE)) {
+      state =
+          collect(reader, SnapshotFiles.STATE_FILE)
+              .compose(
+                  file ->
+                      worker.run(
+                          () -> SnapshotFiles.readState(model, writtenBy, details, file, lost)));
+    } else if (model.load() != null) {
+      state =
+          model
+              .load()
+              .apply(new OwnFiles(reader))
+              .map(own -> Objects.requireNonNull(own, "load returned no state"));
+    } else {
+      return failure(
+          "the snapshot was written by a model with its own format: call snapshots(save, load) on"
+              + " this model too");
+    }
+    return state.compose(loaded -> worker.run(() -> model.prepared(loaded)));
+  }
+
+  private static <T> Future<T> failure(String message) {
+    return Future.failedFuture(new IOException(message));
+  }
+
+  private static Future<Chunks> collect(SnapshotReader reader, String name) {
+    Promise<Chunks> collected = Promise.promise();
+    Chunks chunks = new Chunks();
+    reader
+        .file(name)
+        .exceptionHandler(collected::tryFail)
+        .endHandler(end -> collected.tryComplete(chunks))
+        .handler(chunks::add);
+    return collected.future();
+  }
+}

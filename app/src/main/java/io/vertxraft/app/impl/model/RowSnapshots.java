@@ -1,0 +1,86 @@
+package io.vertxraft.app.impl.model;
+
+import io.vertx.core.Future;
+import io.vertxraft.SnapshotReader;
+import io.vertxraft.SnapshotWriter;
+import io.vertxraft.app.impl.managed.ManagedState;
+import io.vertxraft.app.impl.managed.StateCapture;
+import io.vertxraft.app.impl.managed.StateLoad;
+import io.vertxraft.app.impl.model.Timers.Timer;
+import io.vertxraft.impl.rows.EntryFiles;
+import io.vertxraft.impl.rows.KeyBytes;
+import io.vertxraft.impl.rows.RowFiles;
+import io.vertxraft.impl.rows.RowIndex;
+import java.util.Collection;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Saves and loads the rows and timers of a managed state, on the worker. */
+record RowSnapshots(Worker worker) {
+  /** Captures the replica before it returns, in constant time. */
+  Future<Void> save(Replica<?> replica, SnapshotWriter writer) {
+    Timers timers = replica.timers();
+    Collection<Timer> byId = timers.byId();
+    StateCapture rows =
+        new StateCapture(
+            replica.managed(),
+            timers.all().size(),
+            byId.stream()
+                .map(
+                    timer ->
+                        Map.entry(
+                            new KeyBytes().add(timer.id()).toArray(), SnapshotFiles.toRow(timer)))
+                .iterator());
+    return EntryFiles.save(
+            RowFiles.LAYOUT, rows, RowFiles::append, writer, slice -> worker.runAside(slice::get))
+        .compose(saved -> writer.write(RowIndex.FILE, rows.index().toBuffer()));
+  }
+
+  /** Reads one file at a time, and passes the timers to a consumer on the worker. */
+  <S> Future<ManagedState<S>> load(
+      Model<S> model, int writtenBy, SnapshotReader reader, Consumer<Timer> timers) {
+    return reader
+        .read(RowIndex.FILE)
+        .map(RowIndex::parse)
+        .compose(index -> read(index, new StateLoad<>(model.schema(), index), reader, timers))
+        .recover(
+            cause ->
+                Future.failedFuture(
+                    cause instanceof StateLoad.Misfit
+                        ? SnapshotFiles.misfit(model, writtenBy, cause.getMessage(), cause)
+                        : cause));
+  }
+
+  private <S> Future<ManagedState<S>> read(
+      RowIndex index, StateLoad<S> state, SnapshotReader reader, Consumer<Timer> timers) {
+    RowFiles files =
+        new RowFiles(
+            index,
+            (container, key, value) -> {
+              if (container.name().equals(RowIndex.TIMERS)) {
+                timers.accept(SnapshotFiles.timerOf(value));
+              } else {
+                state.row(container, key, value);
+              }
+            });
+    Future<?> read = Future.succeededFuture();
+    for (String name : RowFiles.among(reader.files())) {
+      read =
+          read.compose(previous -> reader.read(name))
+              .compose(
+                  file ->
+                      worker.run(
+                          () -> {
+                            files.read(name, file.getBytes());
+                            return null;
+                          }));
+    }
+    return read.compose(
+        last ->
+            worker.run(
+                () -> {
+                  files.end();
+                  return state.finish();
+                }));
+  }
+}

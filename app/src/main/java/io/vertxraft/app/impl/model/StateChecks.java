@@ -1,0 +1,109 @@
+package io.vertxraft.app.impl.model;
+
+import io.vertx.core.buffer.Buffer;
+import io.vertxraft.app.impl.json.Checksum;
+import io.vertxraft.app.impl.json.StateJson;
+import io.vertxraft.app.impl.model.Registered.Kind;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Hashes and compares replicas, for divergence detection and for the test tools. */
+final class StateChecks {
+  private static final long TIMER_BYTES = 256;
+
+  private StateChecks() {}
+
+  /** Returns the checksum of a managed replica, in constant time. */
+  static long checksumOfRows(Replica<?> replica) {
+    Checksum checksum = new Checksum();
+    checksum.add(replica.revisions().lastCall());
+    checksum.add(replica.timers().checksum());
+    checksum.add(replica.managed().checksum());
+    return checksum.value();
+  }
+
+  /** Under format version 0 there is none for JSON, because earlier releases compute another. */
+  static boolean hasChecksum(Replica<?> replica) {
+    return replica.model().checksum() != null
+        || (replica.model().stateJson() != null && replica.revisions().formatVersion() > 0);
+  }
+
+  /** Returns the checksum of a replica that is not managed, by reading all of it. */
+  static long checksum(Replica<?> replica) throws IOException {
+    Checksum checksum = new Checksum();
+    checksum.add(replica.revisions().lastCall());
+    for (Timers.Timer timer : replica.timers().all()) {
+      checksum.add(timer.id());
+      checksum.add(timer.dueMs());
+    }
+    addState(replica, replica.revisions().formatVersion(), checksum);
+    return checksum.value();
+  }
+
+  static long fullHash(Replica<?> replica) {
+    try {
+      Checksum checksum = new Checksum();
+      SnapshotFiles.Head.of(replica).writeTo(checksum);
+      checksum.add(replica.revisions().lastCall());
+      checksum.add(replica.revisions().lastTimer());
+      addState(replica, Replica.FORMAT_VERSION, checksum);
+      return checksum.value();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static <S> void addState(Replica<S> replica, int formatVersion, Checksum checksum)
+      throws IOException {
+    Model<S> model = replica.model();
+    if (model.isManaged()) {
+      checksum.add(replica.managed().checksum());
+    } else if (model.checksum() != null) {
+      checksum.add(model.checksum().applyAsLong(replica.state()));
+    } else if (model.stateJson() != null) {
+      checksum.add(model.stateJson().checksum(replica.state(), formatVersion));
+    }
+  }
+
+  @SuppressWarnings("unchecked") // the replicas have the same model
+  static <S> String difference(Replica<S> one, Replica<?> other) throws IOException {
+    Model<S> model = one.model();
+    if (model != other.model()) {
+      return "the version";
+    } else if (!pendingWrites(one).equals(pendingWrites(other))) {
+      return "the pending timers";
+    } else if (one.revisions().lastCall() != other.revisions().lastCall()) {
+      return "the revisions";
+    } else if (model.isManaged()) {
+      return one.managed().differenceFrom(other.managed());
+    }
+    return model.isJson() ? model.stateJson().difference(one.state(), (S) other.state()) : null;
+  }
+
+  /** Encodes the writes again, because a timer keeps the bytes of the release that created it. */
+  private static List<List<Object>> pendingWrites(Replica<?> replica) {
+    List<List<Object>> writes = new ArrayList<>();
+    for (Timers.Timer timer : replica.timers().all()) {
+      Registered<?> write = replica.model().tagged(Kind.WRITE, timer.tag());
+      Buffer payload = write.encode(write.decode(Buffer.buffer(timer.payload())));
+      writes.add(List.of(timer.id(), timer.dueMs(), timer.tag(), payload));
+    }
+    return writes;
+  }
+
+  static <S> long repeats(Replica<S> replica) throws IOException {
+    return replica.model().isJson() ? replica.model().stateJson().repeats(replica.state()) : 0;
+  }
+
+  static <S> long verify(Replica<S> replica) throws IOException {
+    if (!replica.model().isJson()) {
+      return 0;
+    }
+    StateJson<S> json = replica.model().stateJson();
+    StateJson.Saved saved = json.save(replica.state(), replica.mayLink());
+    json.verify(saved);
+    return saved.json().bytes() + replica.timers().all().size() * TIMER_BYTES;
+  }
+}

@@ -1,0 +1,169 @@
+package io.vertxraft.app.impl.managed;
+
+import com.fasterxml.jackson.databind.type.TypeFactory;
+import java.lang.reflect.Type;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+
+/** Random keys and values, which favour the edges of their types. */
+final class Samples {
+  enum Colour {
+    RED,
+    GREEN {
+      @Override
+      public String toString() {
+        return "green";
+      }
+    },
+    BLUE
+  }
+
+  record Inner(String text, long number) {}
+
+  record Key(Colour colour, Inner inner, BigDecimal price, boolean flag) {}
+
+  sealed interface Shape {}
+
+  record Circle(double radius) implements Shape {}
+
+  record Group(List<Shape> members) implements Shape {}
+
+  record Value(
+      String text,
+      long number,
+      Integer boxed,
+      float real,
+      char letter,
+      BigDecimal price,
+      Optional<Instant> time,
+      Set<String> tags,
+      Map<Inner, List<Optional<Colour>>> index,
+      Shape shape) {}
+
+  /** A type of key, with the order that its bytes must have. */
+  record Keys<K>(Class<K> type, Function<Random, K> random, Comparator<K> order) {
+    @Override
+    public String toString() {
+      return type.getSimpleName();
+    }
+  }
+
+  private static final char[] UNITS = {
+    0, 1, 2, '"', '\\', 'a', 'b', 0x7f, 0x80, 0x7ff, 0x800, 0xd7ff, 0xd83d, 0xde00, 0xe000, 0xffff
+  };
+
+  static final List<Keys<?>> KEYS =
+      List.of(
+          natural(String.class, Samples::text),
+          natural(Long.class, Samples::whole),
+          natural(Integer.class, random -> (int) whole(random)),
+          natural(Short.class, random -> (short) whole(random)),
+          natural(Byte.class, random -> (byte) whole(random)),
+          natural(Boolean.class, Random::nextBoolean),
+          natural(BigDecimal.class, Samples::decimal),
+          natural(BigInteger.class, random -> decimal(random).toBigInteger()),
+          natural(UUID.class, random -> new UUID(whole(random), whole(random))),
+          natural(Instant.class, Samples::instant),
+          natural(LocalDate.class, random -> LocalDate.ofEpochDay(whole(random) % 100_000_000)),
+          new Keys<>(Colour.class, Samples::colour, Comparator.comparing(Colour::name)),
+          new Keys<>(
+              Key.class,
+              random ->
+                  new Key(colour(random), inner(random), decimal(random), random.nextBoolean()),
+              Comparator.comparing((Key key) -> key.colour().name())
+                  .thenComparing(key -> key.inner().text())
+                  .thenComparing(key -> key.inner().number())
+                  .thenComparing(Key::price)
+                  .thenComparing(Key::flag)));
+
+  private Samples() {}
+
+  private static <K extends Comparable<? super K>> Keys<K> natural(
+      Class<K> type, Function<Random, K> random) {
+    return new Keys<>(type, random, Comparator.naturalOrder());
+  }
+
+  static KeyType keyType(Type type) {
+    return KeyType.of(TypeFactory.defaultInstance().constructType(type), "key");
+  }
+
+  static ValueType valueType(Type type) {
+    return new ValueTypes(Map.of()).of(TypeFactory.defaultInstance().constructType(type), "value");
+  }
+
+  static String text(Random random) {
+    StringBuilder text = new StringBuilder();
+    for (int i = random.nextInt(4); i > 0; i--) {
+      text.append(UNITS[random.nextInt(UNITS.length)]);
+    }
+    return text.toString();
+  }
+
+  static long whole(Random random) {
+    long power = 1L << random.nextInt(Long.SIZE);
+    return switch (random.nextInt(4)) {
+      case 0 -> random.nextInt(3) - 1;
+      case 1 -> random.nextLong() >> random.nextInt(Long.SIZE);
+      default -> (random.nextBoolean() ? power : -power) + random.nextInt(3) - 1;
+    };
+  }
+
+  static BigDecimal decimal(Random random) {
+    long digits = random.nextBoolean() ? whole(random) : 10L * (random.nextInt(25) - 12);
+    return BigDecimal.valueOf(digits, random.nextInt(random.nextBoolean() ? 5 : 200) - 2)
+        .scaleByPowerOfTen(random.nextInt(8) == 0 ? 100 : 0);
+  }
+
+  static Instant instant(Random random) {
+    return Instant.ofEpochSecond(whole(random) >> 10, Math.floorMod(whole(random), 1_000_000_000));
+  }
+
+  static Colour colour(Random random) {
+    return Colour.values()[random.nextInt(3)];
+  }
+
+  static Inner inner(Random random) {
+    return new Inner(text(random), whole(random));
+  }
+
+  static Shape shape(Random random) {
+    return random.nextInt(3) == 0
+        ? new Group(List.of(shape(random), shape(random)))
+        : new Circle(Double.longBitsToDouble(whole(random)));
+  }
+
+  static Value value(Random random) {
+    Set<String> tags = new HashSet<>();
+    Map<Inner, List<Optional<Colour>>> index = new HashMap<>();
+    for (int i = random.nextInt(4); i > 0; i--) {
+      tags.add(random.nextInt(9) == 0 ? null : text(random));
+      List<Optional<Colour>> colours = new ArrayList<>(List.of(Optional.of(colour(random))));
+      colours.add(random.nextInt(2), Optional.empty());
+      index.put(inner(random), random.nextBoolean() ? colours : null);
+    }
+    return new Value(
+        random.nextBoolean() ? text(random) : null,
+        whole(random),
+        random.nextBoolean() ? Integer.valueOf((int) whole(random)) : null,
+        Float.intBitsToFloat((int) whole(random)),
+        UNITS[random.nextInt(UNITS.length)],
+        decimal(random),
+        random.nextBoolean() ? Optional.of(instant(random)) : Optional.empty(),
+        random.nextBoolean() ? tags : null,
+        index,
+        shape(random));
+  }
+}
