@@ -41,8 +41,7 @@ final class BuilderMethods extends NopAnnotationIntrospector {
   }
 
   private static boolean hasField(Class<?> type, String property) {
-    return Initializers.fieldsOf(type)
-        .anyMatch(
-            field -> !Initializers.isUnsaved(field) && field.getName().equalsIgnoreCase(property));
+    return Fields.fieldsOf(type)
+        .anyMatch(field -> !Fields.isUnsaved(field) && field.getName().equalsIgnoreCase(property));
   }
 }

@@ -32,7 +32,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * sorted.
  */
 final class CanonicalSerializer extends JsonSerializer<Object> {
-  private static final JsonFactory TEXT = JsonFormat.textFactory();
+  private static final JsonFactory TEXT = JsonText.textFactory();
   private static final JsonFactory LEGACY_TEXT = new JsonFactory();
 
   /** Writes one item of a container. */
@@ -74,7 +74,7 @@ final class CanonicalSerializer extends JsonSerializer<Object> {
 
   /** In a state, arrays, entries and references to containers hold values that need marks too. */
   static boolean writes(Use use, JavaType type, BeanProperty property) {
-    return Containers.isContainer(type)
+    return ContainerRules.isContainer(type)
         || (use == Use.STATE
             && property.getAnnotation(com.fasterxml.jackson.annotation.JsonFormat.class) == null
             && (type.hasRawClass(Map.Entry.class)
@@ -115,8 +115,8 @@ final class CanonicalSerializer extends JsonSerializer<Object> {
         value instanceof Object[] array ? Arrays.asList(array) : (Collection<?>) value;
     if (mustSort(elements, elements.size(), provider)) {
       List<Object> sorted = new ArrayList<>(elements);
-      if (Containers.hasSimpleKeys(type)) {
-        sorted.sort(Containers.KEY_ORDER);
+      if (ContainerRules.hasSimpleKeys(type)) {
+        sorted.sort(ContainerRules.KEY_ORDER);
       } else {
         sortByText(sorted, out, (element, text) -> writeValue(element, text, provider));
       }
@@ -137,8 +137,8 @@ final class CanonicalSerializer extends JsonSerializer<Object> {
     Collection<? extends Map.Entry<?, ?>> entries = map.entrySet();
     if (mustSort(map, map.size(), provider)) {
       List<Map.Entry<?, ?>> sorted = new ArrayList<>(entries);
-      if (Containers.hasSimpleKeys(type)) {
-        sorted.sort((a, b) -> Containers.KEY_ORDER.compare(a.getKey(), b.getKey()));
+      if (ContainerRules.hasSimpleKeys(type)) {
+        sorted.sort((a, b) -> ContainerRules.KEY_ORDER.compare(a.getKey(), b.getKey()));
       } else {
         sortByText(
             sorted,
@@ -174,7 +174,7 @@ final class CanonicalSerializer extends JsonSerializer<Object> {
       requirePlainPolicy(container, provider);
       return false;
     }
-    if (comparator != null && comparator != Containers.KEY_ORDER) {
+    if (comparator != null && comparator != ContainerRules.KEY_ORDER) {
       throw problem(
           provider, "has a comparator, which JSON cannot hold: make the keys Comparable instead");
     }
@@ -189,7 +189,7 @@ final class CanonicalSerializer extends JsonSerializer<Object> {
       return !(type.getRawClass().isInstance(container)
               && loaded.isOrdered()
               && container.getClass().getEnclosingClass() != Unordered.class)
-          && !(isSorted && Containers.loadsSorted(type));
+          && !(isSorted && ContainerRules.loadsSorted(type));
     }
     ContainerKind kind = ContainerKind.of(container);
     if (kind == ContainerKind.LINKED && loaded != ContainerKind.PLAIN && loaded != kind) {

@@ -98,7 +98,7 @@ final class ClosedFields extends ObjectOutputStream {
 
   private static boolean isComposite(Object part) {
     return part instanceof Object[]
-        || (Containers.isOfJdk(part.getClass())
+        || (Fields.isOfJdk(part.getClass())
             && part instanceof Comparator
             && part instanceof Serializable);
   }
@@ -141,7 +141,7 @@ final class ClosedFields extends ObjectOutputStream {
       add(type.getName().hashCode());
       return part;
     }
-    if (!Containers.isOfJdk(type) && !Containers.isDefault(type)) {
+    if (!Fields.isOfJdk(type) && !ContainerRules.isDefault(type)) {
       add(System.identityHashCode(type));
       addSettings(part);
     }
@@ -157,7 +157,7 @@ final class ClosedFields extends ObjectOutputStream {
       Class<?> type = field.getType();
       if (Modifier.isFinal(field.getModifiers())
           && (type.isPrimitive() || type.isEnum() || type == String.class)) {
-        add(String.valueOf(Initializers.valueOf(field, part)).hashCode());
+        add(String.valueOf(Fields.valueOf(field, part)).hashCode());
       }
     }
   }

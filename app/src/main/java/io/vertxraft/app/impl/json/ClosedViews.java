@@ -65,7 +65,7 @@ final class ClosedViews {
       return ((Collection<?>) value).spliterator().getClass() != own;
     }
     // A reversed LinkedList is Externalizable, only to refuse serialization.
-    return Containers.isOfJdk(value.getClass())
+    return Fields.isOfJdk(value.getClass())
         && (!(value instanceof Serializable) || value instanceof Externalizable)
         && (value instanceof Collection
             || value instanceof Map
@@ -209,7 +209,7 @@ final class ClosedViews {
       map.clear();
       map.putAll(markerFor(container));
     } else if (container instanceof Collection) {
-      ((Collection<Object>) Initializers.cleared(container))
+      ((Collection<Object>) ContainerRules.cleared(container))
           .addAll(markerFor(container).navigableKeySet());
     } else if (container instanceof byte[] bytes) {
       for (int at = 0; at < bytes.length; at++) {

@@ -26,7 +26,7 @@ final class Constants {
           return Stream.concat(
                   Stream.<Class<?>>iterate(type, outer -> outer != null, Class::getEnclosingClass),
                   ClassUtil.findRawSuperTypes(type, null, false).stream())
-              .filter(scope -> !Containers.isOfJdk(scope))
+              .filter(scope -> !Fields.isOfJdk(scope))
               .flatMap(scope -> Stream.of(scope.getDeclaredFields()))
               .filter(
                   field ->
@@ -56,7 +56,7 @@ final class Constants {
 
   /** Returns the name of a constant's field, or null for any other value. */
   static String nameOf(Object value, BeanProperty property) {
-    Field field = find(value, property, each -> Initializers.valueOf(each, value) == value);
+    Field field = find(value, property, each -> Fields.valueOf(each, value) == value);
     return field == null ? null : field.getName();
   }
 
@@ -88,7 +88,7 @@ final class Constants {
               "the snapshot refers to the constant %s of type %s, which no longer exists, so it is loaded as a copy that == does not find: keep a static final field of that name, or compare with equals",
               name, copy.getClass().getName()));
     }
-    Object constant = field == null ? null : Initializers.valueOf(field, copy);
+    Object constant = field == null ? null : Fields.valueOf(field, copy);
     if (constant == null || constant.getClass() != copy.getClass()) {
       return copy;
     }

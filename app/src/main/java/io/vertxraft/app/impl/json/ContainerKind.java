@@ -50,7 +50,7 @@ enum ContainerKind {
   }
 
   static ContainerKind of(Object container) {
-    if (comparatorOf(container) == Containers.KEY_ORDER) {
+    if (comparatorOf(container) == ContainerRules.KEY_ORDER) {
       return PLAIN;
     }
     ContainerKind kind = ofClass(container.getClass());

@@ -2,6 +2,8 @@ package io.vertxraft.app.impl.json;
 
 import com.fasterxml.jackson.databind.BeanProperty;
 import com.fasterxml.jackson.databind.JavaType;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
@@ -110,8 +112,8 @@ final class ContainerTypes {
             Hashtable::new,
             Unordered.Entries::new,
             Unordered.Elements::new,
-            Containers.SortedKeys::new,
-            Containers.SortedElements::new)
+            ContainerRules.SortedKeys::new,
+            ContainerRules.SortedElements::new)
         .forEach(empty -> PLAIN.put(named(empty.get()), () -> new Plan(empty.get(), AS_IS)));
     List.<Function<Comparator<Object>, Object>>of(
             TreeMap::new,
@@ -219,7 +221,7 @@ final class ContainerTypes {
       return name + ":" + (queue.size() + queue.remainingCapacity());
     }
     Comparator<?> comparator = ContainerKind.comparatorOf(container);
-    if (comparator != null && !Containers.isDefault(container.getClass())) {
+    if (comparator != null && !ContainerRules.isDefault(container.getClass())) {
       return comparators(declared, property).entrySet().stream()
           .filter(each -> each.getValue() == comparator)
           .map(each -> name + ":" + each.getKey())
@@ -283,7 +285,7 @@ final class ContainerTypes {
   }
 
   private static void addConstants(String prefix, Class<?> type, Map<String, Comparator<?>> found) {
-    if (type == null || Containers.isOfJdk(type)) {
+    if (type == null || Fields.isOfJdk(type)) {
       return;
     }
     addConstants(prefix + "outer.", type.getEnclosingClass(), found);
@@ -291,7 +293,7 @@ final class ContainerTypes {
       if (Modifier.isStatic(field.getModifiers())
           && Modifier.isFinal(field.getModifiers())
           && Comparator.class.isAssignableFrom(field.getType())
-          && Initializers.valueOf(field, type) instanceof Comparator<?> constant) {
+          && Fields.valueOf(field, type) instanceof Comparator<?> constant) {
         found.put(prefix + field.getName(), constant);
       }
     }
@@ -351,7 +353,7 @@ final class ContainerTypes {
     if (slash >= 0) {
       return plan(name.substring(slash + 1), declared, property);
     }
-    if (name.startsWith("Sorted") && !Containers.hasSimpleKeys(declared)) {
+    if (name.startsWith("Sorted") && !ContainerRules.hasSimpleKeys(declared)) {
       return null;
     }
     int colon = name.indexOf(':');
@@ -421,6 +423,16 @@ final class ContainerTypes {
         ((Collection<Object>) table).add(key);
       }
     }
-    return Initializers.cleared(table);
+    return ContainerRules.cleared(table);
+  }
+
+  /**
+   * A {@code JsonObject} or a wrapper is a view of a container, and several may show the same one.
+   */
+  static Object contentOf(Object value) {
+    if (value instanceof JsonObject object) {
+      return ContainerTypes.unwrapped(object.getMap());
+    }
+    return ContainerTypes.unwrapped(value instanceof JsonArray array ? array.getList() : value);
   }
 }

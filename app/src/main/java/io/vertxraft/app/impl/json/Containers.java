@@ -30,7 +30,6 @@ import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -39,8 +38,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * Makes a loaded map or collection behave like the one that was saved. Jackson alone reads every
@@ -53,28 +50,6 @@ import java.util.TreeSet;
  */
 @SuppressWarnings("serial")
 final class Containers extends SimpleModule {
-  /** The natural order, extended so that a lookup never throws where a hash table would not. */
-  @SuppressWarnings("unchecked")
-  static final Comparator<Object> KEY_ORDER =
-      Comparator.nullsFirst(
-          (a, b) ->
-              a.getClass() == b.getClass()
-                  ? ((Comparable<Object>) a).compareTo(b)
-                  : a.getClass().getName().compareTo(b.getClass().getName()));
-
-  /** A map in {@link #KEY_ORDER}. */
-  static final class SortedKeys<K, V> extends TreeMap<K, V> {
-    SortedKeys() {
-      super(KEY_ORDER);
-    }
-  }
-
-  /** A set in {@link #KEY_ORDER}. */
-  static final class SortedElements<E> extends TreeSet<E> {
-    SortedElements() {
-      super(KEY_ORDER);
-    }
-  }
 
   /** What a mapper is used for. */
   enum Use {
@@ -92,13 +67,6 @@ final class Containers extends SimpleModule {
     this.use = use;
   }
 
-  /** Returns whether a class is one that stands in for {@code Map} or {@code Set}. */
-  static boolean isDefault(Class<?> type) {
-    return type == SortedKeys.class
-        || type == SortedElements.class
-        || type.getEnclosingClass() == Unordered.class;
-  }
-
   @Override
   public void setupModule(SetupContext context) {
     if (use == Use.STATE) {
@@ -111,36 +79,15 @@ final class Containers extends SimpleModule {
     context.addBeanSerializerModifier(new CanonicalProperties());
   }
 
-  /** Returns whether this is a map or collection of the JDK. */
-  static boolean isContainer(JavaType type) {
-    return (type.isMapLikeType() || type.isCollectionLikeType()) && isOfJdk(type.getRawClass());
-  }
-
-  /** Returns whether the keys or elements have a natural order that agrees with equals. */
-  static boolean hasSimpleKeys(JavaType container) {
-    JavaType key = container.isMapLikeType() ? container.getKeyType() : container.getContentType();
-    return key.hasRawClass(String.class)
-        || key.hasRawClass(Long.class)
-        || key.hasRawClass(Integer.class);
-  }
-
-  /** Returns whether a container of this type is loaded in {@link #KEY_ORDER}. */
-  static boolean loadsSorted(JavaType type) {
-    return (type.hasRawClass(Map.class) || type.hasRawClass(Set.class)) && hasSimpleKeys(type);
-  }
-
-  static boolean isOfJdk(Class<?> type) {
-    return type.getName().startsWith("java.");
-  }
-
   /** Narrows the type of a container field to the class of its initial value. */
   private static JavaType asInitialized(MapperConfig<?> config, Annotated member, JavaType type) {
-    if (!(member instanceof AnnotatedField field) || !isContainer(type) || !type.isAbstract()) {
+    if (!(member instanceof AnnotatedField field)
+        || !ContainerRules.isContainer(type)
+        || !type.isAbstract()) {
       return type;
     }
     Object initial =
-        Initializers.valueOf(
-            field.getAnnotated(), Initializers.instanceOf(field.getDeclaringClass()));
+        Fields.valueOf(field.getAnnotated(), Fields.instanceOf(field.getDeclaringClass()));
     if (initial == null) {
       return type;
     }
@@ -170,7 +117,9 @@ final class Containers extends SimpleModule {
       boolean isPlain =
           member instanceof AnnotatedMember own
               && (own.getAllAnnotations() == null || own.getAllAnnotations().size() == 0);
-      return (isPlain && !isContainer(type) && !Shapes.isScalar(type.getContentType()))
+      return (isPlain
+                  && !ContainerRules.isContainer(type)
+                  && !Shapes.isScalar(type.getContentType()))
               || (member.hasAnnotation(JsonAnyGetter.class)
                   && type.getContentType().isJavaLangObject())
           ? new Elements(type.getContentType())
@@ -191,9 +140,15 @@ final class Containers extends SimpleModule {
           && (type.hasRawClass(Set.class) || type.hasRawClass(HashSet.class))) {
         loaded = LinkedHashSet.class;
       } else if (type.hasRawClass(Map.class)) {
-        loaded = hasSimpleKeys(type) ? SortedKeys.class : Unordered.Entries.class;
+        loaded =
+            ContainerRules.hasSimpleKeys(type)
+                ? ContainerRules.SortedKeys.class
+                : Unordered.Entries.class;
       } else if (type.hasRawClass(Set.class)) {
-        loaded = hasSimpleKeys(type) ? SortedElements.class : Unordered.Elements.class;
+        loaded =
+            ContainerRules.hasSimpleKeys(type)
+                ? ContainerRules.SortedElements.class
+                : Unordered.Elements.class;
       } else {
         return null;
       }
@@ -214,7 +169,7 @@ final class Containers extends SimpleModule {
             && property.getTypeSerializer() == null) {
           property.assignSerializer(new Trees());
         } else if (CanonicalSerializer.writes(use, property.getType(), property)
-            && (isContainer(property.getType())
+            && (ContainerRules.isContainer(property.getType())
                 || property.getAnnotation(JsonTypeInfo.class) == null)) {
           JavaType type =
               use == Use.STATE
@@ -244,7 +199,7 @@ final class Containers extends SimpleModule {
           .filter(each -> each.getName().equals(property.getName()))
           .flatMap(
               each ->
-                  Initializers.fieldsOf(bean.getBeanClass())
+                  Fields.fieldsOf(bean.getBeanClass())
                       .filter(field -> field.getName().equals(each.getInternalName())))
           .reduce((inherited, own) -> own)
           .orElse(null);
@@ -260,7 +215,7 @@ final class Containers extends SimpleModule {
       Object given =
           initial != null || field == null
               ? initial
-              : Initializers.valueOf(field, Initializers.instanceOf(bean.getBeanClass()));
+              : Fields.valueOf(field, Fields.instanceOf(bean.getBeanClass()));
       String name =
           given == null ? null : ContainerTypes.nameOf(given, property.getType(), property);
       if (initial == null) {
@@ -275,7 +230,7 @@ final class Containers extends SimpleModule {
               saved,
               saved != null
                   && !Modifier.isFinal(saved.getModifiers())
-                  && !isContainer(property.getType())
+                  && !ContainerRules.isContainer(property.getType())
                   && InPlace.isCaptured(saved, bean.getBeanClass()));
       if (field != null) {
         announcing.join(

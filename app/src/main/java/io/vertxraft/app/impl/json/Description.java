@@ -58,7 +58,7 @@ public record Description(
 
   private static final Set<String> EMPTY = Set.of("null", "0", "0.0", "false", "\"\"", "[]", "{}");
   private static final Set<String> WHOLE = Set.of("byte", "short", "int", "long", "integer");
-  private static final JsonFactory TEXT = JsonFormat.textFactory();
+  private static final JsonFactory TEXT = JsonText.textFactory();
 
   Description(SortedMap<String, String> types, SortedMap<String, SortedSet<String>> initial) {
     this(types, initial, new TreeMap<>());

@@ -8,10 +8,10 @@ import com.fasterxml.jackson.databind.node.ValueNode;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import io.vertxraft.app.impl.json.Marks.Role;
 import io.vertxraft.app.impl.json.Shapes.Form;
 import io.vertxraft.app.impl.json.Shapes.Property;
 import io.vertxraft.app.impl.json.Shapes.Shape;
+import io.vertxraft.app.impl.json.Sharing.Role;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
@@ -348,10 +348,10 @@ final class Fingerprint {
       remedy = "copy it with Map.entry(key, value)";
     } else if (Map.class.isAssignableFrom(type) || Collection.class.isAssignableFrom(type)) {
       remedy =
-          Containers.isOfJdk(type)
+          Fields.isOfJdk(type)
               ? "create it in the initializer of a field, or use a plain container"
               : "use a container of the JDK, and evict elements in the handler";
-    } else if (shapes.of(type).form() == Form.JSON && !Containers.isOfJdk(type)) {
+    } else if (shapes.of(type).form() == Form.JSON && !Fields.isOfJdk(type)) {
       remedy =
           "use maps and lists of the JDK, or declare a class whose serializer has a fixed order, such as a sorted one";
     }
@@ -481,7 +481,7 @@ final class Fingerprint {
    */
   private long once(Object object, Object content) {
     boolean mayBeKnown = key == null && largeClasses.contains(object.getClass());
-    Object identity = mayBeKnown && content == null ? GraphWriter.contentOf(object) : content;
+    Object identity = mayBeKnown && content == null ? ContainerTypes.contentOf(object) : content;
     Memo memo = mayBeKnown ? memos.get(identity) : null;
     if (memo != null && memo.type() == object.getClass()) {
       descend(memo.height());
@@ -501,7 +501,7 @@ final class Fingerprint {
     deepest = path.size();
     long hash = composite(object);
     if (size >= LARGE_OBJECTS_MIN && key == null) {
-      identity = identity == null ? GraphWriter.contentOf(object) : identity;
+      identity = identity == null ? ContainerTypes.contentOf(object) : identity;
       if (!isDropping || sharing.of(identity) != null) {
         largeClasses.add(object.getClass());
         memos.put(
@@ -525,7 +525,7 @@ final class Fingerprint {
 
   /** Counts how often an object is reached, except within the repetition of another. */
   private long reach(Object object) {
-    Object identity = GraphWriter.contentOf(object);
+    Object identity = ContainerTypes.contentOf(object);
     Shape shape = object instanceof Buffer ? null : shapes.of(identity.getClass());
     int own = shapes.mutability(object, identity, shape);
     boolean isMutable = own > 0;
@@ -671,7 +671,7 @@ final class Fingerprint {
   private long policy(Object container) {
     long policy = ContainerKind.of(container).ordinal();
     Comparator<?> comparator = ContainerKind.comparatorOf(container);
-    if (comparator != null && comparator != Containers.KEY_ORDER) {
+    if (comparator != null && comparator != ContainerRules.KEY_ORDER) {
       note(comparator.getClass());
       hasComparators = true;
       policy = mix(policy, ClosedFields.hashOf(comparator));
@@ -711,7 +711,7 @@ final class Fingerprint {
         dropped.isEmpty()
             ? null
             : dropped.remove(
-                dropped.containsKey(container) ? container : GraphWriter.contentOf(container));
+                dropped.containsKey(container) ? container : ContainerTypes.contentOf(container));
     return mix(behaviour, sum + (rest == null ? 0 : rest.sum));
   }
 

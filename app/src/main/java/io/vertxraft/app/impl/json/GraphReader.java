@@ -23,7 +23,7 @@ import com.fasterxml.jackson.databind.util.TokenBuffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.app.impl.json.Marks.Mark;
-import io.vertxraft.app.impl.json.Marks.Role;
+import io.vertxraft.app.impl.json.Sharing.Role;
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.Collection;
@@ -177,7 +177,7 @@ final class GraphReader {
   void share(int id, Object value) {
     shared.put(id, value);
     if (fingerprint != null) {
-      fingerprint.sharing().add(GraphWriter.contentOf(value), id, 0);
+      fingerprint.sharing().add(ContainerTypes.contentOf(value), id, 0);
     }
   }
 
@@ -350,7 +350,7 @@ final class GraphReader {
 
     private Object exact(JsonParser parser, DeserializationContext context) throws IOException {
       String name = markAt(parser).type();
-      Object node = isNode ? JsonNodes.read(parser, context) : null;
+      Object node = isNode ? JsonNodes.read(parser, name, context) : null;
       if (node != null) {
         return node;
       }

@@ -12,9 +12,8 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.node.POJONode;
 import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
 import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import io.vertxraft.app.impl.json.Marks.Mark;
-import io.vertxraft.app.impl.json.Marks.Role;
+import io.vertxraft.app.impl.json.Sharing.Role;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.util.ArrayDeque;
@@ -100,7 +99,7 @@ final class GraphWriter {
       return null;
     }
     marks.writer.leave(out.getOutputContext().getNestingDepth());
-    Object content = contentOf(value);
+    Object content = ContainerTypes.contentOf(value);
     // The JDK has one instance for all empty copies, which a load must not share as a writable one.
     boolean isCopy = marks.writer.isDerived && ContainerTypes.isEmptyConstant(content);
     Sharing.Shared shared = isCopy ? null : marks.writer.sharing.of(content);
@@ -169,23 +168,13 @@ final class GraphWriter {
     }
   }
 
-  /**
-   * A {@code JsonObject} or a wrapper is a view of a container, and several may show the same one.
-   */
-  static Object contentOf(Object value) {
-    if (value instanceof JsonObject object) {
-      return ContainerTypes.unwrapped(object.getMap());
-    }
-    return ContainerTypes.unwrapped(value instanceof JsonArray array ? array.getList() : value);
-  }
-
   /** Writes a {@code JsonObject}, a {@code JsonArray} or one of their values, once announced. */
   static void writeTree(Object value, JsonGenerator out, SerializerProvider provider)
       throws IOException {
     Object content =
         value instanceof JsonNode node && out instanceof Marks.Output
             ? JsonNodes.contentOf(node)
-            : contentOf(value);
+            : ContainerTypes.contentOf(value);
     JavaType untyped = ValueTypes.UNTYPED;
     if (content instanceof Map<?, ?> map) {
       out.writeStartObject();
@@ -269,7 +258,7 @@ final class GraphWriter {
     @Override
     public void serializeAsField(Object bean, JsonGenerator out, SerializerProvider provider)
         throws Exception {
-      Object content = siblings.size() > 1 ? contentOf(get(bean)) : null;
+      Object content = siblings.size() > 1 ? ContainerTypes.contentOf(get(bean)) : null;
       if (content == null
           || !(out instanceof Marks.Output marks)
           || marks.writer.sharing.of(content) == null) {
@@ -278,7 +267,7 @@ final class GraphWriter {
       }
       List<Property> aliases = new ArrayList<>();
       for (Property each : siblings) {
-        if (contentOf(each.get(bean)) == content) {
+        if (ContainerTypes.contentOf(each.get(bean)) == content) {
           aliases.add(each);
         }
       }
@@ -292,10 +281,8 @@ final class GraphWriter {
     private static boolean wrapsUnsaved(Object value, Object bean) {
       Object content = ContainerTypes.unwrapped(value);
       return content != value
-          && Initializers.fieldsOf(bean.getClass())
-              .anyMatch(
-                  each ->
-                      Initializers.isUnsaved(each) && Initializers.valueOf(each, bean) == content);
+          && Fields.fieldsOf(bean.getClass())
+              .anyMatch(each -> Fields.isUnsaved(each) && Fields.valueOf(each, bean) == content);
     }
 
     private void write(Object bean, JsonGenerator out, SerializerProvider provider)
@@ -306,9 +293,7 @@ final class GraphWriter {
       }
       Object value = get(bean);
       Object held =
-          _accessorMethod == null
-              ? value
-              : field == null ? null : Initializers.valueOf(field, bean);
+          _accessorMethod == null ? value : field == null ? null : Fields.valueOf(field, bean);
       // A load restores the field, whatever copy or wrapper its getter returns.
       boolean isHeld =
           held == value
@@ -319,7 +304,10 @@ final class GraphWriter {
       boolean isCreated = !marks.writer.sharing.classes.contains(bean.getClass());
       marks.writer.isDerived = !isHeld || isCreated || wrapsUnsaved(held, bean);
       Mark mark = markOf(isHeld ? held : value, getType(), this, initial, out);
-      marks.writer.isDerived = isCreated || (held != value && contentOf(held) != contentOf(value));
+      marks.writer.isDerived =
+          isCreated
+              || (held != value
+                  && ContainerTypes.contentOf(held) != ContainerTypes.contentOf(value));
       if (mayBeReplaced
           && held != null
           && (mark == null || mark.name() == null)

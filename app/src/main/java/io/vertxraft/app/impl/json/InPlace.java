@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.app.impl.json.Marks.Mark;
-import io.vertxraft.app.impl.json.Marks.Role;
+import io.vertxraft.app.impl.json.Sharing.Role;
 import java.io.IOException;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
@@ -63,27 +63,26 @@ final class InPlace extends SettableBeanProperty.Delegating {
     if (type.isPrimitive() || type == String.class || (isContainer && type != EnumSet.class)) {
       return false;
     }
-    Object instance = Initializers.instanceOf(owner);
-    Object initial = Initializers.valueOf(field, instance);
-    Object twin = initial == null ? null : Initializers.instanceOf(owner);
-    Object other = Initializers.valueOf(field, twin);
+    Object instance = Fields.instanceOf(owner);
+    Object initial = Fields.valueOf(field, instance);
+    Object twin = initial == null ? null : Fields.instanceOf(owner);
+    Object other = Fields.valueOf(field, twin);
     return other != null
         && other != initial
         && other.getClass() == initial.getClass()
         && !sharesContainer(initial, other)
         && Initializers.isOwner(field, instance, value -> value == initial)
-        && (Initializers.fieldsOf(owner)
+        && (Fields.fieldsOf(owner)
                 .anyMatch(
-                    each ->
-                        Initializers.showsEnumSet(Initializers.valueOf(each, instance), initial))
+                    each -> Initializers.showsEnumSet(Fields.valueOf(each, instance), initial))
             || isHeld(initial, instance, twin));
   }
 
   /** Returns whether a load fills a container that is at most some fields from its owner. */
   static boolean isRefilled(Object container, Object owner, int fields) {
     Class<?> type = owner.getClass();
-    for (Field field : Initializers.fieldsOf(type).toList()) {
-      Object value = Initializers.isUnsaved(field) ? null : Initializers.valueOf(field, owner);
+    for (Field field : Fields.fieldsOf(type).toList()) {
+      Object value = Fields.isUnsaved(field) ? null : Fields.valueOf(field, owner);
       if (ContainerTypes.unwrapped(value) == container
           ? Initializers.hasOwn(field, type)
           : value != null
@@ -104,18 +103,17 @@ final class InPlace extends SettableBeanProperty.Delegating {
    */
   static boolean isHeld(Object value, Object owner, Object twin) {
     List<Object> holders = new ArrayList<>();
-    for (Field each : Initializers.fieldsOf(owner.getClass()).toList()) {
-      Object holder = Initializers.valueOf(each, owner);
-      if (holder != null && holder != Initializers.valueOf(each, twin)) {
+    for (Field each : Fields.fieldsOf(owner.getClass()).toList()) {
+      Object holder = Fields.valueOf(each, owner);
+      if (holder != null && holder != Fields.valueOf(each, twin)) {
         boolean isView = ContainerTypes.isView(ContainerTypes.unwrapped(holder));
-        holders.add(
-            isView || Initializers.isUnsaved(each) ? holder : ContainerKind.comparatorOf(holder));
+        holders.add(isView || Fields.isUnsaved(each) ? holder : ContainerKind.comparatorOf(holder));
       }
     }
     Set<Object> reached = reachedFrom(holders, owner);
     return reached.contains(value)
-        || Initializers.fieldsOf(value.getClass())
-            .map(each -> ContainerTypes.unwrapped(Initializers.valueOf(each, value)))
+        || Fields.fieldsOf(value.getClass())
+            .map(each -> ContainerTypes.unwrapped(Fields.valueOf(each, value)))
             .filter(
                 part ->
                     (part instanceof Map || part instanceof Collection)
@@ -133,11 +131,11 @@ final class InPlace extends SettableBeanProperty.Delegating {
 
   /** A load would clear a container that belongs to all instances. */
   private static boolean sharesContainer(Object one, Object other) {
-    for (Field each : Initializers.fieldsOf(one.getClass()).toList()) {
-      Object value = Initializers.valueOf(each, one);
+    for (Field each : Fields.fieldsOf(one.getClass()).toList()) {
+      Object value = Fields.valueOf(each, one);
       if ((value instanceof Map || value instanceof Collection)
           && Initializers.isFillable(value)
-          && value == Initializers.valueOf(each, other)) {
+          && value == Fields.valueOf(each, other)) {
         return true;
       }
     }
@@ -161,14 +159,14 @@ final class InPlace extends SettableBeanProperty.Delegating {
   private static Stream<?> partsOf(Object value) {
     if (value instanceof Collection<?> || value instanceof Map<?, ?>) {
       Object elements = value instanceof Map<?, ?> map ? map.values() : value;
-      return Containers.isOfJdk(value.getClass())
+      return Fields.isOfJdk(value.getClass())
           ? ((Collection<?>) elements).stream()
           : Stream.empty();
     }
-    if (value instanceof Comparator<?> comparator && Containers.isOfJdk(value.getClass())) {
+    if (value instanceof Comparator<?> comparator && Fields.isOfJdk(value.getClass())) {
       return ClosedFields.capturedBy(comparator).stream();
     }
-    return Route.fields(value).map(each -> Initializers.valueOf(each, value));
+    return Route.fields(value).map(each -> Fields.valueOf(each, value));
   }
 
   /** Returns whether a final field shows the same array as another, which is its instance's own. */
@@ -180,13 +178,13 @@ final class InPlace extends SettableBeanProperty.Delegating {
             || type.isAssignableFrom(ClosedViews.AS_LIST))) {
       return false;
     }
-    Object instance = Initializers.instanceOf(owner);
-    Object initial = Initializers.valueOf(field, instance);
+    Object instance = Fields.instanceOf(owner);
+    Object initial = Fields.valueOf(field, instance);
     Object array = arrayOf(initial);
     return array != null
-        && array != arrayOf(Initializers.valueOf(field, Initializers.instanceOf(owner)))
-        && Initializers.fieldsOf(owner)
-            .map(each -> Initializers.valueOf(each, instance))
+        && array != arrayOf(Fields.valueOf(field, Fields.instanceOf(owner)))
+        && Fields.fieldsOf(owner)
+            .map(each -> Fields.valueOf(each, instance))
             .anyMatch(other -> other != initial && arrayOf(other) == array);
   }
 
@@ -264,7 +262,7 @@ final class InPlace extends SettableBeanProperty.Delegating {
     if (read.getClass() != initial.getClass()) {
       return copyElements(read, initial);
     }
-    Object content = GraphWriter.contentOf(initial);
+    Object content = ContainerTypes.contentOf(initial);
     if (initial instanceof AtomicLong to) {
       to.set(((AtomicLong) read).get());
     } else if (initial instanceof AtomicInteger to) {
@@ -282,8 +280,8 @@ final class InPlace extends SettableBeanProperty.Delegating {
       to.clear().getMap().putAll(((JsonObject) read).getMap());
     } else if (initial instanceof EnumSet
         || (initial instanceof JsonArray && Initializers.isFillable(content))) {
-      ((Collection<Object>) Initializers.cleared(content))
-          .addAll((Collection<?>) GraphWriter.contentOf(read));
+      ((Collection<Object>) ContainerRules.cleared(content))
+          .addAll((Collection<?>) ContainerTypes.contentOf(read));
     } else {
       return copyElements(read, initial);
     }

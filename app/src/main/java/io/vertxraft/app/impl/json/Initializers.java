@@ -1,9 +1,7 @@
 package io.vertxraft.app.impl.json;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
-import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -15,60 +13,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Finds what the initializers of a class put into its fields. */
 final class Initializers {
   private Initializers() {}
-
-  /** Returns an instance from the constructor without parameters; null if there is none. */
-  static Object instanceOf(Class<?> type) {
-    try {
-      Constructor<?> constructor = type.getDeclaredConstructor();
-      return !type.isRecord() && constructor.trySetAccessible() ? constructor.newInstance() : null;
-    } catch (ReflectiveOperationException noDefaultInstance) {
-      return null;
-    }
-  }
-
-  /** Returns the value of a field; null if there is no instance, or the field is inaccessible. */
-  static Object valueOf(Field field, Object instance) {
-    try {
-      return instance != null && field.trySetAccessible() ? field.get(instance) : null;
-    } catch (IllegalAccessException e) {
-      return null;
-    }
-  }
 
   /** Returns the field through which a load sets a container property, or null. */
   static Field containerField(BeanPropertyDefinition property) {
     return property.hasField()
             && !property.hasConstructorParameter()
             && !property.hasSetter()
-            && Containers.isContainer(property.getPrimaryType())
+            && ContainerRules.isContainer(property.getPrimaryType())
             && !property.getField().hasAnnotation(JsonDeserialize.class)
         ? property.getField().getAnnotated()
         : null;
   }
 
-  /** Returns the instance fields of a class of the application, with the inherited ones first. */
-  static Stream<Field> fieldsOf(Class<?> type) {
-    return type == null || Containers.isOfJdk(type)
-        ? Stream.empty()
-        : Stream.concat(
-            fieldsOf(type.getSuperclass()),
-            Stream.of(type.getDeclaredFields())
-                .filter(field -> !Modifier.isStatic(field.getModifiers())));
-  }
-
-  static boolean isUnsaved(Field field) {
-    return Modifier.isTransient(field.getModifiers())
-        || field.isAnnotationPresent(JsonIgnore.class);
-  }
-
   /** Returns a container like the one that a load fills for a field without a mark, or null. */
   static Object filledFor(Field field, Class<?> owner) {
-    Object initial = field == null ? null : valueOf(field, instanceOf(owner));
+    Object initial = field == null ? null : Fields.valueOf(field, Fields.instanceOf(owner));
     return initial != null && hasOwn(field, owner) ? initial : emptyLike(initial);
   }
 
@@ -79,11 +42,11 @@ final class Initializers {
    * first.
    */
   static boolean hasOwn(Field field, Class<?> owner) {
-    Object instance = instanceOf(owner);
-    Object initial = valueOf(field, instance);
+    Object instance = Fields.instanceOf(owner);
+    Object initial = Fields.valueOf(field, instance);
     Object content = ContainerTypes.unwrapped(initial);
     return isFillable(initial)
-        && initial != valueOf(field, instanceOf(owner))
+        && initial != Fields.valueOf(field, Fields.instanceOf(owner))
         && isOwner(
             field,
             instance,
@@ -92,8 +55,8 @@ final class Initializers {
 
   /** Returns whether a field is the first final one, or else the first, with such a value. */
   static boolean isOwner(Field field, Object instance, Predicate<Object> isSame) {
-    return fieldsOf(instance.getClass())
-        .filter(each -> !isUnsaved(each) && isSame.test(valueOf(each, instance)))
+    return Fields.fieldsOf(instance.getClass())
+        .filter(each -> !Fields.isUnsaved(each) && isSame.test(Fields.valueOf(each, instance)))
         .min(Comparator.comparing(each -> !Modifier.isFinal(each.getModifiers())))
         .orElse(field)
         .equals(field);
@@ -106,9 +69,9 @@ final class Initializers {
             ? List.of(map, map.keySet(), map.values(), map.entrySet())
             : List.of(container);
     List<Object> held =
-        fieldsOf(instance.getClass())
-            .filter(Initializers::isUnsaved)
-            .map(each -> ContainerTypes.unwrapped(valueOf(each, instance)))
+        Fields.fieldsOf(instance.getClass())
+            .filter(Fields::isUnsaved)
+            .map(each -> ContainerTypes.unwrapped(Fields.valueOf(each, instance)))
             .toList();
     return held.stream().anyMatch(value -> views.stream().anyMatch(view -> view == value))
         || ClosedViews.anyFollows(held, container);
@@ -116,23 +79,23 @@ final class Initializers {
 
   /** Returns whether a final field is initialized with a view of a map, which a load must keep. */
   static boolean hasView(Field field, Class<?> owner) {
-    Object instance = instanceOf(owner);
-    Object initial = ContainerTypes.unwrapped(valueOf(field, instance));
+    Object instance = Fields.instanceOf(owner);
+    Object initial = ContainerTypes.unwrapped(Fields.valueOf(field, instance));
     return Modifier.isFinal(field.getModifiers())
         && initial != null
         && (ContainerTypes.isView(initial)
-            || fieldsOf(owner)
-                .filter(each -> !isUnsaved(each) && valueOf(each, instance) != null)
+            || Fields.fieldsOf(owner)
+                .filter(each -> !Fields.isUnsaved(each) && Fields.valueOf(each, instance) != null)
                 .anyMatch(each -> shows(initial, each, instance)));
   }
 
   /** Recognizes the views whose classes do not reveal them. */
   private static boolean shows(Object view, Field field, Object instance) {
-    Object value = valueOf(field, instance);
+    Object value = Fields.valueOf(field, instance);
     return view instanceof ConcurrentHashMap.KeySetView<?, ?> keys
         ? keys.getMap() == value
         : value instanceof EnumSet
-            && value != valueOf(field, instanceOf(instance.getClass()))
+            && value != Fields.valueOf(field, Fields.instanceOf(instance.getClass()))
             && showsEnumSet(view, value);
   }
 
@@ -165,7 +128,7 @@ final class Initializers {
 
   /** Returns whether a container class is one of the JDK that can be created. */
   static boolean canCreate(Class<?> type) {
-    return Containers.isOfJdk(type)
+    return Fields.isOfJdk(type)
         && Modifier.isPublic(type.getModifiers())
         && type.getEnclosingClass() == null;
   }
@@ -173,10 +136,10 @@ final class Initializers {
   /** Returns an empty container with the class and the comparator of another, or null. */
   static Object emptyLike(Object initial) {
     if (initial instanceof EnumSet<?> set) {
-      return cleared(set.clone());
+      return ContainerRules.cleared(set.clone());
     }
     if (initial instanceof EnumMap<?, ?> map) {
-      return cleared(map.clone());
+      return ContainerRules.cleared(map.clone());
     }
     if (initial == null || !canCreate(initial.getClass())) {
       return null;
@@ -189,10 +152,5 @@ final class Initializers {
     } catch (ReflectiveOperationException needsArguments) {
       return null;
     }
-  }
-
-  static Object cleared(Object container) {
-    (container instanceof Map<?, ?> map ? map.entrySet() : (Collection<?>) container).clear();
-    return container;
   }
 }

@@ -13,9 +13,7 @@ import com.fasterxml.jackson.annotation.PropertyAccessor;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.StreamWriteConstraints;
 import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.core.io.NumberOutput;
 import com.fasterxml.jackson.databind.AnnotationIntrospector;
@@ -59,14 +57,6 @@ public final class JsonFormat {
   private static final Set<Class<?>> LOSSLESS =
       Set.of(Long.class, Integer.class, Boolean.class, String.class, Void.class);
 
-  /** A value that one member has accepted must be readable by all, whatever its size. */
-  private static final StreamReadConstraints UNLIMITED =
-      StreamReadConstraints.builder()
-          .maxStringLength(Integer.MAX_VALUE)
-          .maxNameLength(Integer.MAX_VALUE)
-          .maxNumberLength(Integer.MAX_VALUE)
-          .build();
-
   /** A larger reply is encoded on a worker thread. */
   private static final int SMALL_OBJECTS_MAX = 2_000;
 
@@ -105,20 +95,6 @@ public final class JsonFormat {
     return Standard.INSTANCE;
   }
 
-  /** Returns a factory without limits, whose numbers are the same on every JDK. */
-  static JsonFactory textFactory() {
-    return JsonFactory.builder()
-        .streamReadConstraints(UNLIMITED.rebuild().maxNestingDepth(Integer.MAX_VALUE).build())
-        .streamWriteConstraints(anyDepth())
-        .enable(StreamReadFeature.USE_FAST_BIG_NUMBER_PARSER)
-        .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
-        .build();
-  }
-
-  private static StreamWriteConstraints anyDepth() {
-    return StreamWriteConstraints.builder().maxNestingDepth(Integer.MAX_VALUE).build();
-  }
-
   private static JsonMapping<Object> mapping(ObjectMapper mapper, SimpleModule containers) {
     return JsonMapping.of(mapper.registerModule(containers), Object.class);
   }
@@ -135,7 +111,7 @@ public final class JsonFormat {
             .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS);
     mapper
         .getFactory()
-        .setStreamReadConstraints(UNLIMITED)
+        .setStreamReadConstraints(JsonText.UNLIMITED)
         .enable(StreamReadFeature.USE_FAST_BIG_NUMBER_PARSER.mappedFeature())
         // The symbol table's seed differs between members, and so would this failure.
         .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
@@ -353,7 +329,7 @@ public final class JsonFormat {
           }
         };
     mapper.setConfig(mapper.getSerializationConfig().withInsertedAnnotationIntrospector(always));
-    mapper.getFactory().setStreamWriteConstraints(anyDepth());
+    mapper.getFactory().setStreamWriteConstraints(JsonText.anyDepth());
     return mapping(mapper, new Containers(Use.STATE));
   }
 

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 
 /** Takes Jackson's trees apart, so that their nodes have marks like any other value. */
 final class JsonNodes {
-  private static final ObjectMapper PLAIN = new ObjectMapper(JsonFormat.textFactory());
+  private static final ObjectMapper PLAIN = new ObjectMapper(JsonText.textFactory());
 
   private JsonNodes() {}
 
@@ -46,8 +46,12 @@ final class JsonNodes {
         : node.isNumber() ? node.numberValue() : node;
   }
 
-  /** Reads a node; returns null for a token that needs no more than Jackson's deserializer. */
-  static JsonNode read(JsonParser in, DeserializationContext context) throws IOException {
+  /**
+   * Reads a node whose mark has a type or null; returns null for a token that needs no more than
+   * Jackson's deserializer.
+   */
+  static JsonNode read(JsonParser in, String type, DeserializationContext context)
+      throws IOException {
     JsonNodeFactory nodes = context.getNodeFactory();
     if (in.isExpectedStartObjectToken()) {
       ObjectNode object = nodes.objectNode();
@@ -63,7 +67,7 @@ final class JsonNodes {
       }
       return array;
     }
-    return switch (String.valueOf(GraphReader.markAt(in).type())) {
+    return switch (String.valueOf(type)) {
       case "Short" -> nodes.numberNode(in.getShortValue());
       case "Long" -> nodes.numberNode(in.getLongValue());
       case "Float" -> nodes.numberNode(Float.parseFloat(in.getText()));

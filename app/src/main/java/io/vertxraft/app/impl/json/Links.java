@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.deser.CreatorProperty;
 import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
 import io.vertxraft.app.impl.json.Marks.Mark;
-import io.vertxraft.app.impl.json.Marks.Role;
+import io.vertxraft.app.impl.json.Sharing.Role;
 import java.io.IOException;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
@@ -160,11 +160,11 @@ final class Links {
       in.nextValue();
     }
     // Another place may declare the sealed supertype.
-    boolean needsType = hasId && !mark.type().equals(Mark.OBJECT);
+    boolean needsType = hasId && !mark.type().equals(Sharing.OBJECT);
     for (; open > 0; needsType = false) {
       JsonToken token = in.nextToken();
       if (needsType && !Mark.TYPE.equals(in.currentName())) {
-        tokens.writeStringField(Mark.TYPE, mark.type().substring(Mark.OBJECT.length()));
+        tokens.writeStringField(Mark.TYPE, mark.type().substring(Sharing.OBJECT.length()));
       }
       tokens.copyCurrentEvent(in);
       if (GraphReader.markAt(in).role() == Role.COPY) {
@@ -197,7 +197,7 @@ final class Links {
               id));
     }
     Mark mark = GraphReader.markAt(tokens.open());
-    boolean skipsTag = !isTagged && mark.definesObject() && !mark.type().equals(Mark.OBJECT);
+    boolean skipsTag = !isTagged && mark.definesObject() && !mark.type().equals(Sharing.OBJECT);
     if (!cyclic.get(id) || !mark.definesObject()) {
       return registering.read(open(tokens, skipsTag));
     }
@@ -279,7 +279,7 @@ final class Links {
   }
 
   private static List<Field> unsavedFields(Object object) {
-    return Initializers.fieldsOf(object.getClass()).filter(Initializers::isUnsaved).toList();
+    return Fields.fieldsOf(object.getClass()).filter(Fields::isUnsaved).toList();
   }
 
   /**
@@ -294,8 +294,8 @@ final class Links {
       return;
     }
     for (Field field : unsavedFields(object)) {
-      Object first = Initializers.valueOf(field, object);
-      Object second = Initializers.valueOf(field, again);
+      Object first = Fields.valueOf(field, object);
+      Object second = Fields.valueOf(field, again);
       if (first == object
           ? second != object && second != again
           : !summary(first).equals(summary(second))) {

@@ -59,10 +59,10 @@ public final class Losses {
 
   /** JSON has only the elements of a container, so a load gives it the default settings. */
   private void addSettings(Class<?> container) {
-    for (Field field : Initializers.fieldsOf(container).toList()) {
+    for (Field field : Fields.fieldsOf(container).toList()) {
       if (field.getType().isPrimitive()
           && Modifier.isFinal(field.getModifiers())
-          && !Initializers.isUnsaved(field)) {
+          && !Fields.isUnsaved(field)) {
         omitted.put(
             field,
             format(
@@ -89,7 +89,7 @@ public final class Losses {
 
   private void inspect(Class<?> type) {
     List<Field> saved = shapes.fieldsOf(type);
-    for (Field field : Initializers.fieldsOf(type).toList()) {
+    for (Field field : Fields.fieldsOf(type).toList()) {
       String name = field.getDeclaringClass().getSimpleName() + "." + field.getName();
       if (Modifier.isTransient(field.getModifiers())) {
         if (serializesItself(type, field.getDeclaringClass())) {
@@ -163,7 +163,7 @@ public final class Losses {
                 (field, hashes) -> {
                   if (field.getDeclaringClass().isInstance(object)
                       && !field.isAnnotationPresent(JsonIgnore.class)) {
-                    hashes.add(hashOf(Initializers.valueOf(field, object)));
+                    hashes.add(hashOf(Fields.valueOf(field, object)));
                   }
                 });
     walk.of(root);

@@ -7,7 +7,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.Shareable;
 import io.vertxraft.app.impl.json.Marks.Mark;
-import io.vertxraft.app.impl.json.Marks.Role;
+import io.vertxraft.app.impl.json.Sharing.Role;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -108,7 +108,7 @@ final class MarkedTree {
   }
 
   private Shareable copied(Object original, Shareable copy) {
-    origins.put(GraphWriter.contentOf(copy), origins.get(original));
+    origins.put(ContainerTypes.contentOf(copy), origins.get(original));
     return copy;
   }
 
@@ -152,7 +152,7 @@ final class MarkedTree {
   }
 
   private void findKept(Object value) {
-    Object content = GraphWriter.contentOf(value);
+    Object content = ContainerTypes.contentOf(value);
     if (origins.get(content) != null) {
       replaceable.remove(origins.get(content).path());
     }
@@ -181,7 +181,7 @@ final class MarkedTree {
    */
   private void write(Object value, Marks.Output out, long path, boolean isShifted)
       throws IOException {
-    Object content = GraphWriter.contentOf(value);
+    Object content = ContainerTypes.contentOf(value);
     Origin own = origins.get(content);
     Origin origin = own == null ? replaceable.get(path) : own;
     Mark link = linkOf(content);
@@ -235,8 +235,8 @@ final class MarkedTree {
 
   /** Compares two values, of which one may define an object to which the other refers. */
   private boolean areSame(Object one, Object other) {
-    Object first = GraphWriter.contentOf(one);
-    Object second = GraphWriter.contentOf(other);
+    Object first = ContainerTypes.contentOf(one);
+    Object second = ContainerTypes.contentOf(other);
     return (linkOf(first) == null || linkOf(second) == null)
         ? haveSameContent(first, second)
         : linkOf(first).id() == linkOf(second).id();

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.core.util.MinimalPrettyPrinter;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.util.TokenBuffer;
+import io.vertxraft.app.impl.json.Sharing.Role;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -50,17 +51,6 @@ public record Marks(
   private static final int TABLE_BITS = 5;
   private static final Role[] ROLES = Role.values();
 
-  /** What an occurrence of an object is. The ordinals are part of snapshots. */
-  enum Role {
-    COPY,
-    /** {@code {"@ref":7}}, or {@code ["@ref",7]} in place of an array. */
-    REFERENCE,
-    /** The only full occurrence. An object with properties begins with {@code "@id":7}. */
-    DEFINITION,
-    /** The definition of an object that belongs to {@link Cycles}. */
-    CYCLIC
-  }
-
   /**
    * The mark of a value.
    *
@@ -71,9 +61,6 @@ public record Marks(
    */
   record Mark(String name, int tableBits, int id, Role role, ContainerKind kind) {
     static final Mark NONE = new Mark(null, 0, 0, Role.COPY, null);
-
-    /** Begins the type of a linked object with properties; its name in a sealed type follows. */
-    static final String OBJECT = "@";
 
     /** The type of a shared {@code AtomicReference}. */
     static final String HOLDER = "AtomicReference";
@@ -109,7 +96,7 @@ public record Marks(
     }
 
     boolean definesObject() {
-      return role != Role.REFERENCE && name != null && name.startsWith(OBJECT);
+      return role != Role.REFERENCE && name != null && name.startsWith(Sharing.OBJECT);
     }
   }
 

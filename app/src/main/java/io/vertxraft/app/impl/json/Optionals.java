@@ -32,7 +32,7 @@ import java.util.Optional;
  */
 @SuppressWarnings("serial")
 final class Optionals extends SimpleModule {
-  static final Mark UNSET = new Mark("null", 0, 0, Marks.Role.COPY, null);
+  static final Mark UNSET = new Mark("null", 0, 0, Sharing.Role.COPY, null);
 
   Optionals() {
     super("vertx-raft-optionals");

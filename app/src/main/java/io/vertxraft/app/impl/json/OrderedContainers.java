@@ -145,6 +145,6 @@ final class OrderedContainers extends BeanDeserializerModifier {
     Map<Object, Integer> positions = new TreeMap<>();
     keys.forEach(key -> positions.put(key, positions.size()));
     return Comparator.comparingInt((Object key) -> positions.getOrDefault(key, Integer.MAX_VALUE))
-        .thenComparing(Containers.KEY_ORDER);
+        .thenComparing(ContainerRules.KEY_ORDER);
   }
 }

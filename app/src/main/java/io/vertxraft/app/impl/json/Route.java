@@ -111,9 +111,9 @@ record Route(List<Route.Step> steps) {
 
   /** Returns whether a load sets a field; it skips a final {@code subList} like any view. */
   static boolean isLoaded(Field field, Object owner) {
-    return !Initializers.isUnsaved(field)
+    return !Fields.isUnsaved(field)
         && !(Modifier.isFinal(field.getModifiers())
-            && ContainerTypes.unwrapped(Initializers.valueOf(field, owner)) instanceof List<?> list
+            && ContainerTypes.unwrapped(Fields.valueOf(field, owner)) instanceof List<?> list
             && ContainerTypes.isView(list)
             && Initializers.hasView(field, owner.getClass()));
   }
@@ -162,7 +162,7 @@ record Route(List<Route.Step> steps) {
     Class<?> outer = value.getClass().getEnclosingClass();
     return (value instanceof Collection || value instanceof Map)
         && outer != null
-        && Containers.isOfJdk(outer)
+        && Fields.isOfJdk(outer)
         && value.getClass() != COPIES
         && !ClosedViews.isOne(value)
         && !isWrapper(value)
@@ -221,7 +221,7 @@ record Route(List<Route.Step> steps) {
 
   static Stream<Field> fields(Object value) {
     try {
-      return Initializers.fieldsOf(value.getClass());
+      return Fields.fieldsOf(value.getClass());
     } catch (NoClassDefFoundError optionalDependency) {
       return Stream.empty();
     }
@@ -231,7 +231,7 @@ record Route(List<Route.Step> steps) {
     return new Step(
         field.getDeclaringClass().isHidden() ? "" : "." + field.getName(),
         Modifier.isFinal(field.getModifiers()),
-        owner -> Initializers.valueOf(field, owner),
+        owner -> Fields.valueOf(field, owner),
         (owner, part) -> withField(owner, field, part));
   }
 
@@ -244,13 +244,13 @@ record Route(List<Route.Step> steps) {
         field.set(owner, part);
         return owner;
       }
-      List<Field> all = Initializers.fieldsOf(type).toList();
+      List<Field> all = Fields.fieldsOf(type).toList();
       Constructor<?> constructor =
           type.getDeclaredConstructor(all.stream().map(Field::getType).toArray(Class<?>[]::new));
       constructor.setAccessible(true);
       return constructor.newInstance(
           all.stream()
-              .map(each -> each.equals(field) ? part : Initializers.valueOf(each, owner))
+              .map(each -> each.equals(field) ? part : Fields.valueOf(each, owner))
               .toArray());
     } catch (ReflectiveOperationException e) {
       throw new IllegalArgumentException(e);
@@ -259,8 +259,8 @@ record Route(List<Route.Step> steps) {
 
   private static boolean isOfJdk(Object value) {
     return value instanceof Object[]
-        || Containers.isOfJdk(value.getClass())
-        || Containers.isDefault(value.getClass());
+        || Fields.isOfJdk(value.getClass())
+        || ContainerRules.isDefault(value.getClass());
   }
 
   private static boolean isWrapper(Object value) {

@@ -183,7 +183,7 @@ final class Shapes {
     if (row != null) {
       return new Shape(row.form(), row.isMutable(), false, row.form() == Form.ENTRY ? null : row);
     }
-    if (Containers.isOfJdk(type)) {
+    if (Fields.isOfJdk(type)) {
       // The application has a serializer for it, or its class will be reported as lost.
       Form form = overrides(type, "toString") ? Form.TEXT : Form.JSON;
       return Map.Entry.class.isAssignableFrom(type)
@@ -221,9 +221,9 @@ final class Shapes {
             && (!name.startsWith("com.") || name.contains("Immutable"));
     boolean isPlain =
         isImmutable
-            || (Containers.isOfJdk(type) && !hasOwnPolicy(type))
+            || (Fields.isOfJdk(type) && !hasOwnPolicy(type))
             || (name.startsWith("kotlin.") && !name.endsWith("WithDefaultImpl"))
-            || Containers.isDefault(type)
+            || ContainerRules.isDefault(type)
             || (type.isAnonymousClass() && type.getDeclaredMethods().length == 0);
     List<Property> own = new ArrayList<>();
     for (Field field : isPlain ? List.<Field>of() : mapping.fieldsOf(type)) {
@@ -246,7 +246,7 @@ final class Shapes {
   /** The fields of such a class are no part of its content, so JSON loses them. */
   private static boolean isSubclassOfJdkContainer(Class<?> type) {
     Class<?> base = type;
-    while (!Containers.isOfJdk(base)) {
+    while (!Fields.isOfJdk(base)) {
       base = base.getSuperclass();
     }
     return base != Object.class && !Modifier.isAbstract(base.getModifiers());

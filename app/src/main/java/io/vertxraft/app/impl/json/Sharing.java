@@ -1,7 +1,5 @@
 package io.vertxraft.app.impl.json;
 
-import io.vertxraft.app.impl.json.Marks.Mark;
-import io.vertxraft.app.impl.json.Marks.Role;
 import io.vertxraft.app.impl.json.Shapes.Form;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -14,6 +12,20 @@ import java.util.Set;
  * large ones whose repetition would dwarf the state.
  */
 final class Sharing {
+  /** Begins the type of a linked object with properties; its name in a sealed type follows. */
+  static final String OBJECT = "@";
+
+  /** What an occurrence of an object is. The ordinals are part of snapshots. */
+  enum Role {
+    COPY,
+    /** {@code {"@ref":7}}, or {@code ["@ref",7]} in place of an array. */
+    REFERENCE,
+    /** The only full occurrence. An object with properties begins with {@code "@id":7}. */
+    DEFINITION,
+    /** The definition of an object that belongs to {@link Cycles}. */
+    CYCLIC
+  }
+
   /** An object with an id. */
   static final class Shared {
     final int id;
@@ -28,7 +40,7 @@ final class Sharing {
     /** The id of the cyclic object that holds its definition; 0 for none. */
     int home;
 
-    /** For a linked object with properties, the type of its {@link Mark}. */
+    /** For a linked object with properties, the type of its mark. */
     String type;
 
     private Shared(int id, long reaches) {
@@ -72,7 +84,7 @@ final class Sharing {
     Shared shared = byObject.computeIfAbsent(object, first -> new Shared(++lastId, 1));
     shared.role = role;
     shared.home = home;
-    shared.type = shape.form() == Form.FIELDS ? Mark.OBJECT.concat(shape.sealedName()) : null;
+    shared.type = shape.form() == Form.FIELDS ? OBJECT.concat(shape.sealedName()) : null;
     hasLinks = true;
     return shared.id;
   }

@@ -74,8 +74,8 @@ final class Singletons extends SimpleModule {
     boolean isClosed =
         Arrays.stream(type.getDeclaredConstructors())
             .allMatch(constructor -> Modifier.isPrivate(constructor.getModifiers()));
-    return isClosed && constants.size() == 1 && !Containers.isOfJdk(type)
-        ? Initializers.valueOf(constants.get(0), type)
+    return isClosed && constants.size() == 1 && !Fields.isOfJdk(type)
+        ? Fields.valueOf(constants.get(0), type)
         : null;
   }
 

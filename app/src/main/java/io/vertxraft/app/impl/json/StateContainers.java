@@ -26,7 +26,7 @@ import com.fasterxml.jackson.databind.type.CollectionType;
 import com.fasterxml.jackson.databind.type.MapType;
 import io.vertxraft.app.impl.json.ContainerTypes.Plan;
 import io.vertxraft.app.impl.json.Marks.Mark;
-import io.vertxraft.app.impl.json.Marks.Role;
+import io.vertxraft.app.impl.json.Sharing.Role;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -170,7 +170,7 @@ final class StateContainers extends BeanDeserializerModifier {
     }
 
     private Object target(Object instance) {
-      Object initial = Initializers.valueOf(field, instance);
+      Object initial = Fields.valueOf(field, instance);
       return isOwn && Initializers.isFillable(initial) ? initial : Initializers.emptyLike(initial);
     }
   }
@@ -273,7 +273,7 @@ final class StateContainers extends BeanDeserializerModifier {
         throws IOException {
       Mark mark = GraphReader.markAt(parser);
       GraphReader graph = GraphReader.of(context);
-      Object initial = given == null ? null : Initializers.cleared(given);
+      Object initial = given == null ? null : ContainerRules.cleared(given);
       Plan plan = name == null ? null : ContainerTypes.plan(name, type, property);
       Object container = plan == null ? null : plan.finish().apply(plan.container());
       if (!declared.getRawClass().isInstance(container)) {
@@ -288,7 +288,8 @@ final class StateContainers extends BeanDeserializerModifier {
       if (container == null) {
         ValueInstantiator creators =
             ((ValueInstantiator.Gettable) _delegatee).getValueInstantiator();
-        boolean isKnown = Containers.isContainer(type) || Containers.isDefault(type.getRawClass());
+        boolean isKnown =
+            ContainerRules.isContainer(type) || ContainerRules.isDefault(type.getRawClass());
         if (!isKnown || !creators.canCreateUsingDefault()) {
           return super.deserialize(parser, context);
         }
@@ -328,7 +329,7 @@ final class StateContainers extends BeanDeserializerModifier {
       Object created = marked.create(type);
       boolean fits =
           type.getRawClass().isInstance(created)
-              || Containers.isDefault(type.getRawClass())
+              || ContainerRules.isDefault(type.getRawClass())
               || (marked == ContainerKind.HEAP && !type.hasRawClass(ArrayList.class));
       return fits && created != null ? created : initial;
     }

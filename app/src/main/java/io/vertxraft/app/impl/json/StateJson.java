@@ -45,7 +45,7 @@ public final class StateJson<S> {
 
   /** The keys of a large map would flood Jackson's table of property names. */
   private static final JsonFactory PARSERS =
-      JsonFormat.textFactory()
+      JsonText.textFactory()
           .rebuild()
           .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
           .build();
@@ -133,7 +133,7 @@ public final class StateJson<S> {
   }
 
   private Object template(JavaType bean) {
-    Object instance = Initializers.instanceOf(bean.getRawClass());
+    Object instance = Fields.instanceOf(bean.getRawClass());
     return instance == null ? newInstance(bean) : instance;
   }
 
@@ -182,7 +182,7 @@ public final class StateJson<S> {
     }
     boolean isComplete =
         shapes.of(instance.getClass()).properties().stream()
-            .allMatch(each -> Initializers.valueOf(each.field(), instance) != null);
+            .allMatch(each -> Fields.valueOf(each.field(), instance) != null);
     try {
       Saved saved = save(instance, bean, path, true);
       builder.addInitial(text((isComplete ? verify(saved, bean, path) : saved).json));

@@ -99,13 +99,13 @@ final class TypeCheck {
       return describe(
           path, type, "which is computed: annotate the property with @delegate:Transient");
     }
-    if (Containers.isOfJdk(type.getRawClass())
+    if (Fields.isOfJdk(type.getRawClass())
         && ValueTypes.of(type.getRawClass()) == null
         && type.isConcrete()
         && isWrittenAsObject(type)) {
       return closed(type, path);
     }
-    if (Containers.isOfJdk(type.getRawClass()) && type.isTypeOrSubTypeOf(Map.Entry.class)) {
+    if (Fields.isOfJdk(type.getRawClass()) && type.isTypeOrSubTypeOf(Map.Entry.class)) {
       return type.isAbstract()
           ? problem(type.containedTypeOrUnknown(1), path + "[*]")
           : describe(path, type, "which Jackson cannot create: declare it as Map.Entry");
@@ -226,7 +226,7 @@ final class TypeCheck {
       return describe(
           path,
           type,
-          Containers.isOfJdk(type.getRawClass())
+          Fields.isOfJdk(type.getRawClass())
               ? "which is abstract: declare a supported class" + IF_NO_DATA
               : "which is abstract: make it a sealed interface" + IF_NO_DATA + IF_OF_LIBRARY);
     }

@@ -39,7 +39,7 @@ import java.util.UUID;
  */
 @SuppressWarnings("serial")
 final class ValueKeys extends SimpleModule {
-  private static final JsonFactory TEXT = JsonFormat.textFactory();
+  private static final JsonFactory TEXT = JsonText.textFactory();
   private static final List<Class<?>> PLAIN =
       List.of(String.class, long.class, int.class, UUID.class);
 
@@ -80,7 +80,7 @@ final class ValueKeys extends SimpleModule {
   private boolean applies(JavaType type) {
     Class<?> raw = type.getRawClass();
     boolean isValue =
-        Containers.isOfJdk(raw)
+        Fields.isOfJdk(raw)
             ? raw == List.class
             : !raw.isEnum() && (raw.isSealed() || Shapes.overrides(raw, "hashCode"));
     try {
@@ -117,7 +117,7 @@ final class ValueKeys extends SimpleModule {
 
   /** Returns the field of a record with one string or whole number, or null. */
   static Field onlyComponent(JavaType type) {
-    List<Field> fields = Initializers.fieldsOf(type.getRawClass()).toList();
+    List<Field> fields = Fields.fieldsOf(type.getRawClass()).toList();
     Field only = type.isRecordType() && fields.size() == 1 ? fields.get(0) : null;
     return only != null && PLAIN.contains(only.getType()) && only.trySetAccessible() ? only : null;
   }
@@ -170,7 +170,7 @@ final class ValueKeys extends SimpleModule {
     public void serialize(Object key, JsonGenerator out, SerializerProvider provider)
         throws IOException {
       if (only != null) {
-        Object component = Initializers.valueOf(only, key);
+        Object component = Fields.valueOf(only, key);
         if (component == null) {
           throw JsonMappingException.from(
               provider,
