@@ -4,7 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.CommandRefusedException;
-import io.vertxraft.app.impl.json.HashOrder;
+import io.vertxraft.app.impl.json.graph.HashOrder;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.ModelStateMachine;
 import io.vertxraft.app.impl.model.ModelStateMachine.Copies;

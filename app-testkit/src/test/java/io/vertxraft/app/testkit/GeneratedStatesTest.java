@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertxraft.Command;
 import io.vertxraft.app.RaftModel;
-import io.vertxraft.app.impl.json.Checksum;
 import io.vertxraft.app.impl.json.JsonFormat;
+import io.vertxraft.app.impl.json.values.Checksum;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.ModelStateMachine;
 import io.vertxraft.app.impl.model.Worker;

@@ -7,7 +7,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.app.RaftModel;
-import io.vertxraft.app.impl.json.ValueTypes;
+import io.vertxraft.app.impl.json.values.ValueTypes;
 import java.io.File;
 import java.io.IOException;
 import java.math.BigDecimal;

@@ -4,6 +4,10 @@ import static io.vertxraft.impl.text.Text.format;
 
 import com.fasterxml.jackson.annotation.JsonBackReference;
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.vertxraft.app.impl.json.values.DeepStack;
+import io.vertxraft.app.impl.json.values.Fields;
+import io.vertxraft.app.impl.json.values.Fingerprint;
+import io.vertxraft.app.impl.json.values.Shapes;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;

@@ -6,7 +6,7 @@ import io.vertxraft.Codec;
 import io.vertxraft.app.impl.json.Description;
 import io.vertxraft.app.impl.json.JsonFormat;
 import io.vertxraft.app.impl.json.Losses;
-import io.vertxraft.app.impl.json.SortedInputs;
+import io.vertxraft.app.impl.json.graph.SortedInputs;
 import java.util.Optional;
 import java.util.function.Predicate;
 

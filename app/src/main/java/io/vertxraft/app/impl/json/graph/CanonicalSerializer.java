@@ -1,0 +1,308 @@
+package io.vertxraft.app.impl.json.graph;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.BeanProperty;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
+import io.vertxraft.app.impl.json.graph.Containers.Use;
+import io.vertxraft.app.impl.json.values.ContainerKind;
+import io.vertxraft.app.impl.json.values.ContainerRules;
+import io.vertxraft.app.impl.json.values.JsonText;
+import io.vertxraft.app.impl.json.values.Shapes;
+import io.vertxraft.app.impl.json.values.Unordered;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * Writes a map or collection in its own order. In a write or query, one that promises no order is
+ * sorted.
+ */
+final class CanonicalSerializer extends JsonSerializer<Object> {
+  private static final JsonFactory TEXT = JsonText.textFactory();
+  private static final JsonFactory LEGACY_TEXT = new JsonFactory();
+
+  /** Writes one item of a container. */
+  private interface ItemWriter<T> {
+    void write(T item, JsonGenerator out) throws IOException;
+  }
+
+  private record Keyed<T>(String text, T item) {}
+
+  /** The serializers for one class of values. */
+  private record Resolved(Class<?> type, JsonSerializer<Object> values, TypeSerializer tags) {}
+
+  private final Use use;
+  private final JavaType type;
+  private final JavaType content;
+
+  /** The kind of container that a load creates without a mark. */
+  private final ContainerKind loaded;
+
+  private final BeanProperty property;
+
+  /** Null unless the values are containers themselves. */
+  private final CanonicalSerializer nested;
+
+  private volatile Resolved last;
+
+  CanonicalSerializer(Use use, JavaType type, ContainerKind loaded, BeanProperty property) {
+    this.use = use;
+    this.type = type;
+    this.loaded = loaded;
+    this.property = property;
+    this.content = type.hasContentType() ? type.getContentType() : type.containedTypeOrUnknown(1);
+    this.nested =
+        writes(use, content, property)
+            ? new CanonicalSerializer(
+                use, content, ContainerKind.ofClass(content.getRawClass()), property)
+            : null;
+  }
+
+  /** In a state, arrays, entries and references to containers hold values that need marks too. */
+  static boolean writes(Use use, JavaType type, BeanProperty property) {
+    return ContainerRules.isContainer(type)
+        || (use == Use.STATE
+            && property.getAnnotation(com.fasterxml.jackson.annotation.JsonFormat.class) == null
+            && (type.hasRawClass(Map.Entry.class)
+                || ((type.hasRawClass(Optional.class) || type.hasRawClass(AtomicReference.class))
+                    && writes(use, type.containedTypeOrUnknown(0), property))
+                || (type.isArrayType() && !Shapes.isScalar(type.getContentType()))));
+  }
+
+  @Override
+  public boolean isEmpty(SerializerProvider provider, Object value) {
+    return value instanceof Map<?, ?> map
+        ? map.isEmpty()
+        : value instanceof Collection<?> all && all.isEmpty();
+  }
+
+  @Override
+  public void serialize(Object value, JsonGenerator out, SerializerProvider provider)
+      throws IOException {
+    if (type.isReferenceType()) {
+      // It is one JSON value with its content, whose mark has been announced.
+      Object held =
+          value instanceof Optional<?> optional
+              ? optional.orElse(null)
+              : ((AtomicReference<?>) value).get();
+      (held == null ? provider.getDefaultNullValueSerializer() : nested)
+          .serialize(held, out, provider);
+      return;
+    }
+    if (value instanceof Map<?, ?> map) {
+      writeMap(map, out, provider);
+      return;
+    }
+    if (value instanceof Map.Entry<?, ?> entry) {
+      writeMap(Collections.singletonMap(entry.getKey(), entry.getValue()), out, provider);
+      return;
+    }
+    Collection<?> elements =
+        value instanceof Object[] array ? Arrays.asList(array) : (Collection<?>) value;
+    if (mustSort(elements, elements.size(), provider)) {
+      List<Object> sorted = new ArrayList<>(elements);
+      if (ContainerRules.hasSimpleKeys(type)) {
+        sorted.sort(ContainerRules.KEY_ORDER);
+      } else {
+        sortByText(sorted, out, (element, text) -> writeValue(element, text, provider));
+      }
+      elements = sorted;
+    }
+    out.writeStartArray();
+    mark(value, out);
+    for (Object element : elements) {
+      writeValue(element, out, provider);
+    }
+    out.writeEndArray();
+  }
+
+  private void writeMap(Map<?, ?> map, JsonGenerator out, SerializerProvider provider)
+      throws IOException {
+    JavaType key = type.isMapLikeType() ? type.getKeyType() : type.containedTypeOrUnknown(0);
+    JsonSerializer<Object> keys = provider.findKeySerializer(key, property);
+    Collection<? extends Map.Entry<?, ?>> entries = map.entrySet();
+    if (mustSort(map, map.size(), provider)) {
+      List<Map.Entry<?, ?>> sorted = new ArrayList<>(entries);
+      if (ContainerRules.hasSimpleKeys(type)) {
+        sorted.sort((a, b) -> ContainerRules.KEY_ORDER.compare(a.getKey(), b.getKey()));
+      } else {
+        sortByText(
+            sorted,
+            out,
+            (entry, text) -> {
+              text.writeStartObject();
+              keys.serialize(keyOf(entry, provider), text, provider);
+              text.writeNull();
+            });
+      }
+      entries = sorted;
+    }
+    out.writeStartObject();
+    mark(map, out);
+    for (Map.Entry<?, ?> entry : entries) {
+      keys.serialize(keyOf(entry, provider), out, provider);
+      writeValue(entry.getValue(), out, provider);
+    }
+    out.writeEndObject();
+  }
+
+  private Object keyOf(Map.Entry<?, ?> entry, SerializerProvider provider) throws IOException {
+    if (entry.getKey() == null) {
+      throw problem(provider, "has a null key, which JSON cannot hold: refuse such writes");
+    }
+    return entry.getKey();
+  }
+
+  private boolean mustSort(Object container, int size, SerializerProvider provider)
+      throws IOException {
+    Comparator<?> comparator = ContainerKind.comparatorOf(container);
+    if (use == Use.STATE) {
+      requirePlainPolicy(container, provider);
+      return false;
+    }
+    if (comparator != null && comparator != ContainerRules.KEY_ORDER) {
+      throw problem(
+          provider, "has a comparator, which JSON cannot hold: make the keys Comparable instead");
+    }
+    if (container instanceof Set && !type.isTypeOrSubTypeOf(Set.class)) {
+      throw problem(provider, "holds a set, which would be loaded as a list: declare it as Set");
+    }
+    if (size < 2 || !(container instanceof Set || container instanceof Map)) {
+      return false;
+    }
+    if (use == Use.LEGACY_INPUT) {
+      boolean isSorted = container instanceof SortedMap || container instanceof SortedSet;
+      return !(type.getRawClass().isInstance(container)
+              && loaded.isOrdered()
+              && container.getClass().getEnclosingClass() != Unordered.class)
+          && !(isSorted && ContainerRules.loadsSorted(type));
+    }
+    ContainerKind kind = ContainerKind.of(container);
+    if (kind == ContainerKind.LINKED && loaded != ContainerKind.PLAIN && loaded != kind) {
+      throw problem(
+          provider,
+          "would arrive in another order: give the field no initializer, or a linked one");
+    }
+    return comparator == null && !kind.isOrdered();
+  }
+
+  private void mark(Object container, JsonGenerator out) throws IOException {
+    if (use == Use.INPUT) {
+      SortedInputs.mark(container, type, out);
+    } else if (out instanceof Marks.Output marks) {
+      ContainerKind kind = marks.writer.kindOf(container);
+      marks.mark(kind == loaded ? null : kind);
+    }
+  }
+
+  /** Rejects a map of a state that would return or evict other entries after a load. */
+  private void requirePlainPolicy(Object container, SerializerProvider provider)
+      throws IOException {
+    if (!(container instanceof LinkedHashMap<?, ?> map) || map instanceof Unordered.Entries) {
+      return;
+    }
+    if (map.getClass() != LinkedHashMap.class) {
+      throw problem(
+          provider,
+          "holds a subclass of LinkedHashMap, whose methods a snapshot loses: use a plain"
+              + " LinkedHashMap, and evict entries in the handler");
+    }
+    if (isInAccessOrder(map.clone())) {
+      throw problem(
+          provider,
+          "is in access order, so a query would change it: use insertion order, and remove and put"
+              + " an entry to move it to the end");
+    }
+  }
+
+  /** Probes the clone of a {@link LinkedHashMap}, which has no accessor for its order. */
+  @SuppressWarnings("unchecked") // the clone is private
+  private static boolean isInAccessOrder(Object clone) {
+    Map<Object, Object> probe = (Map<Object, Object>) clone;
+    probe.clear();
+    probe.put(1, "first");
+    probe.put(2, "second");
+    probe.put(1, "accessed");
+    return probe.keySet().iterator().next().equals(2);
+  }
+
+  private <T> void sortByText(List<T> items, JsonGenerator target, ItemWriter<T> writer)
+      throws IOException {
+    List<Keyed<T>> keyed = new ArrayList<>(items.size());
+    for (T item : items) {
+      StringWriter text = new StringWriter();
+      try (JsonGenerator out =
+          (use == Use.LEGACY_INPUT ? LEGACY_TEXT : TEXT).createGenerator(text)) {
+        writer.write(item, out.setCodec(target.getCodec()));
+      }
+      keyed.add(new Keyed<>(text.toString(), item));
+    }
+    keyed.sort(Comparator.comparing(Keyed::text));
+    items.clear();
+    keyed.forEach(each -> items.add(each.item()));
+  }
+
+  private void writeValue(Object value, JsonGenerator out, SerializerProvider provider)
+      throws IOException {
+    if (!GraphWriter.announce(value, content, property, out)) {
+      return;
+    }
+    if (value == null) {
+      out.writeNull();
+    } else if (use == Use.STATE
+        && content.isJavaLangObject()
+        && provider.findTypeSerializer(content) == null) {
+      GraphWriter.writeTree(value, out, provider);
+    } else if (nested != null) {
+      nested.serialize(value, out, provider);
+    } else {
+      Resolved resolved = resolve(value.getClass(), provider);
+      if (resolved.tags() == null) {
+        resolved.values().serialize(value, out, provider);
+      } else {
+        resolved.values().serializeWithType(value, out, provider, resolved.tags());
+      }
+    }
+  }
+
+  private Resolved resolve(Class<?> actual, SerializerProvider provider) throws IOException {
+    Resolved known = last;
+    if (known == null || known.type() != actual) {
+      known =
+          new Resolved(
+              actual,
+              provider.findContentValueSerializer(
+                  provider.constructSpecializedType(content, actual), property),
+              known == null ? provider.findTypeSerializer(content) : known.tags());
+      last = known;
+    }
+    return known;
+  }
+
+  private String name() {
+    return property.getMember().getDeclaringClass().getName() + "." + property.getName();
+  }
+
+  private JsonMappingException problem(SerializerProvider provider, String what) {
+    return JsonMappingException.from(provider, format("%s %s", name(), what));
+  }
+}

@@ -1,0 +1,262 @@
+package io.vertxraft.app.impl.json.graph;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.util.JsonParserDelegate;
+import com.fasterxml.jackson.databind.BeanDescription;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.KeyDeserializer;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationConfig;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.deser.DefaultDeserializationContext;
+import com.fasterxml.jackson.databind.deser.std.StdKeyDeserializer;
+import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.ser.Serializers;
+import com.fasterxml.jackson.databind.ser.std.StdKeySerializers;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.app.impl.json.values.Fields;
+import io.vertxraft.app.impl.json.values.JsonText;
+import io.vertxraft.app.impl.json.values.KotlinData;
+import io.vertxraft.app.impl.json.values.Shapes;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * Lets records and other classes with {@code equals} be the keys of a map. Jackson alone writes
+ * their {@code toString}, which it cannot read back.
+ *
+ * <p>A record of one component is written as that component, and anything else as its JSON text.
+ */
+@SuppressWarnings("serial")
+public final class ValueKeys extends SimpleModule {
+  private static final JsonFactory TEXT = JsonText.textFactory();
+  private static final List<Class<?>> PLAIN =
+      List.of(String.class, long.class, int.class, UUID.class);
+
+  /** A key has no marks, so this white space follows an untyped {@code Long} in that of a state. */
+  private static final char LONG = '\t';
+
+  /** A copy of the application's mapper, whose own mappings of keys take precedence. */
+  private final ObjectMapper probe;
+
+  /** Whether to take over from the text of Vert.x's trees, which loses the classes of numbers. */
+  private final boolean takesTrees;
+
+  public ValueKeys(ObjectMapper probe, boolean takesTrees) {
+    super(takesTrees ? "vertx-raft-tree-keys" : "vertx-raft-keys");
+    this.takesTrees = takesTrees;
+    this.probe = probe;
+  }
+
+  @Override
+  public void setupModule(SetupContext context) {
+    context.addKeySerializers(
+        new Serializers.Base() {
+          @Override
+          public JsonSerializer<?> findSerializer(
+              SerializationConfig config, JavaType type, BeanDescription bean) {
+            return applies(type) ? new Writer(type, onlyComponent(type)) : null;
+          }
+        });
+    context.addKeyDeserializers(
+        (type, config, bean) -> applies(type) ? new Reader(type, onlyComponent(type)) : null);
+  }
+
+  /** Returns whether a key is read as a value of its type. */
+  public static boolean isOwn(KeyDeserializer reader) {
+    return reader instanceof Reader;
+  }
+
+  private boolean applies(JavaType type) {
+    Class<?> raw = type.getRawClass();
+    boolean isValue =
+        Fields.isOfJdk(raw)
+            ? raw == List.class
+            : !raw.isEnum() && (raw.isSealed() || Shapes.overrides(raw, "hashCode"));
+    try {
+      if (!isValue
+          || !(probe.getSerializerProviderInstance().findKeySerializer(type, null)
+              instanceof StdKeySerializers.Default)) {
+        return false;
+      }
+    } catch (JsonMappingException e) {
+      return false;
+    }
+    KeyDeserializer standard = readerOf(type);
+    return standard == null
+        || (standard instanceof StdKeyDeserializer
+            && (hasGeneratedText(raw)
+                || (takesTrees && (raw == JsonObject.class || raw == JsonArray.class))));
+  }
+
+  private KeyDeserializer readerOf(JavaType type) {
+    try {
+      return ((DefaultDeserializationContext) probe.getDeserializationContext())
+          .createDummyInstance(probe.getDeserializationConfig())
+          .findKeyDeserializer(type, null);
+    } catch (JsonMappingException none) {
+      return null;
+    }
+  }
+
+  private static boolean hasGeneratedText(Class<?> type) {
+    return !Shapes.overrides(type, "toString")
+        || KotlinData.isDataClass(type)
+        || Shapes.isGenerated(type, "toString");
+  }
+
+  /** Returns the field of a record with one string or whole number, or null. */
+  public static Field onlyComponent(JavaType type) {
+    List<Field> fields = Fields.fieldsOf(type.getRawClass()).toList();
+    Field only = type.isRecordType() && fields.size() == 1 ? fields.get(0) : null;
+    return only != null && PLAIN.contains(only.getType()) && only.trySetAccessible() ? only : null;
+  }
+
+  /** Notes the class of an untyped value that has just been written, if it is within a key. */
+  static void markLong(Object value, JsonGenerator out) throws IOException {
+    if (value instanceof Long number
+        && number == number.intValue()
+        && out.getOutputTarget() instanceof Text) {
+      out.writeRaw(LONG);
+    }
+  }
+
+  private static final class Text extends StringWriter {}
+
+  private static final class WithLongs extends JsonParserDelegate {
+    private final String key;
+
+    WithLongs(String key) throws IOException {
+      super(TEXT.createParser(key));
+      this.key = key;
+    }
+
+    private boolean isLong() {
+      int end = (int) currentLocation().getCharOffset();
+      return hasToken(JsonToken.VALUE_NUMBER_INT) && end < key.length() && key.charAt(end) == LONG;
+    }
+
+    @Override
+    public NumberType getNumberType() throws IOException {
+      return isLong() ? NumberType.LONG : super.getNumberType();
+    }
+
+    @Override
+    public Number getNumberValue() throws IOException {
+      return isLong() ? (Number) getLongValue() : super.getNumberValue();
+    }
+  }
+
+  private static final class Writer extends JsonSerializer<Object> {
+    private final JavaType type;
+    private final Field only;
+
+    Writer(JavaType type, Field only) {
+      this.type = type;
+      this.only = only;
+    }
+
+    @Override
+    public void serialize(Object key, JsonGenerator out, SerializerProvider provider)
+        throws IOException {
+      if (only != null) {
+        Object component = Fields.valueOf(only, key);
+        if (component == null) {
+          throw JsonMappingException.from(
+              provider,
+              format(
+                  "a key of type %s holds null, which JSON cannot hold: refuse such writes",
+                  type.getRawClass().getName()));
+        }
+        out.writeFieldName(component.toString());
+        return;
+      }
+      StringWriter text = new Text();
+      try (JsonGenerator inner = TEXT.createGenerator(text)) {
+        JsonSerializer<Object> values =
+            provider.findValueSerializer(provider.constructSpecializedType(type, key.getClass()));
+        TypeSerializer tags = provider.findTypeSerializer(type);
+        inner.setCodec(out.getCodec());
+        if (tags == null) {
+          values.serialize(key, inner, provider);
+        } else {
+          values.serializeWithType(key, inner, provider, tags);
+        }
+      }
+      out.writeFieldName(text.toString());
+    }
+  }
+
+  private static final class Reader extends KeyDeserializer {
+    private final JavaType type;
+    private final Field only;
+    private final Constructor<?> constructor;
+
+    Reader(JavaType type, Field only) {
+      this.type = type;
+      this.only = only;
+      try {
+        this.constructor =
+            only == null ? null : type.getRawClass().getDeclaredConstructor(only.getType());
+      } catch (NoSuchMethodException e) {
+        throw new LinkageError(type + " has no canonical constructor", e);
+      }
+      if (constructor != null) {
+        constructor.setAccessible(true);
+      }
+    }
+
+    @Override
+    public Object deserializeKey(String key, DeserializationContext context) throws IOException {
+      if (only != null) {
+        return create(unwrapped(key, context), context);
+      }
+      try (JsonParser inner = key.indexOf(LONG) < 0 ? TEXT.createParser(key) : new WithLongs(key)) {
+        inner.setCodec(context.getParser().getCodec());
+        inner.nextToken();
+        return context.readValue(inner, type);
+      }
+    }
+
+    /** Earlier releases have saved large states with keys such as {@code Id[value=a]}. */
+    private String unwrapped(String key, DeserializationContext context) {
+      if (context.getParser() instanceof Marks.Input in && in.isOfEarlierRelease()) {
+        String start = type.getRawClass().getSimpleName() + "[" + only.getName() + "=";
+        if (key.startsWith(start) && key.endsWith("]")) {
+          return key.substring(start.length(), key.length() - 1);
+        }
+      }
+      return key;
+    }
+
+    private Object create(String text, DeserializationContext context) throws IOException {
+      Class<?> component = only.getType();
+      try {
+        if (component.isPrimitive()) {
+          return constructor.newInstance(
+              component == int.class
+                  ? (Object) Integer.valueOf(text)
+                  : (Object) Long.valueOf(text));
+        }
+        return constructor.newInstance(component == UUID.class ? UUID.fromString(text) : text);
+      } catch (ReflectiveOperationException | IllegalArgumentException e) {
+        throw JsonMappingException.from(
+            context, format("a key is no valid %s", type.getRawClass().getName()), e);
+      }
+    }
+  }
+}
