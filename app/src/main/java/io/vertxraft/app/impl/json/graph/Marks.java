@@ -27,24 +27,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Records what the JSON of a state does not say. The marks are kept beside the JSON, in which a
- * shared object appears in full at each place, so that earlier releases and migrations read plain
- * data. Only {@linkplain Sharing linked} objects do not.
+ * Records what the JSON of a state does not say. The documentation of the package {@code json}
+ * specifies the encoding. A component is null if the release has not written it.
  *
- * @param kinds the objects and arrays that stand for another {@link ContainerKind} than a load
- *     would choose by itself; null if the release has written none. A varint per mark, with the
- *     kind in its lowest three bits. The bits above count the objects and arrays that start after
- *     the previous mark, including the marked one
- * @param graph the {@link Mark}s of values; null if the release has written none. Four varints per
- *     mark: the number of values since the previous one, the type, the table's bits plus 32 times
- *     the role, and the id. The type is 0 for none, 1 if a varint length and a name in UTF-8
- *     follow, and otherwise 2 plus the position among the first 1,024 such names. If there are
- *     links, a zero and the ordinal of the {@link Links.Arguments} come first, and the root counts
- *     as a value
+ * @param kinds the containers of another {@link ContainerKind} than a load would choose
+ * @param graph the {@link Mark}s of values
  * @param hasWritableArguments whether constructors and setters need writable containers, because
  *     they change or probe one before they make it read-only
- * @param separated the names of the {@code Aliases} that handlers have separated from the saved
- *     state; null if the release has not recorded them
+ * @param separated the names of the aliases that handlers have separated from the saved state
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record Marks(
