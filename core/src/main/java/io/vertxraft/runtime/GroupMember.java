@@ -163,16 +163,7 @@ final class GroupMember {
             opened.storage(),
             scheduler,
             this::storageFailed);
-    this.health =
-        new MemberHealth(
-            options,
-            scheduler,
-            core,
-            events,
-            unvalidated,
-            ObservedState.of(stateMachine),
-            proposals,
-            calls.shared().supervision());
+    this.health = newHealth(ObservedState.of(stateMachine));
     this.parts = newContext(probe);
     this.logWriter = new LogWriter(parts, this::storageFailed);
     this.logReader = new LogReader(parts, this::storageFailed);
@@ -231,6 +222,18 @@ final class GroupMember {
   private EventHistory newHistory() {
     return new EventHistory(
         options.getNodeId(), opened.storage().events(), calls.shared().budgets().events());
+  }
+
+  private MemberHealth newHealth(ObservedState observed) {
+    return new MemberHealth(
+        options,
+        scheduler,
+        core,
+        events,
+        unvalidated,
+        observed,
+        proposals,
+        calls.shared().supervision());
   }
 
   private MemberContext newContext(Probe probe) {
