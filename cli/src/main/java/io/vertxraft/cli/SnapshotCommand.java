@@ -4,6 +4,7 @@ import io.vertxraft.cli.impl.cluster.SnapshotTakeCommand;
 import io.vertxraft.cli.impl.storage.SnapshotExportCommand;
 import io.vertxraft.cli.impl.storage.SnapshotImportCommand;
 import io.vertxraft.cli.impl.storage.SnapshotListCommand;
+import io.vertxraft.cli.impl.storage.SnapshotRowsCommand;
 import io.vertxraft.cli.impl.storage.SnapshotVerifyCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -14,7 +15,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "snapshot",
     description = {
-      "Takes, lists, verifies, exports and imports snapshots.",
+      "Takes, lists, verifies, prints, exports and imports snapshots.",
       "'take' contacts a running member through its console. The other commands work on the",
       "storage directory of a stopped member. A running member locks its directory: stop it",
       "first, or work on a copy."
@@ -23,6 +24,7 @@ import picocli.CommandLine.Spec;
       SnapshotTakeCommand.class,
       SnapshotListCommand.class,
       SnapshotVerifyCommand.class,
+      SnapshotRowsCommand.class,
       SnapshotExportCommand.class,
       SnapshotImportCommand.class
     },
@@ -35,6 +37,7 @@ final class SnapshotCommand implements Runnable {
   @Override
   public void run() {
     throw new ParameterException(
-        spec.commandLine(), "a subcommand is missing: use take, list, verify, export or import");
+        spec.commandLine(),
+        "a subcommand is missing: use take, list, verify, rows, export or import");
   }
 }

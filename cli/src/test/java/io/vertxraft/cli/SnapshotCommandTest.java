@@ -379,7 +379,7 @@ class SnapshotCommandTest {
     running.close().await();
     assertThat(run("snapshot")).isEqualTo(2);
     assertThat(err.toString())
-        .contains("a subcommand is missing: use take, list, verify, export or import");
+        .contains("a subcommand is missing: use take, list, verify, rows, export or import");
     assertThat(run("snapshot", "list", directory)).isEqualTo(2);
     assertThat(err.toString()).contains("is not a storage directory");
     Path empty = directory.resolve("empty");

@@ -48,7 +48,7 @@ class UsageTest {
         "snapshot import pom.xml x --cluster-id a/b --group-id g --node-id n --member n|raftctl:"
             + " --cluster-id 'a/b' is not valid: use 1 to 64 characters of A-Z a-z 0-9 . _ -",
         "certs pom.xml --members n1|raftctl: 'pom.xml' is a file: specify a directory",
-        "snapshot|raftctl: a subcommand is missing: use take, list, verify, export or import",
+        "snapshot|raftctl: a subcommand is missing: use take, list, verify, rows, export or import",
       })
   void the_first_line_reports_what_is_wrong(String line, String message) {
     assertThat(run(line.split(" "))).isEqualTo(ExitCodes.USAGE);

@@ -35,6 +35,16 @@ public class StandardStreams implements CommandLine.IFactory {
     return new FileOutputStream(FileDescriptor.out);
   }
 
+  /** Returns whether standard output is a pipe or a similar stream, which has no position. */
+  public boolean isPiped() {
+    try {
+      long unused = new FileOutputStream(FileDescriptor.out).getChannel().position();
+      return false;
+    } catch (IOException e) {
+      return true;
+    }
+  }
+
   /** Returns whether standard input and output are both terminals. */
   public boolean isInteractive() {
     return Terminal.isInteractive();
