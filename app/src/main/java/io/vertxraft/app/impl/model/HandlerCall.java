@@ -21,10 +21,10 @@ final class HandlerCall implements WriteContext {
   private final long timeMs;
   private final long sessionId;
   private final boolean isTimer;
-  private final Timers timersBefore;
 
   private long revision;
   private Random random;
+  private List<Runnable> undo;
   private List<EventLog.Entry> emitted;
   private boolean ended;
 
@@ -41,7 +41,6 @@ final class HandlerCall implements WriteContext {
     this.timeMs = timeMs;
     this.sessionId = sessionId;
     this.isTimer = isTimer;
-    this.timersBefore = replica.timers();
     this.revision = replica.revisions().nextCall(isTimer);
   }
 
@@ -99,16 +98,17 @@ final class HandlerCall implements WriteContext {
             : Math.max(1, (delay.compareTo(DELAY_MAX) > 0 ? DELAY_MAX : delay).toMillis());
     long id = replica.revisions().nextTimer();
     Timer timer = new Timer(id, timeMs + delayMs, index, registered.tag(), payload);
-    replica.timers(replica.timers().with(timer));
+    replica.timers().add(timer);
+    onRefusal(() -> replica.timers().remove(id));
     return id;
   }
 
   @Override
   public boolean cancel(long timerId) {
     requireOpen();
-    Timer timer = replica.timers().get(timerId);
+    Timer timer = replica.timers().remove(timerId);
     if (timer != null) {
-      replica.timers(replica.timers().without(timer));
+      onRefusal(() -> replica.timers().add(timer));
     }
     return timer != null;
   }
@@ -125,6 +125,13 @@ final class HandlerCall implements WriteContext {
         new EventLog.Entry(replica.revisions().nextEvent(), at.index(), registered.tag(), payload));
   }
 
+  private void onRefusal(Runnable step) {
+    if (undo == null) {
+      undo = new ArrayList<>();
+    }
+    undo.add(step);
+  }
+
   boolean isTimer() {
     return isTimer;
   }
@@ -138,7 +145,9 @@ final class HandlerCall implements WriteContext {
 
   void rollBack() {
     ended = true;
-    replica.timers(timersBefore);
+    for (int i = undo == null ? -1 : undo.size() - 1; i >= 0; i--) {
+      undo.get(i).run();
+    }
   }
 
   private void requireOpen() {

@@ -38,25 +38,28 @@ record ModelSnapshots(Worker worker) {
                       + " cannot read the converted state: run version %d on all members",
                   writer.applicationVersion(), model.version())));
     }
-    Head head = Head.of(replica);
     Details details = Details.of(replica);
     if (model.isManaged()) {
+      Head head = Head.of(replica);
       return new RowSnapshots(worker)
           .save(replica, writer)
-          .compose(saved -> saveRest(head.ofRows(), details, writer));
-    } else if (model.save() != null) {
-      return Objects.requireNonNull(
-              model.save().apply(replica.state(), writer), "save returned null")
           .compose(saved -> saveRest(head, details, writer));
+    } else if (model.save() != null) {
+      Future<Void> saved =
+          Objects.requireNonNull(model.save().apply(replica.state(), writer), "save returned null");
+      return pausing
+          .run(() -> Head.of(replica))
+          .compose(head -> saved.compose(done -> saveRest(head, details, writer)));
     }
+    Future<Head> head = pausing.run(() -> Head.of(replica));
     return saveJson(replica, writer, pausing)
         .compose(
-            saved ->
-                saveRest(
-                    // The release of format version 0 loses the same in its own snapshots.
-                    saved.needsMarks() && details.formatVersion() == 1 ? head.marked() : head,
-                    details.withMarks(saved.marks()),
-                    writer));
+            saved -> {
+              // The release of format version 0 loses the same in its own snapshots.
+              boolean isMarked = saved.needsMarks() && details.formatVersion() == 1;
+              return head.map(plain -> isMarked ? plain.marked() : plain)
+                  .compose(last -> saveRest(last, details.withMarks(saved.marks()), writer));
+            });
   }
 
   /** Writes wait only until the state is captured. */

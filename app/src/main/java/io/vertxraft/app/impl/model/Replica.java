@@ -11,6 +11,8 @@ import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Timers.Timer;
 import io.vertxraft.logging.Logs;
 import java.lang.System.Logger;
+import java.util.Collection;
+import java.util.List;
 
 /**
  * One member's copy of the application's state, with its revision, timers and events. Synchronous
@@ -47,23 +49,24 @@ final class Replica<S> {
   private final EventLog events;
   private final Revisions revisions;
   private final HandlerFailures failures = new HandlerFailures();
-  private Timers timers;
+  private final Timers timers;
   private S state;
   private volatile ManagedState<S> managed;
 
-  Replica(State<S> state, Revisions revisions, Timers timers, EventLog.Lost lost) {
+  Replica(State<S> state, Revisions revisions, Collection<Timer> timers, EventLog.Lost lost) {
     this.model = state.model();
     this.state = state.value();
     this.managed = state.managed();
     this.revisions = revisions;
-    this.timers = timers;
+    this.timers = new Timers(model.isManaged());
+    timers.forEach(this.timers::add);
     this.events = new EventLog(model.retainEventBytes(), lost);
   }
 
   /** Returns a model's replica before the first entry. */
   static <S> Replica<S> initial(Model<S> model) {
     return new Replica<>(
-        model.newState(), new Revisions(0, 0, 0, 0), Timers.NONE, new EventLog.Lost(0, 0));
+        model.newState(), new Revisions(0, 0, 0, 0), List.of(), new EventLog.Lost(0, 0));
   }
 
   /**
@@ -72,8 +75,7 @@ final class Replica<S> {
    */
   void advance(Position at) {
     revisions.formatVersion(at.formatVersion());
-    for (Timer timer; (timer = timers.due(at.timeMs())) != null; ) {
-      timers = timers.without(timer);
+    for (Timer timer; (timer = timers.pollDue(at.timeMs())) != null; ) {
       fire(timer, at);
     }
   }
@@ -199,12 +201,13 @@ final class Replica<S> {
 
   /** Returns a replica with the same numbers and timers, another state and no events. */
   <T> Replica<T> with(State<T> other) {
-    return new Replica<>(other, revisions.copy(), timers, new EventLog.Lost(0, 0));
+    return new Replica<>(other, revisions.copy(), timers.all(), new EventLog.Lost(0, 0));
   }
 
   /** Returns the empty state of a later model, with this replica's numbers, timers and events. */
   <T> Replica<T> successor(Model<T> later) {
-    Replica<T> next = new Replica<>(later.newState(), revisions.copy(), timers, events.lost());
+    Replica<T> next =
+        new Replica<>(later.newState(), revisions.copy(), timers.all(), events.lost());
     events.retained().forEach(next.events::add);
     return next;
   }
@@ -242,10 +245,6 @@ final class Replica<S> {
 
   HandlerFailures failures() {
     return failures;
-  }
-
-  void timers(Timers next) {
-    timers = next;
   }
 
   Timers timers() {

@@ -19,13 +19,12 @@ import java.util.function.Consumer;
 record RowSnapshots(Worker worker) {
   /** Captures the replica before it returns, in constant time. */
   Future<Void> save(Replica<?> replica, SnapshotWriter writer) {
-    Timers timers = replica.timers();
-    Collection<Timer> byId = timers.byId();
+    Collection<Timer> timers = replica.timers().capture();
     StateCapture rows =
         new StateCapture(
             replica.managed(),
-            timers.all().size(),
-            byId.stream()
+            timers.size(),
+            timers.stream()
                 .map(
                     timer ->
                         Map.entry(

@@ -57,23 +57,20 @@ final class SnapshotFiles {
       Collection<Timer> timers,
       EventLog.Lost lostEvent,
       List<EventLog.Entry> events) {
-    /** Captures a replica, in a time that only the limit of the retained events determines. */
+    /** Captures a replica. Only the retained events of a managed one are copied. */
     static Head of(Replica<?> replica) {
+      boolean hasRows = replica.model().isManaged();
       return new Head(
-          FORMAT,
+          hasRows ? ROWS_FORMAT : FORMAT,
           replica.model().version(),
           replica.revisions().revision(),
-          replica.timers().all(),
+          hasRows ? List.of() : List.copyOf(replica.timers().all()),
           replica.events().lost(),
           List.copyOf(replica.events().retained()));
     }
 
     Head marked() {
       return new Head(MARKED_FORMAT, version, revision, timers, lostEvent, events);
-    }
-
-    Head ofRows() {
-      return new Head(ROWS_FORMAT, version, revision, List.of(), lostEvent, events);
     }
 
     void writeTo(OutputStream out) throws IOException {
@@ -186,8 +183,7 @@ final class SnapshotFiles {
     Revisions revisions =
         new Revisions(
             details.formatVersion(), head.revision(), details.lastCall(), details.lastTimer());
-    Replica<S> replica = new Replica<>(state, revisions, Timers.NONE, head.lostEvent());
-    timers.forEach(timer -> replica.timers(replica.timers().with(timer)));
+    Replica<S> replica = new Replica<>(state, revisions, timers, head.lostEvent());
     head.events().forEach(replica.events()::add);
     return replica;
   }

@@ -48,6 +48,7 @@ final class StateChecks {
       SnapshotFiles.Head.of(replica).writeTo(checksum);
       checksum.add(replica.revisions().lastCall());
       checksum.add(replica.revisions().lastTimer());
+      checksum.add(replica.timers().checksum());
       addState(replica, Replica.FORMAT_VERSION, checksum);
       return checksum.value();
     } catch (IOException e) {

@@ -3,10 +3,12 @@ package io.vertxraft.app.impl.model;
 import io.vertxraft.impl.bytes.Digests;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeSet;
 import org.pcollections.TreePMap;
-import org.pcollections.TreePSet;
 
-/** The pending timers at one time. Immutable, so a refusal and a snapshot just keep a reference. */
+/** The pending timers, in the order in which they fire. */
 final class Timers {
   /**
    * A scheduled write. Its components are part of the snapshot format.
@@ -15,52 +17,63 @@ final class Timers {
    */
   record Timer(long id, long dueMs, long index, String tag, byte[] payload) {}
 
-  static final Timers NONE =
-      new Timers(
-          TreePMap.empty(),
-          TreePSet.empty(Comparator.comparingLong(Timer::dueMs).thenComparingLong(Timer::id)),
-          0);
+  /**
+   * Persistent for a managed model. Other models must run without that library, which their
+   * programs on the module path do not require.
+   */
+  private Map<Long, Timer> byId;
 
-  private final TreePMap<Long, Timer> byId;
-  private final TreePSet<Timer> byDueTime;
-  private final long checksum;
+  private final boolean isPersistent;
+  private final TreeSet<Timer> byDueTime =
+      new TreeSet<>(Comparator.comparingLong(Timer::dueMs).thenComparingLong(Timer::id));
+  private long nextDueMs = Long.MAX_VALUE;
+  private long checksum;
 
-  /** Null if there is no timer. */
-  private final Timer next;
-
-  private Timers(TreePMap<Long, Timer> byId, TreePSet<Timer> byDueTime, long checksum) {
-    this.byId = byId;
-    this.byDueTime = byDueTime;
-    this.checksum = checksum;
-    this.next = byDueTime.isEmpty() ? null : byDueTime.first();
+  Timers(boolean isPersistent) {
+    this.isPersistent = isPersistent;
+    this.byId = isPersistent ? TreePMap.<Long, Timer>empty() : new HashMap<>();
   }
 
-  Timers with(Timer timer) {
-    return new Timers(byId.plus(timer.id(), timer), byDueTime.plus(timer), checksum + hash(timer));
+  void add(Timer timer) {
+    if (isPersistent) {
+      byId = ((TreePMap<Long, Timer>) byId).plus(timer.id(), timer);
+    } else {
+      byId.put(timer.id(), timer);
+    }
+    checksum += hash(timer);
+    byDueTime.add(timer);
+    nextDueMs = Math.min(nextDueMs, timer.dueMs());
   }
 
-  Timers without(Timer timer) {
-    return new Timers(byId.minus(timer.id()), byDueTime.minus(timer), checksum - hash(timer));
+  /** Removes a timer; returns null if there is none with this id. */
+  Timer remove(long id) {
+    Timer timer = isPersistent ? byId.get(id) : byId.remove(id);
+    if (timer != null) {
+      byId = isPersistent ? ((TreePMap<Long, Timer>) byId).minus(id) : byId;
+      checksum -= hash(timer);
+      byDueTime.remove(timer);
+      nextDueMs = byDueTime.isEmpty() ? Long.MAX_VALUE : byDueTime.first().dueMs();
+    }
+    return timer;
   }
 
-  /** Members of different releases compare the sum, so this function must never change. */
-  private static long hash(Timer timer) {
-    return Digests.mix(Digests.mix(timer.id()) + timer.dueMs());
-  }
-
-  /** Returns a timer, or null. */
-  Timer get(long id) {
-    return byId.get(id);
-  }
-
-  /** Returns the first timer if it is due; otherwise null. */
-  Timer due(long timeMs) {
-    return next != null && next.dueMs() <= timeMs ? next : null;
+  /** Removes the first timer if it is due; otherwise returns null. */
+  Timer pollDue(long timeMs) {
+    return nextDueMs <= timeMs && !byId.isEmpty() ? remove(byDueTime.first().id()) : null;
   }
 
   /** Returns the first due time, or {@code Long.MAX_VALUE}. */
   long nextDueMs() {
-    return next == null ? Long.MAX_VALUE : next.dueMs();
+    return nextDueMs;
+  }
+
+  Collection<Timer> all() {
+    return byDueTime;
+  }
+
+  /** Returns a managed model's timers in the order of their ids, unaffected by later changes. */
+  Collection<Timer> capture() {
+    return byId.values();
   }
 
   /** Returns a sum over the ids and due times. */
@@ -68,13 +81,8 @@ final class Timers {
     return checksum;
   }
 
-  /** Returns the timers in the order in which they fire. */
-  Collection<Timer> all() {
-    return byDueTime;
-  }
-
-  /** Returns the timers in the order of their ids. */
-  Collection<Timer> byId() {
-    return byId.values();
+  /** Members of different releases compare the sum, so this function must never change. */
+  private static long hash(Timer timer) {
+    return Digests.mix(Digests.mix(timer.id()) + timer.dueMs());
   }
 }
