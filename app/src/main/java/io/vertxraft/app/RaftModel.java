@@ -156,7 +156,9 @@ public interface RaftModel<S> {
    *     deterministic, like a handler. An exception stops the member, so a member rehearses the
    *     conversion on a copy whenever it loads a snapshot of the earlier model
    */
-  <E> RaftModel<S> after(RaftModel<E> earlier, BiConsumer<E, S> convert);
+  default <E> RaftModel<S> after(RaftModel<E> earlier, BiConsumer<E, S> convert) {
+    throw new UnsupportedOperationException("this model does not support after");
+  }
 
   /**
    * Sets the conversion of JSON snapshots that a model with a lower {@link #version} has written.

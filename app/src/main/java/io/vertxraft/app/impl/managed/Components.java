@@ -107,6 +107,14 @@ final class Components {
     return new Components(type, fields, isObject ? singleton.get(null) : null);
   }
 
+  /** Returns the content of a Kotlin value class, as a field holds it; otherwise the argument. */
+  static Object unbox(Object value) {
+    boolean mayBeBox = value != null && isKotlin(value.getClass());
+    Components box =
+        mayBeBox ? of(TypeFactory.defaultInstance().constructType(value.getClass())) : null;
+    return box != null && box.size() == 1 ? box.get(value, 0) : value;
+  }
+
   private static boolean isStored(Field field) {
     return (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0;
   }

@@ -129,7 +129,9 @@ final class KeyType {
               type.getSimpleName()));
     }
     for (int i = 0; i < leading.length; i++) {
-      children.get(i).write(leading[i], components.name(i), out);
+      KeyType child = children.get(i);
+      Object given = child.type.isInstance(leading[i]) ? leading[i] : Components.unbox(leading[i]);
+      child.write(given, components.name(i), out);
     }
     return out.toArray();
   }
