@@ -3,12 +3,13 @@ package io.vertxraft.examples.seats;
 import io.vertxraft.CommandRefusedException;
 import io.vertxraft.app.Query;
 import io.vertxraft.app.RaftModel;
+import io.vertxraft.app.StateMap;
+import io.vertxraft.app.StateValue;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.WriteContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -18,7 +19,10 @@ import java.util.regex.Pattern;
  * <p>A buyer chooses a secret token and sends it with each request. Repeating a request with the
  * same token has no further effect, so a browser can retry on another node after any failure.
  */
-final class Theatre {
+record Theatre(
+    StateMap<String, Theatre.Reservation> reservations,
+    StateMap<Long, Theatre.Ticket> outbox,
+    StateValue<Long> ticketsSold) {
   static final Duration HOLD_TIME = Duration.ofSeconds(20);
 
   private static final Pattern SEAT = Pattern.compile("[A-H]([1-9]|1[0-2])");
@@ -68,7 +72,7 @@ final class Theatre {
   }
 
   static final RaftModel<Theatre> MODEL =
-      RaftModel.json(Theatre.class, Theatre::new)
+      RaftModel.managed(Theatre.class)
           .writeVoid("hold", Hold.class, Theatre::hold)
           .write("buy", Buy.class, Theatre::buy)
           .writeVoid("expire", Expire.class, Theatre::expire)
@@ -77,12 +81,8 @@ final class Theatre {
               MarkSent.class,
               (theatre, sent, ctx) -> theatre.outbox.remove(sent.ticket()))
           .query("plan", Plan.class, (theatre, query) -> theatre.plan())
-          .query("unsent", Unsent.class, (theatre, query) -> List.copyOf(theatre.outbox.values()))
+          .query("unsent", Unsent.class, (theatre, query) -> theatre.outbox.values().toList())
           .event("changed", Changed.class);
-
-  final SortedMap<String, Reservation> reservations = new TreeMap<>();
-  final SortedMap<Long, Ticket> outbox = new TreeMap<>();
-  long ticketsSold;
 
   private static void require(String seat, String token) {
     if (seat == null || !SEAT.matcher(seat).matches()) {
@@ -113,7 +113,7 @@ final class Theatre {
     if (held.status() == Status.SOLD) {
       return held.ticket();
     }
-    long ticket = ++ticketsSold;
+    long ticket = ticketsSold.merge(1L, Long::sum);
     ctx.cancel(held.timer());
     reservations.put(buy.seat(), new Reservation(buy.token(), 0, ticket));
     outbox.put(ticket, new Ticket(ticket, buy.seat()));

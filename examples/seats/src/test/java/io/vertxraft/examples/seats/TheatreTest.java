@@ -78,13 +78,16 @@ class TheatreTest {
             })
         .invariant(
             state -> {
+              long sold = state.ticketsSold().getOrDefault(0L);
               assertThat(
-                      state.reservations.values().stream()
+                      state
+                          .reservations()
+                          .values()
                           .map(Reservation::ticket)
                           .filter(ticket -> ticket > 0))
                   .doesNotHaveDuplicates()
-                  .hasSize((int) state.ticketsSold);
-              mostSold.accumulateAndGet(state.ticketsSold, Math::max);
+                  .hasSize((int) sold);
+              mostSold.accumulateAndGet(sold, Math::max);
             })
         .run();
     assertThat(mostSold).hasValueGreaterThan(10);

@@ -52,7 +52,6 @@ class ReadmeTest {
       import io.vertx.core.Vertx;
       import io.vertx.ext.web.Router;
       import io.vertxraft.app.*;
-      import java.util.*;
       """;
 
   private final HttpClient http = HttpClient.newHttpClient();

@@ -97,9 +97,10 @@ class ApplicationGuideTest {
 
   /** Writes a class as it is, and statements into a method. */
   private String source(String block, int number) throws IOException {
-    String name = block.startsWith("class ") ? block.split(" ", 3)[1] : "Part" + number;
+    boolean isType = block.startsWith("class ") || block.startsWith("record Seats");
+    String name = isType ? block.split("[ (]", 3)[1] : "Part" + number;
     String code =
-        block.startsWith("class ")
+        isType
             ? block
             : "class "
                 + name

@@ -30,7 +30,7 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.*;
 import org.springframework.web.context.request.async.*;
 
-// paste application.md: class Seats
+// paste application.md: record Seats
 // paste app-frameworks.md: @Configuration
 // paste app-frameworks.md: @RestControllerAdvice
 
