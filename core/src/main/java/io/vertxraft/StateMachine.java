@@ -215,8 +215,8 @@ public interface StateMachine {
   /**
    * Returns whether the entry with which the group reaches an {@linkplain #applicationVersion()
    * application version} delivers a {@linkplain Command#isWakeUp() wake-up}. The state machine can
-   * then convert its state at that log index, even if no command follows. The result must be a
-   * constant; any thread may ask for it.
+   * then convert its state at that log index, even if no command follows, and the member takes a
+   * snapshot afterwards. The result must be a constant; any thread may ask for it.
    *
    * @return false by default
    */

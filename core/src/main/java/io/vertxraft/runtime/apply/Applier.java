@@ -140,6 +140,7 @@ public final class Applier {
 
   private boolean reading;
 
+  private long convertedIndex;
   private ReplyChecksum replyChecksum;
   private final ReplayCheck replay;
 
@@ -183,6 +184,11 @@ public final class Applier {
   /** Returns the log time at which the state machine wants its next wake-up. */
   public long wakeAtMs() {
     return wakeAtMs;
+  }
+
+  /** Returns the last applied entry that has woken the state machine for a version, or 0. */
+  public long convertedIndex() {
+    return convertedIndex;
   }
 
   /** Returns whether the state machine is notified when a session ends. */
@@ -620,6 +626,7 @@ public final class Applier {
       return;
     }
     appliedIndex = batch.lastIndex();
+    convertedIndex = Math.max(convertedIndex, batch.convertedIndex());
     batchBytes = 0;
     long now = scheduler.nanoTime();
     meter.left(now - batchSince, now);

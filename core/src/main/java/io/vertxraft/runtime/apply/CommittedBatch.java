@@ -65,6 +65,7 @@ final class CommittedBatch {
   private final List<Long> withoutEffect = new ArrayList<>(0);
 
   private long bytes;
+  private long convertedIndex;
 
   /**
    * Creates a batch by admitting the entries to the session table. It ends with a replica check, so
@@ -145,6 +146,11 @@ final class CommittedBatch {
     return last;
   }
 
+  /** Returns the last entry that wakes the state machine for a version, or 0. */
+  long convertedIndex() {
+    return convertedIndex;
+  }
+
   long bytes() {
     return bytes;
   }
@@ -179,7 +185,9 @@ final class CommittedBatch {
         ends = admission.ended().size();
         admission.ended().forEach(id -> add(Command.sessionEnded(entry, id)));
       }
-      if ((envelope.wakesUp() || wakesAbove(versionBefore)) && !skipsEnds) {
+      boolean converts = wakesAbove(versionBefore);
+      convertedIndex = converts ? entry.index() : convertedIndex;
+      if ((envelope.wakesUp() || converts) && !skipsEnds) {
         ends++;
         add(Command.wakeUp(entry));
       }

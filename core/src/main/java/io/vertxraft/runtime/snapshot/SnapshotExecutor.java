@@ -248,6 +248,10 @@ public final class SnapshotExecutor implements SnapshotSave.Listener, SnapshotIn
     if (core.snapshots().gapEnd() > 0 && applier.appliedIndex() >= core.log().lastIndex()) {
       return "the group continues after a forced recovery";
     }
+    if (catalog.newestIndex() < applier.convertedIndex()) {
+      // The log does not record the conversion, so later code could replay it differently.
+      return "the state was converted";
+    }
     return catalog.newestIndex() < borrowedIndex ? "a repair needs one" : null;
   }
 
