@@ -49,7 +49,8 @@ public interface RaftModel<S> {
    *
    * <p>A key is a string, a whole number, a boolean, a {@code BigDecimal}, {@code UUID}, {@code
    * Instant}, {@code LocalDate} or enum, or a record of these. A value is one of these, another
-   * immutable value of the JDK, a {@code byte[]}, a record, a sealed interface, an {@code
+   * primitive, a {@code java.time} value except {@code ZonedDateTime}, a {@code URI}, {@code
+   * Currency} or {@code Locale}, a {@code byte[]}, a record, a sealed interface, an {@code
    * Optional}, {@code List}, {@code Set} or {@code Map}, or a class with a {@linkplain #codec
    * codec}. A Kotlin data class counts as a record. Every component is stored, by its name,
    * whatever its annotations. Any other type fails the registration of the first write or query.
@@ -148,8 +149,9 @@ public interface RaftModel<S> {
    * and saves, so members can be rolled back. At the switch every member converts its state at the
    * same log index, while calls wait. Timers, events and revisions continue.
    *
-   * <p>This model must register every write of the earlier one. Its other writes are rejected until
-   * the switch. The call can be removed once every member has taken two snapshots after the switch.
+   * <p>This model must register every write of the earlier one, and {@link #onSessionEnd} if that
+   * has it. Its other writes are rejected until the switch. The call can be removed once every
+   * member has taken two snapshots after the switch.
    *
    * @param earlier the model that the group runs, with a lower version
    * @param convert fills the empty new state from the old one, on a worker thread. It must be

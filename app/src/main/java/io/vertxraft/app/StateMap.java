@@ -12,6 +12,10 @@ import java.util.function.UnaryOperator;
  * its components, from first to last. Decimals that differ only in trailing zeros are the same key,
  * and are returned without those zeros. An encoded key has at most 4 KiB, and a value 1 MiB.
  *
+ * <p>A set or map inside a value is returned in its natural order, whatever order it had. A record
+ * need not copy it; if it does so with {@code Set.copyOf} or {@code Map.copyOf}, the order differs
+ * between members, and handlers must not depend on it.
+ *
  * <p>Only the handler of a write may change the map; elsewhere a change throws {@link
  * IllegalStateException}. A key or value that is null, too large or not encodable throws {@link
  * IllegalArgumentException}.
@@ -26,10 +30,7 @@ public interface StateMap<K, V> extends StateRange<K, V> {
   V get(K key);
 
   /** Returns the value of a key, or {@code absent}. */
-  default V getOrDefault(K key, V absent) {
-    V value = get(key);
-    return value == null ? absent : value;
-  }
+  V getOrDefault(K key, V absent);
 
   /** Returns whether a key has a value, without decoding it. */
   boolean containsKey(K key);

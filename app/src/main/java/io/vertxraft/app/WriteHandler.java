@@ -16,9 +16,9 @@ public interface WriteHandler<S, W, R> {
   String FAILED = "HANDLER_FAILED";
 
   /**
-   * Changes the state. With a {@linkplain RaftModel#managed managed state}, a {@link
-   * RuntimeException} undoes the call, fails it with the kind {@link #FAILED} and raises an alarm;
-   * an {@link Error} stops the member. With any other state, every exception but a refusal does.
+   * Changes the state. With a {@linkplain RaftModel#managed managed state}, any other exception
+   * undoes the call, fails it with the kind {@link #FAILED} and raises an alarm; an {@link Error}
+   * stops the member. With any other state, every exception but a refusal does.
    *
    * @return the reply, which is encoded at once and so may refer to the state
    * @throws CommandRefusedException to fail only this call. Its timers and events are discarded,

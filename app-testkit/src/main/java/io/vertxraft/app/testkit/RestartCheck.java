@@ -76,11 +76,12 @@ final class RestartCheck<S> {
       RecordedCall call = apply.get();
       bytesUntilCheck.put(subject, live.verifyState());
       if (before != null) {
+        // A managed model has copies only while it runs its JSON predecessor.
         if (model.isJson()) {
           requireNoLoss(live, call);
+          warnOfKeptChange(live, before, call);
         }
         requireSame(live, before, call);
-        warnOfKeptChange(live, before, call);
       }
       return call;
     } catch (IOException e) {

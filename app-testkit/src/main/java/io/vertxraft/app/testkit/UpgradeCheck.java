@@ -86,12 +86,7 @@ final class UpgradeCheck {
     }
     compareTypes();
     if (isConverted()) {
-      // Until the switch, the predecessor must be able to replace the recorded release.
-      UpgradeCheck before = new UpgradeCheck(release, next.at(release.version));
-      before.run();
-      before.upgrade.forEach(upgrade::putIfAbsent);
-      before.rollback.forEach(rollback::putIfAbsent);
-      convert(next);
+      checkConversion(next.at(release.version));
     } else {
       compareStates(next);
     }
@@ -102,23 +97,27 @@ final class UpgradeCheck {
     return next.at(release.version) != next;
   }
 
-  /** Converts the recorded state, also with its hash tables reversed. */
-  private <S> void convert(Model<S> model) {
+  private void checkConversion(Model<?> predecessor) {
     changes.add("state is converted");
-    ModelStateMachine<S> machine = new ModelStateMachine<>(model, Worker.INLINE);
-    if (!load(machine)) {
+    if (predecessor.version() < release.version) {
+      upgrade.put(
+          "version",
+          format(
+              "the earlier model of version %d would run in a group that has version %d: leave the version before after as it was, and set a higher one behind it",
+              predecessor.version(), release.version));
       return;
     }
-    long index = release.log.size() + 1L;
-    RecordedCall wakeUp =
-        new RecordedCall(
-            index, 0, 0, model.version(), machine.formatVersion(), null, null, List.of());
-    try {
-      new RestartCheck<>(model)
-          .write(machine, "the conversion", () -> wakeUp.applyTo(model, machine));
-    } catch (AssertionError e) {
-      upgrade.put("conversion", "the conversion fails: " + e.getMessage());
-    }
+    // Until the switch, the predecessor must be able to replace the recorded release.
+    UpgradeCheck before = new UpgradeCheck(release, predecessor);
+    before.run();
+    before.upgrade.forEach(upgrade::putIfAbsent);
+    before.rollback.forEach(rollback::putIfAbsent);
+    new ConversionCheck<>(
+            release,
+            next,
+            (recorded, again) -> hasSameReply(recorded, again) && hasSameEvents(recorded, again),
+            upgrade::putIfAbsent)
+        .run();
   }
 
   private static List<String> named(Map<String, String> problems) {

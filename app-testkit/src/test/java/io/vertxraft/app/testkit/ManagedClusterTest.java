@@ -116,12 +116,15 @@ class ManagedClusterTest {
           .isInstanceOf(RaftException.Rejected.class);
       assertThat(cluster.restart("n1", OLD).read(new Length(2)).await()).isEqualTo(6);
 
+      long saved = cluster.leader().node().status().await().getCommitIndex();
       cluster.nodeIds().forEach(id -> cluster.restart(id, next));
       cluster.awaitVersion();
 
       for (String id : cluster.nodeIds()) {
         assertThat(cluster.member(id).read(new Count()).await()).isEqualTo(2);
-        cluster.member(id).node().snapshot().await();
+        Await.until(
+            "a snapshot after the conversion",
+            () -> cluster.member(id).node().status().await().getSnapshots().getLastIndex() > saved);
         assertThat(cluster.restart(id, TEXTS.version(1)).read(new Length(1)).await()).isEqualTo(5);
       }
       assertThat(cluster.addMember().apply(new Put(3, 1)).await()).isEqualTo(3);

@@ -2,16 +2,19 @@ package io.vertxraft.app.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.StateMap;
 import io.vertxraft.app.StateValue;
 import io.vertxraft.app.Write;
+import io.vertxraft.app.testkit.services.Service;
 import io.vertxraft.app.testkit.services.Workflows;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 
@@ -191,6 +194,34 @@ class ManagedVersionsTest {
   }
 
   @Test
+  void theReleaseCheckFindsAConversionThatLosesOrInventsData() {
+    Service workflows = new Workflows();
+    TestModel<?> recording = TestModel.of(workflows.json());
+    Random random = new Random(1);
+    for (int i = 0; i < 60; i++) {
+      Write<?> write = workflows.write(random::nextInt);
+      catchThrowable(() -> recording.apply(write));
+    }
+    RaftModel<?> forgetful = workflows.managed().version(1).after(workflows.json(), (old, s) -> {});
+    RaftModel<Bank> inventive =
+        BANK.version(1)
+            .after(
+                BANK,
+                (old, bank) -> bank.accounts().put(id("1"), new Account(random.nextLong(), null)));
+
+    assertThat(recording.release().check(forgetful).toString())
+        .contains("the conversion leaves runs empty", "another reply or other events after");
+    assertThat(filled(BANK).release().check(inventive).toString())
+        .contains("two runs of the conversion differ in accounts");
+    assertThat(
+            filled(BANK.version(1).after(OLD, CONVERT))
+                .release()
+                .check(BANK.version(2).after(OLD, CONVERT))
+                .toString())
+        .contains("leave the version before after as it was");
+  }
+
+  @Test
   void aRehearsalMayDrainTheOldState() {
     RaftModel<Bank> draining =
         BANK.version(1).after(OLD, CONVERT.andThen((old, bank) -> old.balances.clear()));
@@ -205,6 +236,9 @@ class ManagedVersionsTest {
     assertThatThrownBy(
             () -> TestModel.of(RaftModel.managed(Bank.class).version(1).after(OLD, CONVERT)))
         .hasMessageContaining("the earlier model has write 'open'");
+    assertThatThrownBy(
+            () -> TestModel.of(BANK.version(1).after(OLD.onSessionEnd((old, ctx) -> {}), CONVERT)))
+        .hasMessageContaining("call onSessionEnd on this model too");
   }
 
   /** The file holds the snapshot files and checksums of the first format. Never record it again. */

@@ -11,7 +11,9 @@ import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.StateMap;
 import io.vertxraft.app.StateValue;
 import io.vertxraft.app.Write;
+import java.io.IOException;
 import java.time.Duration;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -107,6 +109,24 @@ class ManagedWritesTest {
   }
 
   @Test
+  void aCheckedExceptionIsUndoneToo() {
+    assertFails(
+        state -> {
+          state.texts().put("a", "b");
+          ManagedWritesTest.<RuntimeException>throwAs(new IOException("as in Kotlin"));
+        },
+        "as in Kotlin",
+        "no effect");
+
+    assertThat(model.state().texts().isEmpty()).isTrue();
+  }
+
+  @SuppressWarnings("unchecked")
+  private static <E extends Exception> void throwAs(Exception checked) throws E {
+    throw (E) checked;
+  }
+
+  @Test
   void anErrorStopsTheMember() {
     assertFails(
         state -> {
@@ -167,6 +187,9 @@ class ManagedWritesTest {
           roles.add("admin");
         },
         "users at bob");
+    assertFails(
+        state -> state.users().getOrDefault("eve", new User("", new byte[1], null)).hash()[0]++,
+        "users at eve");
     model.write(
         state -> {
           byte[] hash = state.users().get("ada").hash();
@@ -222,6 +245,8 @@ class ManagedWritesTest {
 
   record RealKey(StateMap<Double, String> byWeight) {}
 
+  record Zoned(StateValue<ZonedDateTime> time) {}
+
   record Untyped(StateMap<String, Object> anything) {}
 
   @Test
@@ -230,6 +255,7 @@ class ManagedWritesTest {
             Plain.class, "Plain.balances is a java.util.Map",
             Concrete.class, "declare it as a List, a Set or a Map",
             RealKey.class, "RealKey.byWeight[key] is a java.lang.Double, which cannot be a key",
+            Zoned.class, "store an OffsetDateTime",
             Untyped.class, "declare the type of the value",
             Notes.class, "call codec(StringBuilder.class, codec)",
             Object.class, "is no record")

@@ -36,6 +36,12 @@ final class CollectionTypes {
     }
 
     @Override
+    public int compare(Object one, Object other) {
+      return content.compareNullable(
+          ((Optional<?>) one).orElse(null), ((Optional<?>) other).orElse(null));
+    }
+
+    @Override
     public Object absent() {
       return Optional.empty();
     }
@@ -77,15 +83,10 @@ final class CollectionTypes {
     }
   }
 
-  /**
-   * A set.
-   *
-   * @param order null if the elements have no natural order
-   */
-  record SetType(ValueType element, Comparator<Object> order) implements ValueType {
+  record SetType(ValueType element) implements ValueType {
     @Override
     public void write(Object value, JsonText out) {
-      writeSorted((Set<?>) value, each -> each, order, element::writeOrNull, out);
+      writeSorted((Set<?>) value, each -> each, element, element::writeOrNull, out);
     }
 
     @Override
@@ -104,15 +105,11 @@ final class CollectionTypes {
     }
   }
 
-  /**
-   * A map, as an array of pairs.
-   *
-   * @param order null if the keys have no natural order
-   */
-  record MapType(ValueType key, ValueType content, Comparator<Object> order) implements ValueType {
+  /** A map, as an array of pairs. */
+  record MapType(ValueType key, ValueType content) implements ValueType {
     @Override
     public void write(Object value, JsonText out) {
-      writeSorted(((Map<?, ?>) value).entrySet(), Map.Entry::getKey, order, this::writePair, out);
+      writeSorted(((Map<?, ?>) value).entrySet(), Map.Entry::getKey, key, this::writePair, out);
     }
 
     private void writePair(Map.Entry<?, ?> pair, JsonText out) {
@@ -147,25 +144,13 @@ final class CollectionTypes {
     }
   }
 
-  /** Returns the order that a class would have as a key of one part; null if it can be none. */
-  @SuppressWarnings("unchecked") // all such classes are comparable
-  static Comparator<Object> orderOf(Class<?> type) {
-    if (KeyType.simple(type) == null) {
-      return null;
-    }
-    return Comparator.nullsFirst(
-        type.isEnum()
-            ? Comparator.comparing(constant -> ((Enum<?>) constant).name())
-            : (one, other) -> ((Comparable<Object>) one).compareTo(other));
-  }
-
   private record Written(Object key, String json) {}
 
   /** Sorts by the natural order of the keys, if they have one, and then by the JSON. */
   private static <T> void writeSorted(
       Collection<? extends T> elements,
       Function<T, Object> keyOf,
-      Comparator<Object> order,
+      ValueType keyType,
       BiConsumer<T, JsonText> write,
       JsonText out) {
     out.open("[");
@@ -179,9 +164,8 @@ final class CollectionTypes {
       JsonText.requireFits(length);
       written.add(new Written(keyOf.apply(element), json));
     }
-    Comparator<Written> byJson = Comparator.comparing(Written::json);
     written.sort(
-        order == null ? byJson : Comparator.comparing(Written::key, order).thenComparing(byJson));
+        Comparator.comparing(Written::key, keyType::compareNullable).thenComparing(Written::json));
     written.forEach(each -> out.next().append(each.json()));
     out.close("]");
   }

@@ -60,8 +60,8 @@ record Container(String name, KeyType keyType, ValueType valueType) {
   private static IllegalArgumentException unstable(String part) {
     return new IllegalArgumentException(
         format(
-            "the %s changes when it is read: a constructor or codec must keep what it is given, and"
-                + " a number must fit its type",
+            "the %s changes when it is read: a constructor or codec must keep what it is given, so"
+                + " supply the default of a new component in a method",
             part));
   }
 

@@ -67,7 +67,7 @@ final class KeyType {
   }
 
   /** Returns the key type of a class that is one part, or null. */
-  static KeyType simple(Class<?> declared) {
+  private static KeyType simple(Class<?> declared) {
     Class<?> type = declared.isPrimitive() ? ClassUtil.wrapperType(declared) : declared;
     Part part = PARTS.get(type);
     if (type.isEnum()) {

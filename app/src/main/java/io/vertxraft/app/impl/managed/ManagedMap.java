@@ -17,6 +17,15 @@ final class ManagedMap<K, V> extends ManagedRange<K, V> implements StateMap<K, V
   }
 
   @Override
+  public V getOrDefault(K key, V absent) {
+    V value = get(key);
+    if (value == null && absent != null && rows.state().mutations() != null) {
+      rows.state().mutations().addDefault(rows, rows.container().key(key), absent);
+    }
+    return value == null ? absent : value;
+  }
+
+  @Override
   public boolean containsKey(K key) {
     return rows.tree().containsKey(rows.container().key(key));
   }

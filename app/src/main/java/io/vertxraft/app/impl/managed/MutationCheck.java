@@ -12,7 +12,13 @@ import java.util.List;
  * var}, although its row still has the bytes from before.
  */
 final class MutationCheck {
-  private record Copy(Rows rows, byte[] key, byte[] bytes, Object value) {}
+  /**
+   * A value that a handler has.
+   *
+   * @param row the bytes of its row at that time; null for the default of an absent key
+   * @param bytes its own bytes at that time
+   */
+  private record Copy(Rows rows, byte[] key, byte[] row, byte[] bytes, Object value) {}
 
   private final List<Copy> copies = new ArrayList<>();
 
@@ -20,9 +26,16 @@ final class MutationCheck {
   private final IdentityHashMap<Object, Copy> latest = new IdentityHashMap<>();
 
   void add(Rows rows, byte[] key, byte[] bytes, Object value) {
-    Copy copy = new Copy(rows, key, bytes, value);
+    add(new Copy(rows, key, bytes, bytes, value));
+  }
+
+  private void add(Copy copy) {
     copies.add(copy);
-    latest.put(value, copy);
+    latest.put(copy.value(), copy);
+  }
+
+  void addDefault(Rows rows, byte[] key, Object value) {
+    add(new Copy(rows, key, null, rows.container().valueType().encode(value), value));
   }
 
   void clear() {
@@ -41,7 +54,7 @@ final class MutationCheck {
       for (Copy copy : copies) {
         Container container = copy.rows().container();
         if (latest.get(copy.value()) == copy
-            && Arrays.equals(copy.bytes(), copy.rows().tree().get(copy.key()))
+            && Arrays.equals(copy.row(), copy.rows().tree().get(copy.key()))
             && !Arrays.equals(copy.bytes(), container.valueType().encode(copy.value()))) {
           throw new AssertionError(
               format(

@@ -25,8 +25,8 @@ import java.time.Year;
 import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.Currency;
 import java.util.HashMap;
 import java.util.Locale;
@@ -39,6 +39,7 @@ import java.util.function.Function;
  * A type whose JSON is one token.
  *
  * @param isText whether the token is a string
+ * @param order null if the type has no natural order
  * @param absent the default of a primitive type, otherwise null
  * @param parts the constants of an enum
  */
@@ -47,11 +48,13 @@ record Scalar(
     boolean isText,
     Function<Object, String> format,
     Function<String, ?> parser,
+    Comparator<Object> order,
     Object absent,
     Map<String, ValueType> parts)
     implements ValueType {
   private static final Map<Class<?>, Scalar> KNOWN = new HashMap<>();
-  private static final Scalar CONSTANT = new Scalar("constant", true, null, null, null, Map.of());
+  private static final Scalar CONSTANT =
+      new Scalar("constant", true, null, null, null, null, Map.of());
 
   static {
     bare(Boolean.class, Boolean::valueOf);
@@ -77,7 +80,6 @@ record Scalar(
     text(LocalDateTime.class, LocalDateTime::parse);
     text(OffsetTime.class, OffsetTime::parse);
     text(OffsetDateTime.class, OffsetDateTime::parse);
-    text(ZonedDateTime.class, ZonedDateTime::parse);
     text(Year.class, text -> Year.of(Integer.parseInt(text)));
     text(YearMonth.class, YearMonth::parse);
     text(MonthDay.class, MonthDay::parse);
@@ -98,14 +100,22 @@ record Scalar(
   private static <T> void add(
       Class<T> type, boolean isText, Function<T, String> format, Function<String, T> parser) {
     Function<Object, String> untyped = value -> format.apply(type.cast(value));
-    KNOWN.put(type, new Scalar(type.getSimpleName(), isText, untyped, parser, null, Map.of()));
+    Comparator<Object> order = Comparable.class.isAssignableFrom(type) ? Scalar::naturally : null;
+    KNOWN.put(
+        type, new Scalar(type.getSimpleName(), isText, untyped, parser, order, null, Map.of()));
     Class<?> primitive = ClassUtil.primitiveType(type);
     if (primitive != null) {
       // Another kind, because an omitted component is 0 and not null.
       Object zero = ClassUtil.defaultValue(primitive);
       KNOWN.put(
-          primitive, new Scalar(primitive.getName(), isText, untyped, parser, zero, Map.of()));
+          primitive,
+          new Scalar(primitive.getName(), isText, untyped, parser, order, zero, Map.of()));
     }
+  }
+
+  @SuppressWarnings("unchecked") // both have the same comparable class
+  private static int naturally(Object one, Object other) {
+    return ((Comparable<Object>) one).compareTo(other);
   }
 
   private static String languageTag(Locale locale) {
@@ -141,7 +151,8 @@ record Scalar(
           }
           return byName.get(name);
         };
-    return new Scalar("enum", true, value -> ((Enum<?>) value).name(), parser, null, parts);
+    Function<Object, String> nameOf = value -> ((Enum<?>) value).name();
+    return new Scalar("enum", true, nameOf, parser, Comparator.comparing(nameOf), null, parts);
   }
 
   static Scalar ofCodec(Class<?> type, Codec<Object> codec) {
@@ -150,6 +161,7 @@ record Scalar(
         true,
         value -> base64(call(type, () -> codec.encode(value)).getBytes()),
         text -> call(type, () -> codec.decode(Buffer.buffer(Base64.getDecoder().decode(text)))),
+        null,
         null,
         Map.of());
   }
@@ -165,6 +177,11 @@ record Scalar(
 
   Object parse(String token) {
     return parser.apply(token);
+  }
+
+  @Override
+  public int compare(Object one, Object other) {
+    return order == null ? 0 : order.compare(one, other);
   }
 
   @Override

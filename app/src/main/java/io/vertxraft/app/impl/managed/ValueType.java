@@ -33,6 +33,20 @@ interface ValueType {
     return Map.of();
   }
 
+  /** Orders two values that are not null; 0 if the type has no natural order. */
+  default int compare(Object one, Object other) {
+    return 0;
+  }
+
+  /** Like {@link #compare}, with null first. */
+  default int compareNullable(Object one, Object other) {
+    Object first = one == null ? absent() : one;
+    Object second = other == null ? absent() : other;
+    return first == null || second == null
+        ? Boolean.compare(first != null, second != null)
+        : compare(first, second);
+  }
+
   /** Returns the value that a record omits, and that a list writes as null. */
   default Object absent() {
     return null;

@@ -9,6 +9,7 @@ import io.vertxraft.app.impl.managed.CollectionTypes.ListType;
 import io.vertxraft.app.impl.managed.CollectionTypes.MapType;
 import io.vertxraft.app.impl.managed.CollectionTypes.OptionalType;
 import io.vertxraft.app.impl.managed.CollectionTypes.SetType;
+import java.time.ZonedDateTime;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -47,12 +48,10 @@ final class ValueTypes {
     } else if (raw == List.class) {
       return new ListType(of(first, path + "[*]"));
     } else if (raw == Set.class) {
-      return new SetType(of(first, path + "[*]"), CollectionTypes.orderOf(first.getRawClass()));
+      return new SetType(of(first, path + "[*]"));
     } else if (raw == Map.class) {
       return new MapType(
-          of(first, path + "[key]"),
-          of(type.containedTypeOrUnknown(1), path + "[*]"),
-          CollectionTypes.orderOf(first.getRawClass()));
+          of(first, path + "[key]"), of(type.containedTypeOrUnknown(1), path + "[*]"));
     } else if (isSealed(type)) {
       SealedType sealed = new SealedType(raw);
       known.put(type, sealed);
@@ -100,6 +99,9 @@ final class ValueTypes {
         || type.isTypeOrSubTypeOf(Collection.class)
         || type.isTypeOrSubTypeOf(Map.class)) {
       return "declare it as a List, a Set or a Map";
+    } else if (type.hasRawClass(ZonedDateTime.class)) {
+      return "its offset depends on the JDK's time zone data, so store an OffsetDateTime, or an"
+          + " Instant and a ZoneId";
     } else if (type.isJavaLangObject() || type.hasRawClass(Optional.class)) {
       return "declare the type of the value";
     }

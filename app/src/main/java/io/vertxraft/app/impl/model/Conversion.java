@@ -26,7 +26,7 @@ record Conversion<E, S>(Model<E> earlier, int version, BiConsumer<E, S> convert)
       converted.managed().begin();
       convert.accept(old.state(), converted.state());
       converted.managed().commit();
-    } catch (RuntimeException | AssertionError | StackOverflowError e) {
+    } catch (Exception | AssertionError | StackOverflowError e) {
       throw new VertxException(
           format(
               "the conversion to version %d threw %s: correct the function that was passed to"

@@ -20,8 +20,10 @@ final class HandlerFailures {
   private volatile Failure latest;
 
   /** Records a failure, and returns what the caller receives. */
-  CommandRefusedException add(String handler, long index, RuntimeException cause) {
-    String message = format("the handler of %s threw %s; the call has no effect", handler, cause);
+  CommandRefusedException add(String handler, long index, Exception cause) {
+    // The message may quote a whole write.
+    String message =
+        format("the handler of %s threw %.500s; the call has no effect", handler, cause);
     latest =
         new Failure(
             format(

@@ -72,7 +72,7 @@ public final class Model<S> implements RaftModel<S> {
   private Registered<S> last;
   private int version;
   private int retainEventBytes = DEFAULT_RETAIN_EVENT_BYTES;
-  private BiConsumer<S, WriteContext> sessionEnd = (state, context) -> {};
+  private BiConsumer<S, WriteContext> sessionEnd;
   private Migration migration;
   private Consumer<S> afterLoad = state -> {};
   private BiFunction<S, SnapshotWriter, Future<Void>> save;
@@ -142,6 +142,11 @@ public final class Model<S> implements RaftModel<S> {
           format(
               "the state is converted at version %d, but the model has version %d: call version(%1$d)",
               conversion.version(), version));
+    }
+    if (sessionEnd == null && conversion.earlier().sessionEnd != null) {
+      throw new IllegalArgumentException(
+          "the earlier model releases what a session holds when it ends: call onSessionEnd on this"
+              + " model too, with an empty handler if it needs none");
     }
     for (Registered<?> each : conversion.earlier().all()) {
       if (each.kind() == Kind.WRITE && !has(Kind.WRITE, each.tag())) {
@@ -575,7 +580,7 @@ public final class Model<S> implements RaftModel<S> {
   }
 
   BiConsumer<S, WriteContext> sessionEnd() {
-    return sessionEnd;
+    return sessionEnd == null ? (state, context) -> {} : sessionEnd;
   }
 
   /** Returns the JSON form of the state; null if it has none. */

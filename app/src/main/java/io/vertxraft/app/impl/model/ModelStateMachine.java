@@ -198,7 +198,7 @@ public final class ModelStateMachine<S> implements StateMachine, ObservedState {
     if (!converting.succeeded()) {
       return converting.compose(converted -> query(query));
     }
-    Reply reply = replica.query(query);
+    Reply reply = replica.query(query, running() == model);
     if (!reply.isLarge()) {
       return Future.succeededFuture(reply.encode());
     }

@@ -129,14 +129,15 @@ final class Replica<S> {
     Object reply;
     try {
       reply = handler.handle(state, write, call);
-    } catch (RuntimeException | AssertionError | StackOverflowError e) {
+    } catch (Exception | AssertionError | StackOverflowError e) {
+      // Kotlin and Lombok throw checked exceptions too.
       call.rollBack();
       if (rows != null) {
         rows.rollBack();
       }
       if (e instanceof CommandRefusedException) {
         return e;
-      } else if (rows != null && e instanceof RuntimeException undone) {
+      } else if (rows != null && e instanceof Exception undone) {
         return failures.add(subject.toString(), call.index(), undone);
       }
       String origin = call.isTimer() ? format(", scheduled at log index %d,", call.index()) : "";
@@ -150,8 +151,12 @@ final class Replica<S> {
     return reply;
   }
 
-  /** Answers a query; its failure is part of the reply. */
-  Reply query(Buffer query) {
+  /**
+   * Answers a query; its failure is part of the reply.
+   *
+   * @param isLatest false if this model runs only until the group switches to its successor
+   */
+  Reply query(Buffer query, boolean isLatest) {
     long revision = revisions.revision();
     Registered<S> registered;
     Object decoded;
@@ -164,7 +169,8 @@ final class Replica<S> {
       registered = model.tagged(Kind.QUERY, frame.tag());
       decoded = registered.decode(frame.payload());
     } catch (RuntimeException e) {
-      return Reply.encoded(Replies.queryFailed(e.getMessage())).atRevision(revision);
+      String note = isLatest ? "" : "; the earlier model answers until all members are upgraded";
+      return Reply.encoded(Replies.queryFailed(e.getMessage() + note)).atRevision(revision);
     }
     return answer(registered, decoded).atRevision(revision);
   }
@@ -174,7 +180,7 @@ final class Replica<S> {
       return Reply.of(registered, registered.handler().handle(state, query, null), FORMAT_VERSION);
     } catch (CommandRefusedException refused) {
       return Reply.encoded(refused.toReply());
-    } catch (RuntimeException e) {
+    } catch (Exception e) {
       String message = format("the handler of %s threw %s", registered, e);
       LOG.log(Logger.Level.WARNING, message, e);
       return Reply.encoded(Replies.queryFailed(message));

@@ -41,6 +41,8 @@ class GoldenEncodingTest {
 
   record Numbers(Set<Long> sorted, byte[] bytes) {}
 
+  record Ordered(Set<Inner> records, Set<Duration> times) {}
+
   @Test
   void keys() throws IOException {
     Stream<Object> keys =
@@ -91,7 +93,6 @@ class GoldenEncodingTest {
             URI.create("urn:a"),
             Currency.getInstance("EUR"),
             Locale.UK,
-            TIME,
             TIME.toInstant(),
             TIME.toOffsetDateTime(),
             TIME.toOffsetDateTime().toOffsetTime(),
@@ -108,6 +109,9 @@ class GoldenEncodingTest {
             new Inner(null, 0),
             new Circle(-0.0),
             new Numbers(Set.of(10L, 9L, -1L), new byte[] {1, 2, 3}),
+            new Ordered(
+                Set.of(new Inner("a", 10), new Inner("a", 2), new Inner(null, 30)),
+                Set.of(Duration.ofHours(1), Duration.ofSeconds(5))),
             new Value(
                 "",
                 1,
