@@ -24,6 +24,7 @@ public final class BenchMain {
         .addSubcommand("entries", new PartCommand.Entries())
         .addSubcommand("pieces", new PartCommand.Pieces())
         .addSubcommand("app", new PartCommand.App())
+        .addSubcommand("bank", new PartCommand.Bank())
         .addSubcommand("kv", new ServerCommand.LargeState())
         .addSubcommand("members", new ServerCommand.Members())
         .addSubcommand("cluster", new ClusterCommand())

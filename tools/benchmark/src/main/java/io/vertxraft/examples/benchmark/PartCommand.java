@@ -1,6 +1,7 @@
 package io.vertxraft.examples.benchmark;
 
 import io.vertxraft.examples.benchmark.app.AppBenchmark;
+import io.vertxraft.examples.benchmark.app.BankBenchmark;
 import io.vertxraft.examples.benchmark.member.JavaCommand;
 import io.vertxraft.examples.benchmark.storage.EngineBenchmark;
 import io.vertxraft.examples.benchmark.storage.LogBenchmark;
@@ -97,6 +98,20 @@ abstract class PartCommand implements Callable<Integer> {
     @Override
     Class<?> main() {
       return AppBenchmark.class;
+    }
+  }
+
+  /** The two kinds of application state. */
+  @Command(
+      name = "bank",
+      description = {
+        "Snapshot pause, restart, heap and throughput of a managed state, relative to a JSON state.",
+        "Arguments: DIRECTORY [ENTRIES] [SECONDS-OF-LOAD]"
+      })
+  static final class Bank extends PartCommand {
+    @Override
+    Class<?> main() {
+      return BankBenchmark.class;
     }
   }
 

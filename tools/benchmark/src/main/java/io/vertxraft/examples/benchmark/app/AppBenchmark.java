@@ -1,8 +1,6 @@
 package io.vertxraft.examples.benchmark.app;
 
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
-import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
@@ -195,44 +193,7 @@ public final class AppBenchmark {
   }
 
   private static double measure(Vertx vertx, IntFunction<Future<?>> call, int seconds) {
-    Callers callers = new Callers(call, seconds);
-    vertx.undeploy(vertx.deployVerticle(callers).await()).await();
-    return callers.perSecond;
-  }
-
-  /** Keeps a fixed number of calls in flight; its deployment completes when the round has ended. */
-  private static final class Callers extends VerticleBase {
-    private final IntFunction<Future<?>> call;
-    private final Promise<Void> ended = Promise.promise();
-    private final long seconds;
-    private long startedAt;
-    private int sent;
-    private int inFlight = IN_FLIGHT;
-    private boolean stopping;
-    private double perSecond;
-
-    Callers(IntFunction<Future<?>> call, long seconds) {
-      this.call = call;
-      this.seconds = seconds;
-    }
-
-    @Override
-    public Future<?> start() {
-      startedAt = System.nanoTime();
-      vertx.setTimer(TimeUnit.SECONDS.toMillis(seconds), due -> stopping = true);
-      for (int i = 0; i < IN_FLIGHT; i++) {
-        next();
-      }
-      return ended.future();
-    }
-
-    private void next() {
-      if (!stopping) {
-        call.apply(sent++).onComplete(reply -> next(), ended::tryFail);
-      } else if (--inFlight == 0) {
-        perSecond = sent * 1e9 / (System.nanoTime() - startedAt);
-        ended.complete();
-      }
-    }
+    long roundMs = TimeUnit.SECONDS.toMillis(seconds);
+    return Callers.run(vertx, IN_FLIGHT, call, () -> vertx.timer(roundMs)).perSecond();
   }
 }
