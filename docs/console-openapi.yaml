@@ -514,6 +514,16 @@ components:
       description: The JSON form of io.vertxraft.RaftStatus, whose Javadoc defines each field.
       type: [object, 'null']
       additionalProperties: true
+      properties:
+        containers:
+          description: Only for a managed state, and not from earlier releases.
+          type: array
+          items:
+            type: object
+            properties:
+              name: {type: string}
+              rows: {type: integer}
+              bytes: {type: integer, description: Of the encoded keys and values.}
     Banner:
       description: The verdict that the page and raftctl status show.
       type: object

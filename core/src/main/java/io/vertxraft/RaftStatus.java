@@ -65,6 +65,7 @@ public class RaftStatus {
   private List<RaftAlarm> alarms = new ArrayList<>();
   private ProcessStatus process = new ProcessStatus();
   private JsonArray recentEvents = new JsonArray();
+  private JsonArray containers;
   private long stuckIndex;
   private long stuckTerm;
   private long stuckBytes;
@@ -131,10 +132,7 @@ public class RaftStatus {
     return this;
   }
 
-  /**
-   * Returns the random id of this member's storage directory, in hexadecimal. It changes when the
-   * directory is wiped. Null if the storage has none.
-   */
+  /** Returns the storage directory's random hexadecimal id, which a wipe changes; null if none. */
   public String getIncarnation() {
     return incarnation;
   }
@@ -522,10 +520,7 @@ public class RaftStatus {
     return this;
   }
 
-  /**
-   * Returns the remaining milliseconds in which this member refuses votes, because it has recently
-   * heard from a leader.
-   */
+  /** Returns how many more milliseconds this member refuses votes after hearing from a leader. */
   public long getSilenceMs() {
     return silenceMs;
   }
@@ -661,9 +656,8 @@ public class RaftStatus {
   }
 
   /**
-   * Returns this member's recent events that concern the group, oldest first, each as the JSON form
-   * of a {@link RaftEvent}. Peers learn the member's history from them, including events before its
-   * last restart. A newer member may report types that this release does not know.
+   * Returns this member's recent {@link RaftEvent}s about the group as JSON, oldest first. They
+   * span restarts, and give peers its history. A newer member may report unknown types.
    */
   public JsonArray getRecentEvents() {
     return recentEvents;
@@ -672,6 +666,17 @@ public class RaftStatus {
   /** Sets {@link #getRecentEvents()}. */
   public RaftStatus setRecentEvents(JsonArray recentEvents) {
     this.recentEvents = recentEvents;
+    return this;
+  }
+
+  /** Returns the name, rows and encoded bytes of each container of a managed state, or null. */
+  public JsonArray getContainers() {
+    return containers;
+  }
+
+  /** Sets {@link #getContainers()}. */
+  public RaftStatus setContainers(JsonArray containers) {
+    this.containers = containers;
     return this;
   }
 
@@ -763,10 +768,7 @@ public class RaftStatus {
     return this;
   }
 
-  /**
-   * Returns whether the group is in {@linkplain RaftNode#setReadOnly read-only mode}, as far as
-   * this member has applied the log.
-   */
+  /** Returns whether this member has applied {@linkplain RaftNode#setReadOnly read-only mode}. */
   public boolean isReadOnly() {
     return readOnly;
   }

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftEventType;
 import io.vertxraft.RaftStatus;
+import io.vertxraft.impl.state.ObservedState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.logging.Handler;
@@ -68,9 +70,23 @@ class MemberMonitorTest {
   }
 
   private List<RaftAlarm> alarms(NodeRuntime node) {
+    return status(node).getAlarms();
+  }
+
+  private RaftStatus status(NodeRuntime node) {
     Future<RaftStatus> status = node.status();
     fixture.scheduler.run();
-    return new RaftStatus(status.result().toJson()).getAlarms();
+    return new RaftStatus(new JsonObject(status.result().toJson().encode()));
+  }
+
+  @Test
+  void the_status_has_the_current_containers_only_if_the_state_has_some() {
+    NodeRuntime node = start();
+    assertThat(status(node).toJson().fieldNames()).doesNotContain("containers");
+
+    fixture.containers = List.of(new ObservedState.Container("orders", 2, 5_000_000_000L));
+    assertThat(status(node).getContainers().encode())
+        .isEqualTo("[{\"name\":\"orders\",\"rows\":2,\"bytes\":5000000000}]");
   }
 
   @Test

@@ -12,6 +12,7 @@ import io.vertxraft.SnapshotReader;
 import io.vertxraft.SnapshotWriter;
 import io.vertxraft.StateMachine;
 import io.vertxraft.consensus.Probe;
+import io.vertxraft.impl.state.ObservedState;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.HardState;
 import io.vertxraft.protocol.LogEntry;
@@ -59,6 +60,7 @@ final class NodeFixture {
   HardState diskHardState = HardState.INITIAL;
   final List<String> readsBeyondDurable = new ArrayList<>();
   StateMachine stateMachine = StateMachine.of(command -> command.payload());
+  List<ObservedState.Container> containers = List.of();
   Transport.Receiver receiver;
 
   /** Why no other member can be reached; null if they can. */
@@ -194,7 +196,12 @@ final class NodeFixture {
   }
 
   /** Whatever state machine the test has put in place by now. */
-  private final class Current implements StateMachine {
+  private final class Current implements StateMachine, ObservedState {
+    @Override
+    public List<Container> containers() {
+      return containers;
+    }
+
     @Override
     public Future<List<Buffer>> apply(List<Command> batch) {
       return stateMachine.apply(batch);

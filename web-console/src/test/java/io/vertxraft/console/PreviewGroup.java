@@ -3,6 +3,7 @@ package io.vertxraft.console;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.ConfigurationStatus;
 import io.vertxraft.FollowerStatus;
@@ -269,6 +270,14 @@ public final class PreviewGroup {
   private void bend(RaftStatus status, String id) {
     if (scenario.equals("conditions")) {
       conditions(status, id);
+    }
+    // n3 runs an earlier release.
+    if (scenario.equals("managed") && !id.equals("n3")) {
+      long orders = status.getAppliedIndex();
+      status.setContainers(
+          JsonArray.of(
+              JsonObject.of("name", "orders", "rows", orders, "bytes", 80 * orders),
+              JsonObject.of("name", "stock", "rows", 1_200, "bytes", 49_152)));
     }
     if (scenario.equals("snapshots")) {
       snapshots(status, id);

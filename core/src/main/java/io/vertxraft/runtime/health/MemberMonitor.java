@@ -2,6 +2,7 @@ package io.vertxraft.runtime.health;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertx.core.json.JsonObject;
 import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.NodeState;
@@ -14,6 +15,7 @@ import io.vertxraft.consensus.PeerTroubles;
 import io.vertxraft.consensus.Progress;
 import io.vertxraft.consensus.Quorum;
 import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.impl.json.JsonLists;
 import io.vertxraft.impl.state.ObservedState;
 import io.vertxraft.protocol.Configuration;
 import io.vertxraft.protocol.MembershipEntry;
@@ -245,6 +247,14 @@ final class MemberMonitor {
       look();
     }
     target.setContacts(contacts.describe(members(), now)).setAlarms(alarms.describe(now));
+    List<ObservedState.Container> containers = observed.containers();
+    if (!containers.isEmpty()) {
+      target.setContainers(
+          JsonLists.array(
+              containers,
+              each ->
+                  JsonObject.of("name", each.name(), "rows", each.rows(), "bytes", each.bytes())));
+    }
   }
 
   /** Drops all alarms, because the member has stopped. */

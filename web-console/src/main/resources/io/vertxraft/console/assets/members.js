@@ -1,5 +1,6 @@
 // The dialog with one member's report.
 
+import { containerTable } from './containers.js';
 import { h, table } from './dom.js';
 import { ago, bytes, count, duration, isAnswering, leaseWords, milliseconds, percentage, reportedRole } from './format.js';
 import { badge, rowOf } from './graph.js';
@@ -117,6 +118,7 @@ export function memberReport(frame, nodeId, url) {
   const { status } = member;
   const node = rowOf(frame, member);
   const isHere = isAnswering(member);
+  const containers = containerTable(status);
   const age = isHere ? `Reported ${ago(member.ageMs)}` : status ? `This report is ${duration(member.ageMs)} old` : 'No report yet';
   return h('div', { class: isHere ? 'report' : 'report stale' },
     h('nav', { class: 'report-tabs', 'aria-label': 'Members' }, frame.members.map((other) => h('button', {
@@ -137,6 +139,7 @@ export function memberReport(frame, nodeId, url) {
     resources(node),
     status && links(frame, member),
     status && stages(status),
+    containers && [h('h3', {}, 'Application state'), containers],
     status?.snapshots && h('h3', {}, 'Snapshots'),
     status && snapshotLines(member),
     status && h('details', { 'data-key': 'json' },

@@ -1,6 +1,7 @@
 // The Metrics tab.
 
 import { charts, layout, LEFT, SECTIONS } from './charts.js';
+import { groupContainers } from './containers.js';
 import { byId, h, show } from './dom.js';
 import { duration } from './format.js';
 import { Polled } from './polled.js';
@@ -83,6 +84,9 @@ export class Metrics {
 
   draw(frame) {
     const { bundle, timeline, travel } = this.page;
+    const containers = groupContainers(frame);
+    byId('containers').hidden = !containers;
+    show(byId('containers-body'), containers);
     show(byId('writes-body'), writePath(frame));
     const marks = timeline.events.filter((event) => event.type === 'LEADER_READY').map((event) => event.timeMs);
     this.panel.draw({ marks, meaning: 'leader changes', saved: bundle?.series, atMs: travel.atMs });

@@ -83,6 +83,30 @@ class StatesTest {
   }
 
   @Test
+  void a_managed_state_shows_its_containers_live(Visitor visitor, PageServer server) {
+    visitor.opens(server.preview("managed", 3)).opensTab("Metrics");
+
+    assertThat(visitor.at("#containers [data-key=stock]")).hasText("stock1,20048 KiB");
+    assertThat(visitor.at("#containers")).containsText("Reported by n2");
+    Locator orders = visitor.at("#containers [data-key=orders]");
+    assertThat(orders).not().hasText(orders.textContent());
+    visitor.inspects("managed");
+
+    visitor.opensTab("Overview").at("#nodes [data-key=n1] .node-name button").click();
+    assertThat(visitor.at(".report [data-key=stock]")).containsText("1,200");
+    visitor.at(".report-tabs [data-member=n3]").click();
+    assertThat(visitor.at(".report")).not().containsText("Application state");
+  }
+
+  @Test
+  void other_state_machines_show_no_containers(Visitor visitor, PageServer server) {
+    visitor.opens(server.preview("healthy", 3)).opensTab("Metrics");
+
+    assertThat(visitor.at("#writes-body")).not().isEmpty();
+    assertThat(visitor.at("#containers")).isHidden();
+  }
+
+  @Test
   void scarce_resources_are_amber_or_red(Visitor visitor, PageServer server) {
     visitor.opens(server.preview("resources", 5));
 

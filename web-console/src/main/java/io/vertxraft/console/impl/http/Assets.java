@@ -32,6 +32,7 @@ public final class Assets {
           "bundle.js",
           "charts.js",
           "console.js",
+          "containers.js",
           "controls.css",
           "dom.js",
           "eventlog.js",

@@ -1,0 +1,26 @@
+// The sizes of a managed state's containers. Other state machines and earlier releases report none.
+
+import { h, table } from './dom.js';
+import { bytes, count, isAnswering } from './format.js';
+
+const COLUMNS = [['Container'], ['Rows', 'number'], ['Bytes', 'number']];
+
+function hasContainers(status) {
+  return Array.isArray(status?.containers) && status.containers.length > 0;
+}
+
+/** The table of a member's containers, or false. */
+export function containerTable(status) {
+  return hasContainers(status) && table(`Containers of ${status.nodeId}`, COLUMNS,
+    status.containers.map((each) => ({ key: each?.name, cells: [each?.name, count(each?.rows), bytes(each?.bytes)] })), 'compact');
+}
+
+/** The containers of the leader, or else of another member that answers; null if none reports any. */
+export function groupContainers(frame) {
+  const reports = frame.members.filter(isAnswering).map((member) => member.status).filter(hasContainers);
+  const status = reports.find((each) => each.role === 'LEADER') ?? reports[0];
+  return status ? [
+    containerTable(status),
+    h('p', { class: 'muted' }, `Reported by ${status.nodeId}. Bytes are those of the encoded keys and values, not of the heap.`),
+  ] : null;
+}
