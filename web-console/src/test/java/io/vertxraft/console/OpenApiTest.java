@@ -6,6 +6,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertxraft.ConfigurationStatus;
@@ -147,6 +148,7 @@ class OpenApiTest {
             .setChanging(true));
     leader.getFollowers().get(0).setIncarnation("1f");
     leader.setAttributes(Map.of(RaftStatus.WARNING, "no TLS"));
+    leader.setContainers(JsonArray.of(JsonObject.of("name", "orders", "rows", 2, "bytes", 160)));
     leader.getProcess().setHeapMaxBytes(1_000).setHeapLiveBytes(950);
     ScriptedNode node = new ScriptedNode("n1");
     node.says(Reports.follower("n1", "n2", 7)).says(leader).says(Reports.follower("n3", "n2", 7));

@@ -72,7 +72,8 @@ class ManagedServicesTest {
     service.queries().forEach(each -> assertThat(other.read(each)).isEqualTo(reference.read(each)));
   }
 
-  private static Object outcome(TestModel<?> model, Write<?> write) {
+  /** Returns the reply of a write, or the kind of its refusal. */
+  static Object outcome(TestModel<?> model, Write<?> write) {
     try {
       return model.apply(write);
     } catch (CommandRefusedException refused) {

@@ -2,7 +2,6 @@ package io.vertxraft.app.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.StateMap;
@@ -200,7 +199,7 @@ class ManagedVersionsTest {
     Random random = new Random(1);
     for (int i = 0; i < 60; i++) {
       Write<?> write = workflows.write(random::nextInt);
-      catchThrowable(() -> recording.apply(write));
+      ManagedServicesTest.outcome(recording, write);
     }
     RaftModel<?> forgetful = workflows.managed().version(1).after(workflows.json(), (old, s) -> {});
     RaftModel<Bank> inventive =

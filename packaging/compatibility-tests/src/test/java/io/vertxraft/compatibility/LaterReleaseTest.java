@@ -83,7 +83,7 @@ class LaterReleaseTest {
             files("coordination", content -> content.setByte(5, LATER))),
         new Case(
             OrderApps::new,
-            "has format 9, but this release reads only formats up to 2",
+            "has format 9, but this release reads only formats up to 3",
             files(
                 "raft-app.json",
                 head -> Buffer.buffer(head.toString().replace("\"format\":1", "\"format\":9")))),
