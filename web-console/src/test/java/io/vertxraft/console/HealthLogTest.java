@@ -56,6 +56,26 @@ class HealthLogTest {
   }
 
   @Test
+  void aMemberThatIsSlowToApplyTheFirstEntryIsNoWarning() {
+    see(replaying(), replaying(), replaying());
+
+    assertThat(lines).singleElement().asString().startsWith("INFO").contains("n3 is replaying");
+  }
+
+  @Test
+  void aReplayAfterTheFirstStartIsAWarning() {
+    Views started =
+        Views.of(
+            Reports.follower("n1", "n2", 1),
+            Reports.leader("n2", 1),
+            Reports.follower("n3", "n2", 1));
+
+    see(started, replaying(), replaying());
+
+    assertThat(lines).singleElement().asString().startsWith("WARNING");
+  }
+
+  @Test
   void anAlarmThatTheMemberHasLoggedIsNotLoggedAgain() {
     RaftAlarm alarm = new RaftAlarm().setCode(RaftAlarm.NO_LEADER).setText("no leader is known");
     Views views =
@@ -98,6 +118,13 @@ class HealthLogTest {
   private static Views well() {
     return Views.of(
         Reports.follower("n1", "n2", 7), Reports.leader("n2", 7), Reports.follower("n3", "n2", 7));
+  }
+
+  private static Views replaying() {
+    return Views.of(
+        Reports.follower("n1", "n2", 1),
+        Reports.leader("n2", 1),
+        Reports.follower("n3", "n2", 1).setRecovering(true));
   }
 
   private static Views failing() {

@@ -34,7 +34,7 @@ public final class HealthLog {
   /** Whether the node has already logged the current problem as an alarm. */
   private boolean toldBefore;
 
-  /** Whether the group is new and waits for its first election, which is no reason to warn. */
+  /** Whether the group is new and still starting, which is no reason to warn. */
   private boolean isStarting = true;
 
   public HealthLog() {
@@ -55,8 +55,7 @@ public final class HealthLog {
       seen = health;
       seenSinceMs = nowMs;
     }
-    boolean isFirstElection = frame.term() == 1 && health == ClusterHealth.NO_LEADER;
-    isStarting &= health != ClusterHealth.HEALTHY && (frame.term() == 0 || isFirstElection);
+    isStarting &= health != ClusterHealth.HEALTHY && awaitsFirstEntry(frame);
     if (health == told || nowMs - seenSinceMs < LASTS_MS) {
       return;
     }
@@ -72,6 +71,15 @@ public final class HealthLog {
             frame.view().seenFrom(),
             frame.term(),
             Words.plain(frame.explanation().headline())));
+  }
+
+  /** Whether the first leader is still to be elected, or its first entry to be applied. */
+  private static boolean awaitsFirstEntry(ClusterFrame frame) {
+    if (frame.term() != 1) {
+      return frame.term() == 0;
+    }
+    return frame.explanation().health() == ClusterHealth.NO_LEADER
+        || frame.view().fresh().stream().anyMatch(member -> member.status().isRecovering());
   }
 
   /** A planned stop is no reason to warn; a member that stays away is reported afterwards. */
