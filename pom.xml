@@ -22,6 +22,7 @@
   <modules>
     <module>packaging/bom</module>
     <module>tools/harness</module>
+    <module>consensus</module>
     <module>core</module>
     <module>transport</module>
     <module>testkit</module>
@@ -153,6 +154,11 @@
       <dependency>
         <groupId>io.vertxraft</groupId>
         <artifactId>vertx-raft-app-testkit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertxraft</groupId>
+        <artifactId>vertx-raft-consensus</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -11,7 +11,7 @@
 
   <artifactId>vertx-raft-core</artifactId>
   <name>vertx-raft core</name>
-  <description>The Raft state machine, its runtime on Vert.x, and the public API</description>
+  <description>The public API, and the runtime that runs the Raft algorithm on Vert.x</description>
 
   <properties>
     <java.module.name>io.vertxraft.core</java.module.name>
@@ -20,6 +20,10 @@
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>io.vertxraft</groupId>
+      <artifactId>vertx-raft-consensus</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-core</artifactId>
@@ -106,6 +110,20 @@
       <build>
         <plugins>
           <plugin>
+            <groupId>com.github.siom79.japicmp</groupId>
+            <artifactId>japicmp-maven-plugin</artifactId>
+            <configuration>
+              <!-- The baseline of this module includes the package protocol. -->
+              <newVersions>
+                <dependency>
+                  <groupId>io.vertxraft</groupId>
+                  <artifactId>vertx-raft-consensus</artifactId>
+                  <version>${project.version}</version>
+                </dependency>
+              </newVersions>
+            </configuration>
+          </plugin>
+          <plugin>
             <groupId>de.thetaphi</groupId>
             <artifactId>forbiddenapis</artifactId>
             <executions>
@@ -118,8 +136,6 @@
                 <configuration>
                   <!-- The simulator must control time, randomness and threads for runs to be reproducible. -->
                   <includes>
-                    <include>io/vertxraft/protocol/**/*.class</include>
-                    <include>io/vertxraft/consensus/**/*.class</include>
                     <include>io/vertxraft/runtime/**/*.class</include>
                   </includes>
                   <excludes>
@@ -129,33 +145,11 @@
                     <!-- Captures the stack of a blocked call, which cannot occur in a simulation. -->
                     <exclude>io/vertxraft/runtime/context/BusyThread.class</exclude>
                   </excludes>
+                  <signaturesFiles>
+                    <signaturesFile>${project.basedir}/../consensus/nondeterministic-apis.txt</signaturesFile>
+                  </signaturesFiles>
                   <signatures>
                     @defaultMessage Not replayable: time, chance and threads come through RaftScheduler
-                    java.lang.System#currentTimeMillis()
-                    java.lang.System#nanoTime()
-                    java.lang.System#identityHashCode(java.lang.Object)
-                    java.lang.Math#random()
-                    java.lang.Thread
-                    java.lang.ThreadLocal
-                    java.time.Clock
-                    java.time.Instant#now()
-                    java.time.LocalDate#now()
-                    java.time.LocalDateTime#now()
-                    java.time.OffsetDateTime#now()
-                    java.time.ZonedDateTime#now()
-                    java.util.Date
-                    java.util.IdentityHashMap
-                    java.util.Random
-                    java.util.SplittableRandom
-                    java.util.Timer
-                    java.util.UUID#randomUUID()
-                    java.util.concurrent.CompletableFuture
-                    java.util.concurrent.Executors
-                    java.util.concurrent.ExecutorService
-                    java.util.concurrent.ForkJoinPool
-                    java.util.concurrent.ScheduledExecutorService
-                    java.util.concurrent.ThreadLocalRandom
-                    java.security.SecureRandom
                     io.vertx.core.Future#timeout(long,java.util.concurrent.TimeUnit)
                     io.vertx.core.Vertx#setPeriodic(long,io.vertx.core.Handler)
                     io.vertx.core.Vertx#setPeriodic(long,long,io.vertx.core.Handler)
@@ -165,47 +159,6 @@
                 </configuration>
               </execution>
             </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-
-    <!-- Mutation testing of the consensus package; not part of CI. See src/test/README.md. -->
-    <profile>
-      <id>mutation</id>
-      <properties>
-        <skipTests>true</skipTests>
-        <mutation.classes>io.vertxraft.consensus.*</mutation.classes>
-        <mutation.tests>io.vertxraft.consensus.*Test</mutation.tests>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.pitest</groupId>
-            <artifactId>pitest-maven</artifactId>
-            <executions>
-              <execution>
-                <id>mutation</id>
-                <phase>test</phase>
-                <goals>
-                  <goal>mutationCoverage</goal>
-                </goals>
-              </execution>
-            </executions>
-            <configuration>
-              <targetClasses>${mutation.classes}</targetClasses>
-              <targetTests>${mutation.tests}</targetTests>
-              <!-- Surefire's settings would skip the run along with the tests. -->
-              <skipTests>false</skipTests>
-              <parseSurefireConfig>false</parseSurefireConfig>
-              <parseSurefireArgLine>false</parseSurefireArgLine>
-              <excludedGroups>${tests.excluded}</excludedGroups>
-              <!-- Slow: each surviving mutant would run every seed, and other tests kill mutants first. -->
-              <argLine>${tests.jvm} -Xmx512m -Dfuzz.seeds=5</argLine>
-              <threads>1</threads>
-              <timeoutConstant>700</timeoutConstant>
-              <outputFormats>HTML,XML,CSV</outputFormats>
-            </configuration>
           </plugin>
         </plugins>
       </build>

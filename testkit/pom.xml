@@ -74,10 +74,16 @@
       </resource>
       <!-- Bugs are injected by editing the product's own sources. -->
       <resource>
-        <directory>${project.basedir}/../core/src/main/java</directory>
+        <directory>${project.basedir}/../consensus/src/main/java</directory>
         <includes>
           <include>io/vertxraft/consensus/*.java</include>
           <include>io/vertxraft/protocol/*.java</include>
+        </includes>
+        <targetPath>io/vertxraft/testkit/bugs/sources</targetPath>
+      </resource>
+      <resource>
+        <directory>${project.basedir}/../core/src/main/java</directory>
+        <includes>
           <include>io/vertxraft/runtime/**/*.java</include>
         </includes>
         <!-- Only tests inject bugs into hosts, and they read the repository. -->

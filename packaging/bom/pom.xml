@@ -34,6 +34,11 @@
       </dependency>
       <dependency>
         <groupId>io.vertxraft</groupId>
+        <artifactId>vertx-raft-consensus</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertxraft</groupId>
         <artifactId>vertx-raft-core</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -155,7 +155,8 @@ enum InjectedBug {
   private static final List<ProductSources> SOURCES =
       List.of(
           ProductSources.directory(Path.of("src", "main", "java")),
-          ProductSources.directory(Path.of("..", "core", "src", "main", "java")));
+          ProductSources.directory(Path.of("..", "core", "src", "main", "java")),
+          ProductSources.directory(Path.of("..", "consensus", "src", "main", "java")));
 
   final Rule rule;
 

@@ -28,6 +28,8 @@ public interface ProductSources {
     List<ProductSources> places =
         List.of(
             packed(),
+            directory(Path.of("consensus", "src", "main", "java")),
+            directory(Path.of("..", "consensus", "src", "main", "java")),
             directory(Path.of("core", "src", "main", "java")),
             directory(Path.of("..", "core", "src", "main", "java")),
             directory(Path.of("testkit", "src", "main", "java")),

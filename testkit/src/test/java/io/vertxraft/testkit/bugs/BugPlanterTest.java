@@ -91,7 +91,7 @@ class BugPlanterTest {
 
   @Test
   void thePackedSourcesAreThoseOfTheRepository() {
-    Path repository = Path.of("..", "core", "src", "main", "java");
+    Path repository = Path.of("..", "consensus", "src", "main", "java");
 
     assertThat(ProductSources.packed().find(QUORUM))
         .isNotNull()

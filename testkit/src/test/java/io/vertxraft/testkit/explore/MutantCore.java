@@ -30,7 +30,7 @@ import javax.tools.ToolProvider;
  */
 @SuppressWarnings("deprecation")
 final class MutantCore {
-  private static final Path SOURCES = Path.of("../core/src/main/java/io/vertxraft/consensus");
+  private static final Path SOURCES = Path.of("../consensus/src/main/java/io/vertxraft/consensus");
 
   private final Path classes;
 

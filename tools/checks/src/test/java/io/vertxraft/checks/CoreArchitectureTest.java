@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
  * runtime.
  */
 class CoreArchitectureTest {
-  private static final JavaClasses CORE = ProductClasses.of("core");
+  private static final JavaClasses CORE = ProductClasses.of("core", "consensus");
 
   private static final String API = "io.vertxraft";
   private static final String TEXT = "io.vertxraft.impl.text";

@@ -8,6 +8,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The compiled classes of the library modules, imported once for all architecture rules. */
 final class ProductClasses {
@@ -18,6 +19,7 @@ final class ProductClasses {
           "app-testkit",
           "cli",
           "cluster-manager",
+          "consensus",
           "coordination",
           "coordinator",
           "core",
@@ -39,10 +41,13 @@ final class ProductClasses {
 
   private ProductClasses() {}
 
-  /** Returns the classes of one of {@link #MODULES}. */
-  static JavaClasses of(String module) {
-    Path directory = directoryOf(module);
-    return ALL.that(describe("belong to " + module, type -> fileOf(type).startsWith(directory)));
+  /** Returns the classes of some of the {@link #MODULES}. */
+  static JavaClasses of(String... modules) {
+    List<Path> directories = Stream.of(modules).map(ProductClasses::directoryOf).toList();
+    return ALL.that(
+        describe(
+            "belong to " + String.join(" or ", modules),
+            type -> directories.stream().anyMatch(fileOf(type)::startsWith)));
   }
 
   private static Path directoryOf(String module) {

@@ -1,11 +1,13 @@
-package io.vertxraft.protocol;
+package io.vertxraft.spi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.buffer.Buffer;
-import io.vertxraft.spi.SnapshotFile;
-import io.vertxraft.spi.SnapshotManifest;
+import io.vertxraft.protocol.Configuration;
+import io.vertxraft.protocol.IndexGap;
+import io.vertxraft.protocol.MembershipCodec;
+import io.vertxraft.protocol.MembershipEntry;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;

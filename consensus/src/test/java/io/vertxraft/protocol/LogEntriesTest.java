@@ -3,7 +3,6 @@ package io.vertxraft.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.vertxraft.spi.StorageWrite;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -37,13 +36,12 @@ class LogEntriesTest {
   }
 
   @Test
-  void messageAndWriteShareTheListTheyAreGiven() {
+  void aMessageSharesTheListThatItIsGiven() {
     LogEntries entries = LogEntries.of(List.of(entry(1), entry(2)));
 
     AppendEntries message = new AppendEntries(1, 0, 0, 0, entries);
-    StorageWrite write = new StorageWrite(null, 0, entries);
 
-    assertThat(message.entries()).isSameAs(entries).isSameAs(write.entries());
+    assertThat(message.entries()).isSameAs(entries);
     assertThat(message.entryBytes())
         .isEqualTo(entry(1).encodedBytes() + (long) entry(2).encodedBytes());
   }
