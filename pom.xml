@@ -418,7 +418,7 @@
             <!-- The class path for all: on the module path it misses what optional libraries need. -->
             <legacyMode>true</legacyMode>
             <!-- The internal packages and verification tools of docs/compatibility.md. -->
-            <excludePackageNames>io.vertxraft.runtime:io.vertxraft.runtime.*:io.vertxraft.consensus:io.vertxraft.client:io.vertxraft.options:io.vertxraft.logging:io.vertxraft.testkit.bugs:io.vertxraft.testkit.cli:io.vertxraft.testkit.explore:*.impl:*.impl.*</excludePackageNames>
+            <excludePackageNames>io.vertxraft.runtime:io.vertxraft.runtime.*:io.vertxraft.consensus:io.vertxraft.consensus.*:io.vertxraft.client:io.vertxraft.options:io.vertxraft.logging:io.vertxraft.testkit.bugs:io.vertxraft.testkit.cli:io.vertxraft.testkit.explore:*.impl:*.impl.*</excludePackageNames>
             <groups>
               <group>
                 <title>Application API</title>

@@ -1,5 +1,6 @@
 package io.vertxraft.consensus;
 
+import io.vertxraft.consensus.compat.PeerCapability;
 import io.vertxraft.protocol.Configuration;
 import io.vertxraft.protocol.HeartbeatReply;
 import java.util.function.BooleanSupplier;
@@ -97,12 +98,10 @@ public final class Eligibility {
 
   /** Returns the {@link HeartbeatReply#features()} that describe this member. */
   int features() {
-    return HeartbeatReply.CONFIGURATIONS
-        | HeartbeatReply.READ_ONLY_MODE
+    return PeerCapability.flags(formatVersion)
         | (isShortOfRoom() ? HeartbeatReply.DISK_FULL : 0)
         | (usesReserve() ? HeartbeatReply.USES_RESERVE : 0)
         | (withoutState || isolated ? HeartbeatReply.NOT_SERVING : 0)
-        | (formatVersion > 0 ? HeartbeatReply.UNSAVED : 0)
         | (formatVersion << HeartbeatReply.FORMAT_VERSION_SHIFT)
         | (applicationVersion << HeartbeatReply.APPLICATION_VERSION_SHIFT);
   }

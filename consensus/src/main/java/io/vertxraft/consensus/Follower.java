@@ -1,5 +1,7 @@
 package io.vertxraft.consensus;
 
+import io.vertxraft.consensus.compat.PeerCapability;
+import io.vertxraft.consensus.compat.PlannedElections;
 import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.AppendEntriesReply;
 import io.vertxraft.protocol.Heartbeat;
@@ -72,7 +74,7 @@ final class Follower extends Role {
     }
     if (campaignsAtOnce) {
       // Overriding the voters' promises is safe: this member was the leader that they protect.
-      state.becomeCandidate(true, "begins a new term", now);
+      state.becomeCandidate(true, PlannedElections.NEW_TERM, now);
     } else if (mayCampaign(now)) {
       state.becomePreCandidate(
           leaderId == null
@@ -368,7 +370,8 @@ final class Follower extends Role {
                 hasLostEntries ? state.term() : state.lossTerm(),
                 state.features() | acknowledgement,
                 state.receiveWindow().advertisedBytes(),
-                state.eligibility().promiseNanos()));
+                state.eligibility().promiseNanos(),
+                PeerCapability.LEVEL));
   }
 
   /** Advances the verified index by log matching, which also works after a restart (§5.3). */
@@ -409,8 +412,7 @@ final class Follower extends Role {
             && !eligibility.isShortOfRoom();
     if (from.equals(leaderId) && able) {
       state.reached(Mark.LEADERSHIP_TAKEN_OVER);
-      // Older releases recognize a planned election by this text.
-      state.becomeCandidate(true, from + " hands over", now);
+      state.becomeCandidate(true, PlannedElections.transferFrom(from), now);
     }
   }
 

@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.consensus.MembershipRequest.Answer;
 import io.vertxraft.consensus.MembershipRequest.Verdict;
+import io.vertxraft.consensus.compat.PeerCapability;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.MembershipEntry.Arrival;
 import io.vertxraft.protocol.MembershipEntry.Member;
@@ -170,7 +171,9 @@ final class MembershipDriver implements MemberView {
   /** Returns whether a follower keeps up, has a known incarnation and supports configurations. */
   private boolean isThere(String id) {
     Progress follower = followers.get(id);
-    return follower.incarnation() != 0 && follower.understandsConfigurations() && keepsUp(follower);
+    return follower.incarnation() != 0
+        && follower.supports(PeerCapability.CONFIGURATIONS)
+        && keepsUp(follower);
   }
 
   private boolean keepsUp(Progress follower) {
@@ -305,7 +308,7 @@ final class MembershipDriver implements MemberView {
     return follower != null
         && answers(id)
         && follower.roundTripNanos() >= 0
-        && !follower.understandsConfigurations();
+        && !follower.supports(PeerCapability.CONFIGURATIONS);
   }
 
   /**

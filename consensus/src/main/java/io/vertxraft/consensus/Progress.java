@@ -1,5 +1,6 @@
 package io.vertxraft.consensus;
 
+import io.vertxraft.consensus.compat.PeerCapability;
 import io.vertxraft.protocol.HeartbeatReply;
 
 /**
@@ -83,6 +84,7 @@ public final class Progress {
   private OtherDirectory other;
 
   private int features;
+  private int protocolLevel;
   private int applicationVersion = -1;
 
   private final CatchUpRounds rounds = new CatchUpRounds();
@@ -184,14 +186,14 @@ public final class Progress {
     return (features & HeartbeatReply.APPLYING) != 0;
   }
 
-  /** Returns whether the follower supports configuration entries. */
-  boolean understandsConfigurations() {
-    return (features & HeartbeatReply.CONFIGURATIONS) != 0;
+  /** Returns whether the follower has announced a capability. */
+  boolean supports(PeerCapability capability) {
+    return capability.isIn(protocolLevel);
   }
 
-  /** Returns whether the follower has reported a release without read-only mode. */
-  public boolean lacksReadOnlyMode() {
-    return applicationVersion >= 0 && (features & HeartbeatReply.READ_ONLY_MODE) == 0;
+  /** Returns whether the follower has answered, and has not announced a capability. */
+  public boolean lacks(PeerCapability capability) {
+    return applicationVersion >= 0 && !supports(capability);
   }
 
   /** Returns whether the follower has reported that it belongs to a host. */
@@ -435,6 +437,7 @@ public final class Progress {
       lastContact = sentAt;
       promiseNanos = reply.promiseNanos();
       features = reply.features();
+      protocolLevel = PeerCapability.levelOf(reply);
       applicationVersion = reply.applicationVersion();
       inflights.limit(reply.windowBytes());
       roundTripNanos = Math.max(0, now - sentAt);

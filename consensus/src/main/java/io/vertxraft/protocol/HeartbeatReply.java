@@ -11,12 +11,14 @@ package io.vertxraft.protocol;
  * @param damagedTerm the term in which the follower found that it lacks entries that it may have
  *     acknowledged, or 0. Such a follower must not be counted. It can be repaired only in a later
  *     term, which distinguishes its new acknowledgements from the old ones
- * @param features the flags that this record defines, such as {@link #CONFIGURATIONS}, and the
- *     {@link #applicationVersion()} in the upper 16 bits
+ * @param features the follower's conditions, such as {@link #DISK_FULL}, its format version, and
+ *     the {@link #applicationVersion()} in the upper 16 bits. New capabilities get no flag
  * @param windowBytes the limit on unacknowledged bytes that a follower with a slow disk requests; 0
  *     for none
  * @param promiseNanos how long, on its own clock, the follower votes for no other candidate after a
  *     heartbeat whose lease is in use; 0 from earlier versions, which do not state it
+ * @param protocolLevel a number that rises with each capability that the protocol gains; 0 from
+ *     earlier versions, whose capabilities are flags in the features
  */
 public record HeartbeatReply(
     long term,
@@ -25,7 +27,8 @@ public record HeartbeatReply(
     long damagedTerm,
     int features,
     long windowBytes,
-    long promiseNanos)
+    long promiseNanos,
+    int protocolLevel)
     implements Message.Immediate {
   /** The follower supports configuration entries. */
   public static final int CONFIGURATIONS = 1;
@@ -54,11 +57,7 @@ public record HeartbeatReply(
   /** The follower has not yet replayed its log. Earlier versions never set this bit. */
   public static final int RECOVERING = 1 << 12;
 
-  /**
-   * The leader must not raise the format version of a group that has applied commands. A follower
-   * with a format version always sets this bit, for the leaders of the one release that raises it
-   * without a finalization. Later leaders ignore it.
-   */
+  /** The leader must not raise the format version of a group that has applied commands. */
   public static final int UNSAVED = 1 << 13;
 
   /**
@@ -72,6 +71,18 @@ public record HeartbeatReply(
 
   /** Position of the application version in the features. */
   public static final int APPLICATION_VERSION_SHIFT = 16;
+
+  /** Creates the reply of a follower that announces no protocol level. */
+  public HeartbeatReply(
+      long term,
+      long sentAtNanos,
+      long clockNanos,
+      long damagedTerm,
+      int features,
+      long windowBytes,
+      long promiseNanos) {
+    this(term, sentAtNanos, clockNanos, damagedTerm, features, windowBytes, promiseNanos, 0);
+  }
 
   /** Creates the reply of a follower that does not state the length of its promise. */
   public HeartbeatReply(

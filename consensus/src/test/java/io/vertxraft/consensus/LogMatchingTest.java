@@ -6,6 +6,7 @@ import static io.vertxraft.consensus.DrivenCore.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.vertxraft.consensus.compat.PeerCapability;
 import io.vertxraft.protocol.AppendEntries;
 import io.vertxraft.protocol.AppendEntriesReply;
 import io.vertxraft.protocol.Heartbeat;
@@ -92,6 +93,8 @@ class LogMatchingTest {
                 | HeartbeatReply.READ_ONLY_MODE
                 | HeartbeatReply.RECOVERING
                 | HeartbeatReply.DISK_FULL);
+    assertThat(n1.lastSent("n2", HeartbeatReply.class).protocolLevel())
+        .isEqualTo(PeerCapability.LEVEL);
   }
 
   @Test

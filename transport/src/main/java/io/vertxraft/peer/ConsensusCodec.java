@@ -58,7 +58,8 @@ final class ConsensusCodec {
           .setDamagedTerm(m.damagedTerm())
           .setFeatures(m.features())
           .setWindowBytes(m.windowBytes())
-          .setPromiseNanos(m.promiseNanos());
+          .setPromiseNanos(m.promiseNanos())
+          .setProtocolLevel(m.protocolLevel());
     } else if (message instanceof InstallSnapshot m) {
       envelope
           .getInstallSnapshotBuilder()
@@ -151,7 +152,8 @@ final class ConsensusCodec {
             number("damaged_term", m.getDamagedTerm()),
             m.getFeatures(),
             number("window_bytes", m.getWindowBytes()),
-            number("promise_nanos", m.getPromiseNanos()));
+            number("promise_nanos", m.getPromiseNanos()),
+            m.getProtocolLevel());
       }
       case INSTALL_SNAPSHOT -> {
         var m = envelope.getInstallSnapshot();

@@ -23,6 +23,7 @@ final class FrameParser {
   private String lastGroupId = "";
 
   private static final int ORIGIN_BYTES = 2 * Long.BYTES;
+  private static final int LEVEL_AT = ORIGIN_BYTES + 2 * Long.BYTES;
 
   /**
    * Creates a parser.
@@ -151,7 +152,8 @@ final class FrameParser {
         number("damaged_term", in.readLong()),
         in.readableBytes() < Integer.BYTES ? 0 : in.readInt(),
         behindOrigin(in, 0, "window_bytes"),
-        behindOrigin(in, Long.BYTES, "promise_nanos"));
+        behindOrigin(in, Long.BYTES, "promise_nanos"),
+        in.readableBytes() < LEVEL_AT + Integer.BYTES ? 0 : in.getInt(in.readerIndex() + LEVEL_AT));
   }
 
   /** Returns an optional number that follows the origin; 0 if the sender has left it out. */

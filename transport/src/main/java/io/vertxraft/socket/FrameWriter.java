@@ -72,10 +72,13 @@ final class FrameWriter {
           .writeLong(m.sentAtNanos())
           .writeLong(m.clockNanos())
           .writeLong(m.damagedTerm());
-      if (m.windowBytes() != 0 || m.promiseNanos() != 0) {
+      if (m.windowBytes() != 0 || m.promiseNanos() != 0 || m.protocolLevel() != 0) {
         out.writeInt(m.features());
         fullOrigin(out, item.origin());
         out.writeLong(m.windowBytes()).writeLong(m.promiseNanos());
+        if (m.protocolLevel() != 0) {
+          out.writeInt(m.protocolLevel());
+        }
       } else if (m.features() != 0 || !item.origin().equals(Origin.NONE)) {
         out.writeInt(m.features());
         origin(out, item.origin());

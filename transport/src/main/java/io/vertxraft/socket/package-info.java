@@ -53,8 +53,8 @@
  *
  * <p>After the origin, a heartbeat has a u8 of 1 if the leader's lease is not in use. If it asks
  * the follower to quiesce, that u8 is always present, and a u64 with the index follows. A heartbeat
- * reply has a u64 with the sender's window in bytes and a u64 with its lease promise in
- * nanoseconds. Earlier versions omit the promise, and the window if it is 0.
+ * reply has a u64 with the sender's window in bytes, a u64 with its lease promise in nanoseconds,
+ * and a u32 with its protocol level. A field that is omitted counts as 0.
  *
  * <p>Frames of other types are dropped and trailing bytes are ignored, so that later versions can
  * add both.

@@ -84,7 +84,8 @@ public final class GoldenMessages {
                           "n2", MembershipEntry.Member.ABSENT, "h2", 7100, 1))),
               List.of("n1")),
           new Heartbeat(7, 300, 7, -5, 0, true, 300),
-          new Heartbeat(7, 300, 7, -5, 0, false, 300));
+          new Heartbeat(7, 300, 7, -5, 0, false, 300),
+          new HeartbeatReply(7, -5, 99, 0, 3, 0, 1_000_000_000, 2));
 
   private GoldenMessages() {}
 

@@ -252,6 +252,7 @@ public final class RandomMessages {
         number(),
         random.nextInt(4),
         random.nextBoolean() ? 0 : number(),
-        random.nextBoolean() ? 0 : number());
+        random.nextBoolean() ? 0 : number(),
+        random.nextBoolean() ? 0 : random.nextInt(1_000));
   }
 }

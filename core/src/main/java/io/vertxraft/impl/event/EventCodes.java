@@ -3,6 +3,7 @@ package io.vertxraft.impl.event;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftEvent;
+import io.vertxraft.consensus.compat.PlannedElections;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -79,11 +80,9 @@ public final class EventCodes {
 
   /** Returns whether the previous leader initiated the election that a candidate's event begins. */
   public static boolean isPlannedElection(RaftEvent event) {
-    if (code(event, PLANNED) instanceof Boolean planned) {
-      return planned;
-    }
-    String cause = event.getCause();
-    return cause != null && (cause.endsWith(" hands over") || cause.equals("begins a new term"));
+    return code(event, PLANNED) instanceof Boolean planned
+        ? planned
+        : PlannedElections.isCause(event.getCause());
   }
 
   /** Returns whether connections to the leader were refused when its loss was reported. */

@@ -7,6 +7,7 @@ import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftOptions;
 import io.vertxraft.consensus.Progress;
 import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.consensus.compat.PeerCapability;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.Envelope;
@@ -179,7 +180,7 @@ public final class AppendPolicy {
   private Rejected switchMode(boolean wanted) {
     List<String> older =
         core.followers().stream()
-            .filter(Progress::lacksReadOnlyMode)
+            .filter(follower -> follower.lacks(PeerCapability.READ_ONLY_MODE))
             .map(Progress::nodeId)
             .toList();
     // A member that cannot apply the entry would stop, unless it has stopped at the earlier one.

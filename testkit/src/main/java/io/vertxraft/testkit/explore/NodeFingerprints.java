@@ -38,8 +38,9 @@ final class NodeFingerprints {
           "Eligibility.promise",
           // One message is in flight per follower.
           "Progress.window",
-          // This is only read after a heartbeat reply, which sets it.
+          // These are only read after a heartbeat reply, which sets them.
           "Progress.features",
+          "Progress.protocolLevel",
           // Only leases read this.
           "Progress.promiseNanos",
 
@@ -93,6 +94,7 @@ final class NodeFingerprints {
           "Progress.presumedAliveAt",
           "Progress.contacted",
           "Progress.features",
+          "Progress.protocolLevel",
           "HeartbeatRounds.startedAt",
           "HeartbeatRounds.reads");
 

@@ -48,7 +48,8 @@ record Transmission(
             reply.damagedTerm(),
             reply.features(),
             0,
-            reply.promiseNanos())
+            reply.promiseNanos(),
+            reply.protocolLevel())
         : message;
   }
 
