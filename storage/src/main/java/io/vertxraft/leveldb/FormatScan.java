@@ -1,9 +1,10 @@
 package io.vertxraft.leveldb;
 
+import io.vertxraft.leveldb.impl.compat.DirectoryFormat;
+import io.vertxraft.leveldb.impl.compat.RequiredFormat;
 import io.vertxraft.leveldb.impl.directory.DiskFiles;
 import io.vertxraft.leveldb.impl.directory.EventFiles;
 import io.vertxraft.leveldb.impl.directory.FileCalls;
-import io.vertxraft.leveldb.impl.directory.Identity;
 import io.vertxraft.leveldb.impl.snapshot.ManifestFile;
 import io.vertxraft.leveldb.impl.snapshot.SnapshotPaths;
 import io.vertxraft.protocol.UnknownFormatException;
@@ -41,7 +42,7 @@ final class FormatScan {
 
   private static int scan(Path home) {
     list(home.resolve(EventFiles.DIRECTORY)).forEach(EventFiles::requireKnownFormat);
-    int format = Identity.FORMAT_VERSION;
+    int format = DirectoryFormat.FIRST;
     for (Path group : list(home.resolve(SnapshotPaths.ROOT))) {
       for (Path snapshot : list(group)) {
         if (SnapshotPaths.index(snapshot) > 0 || snapshot.endsWith(SnapshotPaths.RECEIVING)) {
@@ -56,7 +57,7 @@ final class FormatScan {
     try {
       return RequiredFormat.of(ManifestFile.read(FILES, snapshot));
     } catch (StorageException | IOException e) {
-      return Identity.FORMAT_VERSION;
+      return DirectoryFormat.FIRST;
     }
   }
 

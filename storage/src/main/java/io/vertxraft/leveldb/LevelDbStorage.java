@@ -6,6 +6,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.context.SharedResource;
+import io.vertxraft.leveldb.impl.compat.RequiredFormat;
 import io.vertxraft.leveldb.impl.directory.DiskFiles;
 import io.vertxraft.leveldb.impl.directory.DiskSpaceGuard;
 import io.vertxraft.leveldb.impl.directory.EventFiles;

@@ -1,5 +1,6 @@
 package io.vertxraft.leveldb;
 
+import io.vertxraft.leveldb.impl.compat.RequiredFormat;
 import io.vertxraft.leveldb.impl.directory.Closer;
 import io.vertxraft.leveldb.impl.directory.DataDirectory;
 import io.vertxraft.leveldb.impl.directory.DiskFiles;

@@ -5,6 +5,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.runtime.NodeRuntime;
 import io.vertxraft.runtime.host.registry.Registry;
 import io.vertxraft.runtime.host.replica.GroupCharter;
+import io.vertxraft.runtime.host.replica.GroupLaunch;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.Inventory;
 import io.vertxraft.runtime.host.replica.LifecycleCalls;
@@ -19,11 +20,6 @@ import java.util.function.Function;
  * delayed one cannot affect another creation. Confined to the host's context.
  */
 final class Founders {
-  static final String PREPARE = "group.create.prepare";
-  static final String ABORT = "group.create.abort";
-  static final String START = "group.create.start";
-  static final String ELECT = "group.create.elect";
-
   /** How long a creation waits for the first leader, in election timeouts. */
   private static final int ELECTION_TIMEOUTS = 3;
 
@@ -48,10 +44,11 @@ final class Founders {
 
   void listen() {
     handleInTurn(
-        PREPARE, request -> parts.cluster().adoptFrom(request).compose(stored -> prepare(request)));
-    handleInTurn(ABORT, this::abort);
-    handleInTurn(START, this::start);
-    parts.calls().handle(ELECT, (from, request) -> elect(request));
+        GroupLaunch.PREPARE,
+        request -> parts.cluster().adoptFrom(request).compose(stored -> prepare(request)));
+    handleInTurn(GroupLaunch.ABORT, this::abort);
+    handleInTurn(GroupLaunch.START, this::start);
+    parts.calls().handle(GroupLaunch.ELECT, (from, request) -> elect(request));
   }
 
   private void handleInTurn(String kind, Function<JsonObject, Future<JsonObject>> handler) {

@@ -8,9 +8,10 @@ import io.vertxraft.GroupOptions;
 import io.vertxraft.Member;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.runtime.context.GuardedCalls;
+import io.vertxraft.runtime.host.compat.CreationCoordinator;
+import io.vertxraft.runtime.host.compat.UnregisteredCreation;
 import io.vertxraft.runtime.host.link.Throttle;
 import io.vertxraft.runtime.host.liveness.PeerHost;
-import io.vertxraft.runtime.host.replica.GroupCharter;
 import io.vertxraft.runtime.host.replica.Holdings;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.Inventory;
@@ -31,11 +32,8 @@ import java.util.function.Supplier;
  * <p>A host runs up to 64 creations at a time, fewer while they are slow, and queues the others.
  */
 final class GroupCreation {
-  /** Asks the caller whether it still waits for a creation. */
-  static final String CONFIRM = "group.create.confirm";
-
   /** A call that has left the queue. */
-  private final class Request implements RegisteredCreation.Call {
+  private final class Request implements RegisteredCreation.Call, UnregisteredCreation.Call {
     private final String groupId;
     private final GroupOptions options;
     private final long token;
@@ -60,8 +58,29 @@ final class GroupCreation {
     @Override
     public List<Member> place() {
       List<String> named = options.getReplicas();
-      GroupCreation.this.place(
-          this, named.isEmpty() ? placement.choose(count(options.getReplicaCount()), true) : named);
+      place(named.isEmpty() ? placement.choose(count(options.getReplicaCount()), true) : named);
+      return founders;
+    }
+
+    @Override
+    public void place(List<String> nodeIds) {
+      List<Member> chosen = nodeIds.stream().sorted().map(calls::node).toList();
+      parts.options().forGroup(groupId, chosen, options);
+      founders = chosen;
+    }
+
+    @Override
+    public void placeOnEmptiest(Holdings found) {
+      int count = count(options.getReplicaCount());
+      // That many silent nodes could hold the whole group of an earlier call.
+      if (found.unreachable().size() >= count) {
+        throw calls.missing(found.unreachable());
+      }
+      place(placement.choose(count, false));
+    }
+
+    @Override
+    public List<Member> founders() {
       return founders;
     }
 
@@ -95,7 +114,9 @@ final class GroupCreation {
     this.inventory = services.inventory();
     this.placement = new ReplicaPlacement(parts);
     this.throttle = new Throttle(parts.scheduler(), IN_FLIGHT_MAX, parts.electionTimeoutNanos());
-    parts.calls().handle(CONFIRM, (from, request) -> confirm(request.getLong("token")));
+    parts
+        .calls()
+        .handle(CreationCoordinator.CONFIRM, (from, request) -> confirm(request.getLong("token")));
   }
 
   Future<Void> create(String groupId, GroupOptions given) {
@@ -163,7 +184,11 @@ final class GroupCreation {
     return founding
         .hasRegistry()
         .compose(
-            has -> has ? register(request) : attemptWithoutRegistry(request),
+            has ->
+                has
+                    ? register(request)
+                    : new UnregisteredCreation(parts, calls, inventory)
+                        .attempt(request.groupId, request.options, request.token, request),
             cause -> unlessFound(request, () -> Future.failedFuture(cause)));
   }
 
@@ -191,48 +216,9 @@ final class GroupCreation {
         .take(request.groupId, 0, node -> false)
         .compose(
             found ->
-                CreationCoordinator.exists(
-                        request.groupId, request.options, found, request.isEarly())
+                found.hasGroup(request.groupId, request.options, request.isEarly())
                     ? Future.succeededFuture()
                     : otherwise.get());
-  }
-
-  private Future<Void> attemptWithoutRegistry(Request request) {
-    List<String> named = request.options.getReplicas();
-    if (request.founders.isEmpty()
-        && !named.isEmpty()
-        && named.stream().allMatch(id -> parts.nodes().get(id) != null)) {
-      place(request, named);
-    }
-    if (!request.founders.isEmpty() && parts.liveness().isUp(request.founders.get(0).getNodeId())) {
-      return coordinate(request);
-    }
-    // The group may exist although its founders are down or have left the cluster.
-    return inventory
-        .take(request.groupId, 0, named::contains)
-        .compose(
-            found ->
-                CreationCoordinator.exists(
-                        request.groupId, request.options, found, request.isEarly())
-                    ? Future.succeededFuture()
-                    : placeAndCoordinate(request, found));
-  }
-
-  private Future<Void> placeAndCoordinate(Request request, Holdings found) {
-    if (request.founders.isEmpty()) {
-      List<String> named = request.options.getReplicas();
-      place(request, named.isEmpty() ? emptiest(request.options.getReplicaCount(), found) : named);
-    }
-    String coordinator = request.founders.get(0).getNodeId();
-    return found.byNode().containsKey(coordinator)
-        ? coordinate(request)
-        : Future.failedFuture(calls.missing(List.of(coordinator)));
-  }
-
-  private void place(Request request, List<String> nodeIds) {
-    List<Member> founders = nodeIds.stream().sorted().map(calls::node).toList();
-    parts.options().forGroup(request.groupId, founders, request.options);
-    request.founders = founders;
   }
 
   private int count(int wanted) {
@@ -244,27 +230,6 @@ final class GroupCreation {
               "replicaCount is %d, but there are %d nodes: lower it, or add nodes", count, known));
     }
     return count;
-  }
-
-  private List<String> emptiest(int wanted, Holdings found) {
-    int count = count(wanted);
-    // That many silent nodes could hold the whole group of an earlier call.
-    if (found.unreachable().size() >= count) {
-      throw calls.missing(found.unreachable());
-    }
-    return placement.choose(count, false);
-  }
-
-  private Future<Void> coordinate(Request request) {
-    GroupCharter charter = GroupCharter.of(0, request.founders, request.options.getOverrides());
-    JsonObject message =
-        new JsonObject()
-            .put(LifecycleCalls.GROUP, request.groupId)
-            .put("token", request.token)
-            .put("early", request.isEarly())
-            .put("options", request.options.toJson())
-            .put("charter", charter.toJson());
-    return calls.whileUp(charter.coordinator(), CreationCoordinator.CREATE, message).mapEmpty();
   }
 
   /** Returns whether founders have only missed pings lately, as overloaded nodes do. */

@@ -13,6 +13,7 @@ import io.vertxraft.runtime.host.registry.Registration;
 import io.vertxraft.runtime.host.registry.Registration.Phase;
 import io.vertxraft.runtime.host.registry.RegistryClient;
 import io.vertxraft.runtime.host.replica.GroupCharter;
+import io.vertxraft.runtime.host.replica.GroupLaunch;
 import io.vertxraft.runtime.host.replica.Holding;
 import io.vertxraft.runtime.host.replica.Holdings;
 import io.vertxraft.runtime.host.replica.HostParts;
@@ -154,7 +155,7 @@ final class RegisteredCreation {
   }
 
   private Future<Void> audit(Collection<String> nodes) {
-    return calls.toAll(nodes, ReplicaAudit.AUDIT, LifecycleCalls.about(groupId, 0));
+    return calls.toAll(nodes, LifecycleCalls.AUDIT, LifecycleCalls.about(groupId, 0));
   }
 
   private Future<GroupCharter> prepare(Holdings found) {
@@ -203,7 +204,7 @@ final class RegisteredCreation {
 
   private <T> Future<T> abort(List<String> nodes, Throwable cause) {
     return calls
-        .toAll(nodes, Founders.ABORT, LifecycleCalls.about(groupId, identity))
+        .toAll(nodes, GroupLaunch.ABORT, LifecycleCalls.about(groupId, identity))
         .transform(done -> Future.failedFuture(cause));
   }
 

@@ -16,6 +16,7 @@ import io.vertxraft.runtime.host.liveness.PeerHost;
 import io.vertxraft.runtime.host.registry.Registry;
 import io.vertxraft.runtime.host.registry.RegistryVoters;
 import io.vertxraft.runtime.host.replica.GroupCharter;
+import io.vertxraft.runtime.host.replica.GroupLaunch;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.LifecycleCalls;
 import io.vertxraft.runtime.host.replica.LifecycleErrors;

@@ -30,9 +30,6 @@ import java.util.Optional;
  * Timers decide only when to ask. Confined to the host's context.
  */
 public final class ReplicaAudit {
-  /** Asks a node to audit its replica now. */
-  static final String AUDIT = "replica.audit";
-
   /** The longest pause between two audits of a replica, in sweeps. */
   private static final int PAUSE_SWEEPS_MAX = 8;
 
@@ -58,7 +55,7 @@ public final class ReplicaAudit {
     parts
         .calls()
         .handle(
-            AUDIT,
+            LifecycleCalls.AUDIT,
             (from, request) -> {
               Replica replica = parts.replicas().get(request.getString(LifecycleCalls.GROUP));
               return replica == null ? Future.succeededFuture() : audit(replica).mapEmpty();

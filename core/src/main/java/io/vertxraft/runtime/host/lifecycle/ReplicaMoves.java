@@ -77,7 +77,7 @@ final class ReplicaMoves {
   /** Waits until a node that is up has deleted a replica that is no longer a member. */
   private Future<Void> audit(String node, JsonObject about) {
     return parts.liveness().isUp(node)
-        ? calls.toAll(List.of(node), ReplicaAudit.AUDIT, about)
+        ? calls.toAll(List.of(node), LifecycleCalls.AUDIT, about)
         : Future.succeededFuture();
   }
 

@@ -1,5 +1,9 @@
 package io.vertxraft.runtime.host.replica;
 
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertxraft.GroupOptions;
+import io.vertxraft.RaftException.Rejected;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +20,22 @@ public record Holdings(Map<String, Holding> byNode, List<String> unreachable) {
   /** Returns whether any node has the tombstone of the given destroyed group. */
   public boolean isDestroyed(long identity) {
     return byNode.values().stream().anyMatch(holding -> holding.destroyed().contains(identity));
+  }
+
+  /**
+   * Returns whether the requested group exists.
+   *
+   * @param isEarly whether the caller can still wait for silent nodes, as after a restart
+   * @throws Rejected if a different group has the id, or if the caller is to ask again
+   */
+  public boolean hasGroup(String groupId, GroupOptions request, boolean isEarly) {
+    if (isEarly && isDoubtful()) {
+      throw LifecycleErrors.busy(format("group '%s' is looking for its leader", groupId));
+    }
+    for (Holding.Held live : live().values()) {
+      live.charter().requireRepeatedBy(groupId, request);
+    }
+    return !live().isEmpty();
   }
 
   /** Returns whether any group of this id has been destroyed. */

@@ -27,6 +27,9 @@ public final class LifecycleCalls {
   /** The field of a request that holds the group's identity, which a reused id does not share. */
   public static final String IDENTITY = "identity";
 
+  /** Asks a node to check whether its replica is obsolete. */
+  public static final String AUDIT = "replica.audit";
+
   /** A node that does not answer is waited for this many election timeouts; it may be starting. */
   private static final int SILENCE_TIMEOUTS = 3;
 

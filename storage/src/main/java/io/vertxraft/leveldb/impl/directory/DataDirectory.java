@@ -2,6 +2,7 @@ package io.vertxraft.leveldb.impl.directory;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.leveldb.impl.compat.DirectoryFormat;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.spi.StorageException;
 import io.vertxraft.spi.StorageException.Kind;
@@ -106,7 +107,7 @@ public final class DataDirectory implements AutoCloseable {
               home));
     }
     Identity identity =
-        new Identity(Identity.FORMAT_VERSION, false, clusterId, nodeId, false, new TreeMap<>());
+        new Identity(DirectoryFormat.FIRST, false, clusterId, nodeId, false, new TreeMap<>());
     identity.write(home);
     return identity;
   }

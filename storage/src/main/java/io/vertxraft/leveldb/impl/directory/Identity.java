@@ -5,6 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.leveldb.impl.compat.DirectoryFormat;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.spi.StorageException;
 import io.vertxraft.spi.StorageException.Kind;
@@ -22,10 +23,7 @@ import java.util.TreeSet;
 /**
  * The owner of a storage directory, as recorded in identity.json.
  *
- * @param formatVersion {@link #FORMAT_VERSION}, or {@link #FORMAT_WITH_MEMBERS} from the first
- *     configuration entry on, which older releases would not recognize, or {@link
- *     #FORMAT_WITH_CATALOG} once a host has changed the set of groups, or {@link #FORMAT_WITH_GAPS}
- *     from the first data of a restore or a forced recovery on
+ * @param formatVersion a {@link DirectoryFormat}
  * @param hasCatalog whether a {@link Catalog} lists the groups: always in format 7, and in later
  *     formats if the file says so
  * @param ready whether the database was ever created completely
@@ -38,10 +36,6 @@ public record Identity(
     String nodeId,
     boolean ready,
     SortedMap<String, SortedSet<String>> voters) {
-  public static final int FORMAT_VERSION = 5;
-  public static final int FORMAT_WITH_MEMBERS = 6;
-  static final int FORMAT_WITH_CATALOG = 7;
-  public static final int FORMAT_WITH_GAPS = 8;
   static final String VOTERS = "voters";
 
   private static final String CATALOG = "catalog";
@@ -101,21 +95,23 @@ public record Identity(
   private static Identity decode(Path home, Path file, JsonObject identity) {
     Object version = identity.getValue("formatVersion");
     if (!(version instanceof Integer number)
-        || number < FORMAT_VERSION
-        || number > FORMAT_WITH_GAPS) {
+        || number < DirectoryFormat.FIRST
+        || number > DirectoryFormat.WITH_GAPS) {
       throw new StorageException(
           // Not CORRUPT: the directory is intact and must not be discarded.
           Kind.IO_ERROR,
           format(
               "'%s' has formatVersion %s, this version reads %d to %d: use the version that wrote it",
-              file, version, FORMAT_VERSION, FORMAT_WITH_GAPS));
+              file, version, DirectoryFormat.FIRST, DirectoryFormat.WITH_GAPS));
     }
     Object state = identity.getValue("state");
     if (!CREATING.equals(state) && !READY.equals(state)) {
       throw StorageErrors.corrupt(home, format("identity.json has state '%s'", state));
     }
     Object catalog =
-        number > FORMAT_WITH_CATALOG ? identity.getValue(CATALOG) : number == FORMAT_WITH_CATALOG;
+        number > DirectoryFormat.WITH_CATALOG
+            ? identity.getValue(CATALOG)
+            : number == DirectoryFormat.WITH_CATALOG;
     if (!(catalog instanceof Boolean hasCatalog)) {
       throw StorageErrors.corrupt(home, format("identity.json has catalog '%s'", catalog));
     }
@@ -172,7 +168,7 @@ public record Identity(
   }
 
   Identity withCatalog() {
-    int format = Math.max(formatVersion, FORMAT_WITH_CATALOG);
+    int format = Math.max(formatVersion, DirectoryFormat.WITH_CATALOG);
     return new Identity(format, true, clusterId, nodeId, ready, new TreeMap<>());
   }
 
@@ -209,7 +205,7 @@ public record Identity(
 
   JsonObject toJson() {
     JsonObject json = new JsonObject().put("formatVersion", formatVersion);
-    if (formatVersion > FORMAT_WITH_CATALOG) {
+    if (formatVersion > DirectoryFormat.WITH_CATALOG) {
       json.put(CATALOG, hasCatalog);
     }
     return json.put("clusterId", clusterId)

@@ -1,4 +1,4 @@
-package io.vertxraft.runtime.host.lifecycle;
+package io.vertxraft.runtime.host.compat;
 
 import static io.vertxraft.impl.text.Text.format;
 
@@ -6,7 +6,9 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.GroupOptions;
 import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.impl.release.Since;
 import io.vertxraft.runtime.host.replica.GroupCharter;
+import io.vertxraft.runtime.host.replica.GroupLaunch;
 import io.vertxraft.runtime.host.replica.Holding;
 import io.vertxraft.runtime.host.replica.Holdings;
 import io.vertxraft.runtime.host.replica.HostParts;
@@ -28,9 +30,13 @@ import java.util.Set;
  * Creates a group in a cluster that has no registry yet, as earlier releases do: by two-phase
  * commit, on its first founder. The other founders store prepared replicas; the coordinator's own
  * record, which binds all their incarnations, is the decision. Without that record the creation is
- * aborted, and {@link ReplicaAudit} cleans up after a crash. Confined to the host's context.
+ * aborted, and the audit of replicas cleans up after a crash. Confined to the host's context.
  */
-final class CreationCoordinator {
+@Since("0.0.5")
+public final class CreationCoordinator {
+  /** Asks the caller whether it still waits for a creation. */
+  public static final String CONFIRM = "group.create.confirm";
+
   static final String CREATE = "group.create";
 
   /** One attempt to create a group. */
@@ -46,7 +52,7 @@ final class CreationCoordinator {
   /** The attempts in progress, by group id. */
   private final Map<String, Future<Void>> attempts = new HashMap<>();
 
-  CreationCoordinator(
+  public CreationCoordinator(
       HostParts parts,
       LifecycleCalls calls,
       Inventory inventory,
@@ -59,7 +65,7 @@ final class CreationCoordinator {
     this.replicas = replicas;
   }
 
-  void listen() {
+  public void listen() {
     parts.calls().handle(CREATE, (from, request) -> create(from, request).mapEmpty());
   }
 
@@ -128,23 +134,6 @@ final class CreationCoordinator {
                         LifecycleErrors.busy(format("a group '%s' is moving", groupId))));
   }
 
-  /**
-   * Returns whether the requested group exists.
-   *
-   * @param isEarly whether the caller can still wait for silent nodes, as after a restart
-   * @throws Rejected if a different group has the id, or if the caller is to ask again
-   */
-  static boolean exists(String groupId, GroupOptions request, Holdings found, boolean isEarly) {
-    if (isEarly && found.isDoubtful()) {
-      throw LifecycleErrors.busy(format("group '%s' is looking for its leader", groupId));
-    }
-    for (Holding.Held live : found.live().values()) {
-      live.charter().requireRepeatedBy(groupId, request);
-    }
-
-    return !found.live().isEmpty();
-  }
-
   private Future<Void> judge(Attempt attempt, GroupCharter charter, Holdings found) {
     String groupId = attempt.groupId();
     // These are left over from an interrupted creation or a destroyed group.
@@ -156,10 +145,10 @@ final class CreationCoordinator {
     }
     inventory.decided(groupId);
     return calls
-        .toAll(stale, ReplicaAudit.AUDIT, LifecycleCalls.about(groupId, 0))
+        .toAll(stale, LifecycleCalls.AUDIT, LifecycleCalls.about(groupId, 0))
         .compose(
             audited ->
-                exists(groupId, attempt.options(), found, attempt.isEarly())
+                found.hasGroup(groupId, attempt.options(), attempt.isEarly())
                     ? Future.succeededFuture()
                     : Future.failedFuture(obstacle));
   }
@@ -199,7 +188,7 @@ final class CreationCoordinator {
         .compose(
             bound ->
                 calls
-                    .whileUp(attempt.caller(), GroupCreation.CONFIRM, token)
+                    .whileUp(attempt.caller(), CONFIRM, token)
                     .map(ReplicaRecord.founder(bound.with(parts.nodeId(), 0))))
         .compose(
             decision ->
@@ -230,7 +219,7 @@ final class CreationCoordinator {
             done -> {
               inventory.decided(groupId);
               return calls.toAll(
-                  others, Founders.ABORT, LifecycleCalls.about(groupId, charter.identity()));
+                  others, GroupLaunch.ABORT, LifecycleCalls.about(groupId, charter.identity()));
             })
         .transform(done -> Future.failedFuture(cause));
   }
@@ -250,7 +239,7 @@ final class CreationCoordinator {
                 parts.replicas().get(groupId) == replica && replica.node() == null
                     ? replicas.run(replica, true)
                     : Future.succeededFuture()));
-    others.forEach(node -> starts.add(calls.whileUp(node, Founders.START, request)));
+    others.forEach(node -> starts.add(calls.whileUp(node, GroupLaunch.START, request)));
     return launch.finish(groupId, charter, starts);
   }
 

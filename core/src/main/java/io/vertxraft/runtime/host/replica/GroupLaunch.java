@@ -1,14 +1,9 @@
-package io.vertxraft.runtime.host.lifecycle;
+package io.vertxraft.runtime.host.replica;
 
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.protocol.MembershipEntry;
-import io.vertxraft.runtime.host.replica.GroupCharter;
-import io.vertxraft.runtime.host.replica.HostParts;
-import io.vertxraft.runtime.host.replica.LifecycleCalls;
-import io.vertxraft.runtime.host.replica.LifecycleErrors;
-import io.vertxraft.runtime.host.replica.ReplicaRecord;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -17,17 +12,22 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Prepares and starts the first replicas of a group; see {@link Founders}. Confined to the host's
+ * Prepares and starts the first replicas of a group on its founders. Confined to the host's
  * context.
  */
-final class GroupLaunch {
+public final class GroupLaunch {
+  public static final String PREPARE = "group.create.prepare";
+  public static final String ABORT = "group.create.abort";
+  public static final String START = "group.create.start";
+  public static final String ELECT = "group.create.elect";
+
   private final HostParts parts;
   private final LifecycleCalls calls;
 
   /** How many groups each node has been asked to lead first. */
   private final Map<String, Integer> firstLeaders = new HashMap<>();
 
-  GroupLaunch(HostParts parts, LifecycleCalls calls) {
+  public GroupLaunch(HostParts parts, LifecycleCalls calls) {
     this.parts = parts;
     this.calls = calls;
   }
@@ -38,7 +38,7 @@ final class GroupLaunch {
    * @param decider see {@link ReplicaRecord#coordinatorEpoch()}
    * @return the charter that binds those replicas, and has the other founders as absent
    */
-  Future<GroupCharter> prepare(
+  public Future<GroupCharter> prepare(
       String groupId, GroupCharter charter, List<String> nodes, long decider) {
     JsonObject request =
         parts
@@ -64,7 +64,7 @@ final class GroupLaunch {
 
   private Future<JsonObject> prepare(String node, JsonObject request) {
     return calls
-        .whileUp(node, Founders.PREPARE, request)
+        .whileUp(node, PREPARE, request)
         .andThen(
             done ->
                 parts
@@ -77,7 +77,7 @@ final class GroupLaunch {
    * Starts the prepared replicas. Fails if none has started, because a rebuilt registry would not
    * find the group.
    */
-  Future<Void> start(String groupId, GroupCharter charter) {
+  public Future<Void> start(String groupId, GroupCharter charter) {
     JsonObject request =
         LifecycleCalls.about(groupId, charter.identity()).put("charter", charter.toJson());
     List<Future<?>> starts = new ArrayList<>();
@@ -85,13 +85,13 @@ final class GroupLaunch {
       starts.add(
           founder.isAbsent()
               ? Future.failedFuture(calls.missing(List.of(founder.id())))
-              : calls.whileUp(founder.id(), Founders.START, request));
+              : calls.whileUp(founder.id(), START, request));
     }
     return finish(groupId, charter, starts).compose(elected -> Future.any(starts)).mapEmpty();
   }
 
   /** Waits for the starts, one for each founder, and for the first leader. */
-  Future<Void> finish(String groupId, GroupCharter charter, List<Future<?>> starts) {
+  public Future<Void> finish(String groupId, GroupCharter charter, List<Future<?>> starts) {
     return LifecycleCalls.settled(starts)
         .compose(started -> elect(groupId, charter, starts))
         .map(elected -> requireStarted(starts));
@@ -131,7 +131,7 @@ final class GroupLaunch {
     firstLeaders.merge(leader, 1, Integer::sum);
     return calls.toAll(
         started.stream().map(MembershipEntry.Member::id).toList(),
-        Founders.ELECT,
+        ELECT,
         LifecycleCalls.about(groupId, charter.identity()).put("leader", leader));
   }
 }

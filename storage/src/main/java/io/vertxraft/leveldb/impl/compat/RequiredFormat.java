@@ -1,6 +1,6 @@
-package io.vertxraft.leveldb;
+package io.vertxraft.leveldb.impl.compat;
 
-import io.vertxraft.leveldb.impl.directory.Identity;
+import io.vertxraft.impl.release.Since;
 import io.vertxraft.protocol.CorruptEntryException;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.LogEntry;
@@ -18,10 +18,11 @@ import java.util.List;
  * <p>A value is compared with a copy of the fields that the releases of formats 6 and 7 all know.
  * So any further field requires format 8 as soon as it differs from its default.
  */
-final class RequiredFormat {
+@Since("0.0.5")
+public final class RequiredFormat {
   private RequiredFormat() {}
 
-  static int of(SnapshotManifest manifest) {
+  public static int of(SnapshotManifest manifest) {
     SnapshotManifest understood =
         new SnapshotManifest(
             manifest.clusterId(),
@@ -36,13 +37,13 @@ final class RequiredFormat {
             manifest.membership());
     if (!understood.equals(manifest)
         || manifest.formatVersion() > SnapshotManifest.FORMAT_VERSION) {
-      return Identity.FORMAT_WITH_GAPS;
+      return DirectoryFormat.WITH_GAPS;
     }
-    return manifest.membership().isKnown() ? of(manifest.membership()) : Identity.FORMAT_VERSION;
+    return manifest.membership().isKnown() ? of(manifest.membership()) : DirectoryFormat.FIRST;
   }
 
-  static int of(List<LogEntry> entries) {
-    int format = Identity.FORMAT_VERSION;
+  public static int of(List<LogEntry> entries) {
+    int format = DirectoryFormat.FIRST;
     for (LogEntry entry : entries) {
       if (entry.type() == EntryType.CONFIGURATION) {
         format = Math.max(format, ofConfiguration(entry));
@@ -56,7 +57,7 @@ final class RequiredFormat {
       return of(MembershipCodec.decode(entry));
     } catch (CorruptEntryException e) {
       // Every release of this format stops at a configuration that it cannot decode.
-      return Identity.FORMAT_WITH_MEMBERS;
+      return DirectoryFormat.WITH_MEMBERS;
     }
   }
 
@@ -72,7 +73,7 @@ final class RequiredFormat {
         membership.members().stream()
             .anyMatch(member -> member.isAbsent() && member.incarnation() != Member.ABSENT);
     return understood.equals(membership) && !awaitsImport
-        ? Identity.FORMAT_WITH_MEMBERS
-        : Identity.FORMAT_WITH_GAPS;
+        ? DirectoryFormat.WITH_MEMBERS
+        : DirectoryFormat.WITH_GAPS;
   }
 }

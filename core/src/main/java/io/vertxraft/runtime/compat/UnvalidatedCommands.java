@@ -1,4 +1,4 @@
-package io.vertxraft.runtime.apply;
+package io.vertxraft.runtime.compat;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -7,6 +7,7 @@ import io.vertxraft.DelegatingStateMachine;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.StateMachine;
 import io.vertxraft.impl.codec.CommandDecoding;
+import io.vertxraft.impl.release.Since;
 import io.vertxraft.spi.GroupStorage;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ import java.util.function.Consumer;
  * <p>The record is a range of indexes with the skipped commands in it, in the storage's metadata.
  * Its keys are part of the format on disk. Confined to the state machine's context.
  */
+@Since("0.0.3")
 public final class UnvalidatedCommands extends DelegatingStateMachine {
   private static final String AFTER = "validAfter";
   private static final String UP_TO = "validUpTo";
