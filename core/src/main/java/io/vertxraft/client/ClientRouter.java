@@ -6,6 +6,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.VertxException;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.impl.compat.EarlierMessages;
 import io.vertxraft.spi.ClientChannel;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
@@ -94,7 +95,9 @@ final class ClientRouter implements RequestSender {
       return;
     }
     boolean isWatch = request.kind() == ClientRequest.Kind.WATCH;
-    if ((isWatch || request.kind() == ClientRequest.Kind.FEED) && Replies.isOfOlderVersion(reply)) {
+    if ((isWatch || request.kind() == ClientRequest.Kind.FEED)
+        && reply.outcome() != ClientReply.Outcome.OK
+        && EarlierMessages.isUnknownRequest(reply.message())) {
       // During a rolling upgrade, another member may support feeds.
       leaderId = null;
       promise.fail(Replies.unsupported(isWatch ? "watches" : "client feeds", reply));

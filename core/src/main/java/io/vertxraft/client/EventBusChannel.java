@@ -9,6 +9,7 @@ import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.RaftException.Unknown;
+import io.vertxraft.impl.compat.EarlierMessages;
 import io.vertxraft.spi.ClientChannel;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
@@ -42,7 +43,7 @@ public final class EventBusChannel implements ClientChannel {
         .recover(
             cause ->
                 isNobody(cause)
-                    ? ask(EventBusWire.formerAddress(clusterId, groupId), request, delivery)
+                    ? ask(EarlierMessages.address(clusterId, groupId), request, delivery)
                     : Future.failedFuture(cause))
         .transform(
             done -> {

@@ -11,6 +11,7 @@ import io.vertx.core.streams.ReadStream;
 import io.vertxraft.RaftEvent;
 import io.vertxraft.RaftNode;
 import io.vertxraft.RaftService;
+import io.vertxraft.impl.compat.EarlierMessages;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.context.Contexts;
 import io.vertxraft.spi.ClientReply;
@@ -23,7 +24,6 @@ public final class EventBusService implements RaftService {
   private final MessageConsumer<Buffer> shared;
   private final MessageConsumer<Buffer> own;
 
-  /** For clients of earlier versions. */
   private final MessageConsumer<Buffer> former;
 
   private volatile Future<Void> unregistered;
@@ -37,7 +37,7 @@ public final class EventBusService implements RaftService {
             .eventBus()
             .consumer(EventBusWire.address(clusterId, groupId, node.nodeId()), this::handle);
     this.former =
-        vertx.eventBus().consumer(EventBusWire.formerAddress(clusterId, groupId), this::handle);
+        vertx.eventBus().consumer(EarlierMessages.address(clusterId, groupId), this::handle);
   }
 
   /** Registers a member; completes when it is reachable. */

@@ -28,14 +28,6 @@ final class EventBusWire {
     return address(clusterId, groupId) + "/" + nodeId;
   }
 
-  /**
-   * Returns the group address of earlier releases. Their per-member addresses were ambiguous:
-   * member '1' of group 'shard' had the address of group 'shard.1'.
-   */
-  static String formerAddress(String clusterId, String groupId) {
-    return "vertx-raft." + clusterId + "." + groupId;
-  }
-
   static MultiMap headers(ClientRequest request) {
     MultiMap headers =
         MultiMap.caseInsensitiveMultiMap()

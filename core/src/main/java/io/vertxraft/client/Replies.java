@@ -57,18 +57,7 @@ public final class Replies {
     return new ClientReply(Outcome.FAILED, "", message, leaderId, 0, 0, NO_BYTES);
   }
 
-  /**
-   * Recognizes the gRPC and event bus errors of older releases for an unknown request kind. Those
-   * releases send no reason code, so only their text identifies them. Every later release supports
-   * feeds and watches.
-   */
-  static boolean isOfOlderVersion(ClientReply reply) {
-    return reply.outcome() != Outcome.OK
-        && (reply.message().contains("does not understand the call: kind")
-            || reply.message().contains("No enum constant"));
-  }
-
-  /** Returns the failure for a request to such a member. */
+  /** Returns the failure for a request that a member's release does not know. */
   static Rejected unsupported(String feature, ClientReply reply) {
     return new Rejected(
         Rejected.Reason.NOT_LEADER,

@@ -2,17 +2,14 @@ package io.vertxraft.options;
 
 import static io.vertxraft.impl.text.Text.format;
 
+import io.vertxraft.impl.compat.EarlierPath;
 import java.io.File;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/**
- * Turns the text of an option into a path. A member that starts in another directory has lost its
- * log and its vote, so the path that earlier releases derived from the same text stays in use while
- * it holds data.
- */
+/** Turns the text of an option into a path; see also {@link EarlierPath}. */
 public final class ConfiguredPath {
   private static final Pattern HOME = Pattern.compile("~(?=$|[/\\\\])");
   private static final Pattern VARIABLE = Pattern.compile("^~|^\\$\\w|^%\\w+%|\\$[{(]");
@@ -33,7 +30,8 @@ public final class ConfiguredPath {
       String option, String text, String earlierText, Consumer<String> warnings) {
     String expanded = expandHome(text);
     String mistake = mistake(expanded);
-    if (holdsData(earlierText) && mistake != null) {
+    boolean isEarlierInUse = EarlierPath.holdsData(earlierText);
+    if (isEarlierInUse && mistake != null) {
       warnings.accept(
           format("%s is '%s', which holds data and stays in use, but %s", option, text, mistake));
       return Path.of(earlierText);
@@ -42,23 +40,7 @@ public final class ConfiguredPath {
       throw new IllegalArgumentException(format("%s is '%s': %s", option, text, mistake));
     }
     Path path = path(option, expanded);
-    if (!holdsData(earlierText) || isSame(path, Path.of(earlierText))) {
-      return path;
-    }
-    Path earlier = Path.of(earlierText).toAbsolutePath();
-    if (holdsData(expanded)) {
-      throw new IllegalArgumentException(
-          format(
-              "%s means '%s', but an earlier release read it as '%s', and both hold data: give the"
-                  + " one to use as an absolute path on the command line, or move the other away",
-              option, path, earlier));
-    }
-    warnings.accept(
-        format(
-            "%s means '%s', but an earlier release read it as '%s', which holds data and stays in"
-                + " use: stop this process and move the data to end this warning",
-            option, path, earlier));
-    return Path.of(earlierText);
+    return isEarlierInUse ? EarlierPath.choose(option, path, Path.of(earlierText), warnings) : path;
   }
 
   private static String expandHome(String text) {
@@ -98,21 +80,6 @@ public final class ConfiguredPath {
           format(
               "%s is '%s', which is not a valid path: %s%s", option, text, e.getMessage(), remedy),
           e);
-    }
-  }
-
-  private static boolean isSame(Path one, Path other) {
-    return one.toAbsolutePath().normalize().equals(other.toAbsolutePath().normalize());
-  }
-
-  /** Anything that exists counts, except a directory that is known to be empty. */
-  private static boolean holdsData(String text) {
-    try {
-      File file = Path.of(text).toFile();
-      String[] children = file.list();
-      return !text.isEmpty() && file.exists() && (children == null || children.length > 0);
-    } catch (InvalidPathException e) {
-      return false;
     }
   }
 }

@@ -4,6 +4,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftEvent;
 import io.vertxraft.consensus.compat.PlannedElections;
+import io.vertxraft.impl.compat.EarlierMessages;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -11,8 +12,7 @@ import java.util.Locale;
 
 /**
  * Writes and reads the event details that outage reports depend on, so that an event's cause text
- * is free to change. Events that earlier releases stored or sent lack these details; only for those
- * is the text examined.
+ * is free to change.
  */
 public final class EventCodes {
   private static final String PLANNED = "planned";
@@ -89,19 +89,16 @@ public final class EventCodes {
   public static boolean isConnectionRefused(RaftEvent event) {
     return code(event, CONNECTION_REFUSED) instanceof Boolean refused
         ? refused
-        : mentions(event.getCause(), "refused");
+        : EarlierMessages.isConnectionRefused(event.getCause());
   }
 
   /** Returns whether a transport's error, which may be null, reports a refused connection. */
   public static boolean isConnectionRefused(String connectError) {
-    return mentions(connectError, "connection refused");
+    return connectError != null
+        && connectError.toLowerCase(Locale.ROOT).contains("connection refused");
   }
 
   private static Object code(RaftEvent event, String key) {
     return event.getDetails() == null ? null : event.getDetails().getValue(key);
-  }
-
-  private static boolean mentions(String text, String phrase) {
-    return text != null && text.toLowerCase(Locale.ROOT).contains(phrase);
   }
 }

@@ -1,8 +1,2 @@
-/**
- * Machine-readable details of events. Internal.
- *
- * <p><b>Code does not branch on message text.</b> Outage reports read event details through {@code
- * EventCodes}, which examines the text only for events of earlier releases. {@code Replies}
- * recognizes servers without feeds by their text, because those releases send no code.
- */
+/** Machine-readable details of events, so that no code branches on their text. Internal. */
 package io.vertxraft.impl.event;

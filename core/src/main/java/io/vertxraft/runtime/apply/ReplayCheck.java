@@ -8,6 +8,7 @@ import io.vertxraft.Command;
 import io.vertxraft.DivergenceAction;
 import io.vertxraft.StateMachine;
 import io.vertxraft.logging.Logs;
+import io.vertxraft.runtime.compat.EarlierReplayRecord;
 import io.vertxraft.runtime.context.MemberContext;
 import java.lang.System.Logger;
 import java.util.List;
@@ -19,9 +20,7 @@ import java.util.TreeMap;
  * StateMachine#replyEncoding}. The record covers the commands after the newest snapshot, up to the
  * last time that it was written. Confined to the node's context.
  *
- * <p>Only the kind of a refusal counts. One earlier release has hashed its wording too, so its
- * records have another basis: it ignores those of this release, and this release compares its
- * records only if the replay has no refusal.
+ * <p>Only the kind of a refusal counts, unlike in an {@link EarlierReplayRecord}.
  *
  * <p>The keys and the checksum are part of the format on disk.
  */
@@ -150,10 +149,9 @@ public final class ReplayCheck {
       where =
           sums.firstDifference(
               recorded, (int) stored(WEIGHTED), word -> stored(CHECKPOINTS + word), index);
-    } else if (stored(BASIS) == earlierBasisAfter(loadedIndex)
-        && !hasReplayedRefusal
-        && recorded != Long.hashCode(sums.sum())) {
-      where = "the record of the earlier release does not locate the write";
+    } else if (stored(BASIS) == wordedBasisAfter(loadedIndex)
+        && EarlierReplayRecord.differs(recorded, sums.sum(), hasReplayedRefusal)) {
+      where = EarlierReplayRecord.WHERE;
     } else {
       return null;
     }
@@ -173,10 +171,10 @@ public final class ReplayCheck {
   }
 
   private long basisAfter(long snapshotIndex) {
-    return ReplyChecksum.mix(earlierBasisAfter(snapshotIndex), KINDS_ONLY);
+    return ReplyChecksum.mix(wordedBasisAfter(snapshotIndex), KINDS_ONLY);
   }
 
-  private long earlierBasisAfter(long snapshotIndex) {
+  private long wordedBasisAfter(long snapshotIndex) {
     return ReplyChecksum.mix(
         ReplyChecksum.mix(formatVersionMin, snapshotIndex),
         parts.stateMachine().replyEncoding(lastVersion));

@@ -1,0 +1,55 @@
+package io.vertxraft.impl.compat;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertxraft.impl.release.Since;
+import java.io.File;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+
+/**
+ * The path that earlier releases derived from the text of an option. It stays in use while it holds
+ * data, because a member that starts in another directory has lost its log and its vote.
+ */
+@Since("0.0.3")
+public final class EarlierPath {
+  private EarlierPath() {}
+
+  /**
+   * Chooses between today's path and an earlier one that holds data.
+   *
+   * @throws IllegalArgumentException if they differ, and both hold data
+   */
+  public static Path choose(String option, Path path, Path earlier, Consumer<String> warnings) {
+    if (path.toAbsolutePath().normalize().equals(earlier.toAbsolutePath().normalize())) {
+      return path;
+    }
+    String conflict =
+        format(
+            "%s means '%s', but an earlier release read it as '%s', ",
+            option, path, earlier.toAbsolutePath());
+    if (holdsData(path.toString())) {
+      throw new IllegalArgumentException(
+          conflict
+              + "and both hold data: give the one to use as an absolute path on the command line,"
+              + " or move the other away");
+    }
+    warnings.accept(
+        conflict
+            + "which holds data and stays in use: stop this process and move the data to end this"
+            + " warning");
+    return earlier;
+  }
+
+  /** Anything that exists counts, except a directory that is known to be empty. */
+  public static boolean holdsData(String text) {
+    try {
+      File file = Path.of(text).toFile();
+      String[] children = file.list();
+      return !text.isEmpty() && file.exists() && (children == null || children.length > 0);
+    } catch (InvalidPathException e) {
+      return false;
+    }
+  }
+}
