@@ -15,6 +15,7 @@ import com.fasterxml.jackson.databind.deser.DeserializationProblemHandler;
 import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.app.impl.compat.ModelCapability;
 import io.vertxraft.app.impl.json.graph.Constants;
 import io.vertxraft.app.impl.json.graph.GraphReader;
 import io.vertxraft.app.impl.json.graph.GraphWriter;
@@ -233,7 +234,12 @@ public final class StateJson<S> {
    */
   public long checksum(S state, int formatVersion) throws IOException {
     return DeepStack.call(
-        () -> fingerprint(formatVersion == 1 ? Mode.VALUES_OF_FORMAT_1 : Mode.VALUES).of(state));
+        () ->
+            fingerprint(
+                    ModelCapability.hasPlainChecksum(formatVersion)
+                        ? Mode.VALUES_OF_FORMAT_1
+                        : Mode.VALUES)
+                .of(state));
   }
 
   /** Returns the path at which two states differ in anything that a snapshot keeps, or null. */

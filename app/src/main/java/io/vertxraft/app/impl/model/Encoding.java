@@ -3,6 +3,7 @@ package io.vertxraft.app.impl.model;
 import com.fasterxml.jackson.databind.JavaType;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.Codec;
+import io.vertxraft.app.impl.compat.ModelCapability;
 import io.vertxraft.app.impl.json.Description;
 import io.vertxraft.app.impl.json.JsonFormat;
 import io.vertxraft.app.impl.json.Losses;
@@ -13,15 +14,15 @@ import java.util.function.Predicate;
 /**
  * How the values of one type are encoded.
  *
- * @param codec for the current {@linkplain Replica#FORMAT_VERSION format version}
- * @param ofFormat1 for format version 1
- * @param legacy for format version 0
+ * @param codec for the newest format version
+ * @param unmarked for a group without {@link ModelCapability#SORTED_INPUTS}
+ * @param legacy for a group without {@link ModelCapability#ORDERED_VALUES}
  * @param losses the fields that a write or query loses on its way to the handler
  * @param isLarge whether encoding a value takes too long for an event loop
  */
 public record Encoding(
     Codec<Object> codec,
-    Codec<Object> ofFormat1,
+    Codec<Object> unmarked,
     Codec<Object> legacy,
     Description description,
     Losses losses,
@@ -47,13 +48,16 @@ public record Encoding(
   }
 
   Codec<Object> at(int formatVersion) {
-    return formatVersion == 0 ? legacy : formatVersion == 1 ? ofFormat1 : codec;
+    if (ModelCapability.SORTED_INPUTS.isIn(formatVersion)) {
+      return codec;
+    }
+    return ModelCapability.ORDERED_VALUES.isIn(formatVersion) ? unmarked : legacy;
   }
 
   /** Returns the encoding of an {@code Optional} of this type. */
   Encoding optional() {
     return new Encoding(
-        optional(codec), optional(ofFormat1), optional(legacy), description, losses, isLarge);
+        optional(codec), optional(unmarked), optional(legacy), description, losses, isLarge);
   }
 
   /** Encodes an empty value as no bytes, and marks a present one, whose bytes may be empty too. */

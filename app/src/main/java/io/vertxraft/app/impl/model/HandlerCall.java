@@ -2,6 +2,7 @@ package io.vertxraft.app.impl.model;
 
 import io.vertxraft.app.Write;
 import io.vertxraft.app.WriteContext;
+import io.vertxraft.app.impl.compat.ModelCapability;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Timers.Timer;
 import io.vertxraft.impl.bytes.Digests;
@@ -88,9 +89,11 @@ final class HandlerCall implements WriteContext {
   public long schedule(Duration delay, Write<?> write) {
     requireOpen();
     Registered<?> registered = replica.model().registered(Kind.WRITE, write);
-    // Format version 2 marks sorted containers, but those that an earlier release has loaded may be
-    // sorted on one member and hashed on another.
-    byte[] payload = registered.encode(write, Math.min(at.formatVersion(), 1)).getBytes();
+    // A container that an earlier release has loaded may be sorted on one member only.
+    byte[] payload =
+        registered
+            .encode(write, ModelCapability.SORTED_INPUTS.withheldFrom(at.formatVersion()))
+            .getBytes();
     // A timer that reschedules itself without a delay would never let the member continue.
     long delayMs =
         delay.isNegative()

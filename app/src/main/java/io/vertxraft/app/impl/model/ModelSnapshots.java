@@ -9,6 +9,7 @@ import io.vertx.core.streams.WriteStream;
 import io.vertxraft.SnapshotPostponedException;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.SnapshotWriter;
+import io.vertxraft.app.impl.compat.ModelCapability;
 import io.vertxraft.app.impl.json.StateJson;
 import io.vertxraft.app.impl.json.values.Chunks;
 import io.vertxraft.app.impl.model.SnapshotFiles.Details;
@@ -55,8 +56,8 @@ record ModelSnapshots(Worker worker) {
     return saveJson(replica, writer, pausing)
         .compose(
             saved -> {
-              // The release of format version 0 loses the same in its own snapshots.
-              boolean isMarked = saved.needsMarks() && details.formatVersion() == 1;
+              boolean isMarked =
+                  saved.needsMarks() && ModelCapability.mayIgnoreMarks(details.formatVersion());
               return head.map(plain -> isMarked ? plain.marked() : plain)
                   .compose(last -> saveRest(last, details.withMarks(saved.marks()), writer));
             });
@@ -81,9 +82,8 @@ record ModelSnapshots(Worker worker) {
   }
 
   private Future<Void> saveRest(Head head, Details details, SnapshotWriter writer) {
-    // The load function of an earlier release may not expect another file.
     Future<Void> detailsSaved =
-        details.state() == null && details.formatVersion() == 0
+        details.state() == null && !ModelCapability.MODEL_FILE.isIn(details.formatVersion())
             ? Future.succeededFuture()
             : worker
                 .runAside(details::toFile)

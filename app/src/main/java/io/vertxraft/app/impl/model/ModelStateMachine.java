@@ -12,6 +12,7 @@ import io.vertxraft.CommandValidator;
 import io.vertxraft.SnapshotReader;
 import io.vertxraft.SnapshotWriter;
 import io.vertxraft.StateMachine;
+import io.vertxraft.app.impl.compat.ModelCapability;
 import io.vertxraft.app.impl.json.StateJson;
 import io.vertxraft.app.impl.json.graph.HashOrder;
 import io.vertxraft.app.impl.json.values.Checksum;
@@ -233,7 +234,7 @@ public final class ModelStateMachine<S> implements StateMachine, ObservedState {
 
   @Override
   public int formatVersion() {
-    return Replica.FORMAT_VERSION;
+    return ModelCapability.FORMAT_VERSION;
   }
 
   /** Omits later writes, so that a release which only adds some is compared with the one before. */

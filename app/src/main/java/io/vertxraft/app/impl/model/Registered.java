@@ -5,6 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.CodecException;
 import io.vertxraft.app.WriteHandler;
+import io.vertxraft.app.impl.compat.ModelCapability;
 import io.vertxraft.app.impl.json.JsonFormat;
 import java.util.Locale;
 import java.util.Objects;
@@ -48,7 +49,7 @@ public record Registered<S>(
    * @throws CodecException naming the class and the property
    */
   public Buffer encode(Object value) {
-    return encode(value, Replica.FORMAT_VERSION);
+    return encode(value, ModelCapability.FORMAT_VERSION);
   }
 
   Buffer encode(Object value, int formatVersion) {
@@ -66,7 +67,7 @@ public record Registered<S>(
    * @throws CodecException naming the class and the property
    */
   public Object decode(Buffer bytes) {
-    return decode(bytes, Replica.FORMAT_VERSION);
+    return decode(bytes, ModelCapability.FORMAT_VERSION);
   }
 
   Object decode(Buffer bytes, int formatVersion) {

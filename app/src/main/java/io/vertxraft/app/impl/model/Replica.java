@@ -6,6 +6,7 @@ import io.vertx.core.VertxException;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.CommandRefusedException;
 import io.vertxraft.app.WriteHandler;
+import io.vertxraft.app.impl.compat.ModelCapability;
 import io.vertxraft.app.impl.managed.ManagedState;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Timers.Timer;
@@ -21,13 +22,6 @@ import java.util.List;
  * @param <S> the type of the state
  */
 final class Replica<S> {
-  /**
-   * The newest format version. Version 1 has changed the {@link Revisions}, the order of maps and
-   * sets in writes, the bytes of replies, and the state checksum. Version 2 has added references in
-   * snapshots, sorted containers in writes, and entries and details of values in the checksum.
-   */
-  static final int FORMAT_VERSION = 2;
-
   private static final Logger LOG = Logs.of(Replica.class);
 
   /** The log entry that is being applied. */
@@ -177,7 +171,10 @@ final class Replica<S> {
 
   private Reply answer(Registered<S> registered, Object query) {
     try {
-      return Reply.of(registered, registered.handler().handle(state, query, null), FORMAT_VERSION);
+      return Reply.of(
+          registered,
+          registered.handler().handle(state, query, null),
+          ModelCapability.FORMAT_VERSION);
     } catch (CommandRefusedException refused) {
       return Reply.encoded(refused.toReply());
     } catch (Exception e) {
@@ -223,7 +220,7 @@ final class Replica<S> {
    * needs them.
    */
   boolean mayLink() {
-    return revisions.formatVersion() >= 2 || revisions.revision() == 0;
+    return ModelCapability.LINKS.isIn(revisions.formatVersion()) || revisions.revision() == 0;
   }
 
   Revisions revisions() {

@@ -1,14 +1,15 @@
 package io.vertxraft.app.impl.model;
 
+import io.vertxraft.app.impl.compat.ModelCapability;
 import io.vertxraft.protocol.IndexGap;
 
 /**
  * Issues the numbers of handler calls, events and timers.
  *
- * <p>Under format version 0 they share one counter. Since version 1, the number of a write does not
- * depend on events, and a timer's id on neither events nor earlier writes' timers, so a handler
- * that gains one renumbers nothing in a replay. Each write starts a new block of numbers, and the
- * timers that fire before the next write take the rest of it if their handlers ask for a number.
+ * <p>The number of a write does not depend on events, and a timer's id on neither events nor
+ * earlier writes' timers, so a handler that gains one renumbers nothing in a replay. Each write
+ * starts a new block of numbers, and the timers that fire before the next write take the rest of it
+ * if their handlers ask for a number.
  */
 final class Revisions {
   private static final long BLOCK = 4_096;
@@ -34,11 +35,15 @@ final class Revisions {
 
   /** Follows the group's format version, which only rises. */
   void formatVersion(int effective) {
-    if (formatVersion == 0 && effective > 0) {
+    if (sharesCounter() && ModelCapability.SEPARATE_COUNTERS.isIn(effective)) {
       lastCall = revision;
       lastTimer = revision;
     }
     formatVersion = effective;
+  }
+
+  private boolean sharesCounter() {
+    return !ModelCapability.SEPARATE_COUNTERS.isIn(formatVersion);
   }
 
   int formatVersion() {
@@ -48,7 +53,7 @@ final class Revisions {
   /** Returns the number of a call; 0 for a timer, which takes one only when it needs it. */
   long nextCall(boolean isTimer) {
     revision++;
-    if (formatVersion == 0) {
+    if (sharesCounter()) {
       return revision;
     }
     return isTimer ? 0 : take((lastCall / BLOCK + 1) * BLOCK);
@@ -69,7 +74,7 @@ final class Revisions {
   }
 
   long nextTimer() {
-    if (formatVersion == 0) {
+    if (sharesCounter()) {
       return ++revision;
     }
     lastTimer = Math.max(lastTimer, lastCall) + 1;
@@ -101,10 +106,10 @@ final class Revisions {
   }
 
   long lastCall() {
-    return formatVersion == 0 ? revision : lastCall;
+    return sharesCounter() ? revision : lastCall;
   }
 
   long lastTimer() {
-    return formatVersion == 0 ? revision : lastTimer;
+    return sharesCounter() ? revision : lastTimer;
   }
 }

@@ -1,6 +1,7 @@
 package io.vertxraft.app.impl.model;
 
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.app.impl.compat.ModelCapability;
 import io.vertxraft.app.impl.json.StateJson;
 import io.vertxraft.app.impl.json.values.Checksum;
 import io.vertxraft.app.impl.model.Registered.Kind;
@@ -24,10 +25,10 @@ final class StateChecks {
     return checksum.value();
   }
 
-  /** Under format version 0 there is none for JSON, because earlier releases compute another. */
   static boolean hasChecksum(Replica<?> replica) {
     return replica.model().checksum() != null
-        || (replica.model().stateJson() != null && replica.revisions().formatVersion() > 0);
+        || (replica.model().stateJson() != null
+            && ModelCapability.STATE_CHECKSUM.isIn(replica.revisions().formatVersion()));
   }
 
   /** Returns the checksum of a replica that is not managed, by reading all of it. */
@@ -49,7 +50,7 @@ final class StateChecks {
       checksum.add(replica.revisions().lastCall());
       checksum.add(replica.revisions().lastTimer());
       checksum.add(replica.timers().checksum());
-      addState(replica, Replica.FORMAT_VERSION, checksum);
+      addState(replica, ModelCapability.FORMAT_VERSION, checksum);
       return checksum.value();
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -24,6 +24,7 @@ import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Protocol;
 import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.codec.Views;
+import io.vertxraft.coordination.impl.compat.Capability;
 import io.vertxraft.coordination.impl.host.Callers;
 import io.vertxraft.impl.context.Contexts;
 import io.vertxraft.impl.context.StopSequence;
@@ -227,7 +228,7 @@ final class JobImpl implements ScheduledJob {
     return whenReady(
             client -> {
               Protocol.checkName("job name", name);
-              if (client.formatVersion() == 0) {
+              if (!Capability.JOB_RUNS.isIn(client.formatVersion())) {
                 throw Protocol.notFinalized();
               }
               return client.readAll(

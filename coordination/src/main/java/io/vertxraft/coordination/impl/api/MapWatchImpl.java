@@ -14,6 +14,7 @@ import io.vertxraft.coordination.impl.codec.Bytes;
 import io.vertxraft.coordination.impl.codec.LockKind;
 import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Protocol;
+import io.vertxraft.coordination.impl.compat.Capability;
 import io.vertxraft.coordination.impl.host.Callers;
 import io.vertxraft.impl.context.ContextExecutor;
 import io.vertxraft.impl.context.Contexts;
@@ -82,7 +83,7 @@ final class MapWatchImpl<K, V> implements MapWatch<K, V>, MapWatcher.Sink {
 
   /** An older group publishes no leaders, and refuses this write, which changes nothing. */
   private void requireFormat(CoordinationClient client) {
-    if (ended || client.formatVersion() > 0) {
+    if (ended || Capability.PUBLISHED_LEADERS.isIn(client.formatVersion())) {
       return;
     }
     client

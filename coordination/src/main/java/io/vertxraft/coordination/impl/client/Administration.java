@@ -16,6 +16,7 @@ import io.vertxraft.coordination.impl.codec.Protocol;
 import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.codec.Reply;
 import io.vertxraft.coordination.impl.codec.Views;
+import io.vertxraft.coordination.impl.compat.Capability;
 import java.util.List;
 
 /**
@@ -127,7 +128,7 @@ public final class Administration {
 
   /** A voter of an earlier release stops at an operation that it does not know. */
   private Future<Reply> apply(Op.Administrative op) {
-    return op.formatVersion() == 0
+    return op.formatVersion() == Capability.FIRST_FORMAT
         ? send(op)
         : send(new Op.SetLimits(new Limits(0, 0)))
             .compose(

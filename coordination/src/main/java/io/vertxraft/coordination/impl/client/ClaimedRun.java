@@ -10,6 +10,7 @@ import io.vertxraft.coordination.JobOutcome;
 import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.codec.Views;
+import io.vertxraft.coordination.impl.compat.Capability;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.spi.RaftScheduler;
 import java.nio.charset.StandardCharsets;
@@ -99,7 +100,7 @@ final class ClaimedRun {
 
   private void skipUnlessRepeated(long latestMs) {
     Future<Boolean> wasStarted =
-        job.atMostOnce() || client.formatVersion() == 0
+        job.atMostOnce() || !Capability.JOB_RUNS.isIn(client.formatVersion())
             ? Future.succeededFuture(false)
             : client
                 .readAll(
@@ -249,7 +250,7 @@ final class ClaimedRun {
   }
 
   private Future<?> report() {
-    if (client.formatVersion() > 0) {
+    if (Capability.JOB_RUNS.isIn(client.formatVersion())) {
       String why = outcome == JobOutcome.INTERRUPTED && attempts == 0 ? NOT_STARTED : failure;
       return client.submit(new Op.FinishRun(job.name(), token(), outcome, attempts > 0, why));
     }

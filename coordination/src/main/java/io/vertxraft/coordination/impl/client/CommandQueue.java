@@ -18,6 +18,7 @@ import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Out;
 import io.vertxraft.coordination.impl.codec.Protocol;
 import io.vertxraft.coordination.impl.codec.Reply;
+import io.vertxraft.coordination.impl.compat.Capability;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -165,7 +166,9 @@ final class CommandQueue {
             .handler(reply -> answered(next, reply));
     lane = next;
     return sendAlone(
-        history.formatVersion() > 0 ? List.of(history.floor(), hello) : List.of(hello));
+        Capability.EPOCHS.isIn(history.formatVersion())
+            ? List.of(history.floor(), hello)
+            : List.of(hello));
   }
 
   /** Returns the reply to the last operation, for which all later calls wait. */

@@ -3,6 +3,7 @@ package io.vertxraft.coordination.impl.client;
 import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Page;
 import io.vertxraft.coordination.impl.codec.Reply;
+import io.vertxraft.coordination.impl.compat.Capability;
 import java.util.function.LongSupplier;
 
 /** What a node has seen of its group's state. */
@@ -62,7 +63,7 @@ final class History {
 
   /** Returns what must precede a batch so that its tokens exceed all that were seen, or null. */
   Op floor() {
-    if (formatVersion > 0) {
+    if (Capability.EPOCHS.isIn(formatVersion)) {
       return new Op.Raise(highest, Math.max(1, wallClock.getAsLong()));
     }
     long missing = highest - revision;

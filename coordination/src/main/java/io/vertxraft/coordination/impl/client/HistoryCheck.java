@@ -7,6 +7,7 @@ import io.vertxraft.Consistency;
 import io.vertxraft.coordination.impl.codec.Page;
 import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.codec.Views;
+import io.vertxraft.coordination.impl.compat.Capability;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
 import io.vertxraft.spi.RaftScheduler;
@@ -78,7 +79,8 @@ final class HistoryCheck {
     // A process that was paused may have had no request that could fail.
     if (now - heardNanos > silenceNanos) {
       doubt(true);
-    } else if (history.formatVersion() == 0 && now - checkedNanos > silenceNanos) {
+    } else if (!Capability.EPOCHS.isIn(history.formatVersion())
+        && now - checkedNanos > silenceNanos) {
       // Shows the newest position, and when the upgrade is finalized.
       doubt(false);
     }

@@ -8,6 +8,7 @@ import io.vertxraft.Consistency;
 import io.vertxraft.coordination.Coordination;
 import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.codec.Views;
+import io.vertxraft.coordination.impl.compat.Capability;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.spi.RaftScheduler;
 import java.time.Instant;
@@ -99,7 +100,7 @@ public final class JobMonitor {
         warn(job, nowMs);
       }
     }
-    if (observers.isEmpty() || client.formatVersion() == 0) {
+    if (observers.isEmpty() || !Capability.JOB_RUNS.isIn(client.formatVersion())) {
       return Future.succeededFuture();
     }
     return read(new Query.Runs(client.settings().cluster(), null))

@@ -14,6 +14,7 @@ import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.codec.Reply;
 import io.vertxraft.coordination.impl.codec.Views;
+import io.vertxraft.coordination.impl.compat.Capability;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.spi.RaftScheduler;
 import java.util.function.Consumer;
@@ -105,7 +106,7 @@ public final class JobRunner implements ClientListener, Activity {
       settledMs = Math.min(settledMs, dueMs);
       if (dueMs > settledMs) {
         claim(dueMs, dueMs <= scheduledMs);
-      } else if (changed && client.formatVersion() > 0) {
+      } else if (changed && Capability.JOB_RUNS.isIn(client.formatVersion())) {
         claim(0, false);
       } else {
         long waitMs = job.schedule().nextMs(nowMs) - nowMs;
@@ -124,13 +125,13 @@ public final class JobRunner implements ClientListener, Activity {
     claiming = true;
     // Set before the claim, because the feed can report the end of a run before the reply does.
     blocked = true;
-    boolean isFormat0 = client.formatVersion() == 0;
-    changed = isFormat0;
+    boolean recordsRuns = Capability.JOB_RUNS.isIn(client.formatVersion());
+    changed = !recordsRuns;
     RaftSession session = client.session();
     Op.Claim claim = new Op.Claim(job.name(), dueMs, job.atMostOnce(), catchUp);
     client
         .submit(
-            isFormat0 ? claim : new Op.StartRun(claim, job.scheduleText(), catchUp || !announced))
+            recordsRuns ? new Op.StartRun(claim, job.scheduleText(), catchUp || !announced) : claim)
         .onComplete(
             (reply, cause) -> {
               claiming = false;
@@ -210,7 +211,7 @@ public final class JobRunner implements ClientListener, Activity {
 
   /** Stops a run if an operator has ended it. */
   private void checkForEnd(ClaimedRun checked) {
-    if (checked == null || checked != run || client.formatVersion() == 0) {
+    if (checked == null || checked != run || !Capability.JOB_RUNS.isIn(client.formatVersion())) {
       return;
     }
     client

@@ -5,6 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertxraft.coordination.CoordinationException;
 import io.vertxraft.coordination.CoordinationException.Reason;
 import io.vertxraft.coordination.JobOutcome;
+import io.vertxraft.coordination.impl.compat.Capability;
 import java.util.List;
 
 /**
@@ -29,7 +30,7 @@ public sealed interface Op {
 
   /** Returns the format version that the group must have. */
   default int formatVersion() {
-    return 0;
+    return Capability.FIRST_FORMAT;
   }
 
   /** An operation that format version 1 has added. */

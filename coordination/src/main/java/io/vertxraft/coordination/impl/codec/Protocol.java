@@ -21,11 +21,6 @@ public final class Protocol {
 
   public static final int APPLICATION_VERSION = 0;
 
-  /**
-   * The newest format version of a group. An existing group gets it when its upgrade is finalized.
-   */
-  public static final int FORMAT_VERSION = 1;
-
   /** A read-only map from the name of each election to its {@link Views.Holder}, since format 1. */
   public static final String LEADERS = "\0leaders";
 

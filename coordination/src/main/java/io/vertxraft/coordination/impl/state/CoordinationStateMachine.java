@@ -18,6 +18,7 @@ import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Out;
 import io.vertxraft.coordination.impl.codec.Protocol;
 import io.vertxraft.coordination.impl.codec.Query;
+import io.vertxraft.coordination.impl.compat.Capability;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -178,7 +179,7 @@ public final class CoordinationStateMachine implements StateMachine {
 
   @Override
   public int formatVersion() {
-    return Protocol.FORMAT_VERSION;
+    return Capability.FORMAT_VERSION;
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Protocol;
 import io.vertxraft.coordination.impl.codec.Reply;
 import io.vertxraft.coordination.impl.codec.Reply.Status;
+import io.vertxraft.coordination.impl.compat.Capability;
 import java.util.function.BiConsumer;
 
 /** Maps and counters. An empty map and a counter of 0 have no record. */
@@ -101,7 +102,8 @@ final class DataTable {
 
   /** Writes an entry, which ends with the session {@code owner} unless that is 0. */
   Reply put(String cluster, Op.Put op, long owner) {
-    if (store.formatVersion() > 0 && op.map().equals(Protocol.LEADERS)) {
+    if (Capability.PUBLISHED_LEADERS.isIn(store.formatVersion())
+        && op.map().equals(Protocol.LEADERS)) {
       throw new CoordinationException(Reason.INVALID, "this map name is reserved: choose another");
     }
     Key key = generations.entries(cluster, op.map()).withSub(op.key());

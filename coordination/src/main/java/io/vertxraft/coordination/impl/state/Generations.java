@@ -1,6 +1,7 @@
 package io.vertxraft.coordination.impl.state;
 
 import io.vertxraft.coordination.impl.codec.Out;
+import io.vertxraft.coordination.impl.compat.Capability;
 import java.util.List;
 import java.util.Set;
 
@@ -41,7 +42,7 @@ final class Generations {
     long generation = store.number(pointer);
     if (delete(
         entries(cluster, map, generation),
-        store.formatVersion() == 0 ? Long.MAX_VALUE : SLICE_ENTRIES)) {
+        Capability.SLICED_DELETION.isIn(store.formatVersion()) ? SLICE_ENTRIES : Long.MAX_VALUE)) {
       resetIfEmpty(cluster, map);
       return;
     }

@@ -10,6 +10,7 @@ import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Protocol;
 import io.vertxraft.coordination.impl.codec.Reply;
 import io.vertxraft.coordination.impl.codec.Reply.Status;
+import io.vertxraft.coordination.impl.compat.Capability;
 import java.util.List;
 import java.util.function.BiConsumer;
 
@@ -171,7 +172,8 @@ final class LockTable {
 
   /** Publishes a change of {@link Protocol#LEADERS}, at the revision after the token. */
   private void announce(Key key) {
-    if (store.formatVersion() > 0 && key.lockKind() == LockKind.ELECTION) {
+    if (Capability.PUBLISHED_LEADERS.isIn(store.formatVersion())
+        && key.lockKind() == LockKind.ELECTION) {
       events.accept(
           key.cluster(),
           new Event.EntryChanged(

@@ -11,6 +11,7 @@ import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Protocol;
 import io.vertxraft.coordination.impl.codec.Reply;
 import io.vertxraft.coordination.impl.codec.Reply.Status;
+import io.vertxraft.coordination.impl.compat.Capability;
 import java.util.List;
 import java.util.function.BiConsumer;
 
@@ -82,7 +83,8 @@ final class Operations {
         return administer(administrative);
       } else if (op instanceof Op.Hello hello) {
         Reply joined = hello(sessionId, hello);
-        Bytes sender = store.formatVersion() > 0 ? Bytes.of(hello.nodeId()) : null;
+        Bytes sender =
+            Capability.NAMED_HELLO.isIn(store.formatVersion()) ? Bytes.of(hello.nodeId()) : null;
         return new Reply(joined.status(), joined.value(), store.formatVersion(), sender);
       }
       Store.Session session = store.session(sessionId);

@@ -8,6 +8,7 @@ import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Out;
 import io.vertxraft.coordination.impl.codec.Reply;
 import io.vertxraft.coordination.impl.codec.Reply.Status;
+import io.vertxraft.coordination.impl.compat.Capability;
 import io.vertxraft.protocol.IndexGap;
 import java.util.stream.Stream;
 
@@ -40,7 +41,7 @@ final class Revisions {
   /** Is called before each command. */
   void enter(long term, int formatVersion) {
     store.revision = Math.max(store.revision, IndexGap.counterFloor(term));
-    if (formatVersion > 0 && term != store.epoch.term()) {
+    if (Capability.EPOCHS.isIn(formatVersion) && term != store.epoch.term()) {
       store.epoch = new Store.Epoch(formatVersion, term, false);
       skipTo(store.revision + STEP);
     }
@@ -71,7 +72,7 @@ final class Revisions {
     if (revision <= store.revision || revision > RAISED_MAX) {
       return;
     }
-    if (store.formatVersion() > 0) {
+    if (Capability.EPOCHS.isIn(store.formatVersion())) {
       store.put(keyOf(revision), new Item.Gap(store.revision, revision));
       Key oldest = store.firstBelow(GAPS);
       if (Stream.iterate(oldest, key -> key != null && key.isBelow(GAPS), store::higher).count()

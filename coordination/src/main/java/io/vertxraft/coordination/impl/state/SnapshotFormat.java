@@ -12,6 +12,7 @@ import io.vertxraft.coordination.impl.codec.In;
 import io.vertxraft.coordination.impl.codec.Limits;
 import io.vertxraft.coordination.impl.codec.Out;
 import io.vertxraft.coordination.impl.codec.Protocol;
+import io.vertxraft.coordination.impl.compat.Capability;
 import java.util.Iterator;
 import java.util.Map;
 
@@ -25,7 +26,7 @@ final class SnapshotFormat {
   static final String FILE = "coordination";
 
   private static final int MAGIC = 0x56524353;
-  private static final int VERSION_MAX = 1 + Protocol.FORMAT_VERSION;
+  private static final int VERSION_MAX = 1 + Capability.FORMAT_VERSION;
   private static final int PREAMBLE_BYTES = Integer.BYTES + Short.BYTES;
   private static final int CHUNK_BYTES = 256 * 1024;
   private static final int FRAME_BYTES_MAX = 2 * Protocol.VALUE_BYTES_MAX;
@@ -155,7 +156,7 @@ final class SnapshotFormat {
         store.timeMs = in.number();
         store.limits = Limits.read(in);
         records = in.upTo(Integer.MAX_VALUE);
-        if (version > 1) {
+        if (Capability.EPOCHS.isIn(version - 1)) {
           store.epoch = new Store.Epoch(version - 1, in.number(), in.flag());
         }
       } else {

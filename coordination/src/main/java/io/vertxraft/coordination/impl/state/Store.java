@@ -7,6 +7,7 @@ import io.vertxraft.coordination.CoordinationException.Reason;
 import io.vertxraft.coordination.impl.codec.Limits;
 import io.vertxraft.coordination.impl.codec.Out;
 import io.vertxraft.coordination.impl.codec.Protocol;
+import io.vertxraft.coordination.impl.compat.Capability;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
@@ -41,7 +42,7 @@ final class Store {
     static final Epoch OF_FORMAT_0 = new Epoch(0, 0, false);
 
     void write(Out out) {
-      if (formatVersion > 0) {
+      if (Capability.EPOCHS.isIn(formatVersion)) {
         out.number(term).flag(raised);
       }
     }
@@ -181,7 +182,7 @@ final class Store {
    * Refuses a node's info, a consumer, a lock or a job for which the reserve has no room either.
    */
   void requireCapacity(long growthBytes) {
-    if (formatVersion() == 0
+    if (!Capability.CONTROL_RESERVE.isIn(formatVersion())
         || controlBytes + growthBytes > limits.stateBytesMax() / RESERVE_DIVISOR) {
       requireBelowLimit(growthBytes);
     }

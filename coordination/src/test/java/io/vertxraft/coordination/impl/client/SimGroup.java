@@ -16,9 +16,9 @@ import io.vertxraft.coordination.CoordinationOptions;
 import io.vertxraft.coordination.Outcomes;
 import io.vertxraft.coordination.impl.codec.LockKind;
 import io.vertxraft.coordination.impl.codec.Op;
-import io.vertxraft.coordination.impl.codec.Protocol;
 import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.codec.Reply;
+import io.vertxraft.coordination.impl.compat.Capability;
 import io.vertxraft.coordination.impl.host.Voter;
 import io.vertxraft.coordination.impl.state.CoordinationStateMachine;
 import io.vertxraft.impl.memory.InMemoryStorage;
@@ -55,7 +55,7 @@ final class SimGroup {
 
   final RaftOptions raft = Voter.raftOptions(new RaftOptions());
   final CoordinationOptions options = new CoordinationOptions();
-  int formatVersion = Protocol.FORMAT_VERSION;
+  int formatVersion = Capability.FORMAT_VERSION;
   long eventBytesMax = 8L * 1024 * 1024;
 
   private final SimWorld world;

@@ -1,0 +1,71 @@
+package io.vertxraft.app.impl.compat;
+
+import io.vertxraft.impl.release.Since;
+
+/**
+ * A behaviour that all members of a group adopt at the same log entry, the one that raises the
+ * group's format version. Until then they behave like the earlier release, which may be a member.
+ */
+public enum ModelCapability {
+  /** Calls and timers are numbered apart from events. Before, all share one counter. */
+  @Since("0.0.4")
+  SEPARATE_COUNTERS(1),
+
+  /** Maps and sets keep their order in writes and replies. Before, those of a write are sorted. */
+  @Since("0.0.4")
+  ORDERED_VALUES(1),
+
+  /** A JSON state has a checksum. Earlier releases compute another, which cannot be compared. */
+  @Since("0.0.4")
+  STATE_CHECKSUM(1),
+
+  /** Every snapshot describes its model. Before, a load function may not expect that file. */
+  @Since("0.0.4")
+  MODEL_FILE(1),
+
+  /** Snapshots of a JSON state have references, for cycles and heavily shared objects. */
+  @Since("0.0.5")
+  LINKS(2),
+
+  /** The sorted containers of a write arrive sorted. Before, they arrive as linked ones. */
+  @Since("0.0.5")
+  SORTED_INPUTS(2),
+
+  /** The checksum covers entries and the details of values. */
+  @Since("0.0.5")
+  DETAILED_CHECKSUM(2);
+
+  /** The newest format version. */
+  public static final int FORMAT_VERSION = values()[values().length - 1].formatVersion;
+
+  private final int formatVersion;
+
+  ModelCapability(int formatVersion) {
+    this.formatVersion = formatVersion;
+  }
+
+  /** Returns whether a group with this format version has the capability. */
+  public boolean isIn(int groupFormat) {
+    return groupFormat >= formatVersion;
+  }
+
+  /** Returns the newest format version, up to that of a group, that lacks the capability. */
+  public int withheldFrom(int groupFormat) {
+    return Math.min(groupFormat, formatVersion - 1);
+  }
+
+  /** Returns whether a group compares checksums, but without details. */
+  @Since("0.0.5")
+  public static boolean hasPlainChecksum(int groupFormat) {
+    return STATE_CHECKSUM.isIn(groupFormat) && !DETAILED_CHECKSUM.isIn(groupFormat);
+  }
+
+  /**
+   * Returns whether a member may run 0.0.4, which must refuse a snapshot whose state needs its
+   * marks. The release before loses the same in its own snapshots.
+   */
+  @Since("0.0.5")
+  public static boolean mayIgnoreMarks(int groupFormat) {
+    return MODEL_FILE.isIn(groupFormat) && !LINKS.isIn(groupFormat);
+  }
+}

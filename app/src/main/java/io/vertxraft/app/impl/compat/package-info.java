@@ -1,0 +1,2 @@
+/** What each format version of a model's group has added. */
+package io.vertxraft.app.impl.compat;
