@@ -48,8 +48,8 @@
     </dependency>
     <dependency>
       <!-- For the operations port of an embedded voter. -->
-      <groupId>io.vertxraft</groupId>
-      <artifactId>vertx-raft</artifactId>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-registry-prometheus</artifactId>
       <optional>true</optional>
     </dependency>
     <dependency>

@@ -1,18 +1,10 @@
 package io.vertxraft.app;
 
-import static io.vertxraft.impl.text.Text.format;
-
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import io.vertxraft.app.impl.member.AppConsole;
 import io.vertxraft.console.RaftConsoleOptions;
-import io.vertxraft.options.NumericOption;
-import io.vertxraft.options.OptionReader;
-import io.vertxraft.options.OptionTable;
-import io.vertxraft.options.OptionText;
 import io.vertxraft.server.impl.config.HttpOptions;
-import io.vertxraft.server.impl.config.MemberKind;
-import java.nio.file.Path;
+import io.vertxraft.server.impl.config.PortOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -23,15 +15,10 @@ import java.util.Objects;
  */
 public class AppConsoleOptions {
   /** Default {@link #getHost()}: {@value}. */
-  public static final String DEFAULT_HOST = "127.0.0.1";
-
-  private static final OptionTable TABLE = OptionTable.of(AppConsoleOptions.class, "console");
+  public static final String DEFAULT_HOST = PortOptions.DEFAULT_HOST;
 
   private String host = DEFAULT_HOST;
-
-  @NumericOption(max = 65_535)
   private int port;
-
   private String credentials;
   private String tlsCert;
   private String tlsKey;
@@ -39,13 +26,8 @@ public class AppConsoleOptions {
   private List<String> trustedProxies = new ArrayList<>();
   private String proxyUserHeader;
   private String url;
-
-  @NumericOption(min = 1, max = 1_000_000)
   private int connectionsMax = HttpOptions.DEFAULT_CONNECTIONS_MAX;
-
-  @NumericOption(min = 1_000, max = 86_400_000)
   private long idleTimeoutMs = HttpOptions.DEFAULT_IDLE_TIMEOUT_MS;
-
   private boolean actions;
   private boolean showPayloads;
   private RaftConsoleOptions page = new RaftConsoleOptions();
@@ -55,7 +37,9 @@ public class AppConsoleOptions {
 
   /** Copies options. */
   public AppConsoleOptions(AppConsoleOptions other) {
-    read(other.toJson());
+    set(other.values());
+    page = new RaftConsoleOptions(other.page.toJson());
+    host = Objects.requireNonNullElse(host, DEFAULT_HOST);
   }
 
   /**
@@ -64,26 +48,42 @@ public class AppConsoleOptions {
    * @throws IllegalArgumentException for an unknown key or an unreadable value
    */
   public AppConsoleOptions(JsonObject json) {
-    read(OptionReader.strict(AppConsoleOptions.class).read(json));
+    set(PortOptions.read(json));
   }
 
-  private void read(JsonObject json) {
-    host = json.getString("host", host);
-    port = json.getInteger("port", port);
-    credentials = json.getString("credentials");
-    tlsCert = json.getString("tlsCert");
-    tlsKey = json.getString("tlsKey");
-    clientCa = json.getString("clientCa");
-    trustedProxies = new ArrayList<>();
-    json.getJsonArray("trustedProxies", new JsonArray())
-        .forEach(proxy -> trustedProxies.add(proxy.toString()));
-    proxyUserHeader = json.getString("proxyUserHeader");
-    url = json.getString("url");
-    connectionsMax = json.getInteger("connectionsMax", connectionsMax);
-    idleTimeoutMs = json.getLong("idleTimeoutMs", idleTimeoutMs);
-    actions = json.getBoolean("actions", actions);
-    showPayloads = json.getBoolean("showPayloads", showPayloads);
-    page = new RaftConsoleOptions(json.getJsonObject("page", new JsonObject()));
+  private void set(PortOptions values) {
+    host = values.host();
+    port = values.port();
+    credentials = values.credentials();
+    tlsCert = values.tlsCert();
+    tlsKey = values.tlsKey();
+    clientCa = values.clientCa();
+    trustedProxies = new ArrayList<>(values.trustedProxies());
+    proxyUserHeader = values.proxyUserHeader();
+    url = values.url();
+    connectionsMax = values.connectionsMax();
+    idleTimeoutMs = values.idleTimeoutMs();
+    actions = values.actions();
+    showPayloads = values.showPayloads();
+    page = values.page();
+  }
+
+  private PortOptions values() {
+    return new PortOptions(
+        host,
+        port,
+        credentials,
+        tlsCert,
+        tlsKey,
+        clientCa,
+        trustedProxies,
+        proxyUserHeader,
+        url,
+        connectionsMax,
+        idleTimeoutMs,
+        actions,
+        showPayloads,
+        page);
   }
 
   /** Returns the JSON form that {@link #AppConsoleOptions(JsonObject)} reads. */
@@ -115,12 +115,7 @@ public class AppConsoleOptions {
    * @throws IllegalArgumentException with the first invalid option and the remedy
    */
   public AppConsoleOptions validate() {
-    TABLE.validate(this);
-    if (host == null || !OptionText.isHost(host)) {
-      throw new IllegalArgumentException(
-          format("console.host is '%s'; expected a host name or an IP address", host));
-    }
-    AppConsole.http(this, MemberKind.APPLICATION, Path::of).validate();
+    values().validate();
     return this;
   }
 

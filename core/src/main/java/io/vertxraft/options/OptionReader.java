@@ -71,7 +71,7 @@ public final class OptionReader {
   /**
    * Creates a reader that rejects values it cannot parse.
    *
-   * @param type the option class, whose setters (or getters, if it has none) define the options
+   * @param type the option class, whose setters, components or else getters define the options
    * @param check throws if the given values are invalid, and ignores missing ones
    */
   public static OptionReader of(Class<?> type, Consumer<JsonObject> check) {

@@ -6,6 +6,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.Collection;
 import java.util.Map;
@@ -59,7 +60,11 @@ final class OptionShape {
         add(method.getName().substring(3), method.getGenericParameterTypes()[0]);
       }
     }
-    if (options.isEmpty()) {
+    if (type.isRecord()) {
+      for (RecordComponent component : type.getRecordComponents()) {
+        add(component.getName(), component.getGenericType());
+      }
+    } else if (options.isEmpty()) {
       for (Method method : type.getMethods()) {
         if (method.getName().startsWith("get") && method.getDeclaringClass() == type) {
           add(method.getName().substring(3), method.getGenericReturnType());

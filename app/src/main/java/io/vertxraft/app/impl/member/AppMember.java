@@ -33,7 +33,9 @@ import io.vertxraft.metrics.RaftMetrics;
 import io.vertxraft.metrics.RaftMetricsOptions;
 import io.vertxraft.options.ConfiguredPath;
 import io.vertxraft.server.impl.config.MemberKind;
+import io.vertxraft.server.impl.config.PortOptions;
 import io.vertxraft.server.impl.http.Backend;
+import io.vertxraft.server.impl.http.EmbeddedPort;
 import io.vertxraft.server.impl.http.HostBackend;
 import io.vertxraft.server.impl.http.MemberBackend;
 import io.vertxraft.server.impl.member.MemberAssembly;
@@ -169,7 +171,11 @@ public final class AppMember {
     if (options.getConsole() == null) {
       return start.get();
     }
-    return new AppConsole(member, options.getConsole(), MemberKind.APPLICATION, this::showPayloads)
+    return new EmbeddedPort(
+            member,
+            PortOptions.read(options.getConsole().toJson()),
+            MemberKind.APPLICATION,
+            this::showPayloads)
         .serve(context, start, backend)
         .andThen(url -> consoleUrl = url.result())
         .mapEmpty();

@@ -10,6 +10,7 @@ import io.vertxraft.app.AppConsoleOptions;
 import io.vertxraft.grpc.GrpcTransportOptions;
 import io.vertxraft.server.impl.config.Exposure;
 import io.vertxraft.server.impl.config.MemberKind;
+import io.vertxraft.server.impl.config.PortOptions;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -25,7 +26,10 @@ class ConsoleExposureTest {
 
   private static List<String> warnings(AppConsoleOptions console) {
     return Exposure.check(
-        null, null, null, AppConsole.http(console, MemberKind.APPLICATION, Path::of));
+        null,
+        null,
+        null,
+        PortOptions.read(console.toJson()).http(MemberKind.APPLICATION, Path::of));
   }
 
   @ParameterizedTest

@@ -3,51 +3,63 @@ package io.vertxraft.coordination.impl.host;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
-import io.vertxraft.app.AppConsoleOptions;
-import io.vertxraft.app.impl.member.AppConsole;
 import io.vertxraft.coordination.console.CoordinationConsole;
 import io.vertxraft.options.OptionSchema;
 import io.vertxraft.server.impl.config.MemberKind;
 import io.vertxraft.server.impl.config.OptionKeys;
+import io.vertxraft.server.impl.config.PortOptions;
+import io.vertxraft.server.impl.http.EmbeddedPort;
 import io.vertxraft.server.impl.http.MemberBackend;
 import io.vertxraft.server.impl.member.MemberAssembly;
+import java.util.List;
 import java.util.function.Supplier;
 
-/** Gives a voter the operations port of a {@code RaftApp}, which is an optional dependency. */
+/** Gives a voter its operations port, which needs optional dependencies. */
 public final class VoterConsole {
   private static final String ABSENT =
       "console is set, but its classes are missing: add the dependency io.vertxraft:vertx-raft, or"
           + " remove the option";
 
+  /** One class of each dependency; {@code vertx-raft} brings them all. */
+  private static final List<String> NEEDED =
+      List.of(
+          "io/vertxraft/console/RaftConsole",
+          "io/vertxraft/metrics/RaftMetrics",
+          "io/micrometer/prometheusmetrics/PrometheusMeterRegistry");
+
   private VoterConsole() {}
 
   /** Adds the options below {@code console}. */
   public static OptionSchema addTo(OptionSchema schema) {
-    try {
-      return schema
-          .include(AppConsoleOptions.class, "console")
-          .shorthand("console", OptionKeys::expandConsole);
-    } catch (NoClassDefFoundError e) {
-      return schema.unavailable("console", ABSENT);
-    }
+    return isPresent()
+        ? schema
+            .include(PortOptions.class, "console")
+            .shorthand("console", OptionKeys::expandConsole)
+        : schema.unavailable("console", ABSENT);
+  }
+
+  private static boolean isPresent() {
+    ClassLoader loader = VoterConsole.class.getClassLoader();
+    return NEEDED.stream().allMatch(name -> loader.getResource(name + ".class") != null);
   }
 
   /** Throws an {@link IllegalArgumentException} if the port cannot start with these options. */
   public static void validate(JsonObject console) {
-    try {
-      if (new AppConsoleOptions(console).validate().isShowPayloads()) {
-        throw new IllegalArgumentException(
-            "console.showPayloads is set, but a voter shows no payloads: remove it");
-      }
-    } catch (NoClassDefFoundError e) {
-      throw new IllegalArgumentException(ABSENT, e);
+    if (!isPresent()) {
+      throw new IllegalArgumentException(ABSENT);
+    }
+    PortOptions options = PortOptions.read(console);
+    options.validate();
+    if (options.showPayloads()) {
+      throw new IllegalArgumentException(
+          "console.showPayloads is set, but a voter shows no payloads: remove it");
     }
   }
 
   static Future<Void> serve(
       Context context, MemberAssembly member, JsonObject console, Supplier<Future<Void>> start) {
-    AppConsoleOptions options = new AppConsoleOptions(console);
-    return new AppConsole(member, options, MemberKind.VOTER, CoordinationConsole::addTo)
+    PortOptions options = PortOptions.read(console);
+    return new EmbeddedPort(member, options, MemberKind.VOTER, CoordinationConsole::addTo)
         .serve(context, start, () -> new MemberBackend(member.node()))
         .mapEmpty();
   }

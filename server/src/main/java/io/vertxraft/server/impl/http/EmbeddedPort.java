@@ -1,4 +1,4 @@
-package io.vertxraft.app.impl.member;
+package io.vertxraft.server.impl.http;
 
 import static io.vertxraft.impl.text.Text.format;
 
@@ -7,24 +7,15 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertxraft.app.AppConsoleOptions;
-import io.vertxraft.app.RaftApp;
-import io.vertxraft.console.AccessControlOptions;
 import io.vertxraft.console.RaftConsoleBuilder;
 import io.vertxraft.impl.context.Contexts;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.server.impl.config.HttpOptions;
 import io.vertxraft.server.impl.config.MemberKind;
-import io.vertxraft.server.impl.http.Backend;
-import io.vertxraft.server.impl.http.HttpApplication;
-import io.vertxraft.server.impl.http.HttpServices;
-import io.vertxraft.server.impl.http.ListenException;
-import io.vertxraft.server.impl.http.OperationsPort;
+import io.vertxraft.server.impl.config.PortOptions;
 import io.vertxraft.server.impl.member.MemberAssembly;
 import java.lang.System.Logger.Level;
-import java.nio.file.Path;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -32,41 +23,21 @@ import java.util.function.Supplier;
  *
  * @param extension adds to the console what only this kind of member has
  */
-public record AppConsole(
+public record EmbeddedPort(
     MemberAssembly member,
-    AppConsoleOptions options,
+    PortOptions options,
     MemberKind kind,
     Consumer<RaftConsoleBuilder> extension)
     implements HttpApplication {
-  /** Translates the options, with a function that locates keys and certificates. */
-  public static HttpOptions http(
-      AppConsoleOptions options, MemberKind kind, Function<String, Path> locate) {
-    Function<String, Path> file = name -> name == null ? null : locate.apply(name);
-    return new HttpOptions(
-        kind,
-        options.getHost(),
-        options.getPort(),
-        options.getConnectionsMax(),
-        options.getIdleTimeoutMs(),
-        options.getPage(),
-        HttpOptions.Tls.of(
-            file.apply(options.getTlsCert()),
-            file.apply(options.getTlsKey()),
-            file.apply(options.getClientCa())),
-        new AccessControlOptions()
-            .setCredentialsFile(options.getCredentials())
-            .setTrustedProxies(options.getTrustedProxies())
-            .setProxyUserHeader(options.getProxyUserHeader()),
-        options.isActions(),
-        options.getUrl());
-  }
+  /** The name that logging configurations know. */
+  private static final String LOGGER = "io.vertxraft.app.RaftApp";
 
   /** Loads the port's files, starts the member and listens. Returns the console's local URL. */
   public Future<String> serve(
       Context context, Supplier<Future<Void>> start, Supplier<Backend> backend) {
     Vertx vertx = context.owner();
     return vertx
-        .executeBlocking(() -> http(options, kind, name -> Contexts.file(vertx, name)), false)
+        .executeBlocking(() -> options.http(kind, name -> Contexts.file(vertx, name)), false)
         .compose(
             http -> {
               OperationsPort port = new OperationsPort(context, member, http, this);
@@ -86,7 +57,7 @@ public record AppConsole(
 
   private String logged(String url) {
     String id = member.options().getNodeId();
-    Logs.of(RaftApp.class).log(Level.INFO, format("the console of %s is at %s", id, url));
+    Logs.of(LOGGER).log(Level.INFO, format("the console of %s is at %s", id, url));
     return url;
   }
 

@@ -1,0 +1,94 @@
+package io.vertxraft.server.impl.config;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.console.AccessControlOptions;
+import io.vertxraft.console.RaftConsoleOptions;
+import io.vertxraft.options.OptionReader;
+import io.vertxraft.options.OptionTable;
+import io.vertxraft.options.OptionText;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * The option {@code console} of a member inside an application's process. The components define its
+ * keys, which {@code AppConsoleOptions} documents.
+ */
+public record PortOptions(
+    String host,
+    int port,
+    String credentials,
+    String tlsCert,
+    String tlsKey,
+    String clientCa,
+    List<String> trustedProxies,
+    String proxyUserHeader,
+    String url,
+    int connectionsMax,
+    long idleTimeoutMs,
+    boolean actions,
+    boolean showPayloads,
+    RaftConsoleOptions page) {
+  /** The default listen address. */
+  public static final String DEFAULT_HOST = "127.0.0.1";
+
+  /**
+   * Reads options as users write them; absent ones have their defaults.
+   *
+   * @throws IllegalArgumentException for an unknown key or an unreadable value
+   */
+  public static PortOptions read(JsonObject typed) {
+    JsonObject json = OptionReader.strict(PortOptions.class).read(typed);
+    return new PortOptions(
+        json.getString("host", DEFAULT_HOST),
+        json.getInteger("port", 0),
+        json.getString("credentials"),
+        json.getString("tlsCert"),
+        json.getString("tlsKey"),
+        json.getString("clientCa"),
+        json.getJsonArray("trustedProxies", new JsonArray()).stream()
+            .map(Object::toString)
+            .toList(),
+        json.getString("proxyUserHeader"),
+        json.getString("url"),
+        json.getInteger("connectionsMax", HttpOptions.DEFAULT_CONNECTIONS_MAX),
+        json.getLong("idleTimeoutMs", HttpOptions.DEFAULT_IDLE_TIMEOUT_MS),
+        json.getBoolean("actions", false),
+        json.getBoolean("showPayloads", false),
+        new RaftConsoleOptions(json.getJsonObject("page", new JsonObject())));
+  }
+
+  /** Throws an {@link IllegalArgumentException} with the first invalid option and the remedy. */
+  public void validate() {
+    OptionTable.requireRange("console.port", port, 0, 65_535, "");
+    OptionTable.requireRange("console.connectionsMax", connectionsMax, 1, 1_000_000, "");
+    OptionTable.requireRange("console.idleTimeoutMs", idleTimeoutMs, 1_000, 86_400_000, "");
+    if (host == null || !OptionText.isHost(host)) {
+      throw new IllegalArgumentException(
+          format("console.host is '%s'; expected a host name or an IP address", host));
+    }
+    http(MemberKind.APPLICATION, Path::of).validate();
+  }
+
+  /** Translates the options, with a function that locates keys and certificates. */
+  public HttpOptions http(MemberKind kind, Function<String, Path> locate) {
+    Function<String, Path> file = name -> name == null ? null : locate.apply(name);
+    return new HttpOptions(
+        kind,
+        host,
+        port,
+        connectionsMax,
+        idleTimeoutMs,
+        page,
+        HttpOptions.Tls.of(file.apply(tlsCert), file.apply(tlsKey), file.apply(clientCa)),
+        new AccessControlOptions()
+            .setCredentialsFile(credentials)
+            .setTrustedProxies(trustedProxies)
+            .setProxyUserHeader(proxyUserHeader),
+        actions,
+        url);
+  }
+}
