@@ -11,28 +11,28 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** Counts commands like a revision, and replies with the new count. */
-final class Counter implements StateMachine {
-  long count;
+public final class Counter implements StateMachine {
+  public long count;
 
   /** The index of the last command or snapshot in the state. */
-  long index;
+  public long index;
 
-  final List<String> applied = new ArrayList<>();
+  public final List<String> applied = new ArrayList<>();
 
   /** Whether the state outlives a crash. */
-  boolean isDurable;
+  public boolean isDurable;
 
-  boolean hasSnapshots = true;
-  int version;
+  public boolean hasSnapshots = true;
+  public int version;
 
   /** Decides the outcome of a save; null to write the state. */
-  Supplier<Future<Void>> saving;
+  public Supplier<Future<Void>> saving;
 
   /** The message with which every batch fails; null if they succeed. */
-  String failure;
+  public String failure;
 
   /** Completes when the next batch may be applied. */
-  Supplier<Future<Void>> delay = Future::succeededFuture;
+  public Supplier<Future<Void>> delay = Future::succeededFuture;
 
   @Override
   public Future<List<Buffer>> apply(List<Command> batch) {

@@ -34,12 +34,12 @@ import java.util.function.Predicate;
  * origin. A node can crash, lose its disk, import a backup or be forced to continue alone. Messages
  * arrive at once.
  */
-final class DirectoryGroup {
+public final class DirectoryGroup {
   private static final long STEP_MS = 10;
   private static final long PATIENCE_MS = 40_000;
 
   /** A message in flight. */
-  record Packet(String from, String to, Origin origin, Message message) {}
+  public record Packet(String from, String to, Origin origin, Message message) {}
 
   private final List<String> initial;
   private final Map<String, NodeFixture> directories = new TreeMap<>();
@@ -48,44 +48,44 @@ final class DirectoryGroup {
   private long draws;
 
   /** Adjusts the options of each node that starts. */
-  Consumer<RaftOptions> options = defaults -> {};
+  public Consumer<RaftOptions> options = defaults -> {};
 
   /** Adjusts each new state machine. */
-  Consumer<Counter> stateMachines = counter -> {};
+  public Consumer<Counter> stateMachines = counter -> {};
 
   /** Selects the messages that are lost. */
-  Predicate<Packet> drops = packet -> false;
+  public Predicate<Packet> drops = packet -> false;
 
   /** The wall-clock time of imports and forced recoveries. */
-  long wallMs = 1_800_000_000_000L;
+  public long wallMs = 1_800_000_000_000L;
 
   /** Runs after every step of time. */
-  Runnable load = () -> {};
+  public Runnable load = () -> {};
 
   /** Creates a group of which no node runs. Priorities descend in the order of the ids. */
-  DirectoryGroup(String... initial) {
+  public DirectoryGroup(String... initial) {
     this.initial = List.of(initial);
   }
 
   /** Returns a backup of a counter that stands at {@code count}, at that index of term 3. */
-  static SnapshotManifest backup(long count, Buffer sessions) {
+  public static SnapshotManifest backup(long count, Buffer sessions) {
     return new SnapshotManifest(
         "former", "default", count, 3, 3, Configuration.of(Set.of("f")), sessions, 0, List.of());
   }
 
-  static Member member(String id) {
+  public static Member member(String id) {
     return new Member(id, "host-" + id, 7_100).withPriority(9 - Integer.parseInt(id.substring(1)));
   }
 
   /** Starts all initial members, and waits until they are ready and the first one leads. */
-  DirectoryGroup startAll() {
+  public DirectoryGroup startAll() {
     initial.forEach(this::start);
     initial.forEach(id -> await(node(id).whenReady()));
     until(() -> node(initial.get(0)).core().isReady());
     return this;
   }
 
-  void start(String... ids) {
+  public void start(String... ids) {
     for (String id : ids) {
       RaftOptions own = optionsOf(id);
       Counter before = counters.get(id);
@@ -113,21 +113,21 @@ final class DirectoryGroup {
     return own;
   }
 
-  void crash(String... ids) {
+  public void crash(String... ids) {
     for (String id : ids) {
       running.remove(id);
       directories.put(id, directory(id).afterCrash());
     }
   }
 
-  void loseDisk(String id) {
+  public void loseDisk(String id) {
     running.remove(id);
     directories.remove(id);
     counters.remove(id);
   }
 
   /** Imports a backup into the empty directories of stopped nodes. */
-  void restore(SnapshotManifest backup, String... ids) {
+  public void restore(SnapshotManifest backup, String... ids) {
     for (String id : ids) {
       RaftOptions own = optionsOf(id);
       SnapshotManifest imported =
@@ -139,7 +139,7 @@ final class DirectoryGroup {
   }
 
   /** Imports a backup as earlier releases did, without a gap. */
-  void restoreWithoutGap(long count, String... ids) {
+  public void restoreWithoutGap(long count, String... ids) {
     for (String id : ids) {
       RaftOptions own = optionsOf(id);
       Configuration voters = Configuration.of(Set.copyOf(initial));
@@ -168,7 +168,7 @@ final class DirectoryGroup {
   }
 
   /** Makes a stopped member the only voter of a new group, and returns the end of its gap. */
-  long force(String id) {
+  public long force(String id) {
     NodeFixture directory = directory(id);
     RaftOptions own = optionsOf(id);
     directory.recover();
@@ -188,7 +188,7 @@ final class DirectoryGroup {
     return alone.ancestry().continuesAfter();
   }
 
-  NodeFixture directory(String id) {
+  public NodeFixture directory(String id) {
     if (!directories.containsKey(id)) {
       directories.put(id, new NodeFixture());
       directories.get(id).incarnation = ++draws;
@@ -196,29 +196,29 @@ final class DirectoryGroup {
     return directories.get(id);
   }
 
-  NodeRuntime node(String id) {
+  public NodeRuntime node(String id) {
     return running.get(id);
   }
 
-  Counter counter(String id) {
+  public Counter counter(String id) {
     return counters.get(id);
   }
 
   /** Returns the running nodes that take themselves for leaders. */
-  List<String> leaders() {
+  public List<String> leaders() {
     return running.keySet().stream().filter(id -> node(id).core().isLeader()).toList();
   }
 
-  void partition(String id) {
+  public void partition(String id) {
     drops = packet -> packet.from().equals(id) || packet.to().equals(id);
   }
 
-  void heal() {
+  public void heal() {
     drops = packet -> false;
   }
 
   /** Runs all tasks and delivers all messages, without letting time pass. */
-  void run() {
+  public void run() {
     List<Packet> packets = new ArrayList<>();
     do {
       packets.clear();
@@ -233,14 +233,14 @@ final class DirectoryGroup {
     } while (!packets.isEmpty());
   }
 
-  void deliver(Packet packet) {
+  public void deliver(Packet packet) {
     NodeRuntime to = node(packet.to());
     if (to != null && !to.hasStopped()) {
       directory(packet.to()).receiver.receive(packet.from(), packet.origin(), packet.message());
     }
   }
 
-  void advance(long millis) {
+  public void advance(long millis) {
     for (long left = millis; left > 0; left -= STEP_MS) {
       running.keySet().forEach(id -> directory(id).scheduler.advance(STEP_MS * 1_000_000));
       load.run();
@@ -248,7 +248,7 @@ final class DirectoryGroup {
     }
   }
 
-  void until(BooleanSupplier condition) {
+  public void until(BooleanSupplier condition) {
     run();
     for (long waited = 0; !condition.getAsBoolean(); waited += STEP_MS) {
       if (waited > PATIENCE_MS) {
@@ -259,7 +259,7 @@ final class DirectoryGroup {
     }
   }
 
-  <T> T await(Future<T> future) {
+  public <T> T await(Future<T> future) {
     until(future::isComplete);
     if (future.failed()) {
       throw new AssertionError(future.cause().toString(), future.cause());
@@ -267,45 +267,45 @@ final class DirectoryGroup {
     return future.result();
   }
 
-  Throwable failureOf(Future<?> future) {
+  public Throwable failureOf(Future<?> future) {
     until(future::isComplete);
     assertThat(future.failed()).as("it fails").isTrue();
     return future.cause();
   }
 
-  Future<Buffer> submit(String id, String command) {
+  public Future<Buffer> submit(String id, String command) {
     Future<Buffer> reply = node(id).apply(Buffer.buffer(command));
     run();
     return reply;
   }
 
   /** Applies a command, and returns the new count. */
-  long increment(String id) {
+  public long increment(String id) {
     return await(submit(id, "+")).getLong(0);
   }
 
-  RaftStatus status(String id) {
+  public RaftStatus status(String id) {
     Future<RaftStatus> status = node(id).status();
     directory(id).scheduler.run();
     return status.result();
   }
 
-  List<String> alarms(String id) {
+  public List<String> alarms(String id) {
     return status(id).getAlarms().stream().map(RaftAlarm::getCode).toList();
   }
 
-  String alarmTexts(String id) {
+  public String alarmTexts(String id) {
     return id + " " + status(id).getAlarms().stream().map(RaftAlarm::getText).toList();
   }
 
   /** Fails the test in the first step in which a running node has the given alarm. */
-  void forbid(String alarm) {
+  public void forbid(String alarm) {
     load =
         () -> running.keySet().forEach(id -> assertThat(alarms(id)).as(id).doesNotContain(alarm));
   }
 
   /** Waits until a node's own log has committed it as a voter with its present directory. */
-  void untilVotes(String id) {
+  public void untilVotes(String id) {
     until(
         () -> {
           RaftCore core = node(id).core();

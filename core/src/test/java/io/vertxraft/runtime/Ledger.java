@@ -15,29 +15,29 @@ import java.util.function.Function;
  * Keeps all commands, and says when it was called while it loaded: nobody may look at a state that
  * is half there.
  */
-final class Ledger implements StateMachine {
-  final List<String> commands = new ArrayList<>();
+public final class Ledger implements StateMachine {
+  public final List<String> commands = new ArrayList<>();
 
   /** What it was asked to do, in order. */
-  final List<String> calls = new ArrayList<>();
+  public final List<String> calls = new ArrayList<>();
 
   /** Calls that came while it loaded a snapshot. */
-  final List<String> callsWhileLoading = new ArrayList<>();
+  public final List<String> callsWhileLoading = new ArrayList<>();
 
-  Function<SnapshotWriter, Future<Void>> saving = this::write;
-  Function<SnapshotReader, Future<Void>> loading = this::read;
-  long durableIndex;
+  public Function<SnapshotWriter, Future<Void>> saving = this::write;
+  public Function<SnapshotReader, Future<Void>> loading = this::read;
+  public long durableIndex;
 
   /** Whether it makes its state durable by itself, even if nothing is yet. */
-  boolean keepsState;
+  public boolean keepsState;
 
   /** If set, the next batch waits for it. */
-  Promise<Void> heldBatch;
+  public Promise<Void> heldBatch;
 
   private boolean isLoading;
 
   /** The process has started again, and knows nothing. */
-  void newLife() {
+  public void newLife() {
     commands.clear();
     calls.clear();
     isLoading = false;
@@ -84,7 +84,7 @@ final class Ledger implements StateMachine {
     return saving.apply(writer);
   }
 
-  Future<Void> write(SnapshotWriter writer) {
+  public Future<Void> write(SnapshotWriter writer) {
     return writer.write(state());
   }
 
@@ -96,7 +96,7 @@ final class Ledger implements StateMachine {
     return loaded == null ? null : loaded.onComplete(done -> isLoading = false);
   }
 
-  Future<Void> read(SnapshotReader reader) {
+  public Future<Void> read(SnapshotReader reader) {
     return reader
         .read()
         .map(
@@ -109,12 +109,12 @@ final class Ledger implements StateMachine {
             });
   }
 
-  Buffer state() {
+  public Buffer state() {
     return Buffer.buffer(String.join(",", commands));
   }
 
   /** The state after the commands 1 to {@code index}, as every member has it. */
-  static Buffer stateAt(long index) {
+  public static Buffer stateAt(long index) {
     List<String> all = new ArrayList<>();
     for (long i = 1; i <= index; i++) {
       all.add("c" + i);

@@ -18,25 +18,25 @@ import java.util.function.Function;
  * Three members that talk to each other at once, with disks that outlive them. Each keeps a list of
  * the commands that it has applied.
  */
-final class MemberGroup {
+public final class MemberGroup {
   private static final long STEP_NANOS = 10_000_000L;
 
-  final ManualScheduler scheduler = new ManualScheduler();
-  final Map<String, NodeFixture> fixtures = new TreeMap<>();
-  final Map<String, NodeRuntime> nodes = new TreeMap<>();
-  final Map<String, List<String>> states = new TreeMap<>();
+  public final ManualScheduler scheduler = new ManualScheduler();
+  public final Map<String, NodeFixture> fixtures = new TreeMap<>();
+  public final Map<String, NodeRuntime> nodes = new TreeMap<>();
+  public final Map<String, List<String>> states = new TreeMap<>();
 
   /** Whom nobody hears, and who hears nobody; null for none. */
-  String cutOff;
+  public String cutOff;
 
   /** What a member does with a command, before it notes it; may throw. */
-  Function<String, Function<Command, Buffer>> behaviour = id -> Command::payload;
+  public Function<String, Function<Command, Buffer>> behaviour = id -> Command::payload;
 
   /** What each member's state machine keeps by itself, if it does; see {@link #keepStates}. */
-  final Map<String, KeptState> databases = new TreeMap<>();
+  public final Map<String, KeptState> databases = new TreeMap<>();
 
   /** A state and the index it stands at, as a database of the application has them. */
-  static final class KeptState extends DelegatingStateMachine {
+  public static final class KeptState extends DelegatingStateMachine {
     private final List<String> state = new ArrayList<>();
     private long index;
 
@@ -60,7 +60,7 @@ final class MemberGroup {
     }
   }
 
-  MemberGroup() {
+  public MemberGroup() {
     scheduler.drawFrom(7);
     for (String id : List.of("n1", "n2", "n3")) {
       fixtures.put(id, new NodeFixture(scheduler));
@@ -79,16 +79,16 @@ final class MemberGroup {
   }
 
   /** Gives each member an empty database, with which it starts from now on. */
-  void keepStates() {
+  public void keepStates() {
     nodes.keySet().forEach(this::emptyDatabase);
   }
 
-  void emptyDatabase(String id) {
+  public void emptyDatabase(String id) {
     databases.put(id, new KeptState(behaviour.apply(id)));
   }
 
   /** Starts a member with what is on its disk, and the state of its database or an empty one. */
-  void start(String id) {
+  public void start(String id) {
     NodeFixture fixture = fixtures.get(id);
     List<String> state = new ArrayList<>();
     Function<Command, Buffer> behaves = behaviour.apply(id);
@@ -111,7 +111,7 @@ final class MemberGroup {
   }
 
   /** Closes a member and starts it again. */
-  void restart(String id) {
+  public void restart(String id) {
     Future<Void> closed = nodes.get(id).close();
     for (int i = 0; i < 500 && !closed.isComplete(); i++) {
       advance(10);
@@ -120,7 +120,7 @@ final class MemberGroup {
   }
 
   /** Runs everything that waits, and delivers what is said. */
-  void run() {
+  public void run() {
     boolean quiet = false;
     while (!quiet) {
       scheduler.run();
@@ -140,14 +140,14 @@ final class MemberGroup {
     }
   }
 
-  void advance(long millis) {
+  public void advance(long millis) {
     for (long left = millis * 1_000_000L; left > 0; left -= STEP_NANOS) {
       scheduler.advance(STEP_NANOS);
       run();
     }
   }
 
-  String leader() {
+  public String leader() {
     return nodes.values().stream()
         .filter(node -> !node.hasStopped() && node.core().isLeader())
         .map(NodeRuntime::nodeId)
@@ -155,13 +155,13 @@ final class MemberGroup {
         .orElse(null);
   }
 
-  Future<Buffer> apply(String id, String command) {
+  public Future<Buffer> apply(String id, String command) {
     Future<Buffer> result = nodes.get(id).apply(Buffer.buffer(command));
     run();
     return result;
   }
 
-  RaftStatus status(String id) {
+  public RaftStatus status(String id) {
     Future<RaftStatus> status = nodes.get(id).status();
     run();
     return status.result();

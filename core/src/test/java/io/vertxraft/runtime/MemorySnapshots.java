@@ -25,9 +25,9 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** Snapshots in memory that fail, hang, or die when the test says so. */
-final class MemorySnapshots implements SnapshotStorage {
+public final class MemorySnapshots implements SnapshotStorage {
   /** What a storage does, each a place where it may go wrong. */
-  enum Step {
+  public enum Step {
     SAVE,
     RECEIVE,
     APPEND,
@@ -42,7 +42,7 @@ final class MemorySnapshots implements SnapshotStorage {
   }
 
   /** How it goes wrong. */
-  enum Fault {
+  public enum Fault {
     /** The call fails, and nothing happens. */
     FAILS,
     /** The call throws at once. */
@@ -56,21 +56,21 @@ final class MemorySnapshots implements SnapshotStorage {
   private record Held(Step step, Runnable work) {}
 
   /** A published snapshot. */
-  static final class Published {
-    final SnapshotManifest manifest;
-    final Map<String, Buffer> files;
-    int open;
-    boolean deleted;
+  public static final class Published {
+    public final SnapshotManifest manifest;
+    public final Map<String, Buffer> files;
+    public int open;
+    public boolean deleted;
 
-    Published(SnapshotManifest manifest, Map<String, Buffer> files) {
+    public Published(SnapshotManifest manifest, Map<String, Buffer> files) {
       this.manifest = manifest;
       this.files = files;
     }
   }
 
   private final ManualScheduler scheduler;
-  final NavigableMap<Long, Published> published = new TreeMap<>();
-  final Map<Step, Integer> calls = new EnumMap<>(Step.class);
+  public final NavigableMap<Long, Published> published = new TreeMap<>();
+  public final Map<Step, Integer> calls = new EnumMap<>(Step.class);
   private final Map<Step, Fault> faults = new EnumMap<>(Step.class);
   private final Map<Step, Integer> faultAt = new EnumMap<>(Step.class);
   private final List<Held> held = new ArrayList<>();
@@ -78,49 +78,50 @@ final class MemorySnapshots implements SnapshotStorage {
   /** What was received and not published, by name. */
   private Map<String, Buffer> received = new LinkedHashMap<>();
 
-  StorageException failure = new StorageException(StorageException.Kind.DISK_FULL, "disk is full");
+  public StorageException failure =
+      new StorageException(StorageException.Kind.DISK_FULL, "disk is full");
 
   /** Whether appends are answered before the call returns. */
-  boolean immediate;
+  public boolean immediate;
 
   private boolean dead;
   private int appendsUnderWay;
 
   /** The most appends that were under way together, and the most bytes of one. */
-  int appendsUnderWayMax;
+  public int appendsUnderWayMax;
 
-  int appendBytesMax;
+  public int appendBytesMax;
 
-  MemorySnapshots(ManualScheduler scheduler) {
+  public MemorySnapshots(ManualScheduler scheduler) {
     this.scheduler = scheduler;
   }
 
   /** From now on each such call goes wrong. */
-  void fault(Step step, Fault fault) {
+  public void fault(Step step, Fault fault) {
     faults.put(step, fault);
     faultAt.remove(step);
   }
 
   /** The call of this kind that comes after {@code before} others goes wrong, and no other. */
-  void faultOnce(Step step, Fault fault, int before) {
+  public void faultOnce(Step step, Fault fault, int before) {
     faults.put(step, fault);
     faultAt.put(step, calls.getOrDefault(step, 0) + before + 1);
   }
 
-  void noFaults() {
+  public void noFaults() {
     faults.clear();
     faultAt.clear();
   }
 
   /** What hangs goes on. */
-  void release() {
+  public void release() {
     List<Held> waiting = List.copyOf(held);
     held.clear();
     waiting.forEach(call -> scheduler.execute(call.work()));
   }
 
   /** The process starts again: nothing is open, nothing hangs, what was saved is gone. */
-  void restart() {
+  public void restart() {
     dead = false;
     held.clear();
     noFaults();
@@ -129,14 +130,14 @@ final class MemorySnapshots implements SnapshotStorage {
   }
 
   /** Puts a snapshot there as an earlier life would have. */
-  SnapshotManifest put(SnapshotManifest head, Map<String, Buffer> files) {
+  public SnapshotManifest put(SnapshotManifest head, Map<String, Buffer> files) {
     SnapshotManifest manifest = head.withFiles(describe(files));
     published.put(head.lastIndex(), new Published(manifest, files));
     return manifest;
   }
 
   /** Changes a byte of the snapshot on disk. */
-  void damage(long lastIndex) {
+  public void damage(long lastIndex) {
     Map<String, Buffer> files = published.get(lastIndex).files;
     String name = files.keySet().iterator().next();
     Buffer content = files.get(name).copy();
@@ -144,12 +145,12 @@ final class MemorySnapshots implements SnapshotStorage {
     files.put(name, content);
   }
 
-  boolean isGood(long lastIndex) {
+  public boolean isGood(long lastIndex) {
     Published snapshot = published.get(lastIndex);
     return describe(snapshot.files).equals(snapshot.manifest.files());
   }
 
-  int openReaders() {
+  public int openReaders() {
     return published.values().stream().mapToInt(snapshot -> snapshot.open).sum();
   }
 
@@ -190,7 +191,7 @@ final class MemorySnapshots implements SnapshotStorage {
     return promise.future();
   }
 
-  static List<SnapshotFile> describe(Map<String, Buffer> files) {
+  public static List<SnapshotFile> describe(Map<String, Buffer> files) {
     List<SnapshotFile> list = new ArrayList<>();
     files.forEach(
         (name, content) -> list.add(new SnapshotFile(name, content.length(), sha256(content))));

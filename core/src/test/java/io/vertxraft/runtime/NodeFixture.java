@@ -39,82 +39,82 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /** A node with a disk, a network and a clock that do what the test says. */
-final class NodeFixture {
+public final class NodeFixture {
   private record Write(Runnable change, Promise<Void> done) {}
 
   /** A message and whom it is for. */
-  record Sent(String to, Message message, Origin origin) {}
+  public record Sent(String to, Message message, Origin origin) {}
 
-  final ManualScheduler scheduler;
-  final List<LogEntry> disk = new ArrayList<>();
-  final List<Message> sent = new ArrayList<>();
-  final List<Sent> outbox = new ArrayList<>();
+  public final ManualScheduler scheduler;
+  public final List<LogEntry> disk = new ArrayList<>();
+  public final List<Message> sent = new ArrayList<>();
+  public final List<Sent> outbox = new ArrayList<>();
 
   /** The group's snapshots. */
-  final MemorySnapshots snapshots;
+  public final MemorySnapshots snapshots;
 
   /** Where the log on disk begins, and the term of the entry before. */
-  long diskFirst = 1;
+  public long diskFirst = 1;
 
-  long diskPrevTerm;
-  HardState diskHardState = HardState.INITIAL;
-  final List<String> readsBeyondDurable = new ArrayList<>();
-  StateMachine stateMachine = StateMachine.of(command -> command.payload());
-  List<ObservedState.Container> containers = List.of();
-  Transport.Receiver receiver;
+  public long diskPrevTerm;
+  public HardState diskHardState = HardState.INITIAL;
+  public final List<String> readsBeyondDurable = new ArrayList<>();
+  public StateMachine stateMachine = StateMachine.of(command -> command.payload());
+  public List<ObservedState.Container> containers = List.of();
+  public Transport.Receiver receiver;
 
   /** Why no other member can be reached; null if they can. */
-  String trouble;
+  public String trouble;
 
-  String certificateTrouble;
-  String trustTrouble;
-  String plainTextWarning;
+  public String certificateTrouble;
+  public String trustTrouble;
+  public String plainTextWarning;
 
   /** If set, reads wait for it. */
-  Promise<List<LogEntry>> heldRead;
+  public Promise<List<LogEntry>> heldRead;
 
   /** What is found when the storage is opened; entries belong to {@link #disk} as well. */
-  RecoveredLog recovered = RecoveredLog.empty();
+  public RecoveredLog recovered = RecoveredLog.empty();
 
   /** Whether the node has said that it is whole again. */
-  boolean healed;
+  public boolean healed;
 
   private Room room = Room.UNLIMITED;
   private Consumer<Room> roomHandler = ignored -> {};
-  boolean diskIsStuck;
+  public boolean diskIsStuck;
 
   /** Whether the disk gets stuck at the next entries it is to write. */
-  boolean diskSticksAtEntries;
+  public boolean diskSticksAtEntries;
 
-  StorageException diskFailure;
+  public StorageException diskFailure;
   private final ArrayDeque<Write> writes = new ArrayDeque<>();
 
   /** Why the log was given up, if it was. */
-  String discarded;
+  public String discarded;
 
   /** If set, the state machine's context is never released. */
-  boolean contextStaysOpen;
+  public boolean contextStaysOpen;
 
   /** The directory's incarnation. With 0, the disk and the network keep no identities. */
-  long incarnation;
+  public long incarnation;
 
-  long groupIdentity;
-  final Map<String, Long> metadata = new TreeMap<>();
+  public long groupIdentity;
+  public final Map<String, Long> metadata = new TreeMap<>();
 
   /** The origin that the node's messages carry. */
   private Origin origin = Origin.NONE;
 
-  NodeFixture() {
+  public NodeFixture() {
     this(new ManualScheduler());
   }
 
   /** A node that shares its time with others. */
-  NodeFixture(ManualScheduler scheduler) {
+  public NodeFixture(ManualScheduler scheduler) {
     this.scheduler = scheduler;
     this.snapshots = new MemorySnapshots(scheduler);
   }
 
-  static RaftOptions options(int size) {
+  public static RaftOptions options(int size) {
     List<Member> members = new ArrayList<>();
     for (int i = 1; i <= size; i++) {
       members.add(new Member("n" + i, "host" + i, 7_100 + i));
@@ -122,14 +122,14 @@ final class NodeFixture {
     return new RaftOptions().setNodeId("n1").setMembers(members);
   }
 
-  NodeRuntime start(RaftOptions options) {
+  public NodeRuntime start(RaftOptions options) {
     NodeRuntime node = create(options);
     node.start();
     scheduler.run();
     return node;
   }
 
-  NodeRuntime create(RaftOptions options) {
+  public NodeRuntime create(RaftOptions options) {
     return new NodeRuntime(
         options,
         new Current(),
@@ -151,7 +151,7 @@ final class NodeFixture {
   }
 
   /** What the next life of the node will find on its disk. */
-  void recover() {
+  public void recover() {
     List<RecoveredLog.TermRun> runs = new ArrayList<>();
     for (LogEntry entry : disk) {
       if (runs.isEmpty() || runs.get(runs.size() - 1).term() != entry.term()) {
@@ -172,7 +172,7 @@ final class NodeFixture {
   }
 
   /** Returns a new process, with its own clock, that finds what is durable here. */
-  NodeFixture afterCrash() {
+  public NodeFixture afterCrash() {
     NodeFixture next = new NodeFixture();
     next.disk.addAll(disk);
     next.diskFirst = diskFirst;
@@ -187,7 +187,7 @@ final class NodeFixture {
     return next;
   }
 
-  long diskLast() {
+  public long diskLast() {
     return diskFirst + disk.size() - 1;
   }
 
@@ -244,7 +244,7 @@ final class NodeFixture {
   }
 
   /** Starts a single-member group and waits until it leads. */
-  NodeRuntime lead(RaftOptions options) {
+  public NodeRuntime lead(RaftOptions options) {
     NodeRuntime node = start(options);
     for (int i = 0; i < 30 && !node.core().isReady(); i++) {
       scheduler.advance(100_000_000L);
@@ -252,27 +252,27 @@ final class NodeFixture {
     return node;
   }
 
-  Future<Buffer> apply(NodeRuntime node, String command) {
+  public Future<Buffer> apply(NodeRuntime node, String command) {
     Future<Buffer> result = node.apply(Buffer.buffer(command));
     scheduler.run();
     return result;
   }
 
   /** The disk is short of room, or has room again. */
-  void room(Room newRoom) {
+  public void room(Room newRoom) {
     room = newRoom;
     roomHandler.accept(newRoom);
     scheduler.run();
   }
 
-  Future<Buffer> read(NodeRuntime node, Consistency consistency, String query) {
+  public Future<Buffer> read(NodeRuntime node, Consistency consistency, String query) {
     Future<Buffer> result = node.read(consistency, Buffer.buffer(query));
     scheduler.run();
     return result;
   }
 
   /** Completes all writes. */
-  void sync() {
+  public void sync() {
     for (Write write = writes.poll(); write != null; write = writes.poll()) {
       if (diskFailure != null) {
         write.done().fail(diskFailure);
@@ -283,7 +283,7 @@ final class NodeFixture {
     }
   }
 
-  void store(StorageWrite write) {
+  public void store(StorageWrite write) {
     if (write.hardState() != null) {
       diskHardState = write.hardState();
     }

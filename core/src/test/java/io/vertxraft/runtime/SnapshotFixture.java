@@ -36,31 +36,31 @@ import java.util.function.Consumer;
  * A member whose leader is the test: n1 follows n2. The command at index i is "ci", so that a state
  * tells what was applied to get there.
  */
-final class SnapshotFixture {
-  static final long SECOND = 1_000_000_000L;
-  static final long MS = 1_000_000L;
+public final class SnapshotFixture {
+  public static final long SECOND = 1_000_000_000L;
+  public static final long MS = 1_000_000L;
 
-  final NodeFixture base = new NodeFixture();
-  final Ledger ledger = new Ledger();
-  final List<RaftEvent> events = new ArrayList<>();
-  final EntryCodec codec = new EntryCodec(RaftOptions.DEFAULT_GROUP_ID);
-  final RaftOptions options = NodeFixture.options(3).setSnapshots(quiet());
+  public final NodeFixture base = new NodeFixture();
+  public final Ledger ledger = new Ledger();
+  public final List<RaftEvent> events = new ArrayList<>();
+  public final EntryCodec codec = new EntryCodec(RaftOptions.DEFAULT_GROUP_ID);
+  public final RaftOptions options = NodeFixture.options(3).setSnapshots(quiet());
 
   /** The snapshots that other members have, by last index. */
-  final TreeMap<Long, Map<String, Buffer>> remote = new TreeMap<>();
+  public final TreeMap<Long, Map<String, Buffer>> remote = new TreeMap<>();
 
   /** Term of the leader, and of every entry it sends. */
-  long term = 1;
+  public long term = 1;
 
-  String leader = "n2";
-  NodeRuntime node;
+  public String leader = "n2";
+  public NodeRuntime node;
 
-  SnapshotFixture() {
+  public SnapshotFixture() {
     base.stateMachine = ledger;
   }
 
   /** Nothing happens by itself. */
-  static SnapshotOptions quiet() {
+  public static SnapshotOptions quiet() {
     return new SnapshotOptions()
         .setIntervalMs(0)
         .setEntries(0)
@@ -71,14 +71,14 @@ final class SnapshotFixture {
   }
 
   /** Changes the options for snapshots; before the node starts. */
-  SnapshotFixture with(Consumer<SnapshotOptions> change) {
+  public SnapshotFixture with(Consumer<SnapshotOptions> change) {
     SnapshotOptions changed = new SnapshotOptions(options.getSnapshots());
     change.accept(changed);
     options.setSnapshots(changed);
     return this;
   }
 
-  SnapshotFixture start() {
+  public SnapshotFixture start() {
     node = base.create(options);
     ReadStream<RaftEvent> stream = node.events();
     stream.handler(events::add);
@@ -88,7 +88,7 @@ final class SnapshotFixture {
   }
 
   /** The process ends without a word, and starts again with what is on its disk. */
-  SnapshotFixture restart() {
+  public SnapshotFixture restart() {
     base.recover();
     base.snapshots.restart();
     ledger.newLife();
@@ -96,7 +96,7 @@ final class SnapshotFixture {
   }
 
   /** Starts the only member of a group and waits until it leads. */
-  SnapshotFixture lead() {
+  public SnapshotFixture lead() {
     options.setMembers(options.getMembers().subList(0, 1));
     start();
     for (int i = 0; i < 30 && !node.core().isReady(); i++) {
@@ -105,20 +105,20 @@ final class SnapshotFixture {
     return this;
   }
 
-  void run() {
+  public void run() {
     base.scheduler.run();
   }
 
-  void advanceMs(long millis) {
+  public void advanceMs(long millis) {
     base.scheduler.advance(millis * MS);
   }
 
   /** The leader sends the commands from {@code from} to {@code to}, all committed. */
-  void commands(long from, long to) {
+  public void commands(long from, long to) {
     commands(from, to, to);
   }
 
-  void commands(long from, long to, long commit) {
+  public void commands(long from, long to, long commit) {
     List<LogEntry> entries = new ArrayList<>();
     for (long i = from; i <= to; i++) {
       entries.add(command(i, term));
@@ -128,12 +128,12 @@ final class SnapshotFixture {
     run();
   }
 
-  LogEntry command(long index, long entryTerm) {
+  public LogEntry command(long index, long entryTerm) {
     return codec.encode(index, entryTerm, EntryType.COMMAND, ("c" + index).getBytes(UTF_8));
   }
 
   /** The disk of an earlier life: a log of term 1. */
-  void diskHas(long first, long last) {
+  public void diskHas(long first, long last) {
     base.diskFirst = first;
     base.diskPrevTerm = first == 1 ? 0 : 1;
     base.diskHardState = new HardState(1, null);
@@ -145,17 +145,17 @@ final class SnapshotFixture {
   }
 
   /** A snapshot of an earlier life, of term 1. */
-  SnapshotManifest diskHasSnapshot(long lastIndex) {
+  public SnapshotManifest diskHasSnapshot(long lastIndex) {
     return base.snapshots.put(head(lastIndex, 1), stateFile(lastIndex));
   }
 
-  static Map<String, Buffer> stateFile(long lastIndex) {
+  public static Map<String, Buffer> stateFile(long lastIndex) {
     Map<String, Buffer> files = new LinkedHashMap<>();
     files.put("state", Ledger.stateAt(lastIndex));
     return files;
   }
 
-  SnapshotManifest head(long lastIndex, long lastTerm) {
+  public SnapshotManifest head(long lastIndex, long lastTerm) {
     return new SnapshotManifest(
         options.getClusterId(),
         options.getGroupId(),
@@ -172,19 +172,19 @@ final class SnapshotFixture {
   // --- another member's snapshots ---------------------------------------------------------------
 
   /** The leader has a snapshot that ends at {@code lastIndex}. */
-  SnapshotFixture leaderHas(long lastIndex) {
+  public SnapshotFixture leaderHas(long lastIndex) {
     remote.put(lastIndex, stateFile(lastIndex));
     return this;
   }
 
   /** The leader offers its newest snapshot, having nothing before {@code minIndex + 1}. */
-  void offer(long lastIndex, long minIndex) {
+  public void offer(long lastIndex, long minIndex) {
     base.receiver.receive(leader, new InstallSnapshot(term, lastIndex, term, minIndex));
     run();
   }
 
   /** The questions for snapshots that were sent since this was called last, and to whom. */
-  List<NodeFixture.Sent> questions() {
+  public List<NodeFixture.Sent> questions() {
     List<NodeFixture.Sent> questions = new ArrayList<>();
     Iterator<NodeFixture.Sent> all = base.outbox.iterator();
     while (all.hasNext()) {
@@ -198,7 +198,7 @@ final class SnapshotFixture {
   }
 
   /** Answers questions until none is left. */
-  void answerAll() {
+  public void answerAll() {
     List<NodeFixture.Sent> questions = questions();
     while (!questions.isEmpty()) {
       questions.forEach(this::answer);
@@ -207,12 +207,12 @@ final class SnapshotFixture {
     }
   }
 
-  void answer(NodeFixture.Sent question) {
+  public void answer(NodeFixture.Sent question) {
     base.receiver.receive(question.to(), answerTo((SnapshotRequest) question.message()));
     run();
   }
 
-  SnapshotReply answerTo(SnapshotRequest request) {
+  public SnapshotReply answerTo(SnapshotRequest request) {
     if (request.file().isEmpty()) {
       Map.Entry<Long, Map<String, Buffer>> newest = remote.lastEntry();
       if (newest == null || newest.getKey() < request.lastIndex()) {
@@ -227,7 +227,7 @@ final class SnapshotFixture {
         : piece(request, files.get(request.file()));
   }
 
-  SnapshotManifest manifest(long lastIndex) {
+  public SnapshotManifest manifest(long lastIndex) {
     return head(lastIndex, term).withFiles(MemorySnapshots.describe(remote.get(lastIndex)));
   }
 
@@ -239,30 +239,30 @@ final class SnapshotFixture {
         request.requestId(), SnapshotReply.Outcome.OK, bytes, false, bytes.length);
   }
 
-  static SnapshotReply refusal(SnapshotRequest request, SnapshotReply.Outcome outcome) {
+  public static SnapshotReply refusal(SnapshotRequest request, SnapshotReply.Outcome outcome) {
     byte[] text = "refused".getBytes(UTF_8);
     return new SnapshotReply(request.requestId(), outcome, text, false, text.length);
   }
 
   // --- what is seen -----------------------------------------------------------------------------
 
-  Future<SnapshotResult> save() {
+  public Future<SnapshotResult> save() {
     Future<SnapshotResult> result = node.snapshot();
     run();
     return result;
   }
 
-  RaftStatus status() {
+  public RaftStatus status() {
     Future<RaftStatus> status = node.status();
     run();
     return status.result();
   }
 
-  SnapshotStatus snapshotStatus() {
+  public SnapshotStatus snapshotStatus() {
     return status().getSnapshots();
   }
 
-  List<String> causes(RaftEventType type) {
+  public List<String> causes(RaftEventType type) {
     return events.stream().filter(e -> e.getType() == type).map(RaftEvent::getCause).toList();
   }
 }

@@ -5,6 +5,8 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.ModelStateMachine;
 import io.vertxraft.app.impl.model.Worker;
+import io.vertxraft.app.testkit.impl.Outcomes;
+import io.vertxraft.app.testkit.impl.RecordedCall;
 import io.vertxraft.impl.state.ObservedState.Container;
 import java.io.IOException;
 import java.util.List;
@@ -42,7 +44,7 @@ record ConversionCheck<S>(
 
   private ModelStateMachine<S> loaded() {
     ModelStateMachine<S> machine = new ModelStateMachine<>(model, Worker.INLINE);
-    TestModel.require(
+    Outcomes.require(
         machine.loadSnapshot(release.snapshot.reader()), "the snapshot cannot be loaded");
     return machine;
   }

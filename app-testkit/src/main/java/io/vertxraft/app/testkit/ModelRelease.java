@@ -11,6 +11,8 @@ import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.ModelStateMachine;
 import io.vertxraft.app.impl.model.Registered;
 import io.vertxraft.app.impl.model.Worker;
+import io.vertxraft.app.testkit.impl.MemorySnapshot;
+import io.vertxraft.app.testkit.impl.RecordedCall;
 import io.vertxraft.impl.json.JsonLists;
 import java.io.IOException;
 import java.io.UncheckedIOException;

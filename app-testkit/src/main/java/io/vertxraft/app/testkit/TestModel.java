@@ -2,7 +2,6 @@ package io.vertxraft.app.testkit;
 
 import static io.vertxraft.impl.text.Text.format;
 
-import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertxraft.CommandRefusedException;
 import io.vertxraft.app.Query;
@@ -15,6 +14,9 @@ import io.vertxraft.app.impl.model.Registered;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Replies;
 import io.vertxraft.app.impl.model.Worker;
+import io.vertxraft.app.testkit.impl.MemorySnapshot;
+import io.vertxraft.app.testkit.impl.Outcomes;
+import io.vertxraft.app.testkit.impl.RecordedCall;
 import io.vertxraft.impl.state.ObservedState.Failure;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -197,13 +199,13 @@ public final class TestModel<S> {
   private MemorySnapshot save() {
     convertIfDue();
     MemorySnapshot snapshot = new MemorySnapshot(index, version);
-    require(stateMachine.saveSnapshot(snapshot.writer()), "the snapshot cannot be saved");
+    Outcomes.require(stateMachine.saveSnapshot(snapshot.writer()), "the snapshot cannot be saved");
     return snapshot;
   }
 
   private <T> ModelStateMachine<T> loaded(Model<T> loader) {
     ModelStateMachine<T> fresh = new ModelStateMachine<>(loader, Worker.INLINE).checkingMutations();
-    require(fresh.loadSnapshot(save().reader()), "the snapshot cannot be loaded");
+    Outcomes.require(fresh.loadSnapshot(save().reader()), "the snapshot cannot be loaded");
     return fresh;
   }
 
@@ -250,15 +252,5 @@ public final class TestModel<S> {
       log.add(call);
     }
     return call;
-  }
-
-  static <T> T require(Future<T> future, String what) {
-    if (!future.isComplete()) {
-      throw new AssertionError(what + " here, because it is asynchronous: use a TestCluster");
-    }
-    if (future.failed()) {
-      throw new AssertionError(what + ": " + future.cause().getMessage(), future.cause());
-    }
-    return future.result();
   }
 }

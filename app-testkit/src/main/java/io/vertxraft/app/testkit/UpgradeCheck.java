@@ -16,6 +16,9 @@ import io.vertxraft.app.impl.model.ModelStateMachine;
 import io.vertxraft.app.impl.model.Registered;
 import io.vertxraft.app.impl.model.Registered.Kind;
 import io.vertxraft.app.impl.model.Worker;
+import io.vertxraft.app.testkit.impl.MemorySnapshot;
+import io.vertxraft.app.testkit.impl.Outcomes;
+import io.vertxraft.app.testkit.impl.RecordedCall;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -167,7 +170,7 @@ final class UpgradeCheck {
 
   private List<Buffer> ownFiles(ModelStateMachine<?> machine) {
     MemorySnapshot snapshot = new MemorySnapshot(1, next.version());
-    TestModel.require(machine.saveSnapshot(snapshot.writer()), "the snapshot cannot be saved");
+    Outcomes.require(machine.saveSnapshot(snapshot.writer()), "the snapshot cannot be saved");
     SnapshotReader files = snapshot.reader();
     return files.files().stream()
         .filter(name -> !name.startsWith("raft-app"))
@@ -306,7 +309,7 @@ final class UpgradeCheck {
 
   private boolean load(ModelStateMachine<?> machine) {
     try {
-      TestModel.require(
+      Outcomes.require(
           machine.loadSnapshot(release.snapshot.reader()), "the snapshot cannot be loaded");
       if (machine.lossOfLoad() != null) {
         both("constants", machine.lossOfLoad());
@@ -380,7 +383,7 @@ final class UpgradeCheck {
     }
     MemorySnapshot snapshot = new MemorySnapshot(release.log.size(), release.version);
     try {
-      TestModel.require(machine.saveSnapshot(snapshot.writer()), "the snapshot cannot be saved");
+      Outcomes.require(machine.saveSnapshot(snapshot.writer()), "the snapshot cannot be saved");
     } catch (AssertionError e) {
       upgrade.putIfAbsent("save", e.getMessage());
       return;

@@ -6,9 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.Write;
-import io.vertxraft.app.testkit.Shop.Add;
-import io.vertxraft.app.testkit.Shop.Hold;
-import io.vertxraft.app.testkit.Shop.Release;
+import io.vertxraft.app.scenarios.Shop;
+import io.vertxraft.app.scenarios.Shop.Add;
+import io.vertxraft.app.scenarios.Shop.Hold;
+import io.vertxraft.app.scenarios.Shop.Release;
 import io.vertxraft.testkit.sim.SimRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;

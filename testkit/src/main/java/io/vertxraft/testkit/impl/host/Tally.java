@@ -32,7 +32,7 @@ public final class Tally implements StateMachine {
   private long index;
   private long count;
 
-  Tally(LongSupplier identity) {
+  public Tally(LongSupplier identity) {
     this.identity = identity;
   }
 

@@ -1,0 +1,19 @@
+package io.vertxraft.app.testkit.impl;
+
+import io.vertx.core.Future;
+
+/** Takes the results of a state machine that runs on the test's thread. */
+public final class Outcomes {
+  private Outcomes() {}
+
+  /** Returns a result, or throws an {@link AssertionError} that begins with {@code what}. */
+  public static <T> T require(Future<T> future, String what) {
+    if (!future.isComplete()) {
+      throw new AssertionError(what + " here, because it is asynchronous: use a TestCluster");
+    }
+    if (future.failed()) {
+      throw new AssertionError(what + ": " + future.cause().getMessage(), future.cause());
+    }
+    return future.result();
+  }
+}

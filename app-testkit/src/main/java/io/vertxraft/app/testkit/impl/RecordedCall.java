@@ -1,0 +1,133 @@
+package io.vertxraft.app.testkit.impl;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.Changes;
+import io.vertxraft.Command;
+import io.vertxraft.app.impl.model.EventLog;
+import io.vertxraft.app.impl.model.EventQuery;
+import io.vertxraft.app.impl.model.Frame;
+import io.vertxraft.app.impl.model.Model;
+import io.vertxraft.app.impl.model.ModelStateMachine;
+import io.vertxraft.app.testkit.TestModel;
+import io.vertxraft.impl.json.JsonLists;
+import io.vertxraft.protocol.EntryCodec;
+import io.vertxraft.protocol.EntryType;
+import io.vertxraft.protocol.LogEntry;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A log entry of a {@link TestModel} with its results.
+ *
+ * @param write null for the end of a session, or for a wake-up if {@code sessionId} is 0
+ */
+public record RecordedCall(
+    long index,
+    long timeMs,
+    long sessionId,
+    int version,
+    int formatVersion,
+    Frame write,
+    Buffer reply,
+    List<Frame> events) {
+
+  /**
+   * Returns this call with the results that a state machine gives.
+   *
+   * @throws AssertionError if it would stop a member
+   */
+  public RecordedCall applyTo(Model<?> model, ModelStateMachine<?> stateMachine) {
+    Command command =
+        command()
+            .withTimeMs(timeMs)
+            .withApplicationVersion(version)
+            .withFormatVersion(formatVersion);
+    Buffer result =
+        Outcomes.require(stateMachine.apply(List.of(command)), "a member would stop").get(0);
+    List<Frame> emitted = new ArrayList<>();
+    if (model.hasEvents()) {
+      Buffer query = new EventQuery(0, model.eventTags(Object.class)).toBuffer();
+      Changes changes = stateMachine.changes(query, index, Integer.MAX_VALUE);
+      if (changes.isGone()) {
+        throw new AssertionError(
+            "one entry emitted more events than are retained: raise retainEventBytes");
+      }
+      changes.events().forEach(change -> emitted.add(EventLog.frameOf(change.data())));
+    }
+    return new RecordedCall(
+        index, timeMs, sessionId, version, formatVersion, write, result, emitted);
+  }
+
+  private Command command() {
+    LogEntry entry = new EntryCodec("test").encode(index, 1, EntryType.COMMAND, new byte[0]);
+    if (write == null) {
+      return sessionId == 0 ? Command.wakeUp(entry) : Command.sessionEnded(entry, sessionId);
+    }
+    byte[] bytes = write.toBuffer().getBytes();
+    return new Command(entry, bytes, 0, bytes.length, sessionId);
+  }
+
+  /** Names the call in a report. */
+  public String describe() {
+    return format("%s at log index %d", subject(), index);
+  }
+
+  /** Names all calls of its kind. */
+  public String subject() {
+    return write != null
+        ? format("write '%s'", write.tag())
+        : sessionId == 0 ? "the timers" : "the end of a session";
+  }
+
+  public JsonObject toJson() {
+    JsonArray emitted = new JsonArray();
+    events.forEach(event -> emitted.add(toJson(event)));
+    return new JsonObject()
+        .put("index", index)
+        .put("timeMs", timeMs)
+        .put("sessionId", sessionId)
+        .put("version", version)
+        .put("formatVersion", formatVersion)
+        .put("write", write == null ? null : toJson(write))
+        .put("reply", text(reply))
+        .put("events", emitted);
+  }
+
+  public static RecordedCall fromJson(JsonObject json) {
+    return new RecordedCall(
+        json.getLong("index"),
+        json.getLong("timeMs"),
+        json.getLong("sessionId"),
+        json.getInteger("version"),
+        json.getInteger("formatVersion"),
+        json.getValue("write") == null ? null : frame(json.getJsonObject("write")),
+        bytes(json.getString("reply")),
+        JsonLists.objects(json.getJsonArray("events"), RecordedCall::frame));
+  }
+
+  private static JsonObject toJson(Frame frame) {
+    return new JsonObject()
+        .put("tag", frame.tag())
+        .put("since", frame.since())
+        .put("value", text(frame.payload()));
+  }
+
+  private static Frame frame(JsonObject json) {
+    return new Frame(
+        json.getInteger("since"), json.getString("tag"), bytes(json.getString("value")));
+  }
+
+  /** Maps each byte to one character, which keeps JSON readable and any other bytes intact. */
+  public static String text(Buffer bytes) {
+    return bytes.toString(StandardCharsets.ISO_8859_1);
+  }
+
+  public static Buffer bytes(String text) {
+    return Buffer.buffer(text.getBytes(StandardCharsets.ISO_8859_1));
+  }
+}

@@ -1,0 +1,197 @@
+package io.vertxraft.scenarios.membership;
+
+import static io.vertxraft.impl.text.Text.format;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertxraft.Member;
+import io.vertxraft.MembershipChange;
+import io.vertxraft.NodeState;
+import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.RaftException.Rejected.Reason;
+import io.vertxraft.RaftOptions;
+import io.vertxraft.RaftStatus;
+import io.vertxraft.testkit.run.Internals;
+import io.vertxraft.testkit.run.SimCluster;
+import io.vertxraft.testkit.run.SimNode;
+import io.vertxraft.testkit.sim.SimCommand;
+import io.vertxraft.testkit.sim.SimCommand.Operation;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The refusal of an impossible membership change names the cause, then the remedy. */
+class MembershipRefusalsTest {
+  private static final long T = 300;
+  private static final long PATIENCE_MS = 100 * T;
+
+  private final SimCluster cluster =
+      new SimCluster(
+          3,
+          5,
+          3,
+          new RaftOptions().setGroupId("sim").setElectionTimeoutMs(T).setHeartbeatIntervalMs(50));
+  private final SimNode n1 = cluster.node("n1");
+  private final SimNode n2 = cluster.node("n2");
+  private final SimNode n3 = cluster.node("n3");
+  private final SimNode n4 = cluster.node("n4");
+  private SimNode leader;
+
+  @BeforeEach
+  void begin() {
+    for (SimNode node : List.of(n1, n2, n3)) {
+      cluster.boot(node);
+    }
+    until(() -> cluster.leader() != null, "somebody leads");
+    leader = cluster.leader();
+    until(() -> Internals.memberships(leader).inForce().isKnown(), "the members are known");
+    cluster.run(3 * T);
+  }
+
+  private void until(BooleanSupplier condition, String what) {
+    assertThat(cluster.runUntil(condition, PATIENCE_MS)).as(what).isTrue();
+  }
+
+  private static Member member(int number) {
+    return new Member("n" + number, "sim", number);
+  }
+
+  private Future<?> ask(MembershipChange change) {
+    return leader.runtime().changeMembership(change);
+  }
+
+  /** Waits until it fails, for that reason and with that text. */
+  private void refused(Future<?> asked, Reason reason, String text) {
+    until(asked::isComplete, "there is an answer");
+    assertThat(asked.cause()).isInstanceOf(Rejected.class).hasMessageContaining(text);
+    assertThat(((Rejected) asked.cause()).reason()).isEqualTo(reason);
+  }
+
+  private void done(Future<?> asked) {
+    until(asked::isComplete, "it is done");
+    assertThat(asked.cause()).isNull();
+  }
+
+  private RaftStatus status(SimNode node) {
+    Future<RaftStatus> status = node.runtime().status();
+    cluster.run(1);
+    return status.result();
+  }
+
+  private static Future<Buffer> put(SimNode node) {
+    return node.runtime().apply(new SimCommand(Operation.PUT, 9, 1, 0, 1, 0, 0).encode());
+  }
+
+  @Test
+  void oneChangeAtATime() {
+    cluster.boot(n4);
+    cluster.run(T);
+    n4.machine().disk().latency(TimeUnit.MILLISECONDS.toNanos(5 * T), 0);
+    Future<?> first = ask(new MembershipChange().add(member(4)));
+    // It answers, and has written nothing of the log yet.
+    cluster.run(2 * T);
+    refused(
+        ask(new MembershipChange().remove("n3")),
+        Reason.MEMBERSHIP_BUSY,
+        "another membership change is in progress (n4 is catching up, 0 %): wait for it,"
+            + " or cancel it");
+    n4.machine().disk().latency(0, 0);
+    done(first);
+  }
+
+  @Test
+  void aChangeIsRefusedIfAnotherCameFirst() {
+    cluster.boot(n4);
+    done(ask(new MembershipChange().add(member(4))));
+    long version = Internals.memberships(leader).inForce().change().version();
+    refused(
+        ask(new MembershipChange().remove("n4").setExpectedVersion(0)),
+        Reason.MEMBERSHIP_REFUSED,
+        format(
+            "the membership has changed since version 0 (now %d): check the members and retry",
+            version));
+  }
+
+  @Test
+  void anAddressIsChangedByARestart() {
+    refused(
+        ask(new MembershipChange().add(new Member("n2", "elsewhere", 7100))),
+        Reason.MEMBERSHIP_REFUSED,
+        "n2 is already a member, at sim:2: to change its address, restart it with the new one");
+  }
+
+  @Test
+  void thereAreNotTooManyVotersAndOneOfThemCanLead() {
+    MembershipChange many = new MembershipChange();
+    for (int i = 4; i <= 10; i++) {
+      many.add(member(i));
+    }
+    refused(
+        ask(many),
+        Reason.MEMBERSHIP_REFUSED,
+        "10 voters exceed the maximum of 9: make one a learner");
+    refused(
+        ask(new MembershipChange().setMembers(List.of(new Member("n4", "sim", 4, 0)))),
+        Reason.MEMBERSHIP_REFUSED,
+        "every voter would have priority 0, so none could lead: give one a higher priority");
+  }
+
+  @Test
+  void aMajorityOfTheFutureVotersHasToAnswer() {
+    SimNode dead = leader == n3 ? n2 : n3;
+    SimNode other = leader == n1 ? n2 == dead ? n3 : n2 : n1;
+    dead.machine().crash();
+    cluster.run(3 * T);
+    refused(
+        ask(new MembershipChange().remove(other.nodeId())),
+        Reason.MEMBERSHIP_REFUSED,
+        format(
+            "only %s would answer, 2 are needed: start %s, or remove them too",
+            leader.nodeId(), dead.nodeId()));
+  }
+
+  @Test
+  void aNewMemberThatIsSilentEndsTheChange() {
+    refused(
+        ask(new MembershipChange().add(member(4)).setSilenceLimitMs(10 * T)),
+        Reason.MEMBERSHIP_ENDED,
+        "n4 did not answer at sim:4 for 3 s: start it, or correct its address; the"
+            + " membership is unchanged");
+  }
+
+  @Test
+  void aChangeIsNotCancelledWhenANewMemberVotes() {
+    cluster.boot(n4);
+    Future<?> change = ask(new MembershipChange().add(member(4)));
+    until(() -> Internals.memberships(leader).inForce().isJoint(), "n4 votes");
+    refused(
+        leader.runtime().cancelMembershipChange(),
+        Reason.MEMBERSHIP_REFUSED,
+        "n4 is already a voter, and the change will complete: request the opposite"
+            + " change afterwards");
+    done(change);
+  }
+
+  @Test
+  void aNonMemberRefusesChangesWithTheReason() {
+    cluster.boot(n4);
+    cluster.run(T);
+    refused(
+        put(n4),
+        Reason.NOT_LEADER,
+        "n4 belongs to no group yet: run `raftctl members add n4=sim:4`");
+
+    SimNode leaves = leader == n3 ? n2 : n3;
+    done(ask(new MembershipChange().remove(leaves.nodeId())));
+    long version = Internals.memberships(leader).inForce().change().version();
+    until(() -> status(leaves).getState() == NodeState.REMOVED, "it knows");
+    cluster.run(10 * T);
+    refused(
+        put(leaves),
+        Reason.NOT_LEADER,
+        format("%s was removed (version %d): close it, or add it again", leaves.nodeId(), version));
+  }
+}
