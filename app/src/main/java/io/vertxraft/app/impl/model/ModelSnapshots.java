@@ -55,12 +55,9 @@ record ModelSnapshots(Worker worker) {
     Future<Head> head = pausing.run(() -> Head.of(replica));
     return saveJson(replica, writer, pausing)
         .compose(
-            saved -> {
-              boolean isMarked =
-                  saved.needsMarks() && ModelCapability.mayIgnoreMarks(details.formatVersion());
-              return head.map(plain -> isMarked ? plain.marked() : plain)
-                  .compose(last -> saveRest(last, details.withMarks(saved.marks()), writer));
-            });
+            saved ->
+                head.map(plain -> plain.forState(saved, details.formatVersion()))
+                    .compose(last -> saveRest(last, details.withMarks(saved.marks()), writer)));
   }
 
   /** Writes wait only until the state is captured. */

@@ -3,12 +3,14 @@ package io.vertxraft.app.impl.model;
 import static io.vertxraft.impl.text.Text.format;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.app.impl.compat.ModelCapability;
 import io.vertxraft.app.impl.json.Description;
 import io.vertxraft.app.impl.json.StateJson;
 import io.vertxraft.app.impl.json.graph.Marks;
@@ -35,8 +37,8 @@ final class SnapshotFiles {
   /** The same content, for a state that earlier releases must not load without its marks. */
   private static final int MARKED_FORMAT = 2;
 
-  /** The same content without the timers, for a managed state, whose rows hold them. */
-  private static final int ROWS_FORMAT = 3;
+  /** For a state with null keys, or a managed one, whose rows hold the timers instead. */
+  private static final int EXTENDED_FORMAT = 3;
 
   private static final ObjectMapper MAPPER =
       new ObjectMapper(
@@ -61,7 +63,7 @@ final class SnapshotFiles {
     static Head of(Replica<?> replica) {
       boolean hasRows = replica.model().isManaged();
       return new Head(
-          hasRows ? ROWS_FORMAT : FORMAT,
+          hasRows ? EXTENDED_FORMAT : FORMAT,
           replica.model().version(),
           replica.revisions().revision(),
           hasRows ? List.of() : List.copyOf(replica.timers().all()),
@@ -69,8 +71,12 @@ final class SnapshotFiles {
           List.copyOf(replica.events().retained()));
     }
 
-    Head marked() {
-      return new Head(MARKED_FORMAT, version, revision, timers, lostEvent, events);
+    /** Returns this head in the format that keeps out every release that would misread a state. */
+    Head forState(StateJson.Saved saved, int groupFormat) {
+      boolean isMarked = saved.needsMarks() && ModelCapability.mayIgnoreMarks(groupFormat);
+      int needed =
+          saved.marks().hasNullKeys() ? EXTENDED_FORMAT : isMarked ? MARKED_FORMAT : format;
+      return new Head(needed, version, revision, timers, lostEvent, events);
     }
 
     void writeTo(OutputStream out) throws IOException {
@@ -92,6 +98,7 @@ final class SnapshotFiles {
    * @param graph the identities and classes of its values; see {@link Marks}
    * @param writableArguments see {@link Marks#hasWritableArguments}
    * @param separated see {@link Marks#separated}
+   * @param nullKeys see {@link Marks#hasNullKeys}
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
   record Details(
@@ -102,8 +109,9 @@ final class SnapshotFiles {
       byte[] containers,
       byte[] graph,
       boolean writableArguments,
-      List<String> separated) {
-    static final Details NONE = new Details(0, 0, 0, null, null, null, false, null);
+      List<String> separated,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean nullKeys) {
+    static final Details NONE = new Details(0, 0, 0, null, null, null, false, null, false);
 
     static Details of(Replica<?> replica) {
       Revisions revisions = replica.revisions();
@@ -115,7 +123,8 @@ final class SnapshotFiles {
           null,
           null,
           false,
-          null);
+          null,
+          false);
     }
 
     Details withMarks(Marks marks) {
@@ -127,11 +136,12 @@ final class SnapshotFiles {
           marks.kinds(),
           marks.graph(),
           marks.hasWritableArguments(),
-          marks.separated());
+          marks.separated(),
+          marks.hasNullKeys());
     }
 
     Marks marks() {
-      return new Marks(containers, graph, writableArguments, separated);
+      return new Marks(containers, graph, writableArguments, separated, nullKeys);
     }
 
     Chunks toFile() throws IOException {
@@ -167,12 +177,12 @@ final class SnapshotFiles {
     try (JsonParser start = MAPPER.createParser(file.copy().drain())) {
       start.nextToken();
       int found = "format".equals(start.nextFieldName()) ? start.nextIntValue(0) : 0;
-      if (found < FORMAT || found > ROWS_FORMAT) {
+      if (found < FORMAT || found > EXTENDED_FORMAT) {
         throw new IOException(
             format(
                 "%s has format %d, but this release reads only formats up to %d: upgrade vertx-raft on"
                     + " this member",
-                HEAD_FILE, found, ROWS_FORMAT));
+                HEAD_FILE, found, EXTENDED_FORMAT));
       }
     }
     return MAPPER.readValue(file.drain(), Head.class);

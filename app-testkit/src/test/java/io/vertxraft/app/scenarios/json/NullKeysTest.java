@@ -1,0 +1,93 @@
+package io.vertxraft.app.scenarios.json;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.vertxraft.app.RaftModel;
+import io.vertxraft.app.Write;
+import io.vertxraft.app.impl.model.Model;
+import io.vertxraft.app.impl.model.ModelStateMachine;
+import io.vertxraft.app.impl.model.Worker;
+import io.vertxraft.app.testkit.TestModel;
+import io.vertxraft.app.testkit.impl.MemorySnapshot;
+import java.time.DayOfWeek;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+/** A write that lacks an optional field often stores a null key. */
+class NullKeysTest {
+  private static final String RESERVED = "\0null";
+
+  record Id(String value) {}
+
+  record Visit(String referrer) implements Write<Long> {}
+
+  static final class Visits {
+    final Map<String, Long> byReferrer = new HashMap<>();
+  }
+
+  private static final RaftModel<Visits> VISITS =
+      RaftModel.json(Visits.class, Visits::new)
+          .write(
+              "visit", Visit.class, (s, w, ctx) -> s.byReferrer.merge(w.referrer(), 1L, Long::sum));
+
+  static final class KeyTypes implements ProgramsTest.Program {
+    final Map<String, Integer> texts = new LinkedHashMap<>();
+    final Map<Long, Integer> numbers = new HashMap<>();
+    final Map<Id, Map<UUID, Integer>> nested = new HashMap<>();
+    final Map<DayOfWeek, Integer> days = new LinkedHashMap<>();
+
+    @Override
+    public Object step(int i) {
+      boolean isNull = i % 2 == 1;
+      texts.merge(isNull ? null : "null", 1, Integer::sum);
+      numbers.merge(isNull ? null : (Long) 7L, 1, Integer::sum);
+      nested.computeIfAbsent(isNull ? null : new Id("a"), id -> new HashMap<>()).put(null, i);
+      days.merge(isNull ? null : DayOfWeek.MONDAY, 1, Integer::sum);
+      return texts + " " + numbers.get(null) + " " + nested.get(null) + " " + days;
+    }
+  }
+
+  @Test
+  void aNullKeyOfAnyTypeSurvivesRestarts() {
+    ProgramsTest.run(KeyTypes.class);
+  }
+
+  @Test
+  void aMigrationKeepsIt() {
+    TestModel<Visits> test = TestModel.of(VISITS);
+    test.apply(new Visit(null));
+
+    Visits migrated = test.upgradeTo(VISITS.version(1).migrate((from, json) -> json)).state();
+
+    assertThat(migrated.byReferrer).containsOnlyKeys((String) null);
+  }
+
+  @Test
+  void earlierReleasesRefuseOnlyASnapshotThatHasOne() {
+    assertThat(formatWithKey("search")).isEqualTo(1);
+    assertThat(formatWithKey(null)).isEqualTo(3);
+  }
+
+  private static int formatWithKey(String key) {
+    var machine = new ModelStateMachine<>(Model.of(VISITS), Worker.INLINE);
+    machine.state().byReferrer.put(key, 1L);
+    MemorySnapshot saved = new MemorySnapshot(1, 0);
+    machine.saveSnapshot(saved.writer()).await();
+    return saved.reader().read("raft-app.json").await().toJsonObject().getInteger("format");
+  }
+
+  @Test
+  void theReservedTextIsAnOrdinaryKeyUnlessTheStateHasANullKeyToo() {
+    TestModel<Visits> test = TestModel.of(VISITS);
+    test.apply(new Visit(RESERVED));
+    assertThat(test.restart().state().byReferrer).containsOnlyKeys(RESERVED);
+
+    assertThatThrownBy(() -> test.apply(new Visit(null)))
+        .isInstanceOf(AssertionError.class)
+        .hasMessageContaining("byReferrer");
+  }
+}
