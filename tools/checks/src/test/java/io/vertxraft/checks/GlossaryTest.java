@@ -35,9 +35,9 @@ class GlossaryTest {
           term("found(ing|ers?)", "bootstrap, initial members"),
           term("short of room", "low on disk space"));
 
-  /** The first quotes source code; the others hold a text that earlier releases parse. */
+  /** The first quotes source code; the other holds a text that earlier releases parse. */
   private static final String EXEMPT =
-      ".*/testkit/bugs/\\w+Bugs\\.java|.*/(EventCodes|consensus/Follower)\\.java";
+      ".*/testkit/bugs/\\w+Bugs\\.java|.*/compat/PlannedElections\\.java";
 
   private static final String DOCUMENTS =
       ".*\\.md|.*/src/main/.*\\.(js|html)|docs/.*\\.(json|ya?ml)";
