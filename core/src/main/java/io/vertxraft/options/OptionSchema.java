@@ -77,6 +77,7 @@ public final class OptionSchema {
   /** The names to suggest, in order of preference. */
   private final List<String> names = new ArrayList<>();
 
+  private final Set<String> parents = new HashSet<>();
   private final Set<String> plainParents = new HashSet<>();
   private final Set<String> verbatim = new HashSet<>();
   private final Map<String, Function<String, JsonObject>> shorthands = new TreeMap<>();
@@ -155,8 +156,12 @@ public final class OptionSchema {
     if (byPlainName.putIfAbsent(OptionNames.plain(name), known) == null) {
       names.add(name);
     }
-    for (int dot = name.indexOf('.'); dot > 0; dot = name.indexOf('.', dot + 1)) {
-      plainParents.add(OptionNames.plain(name.substring(0, dot)));
+    for (int dot = name.lastIndexOf('.'); dot > 0; dot = name.lastIndexOf('.', dot - 1)) {
+      String parent = name.substring(0, dot);
+      if (!parents.add(parent)) {
+        return;
+      }
+      plainParents.add(OptionNames.plain(parent));
     }
   }
 

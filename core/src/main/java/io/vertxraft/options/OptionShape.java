@@ -115,11 +115,12 @@ final class OptionShape {
   }
 
   private static Constructor<?> constructor(Class<?> type) {
-    try {
-      return type.getConstructor(JsonObject.class);
-    } catch (NoSuchMethodException e) {
-      return null;
+    for (Constructor<?> each : type.getConstructors()) {
+      if (each.getParameterCount() == 1 && each.getParameterTypes()[0] == JsonObject.class) {
+        return each;
+      }
     }
+    return null;
   }
 
   /** Normalizes JSON by passing it through the type's JSON constructor and {@code toJson}. */

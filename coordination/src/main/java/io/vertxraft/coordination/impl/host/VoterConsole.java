@@ -11,8 +11,8 @@ import io.vertxraft.server.impl.config.PortOptions;
 import io.vertxraft.server.impl.http.EmbeddedPort;
 import io.vertxraft.server.impl.http.MemberBackend;
 import io.vertxraft.server.impl.member.MemberAssembly;
-import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Gives a voter its operations port, which needs optional dependencies. */
 public final class VoterConsole {
@@ -20,32 +20,28 @@ public final class VoterConsole {
       "console is set, but its classes are missing: add the dependency io.vertxraft:vertx-raft, or"
           + " remove the option";
 
-  /** One class of each dependency; {@code vertx-raft} brings them all. */
-  private static final List<String> NEEDED =
-      List.of(
-          "io/vertxraft/console/RaftConsole",
-          "io/vertxraft/metrics/RaftMetrics",
-          "io/micrometer/prometheusmetrics/PrometheusMeterRegistry");
+  /** Whether a class of each dependency is there; {@code vertx-raft} brings them all. */
+  private static final boolean IS_PRESENT =
+      Stream.of(
+              "io/vertxraft/console/RaftConsole.class",
+              "io/vertxraft/metrics/RaftMetrics.class",
+              "io/micrometer/prometheusmetrics/PrometheusMeterRegistry.class")
+          .allMatch(name -> VoterConsole.class.getClassLoader().getResource(name) != null);
 
   private VoterConsole() {}
 
   /** Adds the options below {@code console}. */
   public static OptionSchema addTo(OptionSchema schema) {
-    return isPresent()
+    return IS_PRESENT
         ? schema
             .include(PortOptions.class, "console")
             .shorthand("console", OptionKeys::expandConsole)
         : schema.unavailable("console", ABSENT);
   }
 
-  private static boolean isPresent() {
-    ClassLoader loader = VoterConsole.class.getClassLoader();
-    return NEEDED.stream().allMatch(name -> loader.getResource(name + ".class") != null);
-  }
-
   /** Throws an {@link IllegalArgumentException} if the port cannot start with these options. */
   public static void validate(JsonObject console) {
-    if (!isPresent()) {
+    if (!IS_PRESENT) {
       throw new IllegalArgumentException(ABSENT);
     }
     PortOptions options = PortOptions.read(console);
