@@ -149,9 +149,12 @@ public final class RaftCtl implements Runnable {
 
   /** Returns a command line that can run these arguments. Analyzing all commands is slow. */
   static CommandLine commandLine(String[] args) {
-    return args.length > 0 && Commands.isSelfContained(args[0])
-        ? commandLine(new StandardStreams(), List.of(args[0]))
-        : commandLine();
+    return commandLineFor(new StandardStreams(), args.length > 0 ? args[0] : "");
+  }
+
+  static CommandLine commandLineFor(StandardStreams streams, String command) {
+    return commandLine(
+        streams, Commands.isSelfContained(command) ? List.of(command) : Commands.NAMES);
   }
 
   private static CommandLine commandLine(StandardStreams streams, List<String> names) {

@@ -35,7 +35,7 @@ class CertsTest {
     err.getBuffer().setLength(0);
     List<String> args =
         Stream.concat(Stream.of("certs", folder().toString()), Stream.of(options)).toList();
-    return RaftCtl.commandLine()
+    return RaftCtl.commandLine(new String[] {"certs"})
         .setOut(new PrintWriter(out, true))
         .setErr(new PrintWriter(err, true))
         .execute(args.toArray(String[]::new));

@@ -71,7 +71,7 @@ class ForceMembersTest {
     List<String> arguments =
         new ArrayList<>(List.of("storage", "force-members", directory.toString()));
     arguments.addAll(List.of(more));
-    return RaftCtl.commandLine()
+    return RaftCtl.commandLine(new String[] {"storage"})
         .setOut(new PrintWriter(out))
         .setErr(new PrintWriter(err))
         .execute(arguments.toArray(String[]::new));

@@ -35,7 +35,7 @@ abstract class LiveStory {
     }
     printed.getBuffer().setLength(0);
     complained.getBuffer().setLength(0);
-    CommandLine commandLine = RaftCtl.commandLine(streams);
+    CommandLine commandLine = RaftCtl.commandLineFor(streams, all.get(0));
     commandLine.setOut(new PrintWriter(printed, true));
     commandLine.setErr(new PrintWriter(complained, true));
     return commandLine.execute(all.toArray(String[]::new));

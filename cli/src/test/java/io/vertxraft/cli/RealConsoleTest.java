@@ -191,7 +191,7 @@ class RealConsoleTest {
     err.getBuffer().setLength(0);
     List<String> all = new ArrayList<>(List.of(arguments));
     all.addAll(List.of("--url", root + mount));
-    CommandLine commandLine = RaftCtl.commandLine(streams);
+    CommandLine commandLine = RaftCtl.commandLineFor(streams, arguments[0]);
     commandLine.setOut(new PrintWriter(out, true));
     commandLine.setErr(new PrintWriter(err, true));
     return commandLine.execute(all.toArray(String[]::new));
@@ -299,7 +299,7 @@ class RealConsoleTest {
 
   private int offline(String... arguments) {
     out.getBuffer().setLength(0);
-    return RaftCtl.commandLine(streams)
+    return RaftCtl.commandLineFor(streams, arguments[0])
         .setOut(new PrintWriter(out, true))
         .setErr(new PrintWriter(err, true))
         .execute(arguments);

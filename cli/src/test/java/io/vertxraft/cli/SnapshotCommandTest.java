@@ -36,7 +36,6 @@ import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 /** An operator looks after snapshots of a member that was stopped, and begins a new group. */
 class SnapshotCommandTest {
@@ -92,11 +91,11 @@ class SnapshotCommandTest {
   private int run(Object... args) {
     out.getBuffer().setLength(0);
     err.getBuffer().setLength(0);
-    CommandLine raftctl = RaftCtl.commandLine();
-    return raftctl
+    String[] words = Stream.of(args).map(Object::toString).toArray(String[]::new);
+    return RaftCtl.commandLine(words)
         .setOut(new PrintWriter(out, true))
         .setErr(new PrintWriter(err, true))
-        .execute(Stream.of(args).map(Object::toString).toArray(String[]::new));
+        .execute(words);
   }
 
   private int importFor(String nodeId) {

@@ -112,7 +112,7 @@ class SnapshotRowsTest {
   private int run(StandardStreams streams, Object... args) {
     StringWriter errors = new StringWriter();
     int code =
-        RaftCtl.commandLine(streams)
+        RaftCtl.commandLineFor(streams, args[0].toString())
             .setOut(new PrintWriter(new StringWriter()))
             .setErr(new PrintWriter(errors, true))
             .execute(Stream.of(args).map(Object::toString).toArray(String[]::new));

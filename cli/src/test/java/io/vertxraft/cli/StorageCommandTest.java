@@ -61,7 +61,7 @@ class StorageCommandTest {
   }
 
   private int run(String... args) {
-    CommandLine raftctl = RaftCtl.commandLine();
+    CommandLine raftctl = RaftCtl.commandLine(args);
     return raftctl
         .setOut(new PrintWriter(out, true))
         .setErr(new PrintWriter(err, true))

@@ -94,7 +94,7 @@ class StorageVerifyTest {
     List<String> args = new ArrayList<>(List.of("storage", "verify", member.toString()));
     args.addAll(List.of(options));
     int code =
-        RaftCtl.commandLine()
+        RaftCtl.commandLine(new String[] {"storage"})
             .setOut(new PrintWriter(out, true))
             .setErr(new PrintWriter(err, true))
             .execute(args.toArray(String[]::new));

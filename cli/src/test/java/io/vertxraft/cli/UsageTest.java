@@ -26,7 +26,9 @@ class UsageTest {
 
   private int run(String... args) {
     CommandLine raftctl =
-        RaftCtl.commandLine().setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true));
+        RaftCtl.commandLine(args)
+            .setOut(new PrintWriter(out, true))
+            .setErr(new PrintWriter(err, true));
     int code = RaftCtl.prepare(raftctl, args, environment);
     return code == ExitCodes.OK ? raftctl.execute(args) : code;
   }

@@ -92,7 +92,7 @@ class CorpusTest {
   }
 
   static Stream<Arguments> recordings() {
-    return EarlierRelease.sinceHosts().stream()
+    return EarlierRelease.selectedSinceHosts().stream()
         .flatMap(release -> Corpus.NAMES.stream().map(name -> Arguments.of(name, release)));
   }
 

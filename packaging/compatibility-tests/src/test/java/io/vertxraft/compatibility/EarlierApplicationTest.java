@@ -33,7 +33,7 @@ class EarlierApplicationTest {
   }
 
   @ParameterizedTest
-  @MethodSource("io.vertxraft.compatibility.EarlierRelease#sinceHosts")
+  @MethodSource("io.vertxraft.compatibility.EarlierRelease#selectedSinceHosts")
   void state_timers_events_and_sessions_continue(EarlierRelease release) throws Exception {
     cluster.open(release.file(cluster.file("members.zip")), directory);
 
@@ -61,7 +61,7 @@ class EarlierApplicationTest {
   }
 
   @ParameterizedTest
-  @MethodSource("io.vertxraft.compatibility.EarlierRelease#sinceHosts")
+  @MethodSource("io.vertxraft.compatibility.EarlierRelease#selectedSinceHosts")
   void a_restored_snapshot_continues_above_every_revision(EarlierRelease release) throws Exception {
     cluster.restore(release.file(cluster.file("members.zip")), directory);
     long issued = release.json(cluster.file("members.json")).getLong("revision");

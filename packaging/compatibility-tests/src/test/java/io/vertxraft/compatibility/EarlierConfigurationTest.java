@@ -107,7 +107,7 @@ class EarlierConfigurationTest {
   }
 
   @ParameterizedTest
-  @MethodSource(SINCE_HOSTS)
+  @MethodSource("io.vertxraft.compatibility.EarlierRelease#selectedSinceHosts")
   void every_variable_and_property_sets_its_option(EarlierRelease release) throws Exception {
     Variables variables = new Variables(release.json("options.json"));
     List<String> ignored = new ArrayList<>();

@@ -29,7 +29,7 @@ class EarlierCoordinationTest {
   }
 
   @ParameterizedTest
-  @MethodSource("io.vertxraft.compatibility.EarlierRelease#sinceHosts")
+  @MethodSource("io.vertxraft.compatibility.EarlierRelease#selectedSinceHosts")
   void locks_maps_jobs_and_sessions_continue(EarlierRelease release) throws Exception {
     cluster.open(release.file(cluster.file("members.zip")), directory);
 
@@ -55,7 +55,7 @@ class EarlierCoordinationTest {
   }
 
   @ParameterizedTest
-  @MethodSource("io.vertxraft.compatibility.EarlierRelease#sinceHosts")
+  @MethodSource("io.vertxraft.compatibility.EarlierRelease#selectedSinceHosts")
   void a_restored_snapshot_continues_above_every_token(EarlierRelease release) throws Exception {
     cluster.restore(release.file(cluster.file("members.zip")), directory);
     long issued = release.json(cluster.file("members.json")).getLong("revision");

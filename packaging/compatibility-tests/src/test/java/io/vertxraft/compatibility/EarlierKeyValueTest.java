@@ -24,7 +24,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -76,9 +75,14 @@ class EarlierKeyValueTest {
     cluster.http("n2").served("PUT", "/kv/key-7", "again");
   }
 
+  static List<EarlierRelease> groups() {
+    List<EarlierRelease> all = List.of(EarlierRelease.values());
+    return EarlierRelease.selected(all.subList(1, all.size()));
+  }
+
   /** In bac874ae, n4 replaced n3, and then n2 lost its disk and was refilled from a snapshot. */
   @ParameterizedTest
-  @EnumSource(names = "COMMIT_1DC2AD6", mode = EnumSource.Mode.EXCLUDE)
+  @MethodSource("groups")
   void a_group_opens_with_every_value_session_member_route_and_metric(EarlierRelease release)
       throws Exception {
     KeyValueGroup group = open(new KeyValueGroup(), release);
@@ -95,13 +99,13 @@ class EarlierKeyValueTest {
   }
 
   @ParameterizedTest
-  @MethodSource("io.vertxraft.compatibility.EarlierRelease#sinceIndexGaps")
+  @MethodSource("io.vertxraft.compatibility.EarlierRelease#selectedSinceIndexGaps")
   void a_restored_group_continues_after_its_gap(EarlierRelease release) throws Exception {
     assertContinuesAfterGap(open(new RestoredGroup(), release), release);
   }
 
   @ParameterizedTest
-  @MethodSource("io.vertxraft.compatibility.EarlierRelease#sinceIndexGaps")
+  @MethodSource("io.vertxraft.compatibility.EarlierRelease#selectedSinceIndexGaps")
   void a_force_recovered_group_continues_after_its_gap(EarlierRelease release) throws Exception {
     assertContinuesAfterGap(open(new ForcedGroup(), release), release);
   }
@@ -121,7 +125,7 @@ class EarlierKeyValueTest {
   }
 
   @ParameterizedTest
-  @MethodSource("io.vertxraft.compatibility.EarlierRelease#sinceHosts")
+  @MethodSource("io.vertxraft.compatibility.EarlierRelease#selectedSinceHosts")
   void a_sharded_store_opens_with_every_value_replica_route_and_metric(EarlierRelease release)
       throws Exception {
     KeyValueShards shards = open(new KeyValueShards(), release);

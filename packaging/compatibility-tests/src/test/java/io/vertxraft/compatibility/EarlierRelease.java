@@ -31,6 +31,22 @@ enum EarlierRelease {
     return List.of(values()).subList(COMMIT_FF52EA22.ordinal(), values().length);
   }
 
+  /**
+   * Returns the releases for a test that takes seconds for each: the newest, and with the profile
+   * {@code checks} all.
+   */
+  static List<EarlierRelease> selected(List<EarlierRelease> all) {
+    return Boolean.getBoolean("releases.all") ? all : all.subList(all.size() - 1, all.size());
+  }
+
+  static List<EarlierRelease> selectedSinceHosts() {
+    return selected(sinceHosts());
+  }
+
+  static List<EarlierRelease> selectedSinceIndexGaps() {
+    return selected(sinceIndexGaps());
+  }
+
   String commit() {
     return name().substring("COMMIT_".length()).toLowerCase(Locale.ROOT);
   }

@@ -20,6 +20,7 @@ import io.vertxraft.testkit.impl.host.SimHosts;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -144,11 +145,18 @@ class DiskReserveTest {
   }
 
   static IntStream seeds() {
-    return IntStream.range(0, Integer.getInteger("reserve.seeds", 40));
+    return IntStream.range(5, Integer.getInteger("reserve.seeds", 40));
+  }
+
+  @Tag("search")
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void disksFillAndNodesCrashWithFurtherSeeds(int seed) {
+    disksFillAndNodesCrashDuringAMoveUnderLoad(seed);
   }
 
   @ParameterizedTest
-  @MethodSource("seeds")
+  @ValueSource(ints = {0, 1, 2, 3, 4})
   void disksFillAndNodesCrashDuringAMoveUnderLoad(int seed) {
     SimHosts hosts = withGroup(seed, new RaftHostOptions());
     SplittableRandom random = new SplittableRandom(seed);

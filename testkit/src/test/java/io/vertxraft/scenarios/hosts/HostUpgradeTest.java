@@ -12,10 +12,10 @@ import io.vertxraft.RaftHost;
 import io.vertxraft.StateMachine;
 import io.vertxraft.testkit.impl.host.SimHosts;
 import io.vertxraft.testkit.impl.host.Tally;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +27,10 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class HostUpgradeTest {
   /** More than one batch. */
-  private static final List<String> GROUPS = IntStream.range(0, 70).mapToObj(i -> "g" + i).toList();
+  /** More groups than an operation handles at a time. */
+  private static final int MANY = 70;
+
+  private final List<String> groups = new ArrayList<>();
 
   private final Set<String> upgraded = new HashSet<>();
   private final SimHosts hosts =
@@ -47,7 +50,13 @@ class HostUpgradeTest {
   void createGroups() {
     hosts.startAll();
     hosts.run(2_000);
-    for (String group : GROUPS) {
+    createUpTo(12);
+  }
+
+  private void createUpTo(int count) {
+    while (groups.size() < count) {
+      String group = "g" + groups.size();
+      groups.add(group);
       hosts.create(group, "n1", "n2", "n3");
       hosts.write("n1", group);
     }
@@ -60,7 +69,7 @@ class HostUpgradeTest {
       hosts.startAll();
       hosts.run(5_000);
     }
-    hosts.require(() -> GROUPS.stream().allMatch(hosts::isQuiescent), 60_000, "groups quiesce");
+    hosts.require(() -> groups.stream().allMatch(hosts::isQuiescent), 60_000, "groups quiesce");
   }
 
   private int pending() {
@@ -76,20 +85,22 @@ class HostUpgradeTest {
 
   @Test
   void anyHostFinalizesAllIdleGroups() {
+    createUpTo(MANY);
     upgrade("n1", "n2", "n3", "n4");
     hosts.create("new", "n1", "n2", "n3");
     hosts.write("n1", "new");
-    assertThat(pending()).isEqualTo(GROUPS.size());
+    assertThat(pending()).isEqualTo(groups.size());
     assertThat(formatOf("new")).isOne();
 
     hosts.await(hosts.api("n4").finalizeUpgrade());
 
     assertThat(pending()).isZero();
-    assertThat(GROUPS).allMatch(group -> formatOf(group) == 1);
+    assertThat(groups).allMatch(group -> formatOf(group) == 1);
   }
 
   @Test
   void anyHostSwitchesAllIdleGroupsToReadOnlyModeAndBack() {
+    createUpTo(MANY);
     upgrade();
     RaftHost outsider = hosts.api("n4");
     GroupFilter readOnly = new GroupFilter().setReadOnly(true);
@@ -97,12 +108,12 @@ class HostUpgradeTest {
     hosts.await(outsider.setReadOnly(true));
 
     upgrade("n1", "n2", "n3");
-    assertThat(hosts.await(outsider.listGroups(readOnly)).groups()).hasSize(GROUPS.size());
+    assertThat(hosts.await(outsider.listGroups(readOnly)).groups()).hasSize(groups.size());
     assertRejected(hosts, outsider.group("g69").apply(hosts.nextCommand()), Reason.READ_ONLY, "");
 
     hosts.await(outsider.setReadOnly(false));
 
-    GROUPS.forEach(group -> hosts.write("n4", group));
+    groups.forEach(group -> hosts.write("n4", group));
     assertThat(hosts.await(outsider.listGroups(readOnly)).groups()).isEmpty();
   }
 
@@ -110,7 +121,7 @@ class HostUpgradeTest {
   @ValueSource(ints = {0, 1, 2, 3, 5})
   void readOnlyModeBeginsWhileLeadershipMoves(int delayMs) {
     upgrade();
-    for (String group : GROUPS.subList(0, 10)) {
+    for (String group : groups.subList(0, 10)) {
       String leader = hosts.leader(group).nodeId();
       Future<?> unused =
           hosts.api(leader).replica(group).transferLeadership(leader.equals("n1") ? "n2" : "n1");
@@ -120,7 +131,7 @@ class HostUpgradeTest {
     hosts.await(hosts.api("n4").setReadOnly(true));
 
     assertThat(hosts.await(hosts.api("n4").listGroups(new GroupFilter().setReadOnly(true))).total())
-        .isEqualTo(GROUPS.size());
+        .isEqualTo(groups.size());
   }
 
   @Test
@@ -135,7 +146,7 @@ class HostUpgradeTest {
         60_000,
         "the switch succeeds");
 
-    GROUPS.forEach(group -> hosts.write("n4", group));
+    groups.forEach(group -> hosts.write("n4", group));
   }
 
   @Test
@@ -150,7 +161,7 @@ class HostUpgradeTest {
   void readOnlyModeReportsANodeWhoseGroupsAreUnknown() {
     hosts.host("n3").kill();
     hosts.require(
-        () -> GROUPS.stream().allMatch(hosts::hasConverged), 10_000, "all groups have leaders");
+        () -> groups.stream().allMatch(hosts::hasConverged), 10_000, "all groups have leaders");
 
     assertThat(hosts.failureOf(hosts.api("n1").setReadOnly(true)))
         .isInstanceOf(RaftException.Unknown.class)
@@ -166,9 +177,9 @@ class HostUpgradeTest {
     upgrade("n3");
     hosts.host("n3").kill();
     hosts.require(
-        () -> GROUPS.stream().allMatch(hosts::hasConverged), 10_000, "all groups have leaders");
+        () -> groups.stream().allMatch(hosts::hasConverged), 10_000, "all groups have leaders");
     assertThat(hosts.failureOf(hosts.api("n1").finalizeUpgrade())).hasMessageContaining("n3");
 
-    assertThat(GROUPS).allMatch(group -> formatOf(group) == 0);
+    assertThat(groups).allMatch(group -> formatOf(group) == 0);
   }
 }

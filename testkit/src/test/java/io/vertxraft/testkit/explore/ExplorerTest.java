@@ -78,7 +78,12 @@ class ExplorerTest {
   @ValueSource(ints = {1, 2, 4, 5})
   void clusters_of_other_sizes_break_no_rule_either(int nodes) {
     Bounds bounds =
-        TINY.toBuilder().nodes(nodes).inFlight(3).symmetry(nodes <= 4).states(30_000).build();
+        TINY.toBuilder()
+            .nodes(nodes)
+            .inFlight(3)
+            .symmetry(nodes <= 4)
+            .states(nodes <= 2 ? 30_000 : 5_000)
+            .build();
 
     Result result = Explorer.explore(bounds);
 

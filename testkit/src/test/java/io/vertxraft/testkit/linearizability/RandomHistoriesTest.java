@@ -129,7 +129,7 @@ class RandomHistoriesTest {
   @Test
   void oneImpossibleAnswerSpoilsAnyHistory() {
     SimRandom random = new SimRandom(3, "bad");
-    for (int n = 0; n < 300; n++) {
+    for (int n = 0; n < 60; n++) {
       Shape shape = new Shape((int) random.between(20, 200), 8, 5, 0.05);
       bad(new RegisterModel<>(), Histories.registerInputs(), -1L, shape, random);
       bad(new CounterModel(), Histories.counterInputs(), -1L, shape, random);

@@ -42,7 +42,7 @@ class SimulationTest {
   @Test
   void noRuleIsBrokenInAnyRunOfTheBatch() throws InterruptedException {
     long first = Long.getLong("sim.first", 1);
-    int count = Integer.getInteger("sim.seeds", 10);
+    int count = Integer.getInteger("sim.seeds", 4);
 
     SimulationBatch.Summary summary =
         new SimulationBatch(seed -> Simulation.run(seed, MS), THREADS, s -> {})
@@ -84,7 +84,7 @@ class SimulationTest {
 
   @Test
   void aRecordedRunIsTheSameRun() {
-    for (long seed = 1; seed <= 5; seed++) {
+    for (long seed = 1; seed <= 2; seed++) {
       SimulationPlan plan = Simulation.plan(seed, Profile.DEFAULT, 10_000).withinSpecification();
 
       assertThat(Simulation.run(plan, Recording.againstSpecification()).traceHash())

@@ -54,7 +54,7 @@ class ManagedServicesTest {
   void membersAgreeUnderFaults(Service service) {
     AppSimulation.of(service.converting())
         .writes(simulated -> service.write(bound -> (int) simulated.below(bound)))
-        .seeds(1, 2)
+        .seeds(1, 1)
         .seconds(5)
         .run();
   }

@@ -244,10 +244,10 @@ class JobRunsTest {
 
   @Test
   void aNodeThatStopsKeepsItsClaimForARunOfTenMinutes() {
-    SimGroup.Node old = schedule("a", "0 * * * *");
-    group.run(3_590_000);
+    SimGroup.Node old = schedule("a", "*/15 * * * *");
+    group.run(890_000);
     Call first = call(0);
-    schedule("b", "0 * * * *");
+    schedule("b", "*/15 * * * *");
 
     old.on(CoordinationClient::withdraw);
     group.run(30_000);
@@ -313,9 +313,9 @@ class JobRunsTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void runningNodesRestoreTheProgressThatTheGroupHasLost(boolean isWiped) {
-    SimGroup.Node a = schedule("a", "0 * * * *");
+    SimGroup.Node a = schedule("a", "*/5 * * * *");
     Runnable loss = isWiped ? group::recreate : group.snapshotVolumes();
-    group.run(3_590_000);
+    group.run(290_000);
     call(0).succeed();
     group.run(1_000);
 
@@ -323,7 +323,7 @@ class JobRunsTest {
     group.run(30_000);
     assertThat(group.read(new Query.Runs(null, "j"))).hasSize(1);
     group.await(a.on(CoordinationClient::close));
-    schedule("b", "0 * * * *");
+    schedule("b", "*/5 * * * *");
     group.run(5_000);
 
     assertThat(calls).hasSize(1);
@@ -333,10 +333,10 @@ class JobRunsTest {
   @ValueSource(booleans = {false, true})
   void anAtMostOnceRunThatTheGroupForgetsIsNotRepeated(boolean isWiped) {
     atMostOnce = true;
-    schedule("a", "0 * * * *");
-    schedule("b", "0 * * * *");
+    schedule("a", "*/5 * * * *");
+    schedule("b", "*/5 * * * *");
     Runnable loss = isWiped ? group::recreate : group.snapshotVolumes();
-    group.run(3_590_000);
+    group.run(290_000);
     Call first = call(0);
     // The other node must have seen the claim, or it cannot notice a rollback.
     group.run(100);
@@ -344,9 +344,9 @@ class JobRunsTest {
     loss.run();
     group.until(first.grant::hasEnded);
     first.fail();
-    group.run(3_590_000);
+    group.run(290_000);
 
-    assertThat(call(1).second).isEqualTo(7_200);
+    assertThat(call(1).second).isEqualTo(600);
   }
 
   @Test
