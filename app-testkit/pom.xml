@@ -15,6 +15,7 @@
 
   <properties>
     <java.module.name>io.vertxraft.app.testkit</java.module.name>
+    <tests.forks>2</tests.forks>
   </properties>
 
   <dependencies>

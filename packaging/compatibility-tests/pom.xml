@@ -126,7 +126,7 @@
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
               <systemPropertyVariables>
-                <releases.all>true</releases.all>
+                <compatibility.all>true</compatibility.all>
               </systemPropertyVariables>
             </configuration>
           </plugin>

@@ -80,7 +80,7 @@ class CorpusTest {
         corpus.run(target(TestModel.of(corpus.sample.model())), 0, corpus.steps());
 
     // A loaded state may lose something only once, or only after further writes.
-    for (int first = 1; first <= corpus.steps(); first++) {
+    for (int first = 1; first <= corpus.steps(); first += EarlierRelease.ALL ? 1 : 4) {
       TestModel<?> model = TestModel.of(corpus.sample.model());
       List<String> replies = corpus.run(target(model), 0, first - 1);
       for (int step = first; step <= corpus.steps(); step++) {

@@ -16,6 +16,9 @@ enum EarlierRelease {
   COMMIT_4886CF37,
   COMMIT_FF52EA22;
 
+  /** Whether the slow tests run all their cases, as with the profile {@code checks}. */
+  static final boolean ALL = Boolean.getBoolean("compatibility.all");
+
   /** Returns the releases whose baselines have hosts, applications, coordination and variables. */
   static List<EarlierRelease> sinceHosts() {
     return List.of(values()).subList(COMMIT_9BDDCFF8.ordinal(), values().length);
@@ -31,12 +34,9 @@ enum EarlierRelease {
     return List.of(values()).subList(COMMIT_FF52EA22.ordinal(), values().length);
   }
 
-  /**
-   * Returns the releases for a test that takes seconds for each: the newest, and with the profile
-   * {@code checks} all.
-   */
+  /** Returns the releases for a slow test: the newest, or {@link #ALL}. */
   static List<EarlierRelease> selected(List<EarlierRelease> all) {
-    return Boolean.getBoolean("releases.all") ? all : all.subList(all.size() - 1, all.size());
+    return ALL ? all : all.subList(all.size() - 1, all.size());
   }
 
   static List<EarlierRelease> selectedSinceHosts() {

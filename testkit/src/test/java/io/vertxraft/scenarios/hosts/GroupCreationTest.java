@@ -28,6 +28,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -186,7 +187,7 @@ class GroupCreationTest {
 
   /** n1 coordinates, n2 is another initial member, and n4 calls. */
   @ParameterizedTest
-  @ValueSource(strings = {"n1", "n2", "n4"})
+  @ValueSource(strings = "n1")
   void afterACrashAtAnyStepTheGroupIsWholeOrAbsent(String victim) {
     for (int step = 1; ; step += STRIDE) {
       SimHosts hosts = started(step, 4);
@@ -204,6 +205,13 @@ class GroupCreationTest {
       hosts.await(hosts.api("n4").createGroup("g", on("n1", "n2", "n3")));
       requireOn(hosts, "g", "n1", "n2", "n3");
     }
+  }
+
+  @Tag("search")
+  @ParameterizedTest
+  @ValueSource(strings = {"n2", "n4"})
+  void afterACrashOfAnyOtherNodeTheGroupIsWholeOrAbsent(String victim) {
+    afterACrashAtAnyStepTheGroupIsWholeOrAbsent(victim);
   }
 
   @Test

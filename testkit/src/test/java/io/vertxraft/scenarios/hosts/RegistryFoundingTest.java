@@ -26,6 +26,7 @@ import io.vertxraft.testkit.impl.host.SimHost;
 import io.vertxraft.testkit.impl.host.SimHosts;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -213,7 +214,7 @@ class RegistryFoundingTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
+  @ValueSource(booleans = true)
   void anInterruptedFoundingIsRepeated(boolean hitsAll) {
     for (int step = 1; ; step += Integer.getInteger("lifecycle.stride", 5)) {
       SimHosts hosts = new SimHosts(step, 3, new RaftHostOptions()).startAll();
@@ -226,5 +227,12 @@ class RegistryFoundingTest {
 
       requireOn(hosts, "g", "n1", "n2", "n3");
     }
+  }
+
+  @Tag("search")
+  @ParameterizedTest
+  @ValueSource(booleans = false)
+  void aFoundingThatLosesOneNodeIsRepeated(boolean hitsAll) {
+    anInterruptedFoundingIsRepeated(hitsAll);
   }
 }

@@ -55,9 +55,15 @@ class ExchangeSearchTest {
     exhaust(preset, bounds, subject);
   }
 
+  @Test
+  void a_small_scope_of_quiescence_is_safe() {
+    small_scopes_of_hosted_groups_are_safe(
+        GroupPreset.QUIESCENCE, "opinions=1", Milestone.QUIESCENT_AND_BEHIND);
+  }
+
+  @Tag("search")
   @ParameterizedTest
   @CsvSource({
-    "QUIESCENCE, opinions=1, QUIESCENT_AND_BEHIND",
     "QUIESCENT_ELECTION, restarts=0 opinions=0 wakes=2, QUIESCENT_AFTER_ELECTION",
     "QUIESCENT_MESSAGES, wakes=0 delays=0, QUIESCENT_AFTER_COMMAND",
     "READMISSION, delays=1, VOTES_AGAIN",

@@ -62,6 +62,7 @@ class ExplorerTest {
     assertThat(result.marks()).contains(Mark.OLD_TERM_NOT_COMMITTED, Mark.CONFLICT_TRUNCATED);
   }
 
+  @Tag("search")
   @Test
   void a_write_that_takes_its_time_and_a_crash_that_loses_it_do_no_harm() {
     Result result =
