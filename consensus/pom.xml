@@ -15,7 +15,7 @@
 
   <properties>
     <java.module.name>io.vertxraft.consensus</java.module.name>
-    <!-- The comparison of core covers this jar, whose API is in that module's baseline. -->
+    <!-- The jar of core includes these classes, so its comparison covers them. -->
     <japicmp.skip>true</japicmp.skip>
   </properties>
 

@@ -101,6 +101,44 @@
           </execution>
         </executions>
       </plugin>
+      <!--
+        The jar includes the classes of consensus, and the published pom omits that dependency. Maven puts only the
+        jars that a module requires on the module path, so a module that requires io.vertxraft.core would otherwise
+        lose the package protocol.
+      -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <!-- The jar of the last build has the classes of consensus as they were then. -->
+          <forceCreation>true</forceCreation>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-shade-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>runnable-jar</id>
+            <configuration combine.self="override">
+              <artifactSet>
+                <includes>
+                  <include>io.vertxraft:vertx-raft-consensus</include>
+                </includes>
+              </artifactSet>
+              <filters>
+                <filter>
+                  <artifact>io.vertxraft:vertx-raft-consensus</artifact>
+                  <excludes>
+                    <exclude>META-INF/**</exclude>
+                  </excludes>
+                </filter>
+              </filters>
+              <createSourcesJar>true</createSourcesJar>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 
@@ -109,20 +147,6 @@
       <id>checks</id>
       <build>
         <plugins>
-          <plugin>
-            <groupId>com.github.siom79.japicmp</groupId>
-            <artifactId>japicmp-maven-plugin</artifactId>
-            <configuration>
-              <!-- The baseline of this module includes the package protocol. -->
-              <newVersions>
-                <dependency>
-                  <groupId>io.vertxraft</groupId>
-                  <artifactId>vertx-raft-consensus</artifactId>
-                  <version>${project.version}</version>
-                </dependency>
-              </newVersions>
-            </configuration>
-          </plugin>
           <plugin>
             <groupId>de.thetaphi</groupId>
             <artifactId>forbiddenapis</artifactId>

@@ -106,6 +106,10 @@ class CopiedExampleTest {
     Files.writeString(
         example.resolve("src/main/java/module-info.java"),
         found("(?s)```java\n(module .*?)```", guide));
+    // The descriptor requires core, whose API includes the messages.
+    Files.writeString(
+        example.resolve("src/main/java/counter/Probe.java"),
+        "package counter; record Probe(io.vertxraft.protocol.Message message) {}");
     String dependency =
         found("(?s)```xml\n(<dependency>\\s+[^`]*vertx-raft-module-path[^`]*)```", guide);
     Path pom = example.resolve("pom.xml");

@@ -143,7 +143,8 @@ class ReadmeTest {
       Path path = Path.of(entry);
       boolean isModule = path.endsWith("target/classes");
       String name = (isModule ? path.getParent().getParent() : path).getFileName().toString();
-      if ((isModule || name.endsWith(".jar")) && !NOT_NEEDED.matcher(name).find()) {
+      boolean isInCore = name.startsWith("vertx-raft-consensus-");
+      if ((isModule || name.endsWith(".jar")) && !isInCore && !NOT_NEEDED.matcher(name).find()) {
         jars.add(isModule ? asJar(path) : entry);
       }
     }

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -26,26 +25,22 @@ public final class EarlierBuild {
    * @throws IllegalArgumentException unless it has exactly one jar of each library
    */
   public static List<Path> jars(Path directory) {
-    if (directory == null) {
-      return List.of();
-    }
-    List<Path> jars = new ArrayList<>();
-    jars.addAll(find(directory, "core", "vertx-raft-core", true));
-    jars.addAll(find(directory, "storage", "vertx-raft-leveldb", true));
-    jars.addAll(find(directory, "transport", "vertx-raft-grpc", true));
-    // Up to 0.0.5, the jar of core has these classes.
-    jars.addAll(find(directory, "consensus", "vertx-raft-consensus", false));
-    return jars;
+    return directory == null
+        ? List.of()
+        : List.of(
+            jar(directory, "core", "vertx-raft-core"),
+            jar(directory, "storage", "vertx-raft-leveldb"),
+            jar(directory, "transport", "vertx-raft-grpc"));
   }
 
-  private static List<Path> find(Path directory, String module, String artifact, boolean isNeeded) {
+  private static Path jar(Path directory, String module, String artifact) {
     Path target = directory.resolve(module).resolve("target");
     Pattern name = Pattern.compile(artifact + "(-[\\d.]+(-SNAPSHOT)?)?\\.jar");
     try (Stream<Path> files =
         Files.list((Files.isDirectory(target) ? target : directory).toRealPath())) {
       List<Path> found =
           files.filter(file -> name.matcher(String.valueOf(file.getFileName())).matches()).toList();
-      if (found.size() > 1 || (isNeeded && found.isEmpty())) {
+      if (found.size() != 1) {
         throw new IllegalArgumentException(
             String.format(
                 Locale.ROOT,
@@ -54,7 +49,7 @@ public final class EarlierBuild {
                 found.size(),
                 artifact));
       }
-      return found;
+      return found.get(0);
     } catch (IOException | UncheckedIOException unreadable) {
       throw new IllegalArgumentException(
           "--earlier is " + directory + ", which cannot be read: " + unreadable, unreadable);
