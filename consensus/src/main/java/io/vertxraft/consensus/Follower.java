@@ -371,7 +371,7 @@ final class Follower extends Role {
                 state.features() | acknowledgement,
                 state.receiveWindow().advertisedBytes(),
                 state.eligibility().promiseNanos(),
-                PeerCapability.LEVEL));
+                PeerCapability.ANNOUNCED));
   }
 
   /** Advances the verified index by log matching, which also works after a restart (§5.3). */

@@ -17,8 +17,8 @@ package io.vertxraft.protocol;
  *     for none
  * @param promiseNanos how long, on its own clock, the follower votes for no other candidate after a
  *     heartbeat whose lease is in use; 0 from earlier versions, which do not state it
- * @param protocolLevel a number that rises with each capability that the protocol gains; 0 from
- *     earlier versions, whose capabilities are flags in the features
+ * @param protocolLevel a number that rises with each capability that the protocol gains; 0 if the
+ *     flags in the features name all of the follower's capabilities
  */
 public record HeartbeatReply(
     long term,

@@ -94,7 +94,7 @@ class LogMatchingTest {
                 | HeartbeatReply.RECOVERING
                 | HeartbeatReply.DISK_FULL);
     assertThat(n1.lastSent("n2", HeartbeatReply.class).protocolLevel())
-        .isEqualTo(PeerCapability.LEVEL);
+        .isEqualTo(PeerCapability.ANNOUNCED);
   }
 
   @Test

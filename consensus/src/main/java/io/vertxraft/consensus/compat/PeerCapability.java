@@ -19,8 +19,10 @@ public enum PeerCapability {
   @Since("0.0.3")
   READ_ONLY_MODE(2);
 
-  /** The level of this release. */
-  public static final int LEVEL = values()[values().length - 1].level;
+  private static final int NEWEST = values()[values().length - 1].level;
+
+  /** The level that this release sends; 0, which takes no bytes, while the flags say the same. */
+  public static final int ANNOUNCED = NEWEST > READ_ONLY_MODE.level ? NEWEST : 0;
 
   private final int level;
 

@@ -26,8 +26,13 @@ class PeerCapabilityTest {
   @Test
   void aLevelIncludesEveryCapabilityUpToIt() {
     assertThat(announced(0b11, 1)).containsExactly(CONFIGURATIONS);
-    assertThat(announced(0, PeerCapability.LEVEL)).containsExactly(PeerCapability.values());
     assertThat(announced(0, Integer.MAX_VALUE)).containsExactly(PeerCapability.values());
+  }
+
+  @Test
+  void thisReleaseAnnouncesEveryCapability() {
+    assertThat(announced(PeerCapability.flags(0), PeerCapability.ANNOUNCED))
+        .containsExactly(PeerCapability.values());
   }
 
   @Test
