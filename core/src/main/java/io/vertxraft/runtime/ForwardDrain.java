@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
 import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.runtime.compat.EarlierMembers;
 import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.PeerCalls;
@@ -64,8 +65,7 @@ final class ForwardDrain {
     if (asked.add(peer)) {
       AdminRequests.send(parts, calls, peer, JsonObject.of(AdminRequests.CALL, CALL))
           .map(result -> result.getBoolean(DRAINED))
-          // An earlier release rejects the request, and cannot tell.
-          .otherwise(true)
+          .otherwise(EarlierMembers.IS_DRAINED)
           .onSuccess(
               isDrained -> {
                 asked.remove(peer);

@@ -20,6 +20,7 @@ import io.vertxraft.impl.state.ObservedState;
 import io.vertxraft.protocol.Configuration;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.Origin;
+import io.vertxraft.runtime.compat.EarlierMembers;
 import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.MemberEvents;
 import io.vertxraft.runtime.context.StateMachineCalls;
@@ -125,14 +126,11 @@ final class MemberMonitor {
         });
   }
 
-  /**
-   * Returns whether a member runs an earlier version: its messages carry no incarnation although
-   * the transport supports that.
-   */
+  /** Returns whether a member is known to be unable to change the membership. */
   boolean isOlder(String member) {
-    return core.introductions().incarnation() != 0
-        && contacts.heardAgeMs(member, scheduler.nanoTime()) >= 0
-        && contacts.incarnation(member) == 0;
+    return contacts.heardAgeMs(member, scheduler.nanoTime()) >= 0
+        && EarlierMembers.lacksIncarnation(
+            core.introductions().incarnation(), contacts.incarnation(member));
   }
 
   /**

@@ -13,6 +13,7 @@ import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.protocol.PreVoteRequest;
 import io.vertxraft.protocol.VoteRequest;
+import io.vertxraft.runtime.compat.EarlierMembers;
 import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.membership.AddressWatch;
@@ -93,20 +94,14 @@ public final class MemberIdentity {
         || message instanceof InstallSnapshot;
   }
 
-  /**
-   * Returns whether a message comes from another group of the same name. After a forced
-   * reconfiguration this includes senders without a group identity: they are what remains of a
-   * predecessor group that an earlier version bootstrapped.
-   */
+  /** Returns whether a message comes from another group of the same name. */
   boolean isForeign(String from, Origin sender, Message message) {
-    boolean isOfEarlierVersion =
-        sender.groupId() == 0
-            && origin.groupId() != 0
-            && ancestry().epoch() > 0
+    boolean isOfPredecessor =
+        EarlierMembers.isOfUnnamedPredecessor(sender, origin, ancestry().epoch())
             && (isOfLeader(message)
                 || message instanceof PreVoteRequest
                 || message instanceof VoteRequest);
-    return isOfEarlierVersion || origin.isForeignTo(sender) || core.isForeign(from, sender);
+    return isOfPredecessor || origin.isForeignTo(sender) || core.isForeign(from, sender);
   }
 
   /** Returns the group's predecessors, if it was forced to continue without a quorum. */

@@ -14,6 +14,7 @@ import io.vertxraft.consensus.Progress;
 import io.vertxraft.consensus.RaftCore;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.MembershipEntry.Seat;
+import io.vertxraft.runtime.compat.EarlierMembers;
 import io.vertxraft.runtime.context.CurrentMembers;
 import io.vertxraft.runtime.context.MemberContext;
 import java.util.ArrayList;
@@ -94,11 +95,9 @@ final class MembershipAnswers {
   }
 
   private static JsonObject json(MembershipRequest.Answer answer) {
-    // Earlier versions do not know the verdict ENDED, and take it as a refusal.
-    boolean ended = answer.verdict() == MembershipRequest.Verdict.ENDED;
     return new JsonObject()
-        .put("verdict", (ended ? MembershipRequest.Verdict.REFUSED : answer.verdict()).name())
-        .put("ended", ended)
+        .put("verdict", EarlierMembers.known(answer.verdict()).name())
+        .put("ended", answer.verdict() == MembershipRequest.Verdict.ENDED)
         .put("version", answer.version())
         .put("why", answer.why());
   }

@@ -25,14 +25,21 @@ class CompatArchitectureTest {
 
   private static final JavaClasses CLASSES = ProductClasses.of(MODULES.toArray(String[]::new));
 
+  private static final String NUMBERED = "([fF]ormat(Version)?|protocolLevel)(\\(\\))?";
+
   /** The name of a release, or a format version beside a number. Below 0 is a check of range. */
   private static final Pattern VERSION =
       Pattern.compile(
-          "(?<![\\d.=])0\\.0\\.[1-9](?![\\d.]*\\d)"
-              + "|[fF]ormat(Version)?(\\(\\))?\\s*((==|!=|>=?|<=|,)\\s*\\d|<\\s*[1-9])");
+          String.join(
+              "|",
+              "(?<![\\d.=])0\\.(0\\.[1-9]|[1-9]\\.\\d)\\d*(?!\\.?\\d)",
+              NUMBERED + "\\s*((==|!=|>=?|<=|,)\\s*\\d|<\\s*[1-9])",
+              "\\b\\d+\\s*(==|!=|[<>]=?)\\s*[\\w.]*" + NUMBERED + "[ );]",
+              "switch \\([\\w.]*" + NUMBERED + "\\)"));
 
-  /** These serve the format versions of any state machine, for which 0 means none. */
-  private static final Set<String> VERSION_MECHANISM = Set.of("SessionTable", "VersionGate");
+  /** These carry the versions of any state machine or peer, and know only that 0 means none. */
+  private static final Set<String> VERSION_MECHANISM =
+      Set.of("FrameWriter", "SessionTable", "VersionGate");
 
   private static final Pattern MESSAGE =
       Pattern.compile(
@@ -80,6 +87,10 @@ class CompatArchitectureTest {
         "if (client.formatVersion() == 0) {  | true",
         "return formatVersion >= 2;          | true",
         "Math.min(at.formatVersion(), 1)     | true",
+        "reply.protocolLevel() >= 3          | true",
+        "if (2 <= formatVersion) {           | true",
+        "switch (formatVersion) {            | true",
+        "// Since 0.1.0, or 0.0.10           | true",
         "// Up to 0.0.5.                     | true",
         "if (formatVersion < 0) {            | false",
         "LINKS.isIn(formatVersion)           | false",

@@ -59,13 +59,4 @@ public enum ModelCapability {
   public static boolean hasPlainChecksum(int groupFormat) {
     return STATE_CHECKSUM.isIn(groupFormat) && !DETAILED_CHECKSUM.isIn(groupFormat);
   }
-
-  /**
-   * Returns whether a member may run 0.0.4, which must refuse a snapshot whose state needs its
-   * marks. The release before loses the same in its own snapshots.
-   */
-  @Since("0.0.5")
-  public static boolean mayIgnoreMarks(int groupFormat) {
-    return MODEL_FILE.isIn(groupFormat) && !LINKS.isIn(groupFormat);
-  }
 }

@@ -241,7 +241,7 @@ public final class StateJson<S> {
         () ->
             fingerprint(
                     ModelCapability.hasPlainChecksum(formatVersion)
-                        ? Mode.VALUES_OF_FORMAT_1
+                        ? Mode.PLAIN_VALUES
                         : Mode.VALUES)
                 .of(state));
   }

@@ -10,7 +10,7 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.vertx.core.buffer.Buffer;
-import io.vertxraft.app.impl.compat.ModelCapability;
+import io.vertxraft.app.impl.compat.HeadFormat;
 import io.vertxraft.app.impl.json.Description;
 import io.vertxraft.app.impl.json.StateJson;
 import io.vertxraft.app.impl.json.graph.Marks;
@@ -31,14 +31,6 @@ final class SnapshotFiles {
 
   /** Absent from the snapshots of format version 0 that earlier releases have written. */
   static final String MODEL_FILE = "raft-app-model.json";
-
-  private static final int FORMAT = 1;
-
-  /** The same content, for a state that earlier releases must not load without its marks. */
-  private static final int MARKED_FORMAT = 2;
-
-  /** For a state with null keys, or a managed one, whose rows hold the timers instead. */
-  private static final int EXTENDED_FORMAT = 3;
 
   private static final ObjectMapper MAPPER =
       new ObjectMapper(
@@ -63,7 +55,7 @@ final class SnapshotFiles {
     static Head of(Replica<?> replica) {
       boolean hasRows = replica.model().isManaged();
       return new Head(
-          hasRows ? EXTENDED_FORMAT : FORMAT,
+          hasRows ? HeadFormat.EXTENDED : HeadFormat.FIRST,
           replica.model().version(),
           replica.revisions().revision(),
           hasRows ? List.of() : List.copyOf(replica.timers().all()),
@@ -73,9 +65,7 @@ final class SnapshotFiles {
 
     /** Returns this head in the format that keeps out every release that would misread a state. */
     Head forState(StateJson.Saved saved, int groupFormat) {
-      boolean isMarked = saved.needsMarks() && ModelCapability.mayIgnoreMarks(groupFormat);
-      int needed =
-          saved.marks().hasNullKeys() ? EXTENDED_FORMAT : isMarked ? MARKED_FORMAT : format;
+      int needed = HeadFormat.ofJson(saved.needsMarks(), saved.marks().hasNullKeys(), groupFormat);
       return new Head(needed, version, revision, timers, lostEvent, events);
     }
 
@@ -177,12 +167,12 @@ final class SnapshotFiles {
     try (JsonParser start = MAPPER.createParser(file.copy().drain())) {
       start.nextToken();
       int found = "format".equals(start.nextFieldName()) ? start.nextIntValue(0) : 0;
-      if (found < FORMAT || found > EXTENDED_FORMAT) {
+      if (found < HeadFormat.FIRST || found > HeadFormat.EXTENDED) {
         throw new IOException(
             format(
                 "%s has format %d, but this release reads only formats up to %d: upgrade vertx-raft on"
                     + " this member",
-                HEAD_FILE, found, EXTENDED_FORMAT));
+                HEAD_FILE, found, HeadFormat.EXTENDED));
       }
     }
     return MAPPER.readValue(file.drain(), Head.class);

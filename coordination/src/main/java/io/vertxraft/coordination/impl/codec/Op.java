@@ -37,7 +37,7 @@ public sealed interface Op {
   sealed interface OfFormat1 extends Op {
     @Override
     default int formatVersion() {
-      return 1;
+      return Capability.FURTHER_OPERATIONS.formatVersion();
     }
   }
 

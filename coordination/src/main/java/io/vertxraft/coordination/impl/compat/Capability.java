@@ -22,6 +22,10 @@ public enum Capability {
   @Since("0.0.5")
   EPOCHS(1),
 
+  /** The operations that are marked as {@code Op.OfFormat1}. A voter stops at an unknown one. */
+  @Since("0.0.5")
+  FURTHER_OPERATIONS(1),
+
   /** The reply to a hello names its sender. */
   @Since("0.0.5")
   NAMED_HELLO(1),
@@ -45,6 +49,11 @@ public enum Capability {
 
   Capability(int formatVersion) {
     this.formatVersion = formatVersion;
+  }
+
+  /** Returns the format version that has added the capability. */
+  public int formatVersion() {
+    return formatVersion;
   }
 
   /** Returns whether a group with this format version has the capability. */

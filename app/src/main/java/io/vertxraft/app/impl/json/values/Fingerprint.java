@@ -53,7 +53,7 @@ public final class Fingerprint {
   public enum Mode {
     VALUES,
     /** The checksum of format version 1, which takes an entry by its text and omits details. */
-    VALUES_OF_FORMAT_1,
+    PLAIN_VALUES,
     /** As {@link #VALUES}, without following references to the objects of cycles. */
     OWN_VALUES,
     /** Also classes, orders and comparators. Finds the objects that are reached twice. */
@@ -599,9 +599,7 @@ public final class Fingerprint {
           case ARRAY -> array(object);
           case FIELDS -> fields(object, shape);
           case ENTRY ->
-              mode == Mode.VALUES_OF_FORMAT_1
-                  ? leaf(object, shape)
-                  : entry((Map.Entry<?, ?>) object);
+              mode == Mode.PLAIN_VALUES ? leaf(object, shape) : entry((Map.Entry<?, ?>) object);
           case TEXT, JSON -> mode == Mode.SIZE ? 0 : leaf(object, shape);
         });
   }
@@ -616,7 +614,7 @@ public final class Fingerprint {
     }
     // The JSON of a relative path depends on the working directory.
     boolean isJson =
-        shape.form() == Form.JSON && (mode == Mode.VALUES_OF_FORMAT_1 || !(object instanceof Path));
+        shape.form() == Form.JSON && (mode == Mode.PLAIN_VALUES || !(object instanceof Path));
     long hash = hash(isJson ? shapes.json(object) : object.toString());
     if (shape.value() == null) {
       return mix(hash, isExact && shape.comparesByValue() ? object.hashCode() : 0);
