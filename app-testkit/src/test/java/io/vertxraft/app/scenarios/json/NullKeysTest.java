@@ -3,6 +3,7 @@ package io.vertxraft.app.scenarios.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.vertx.core.json.JsonObject;
 import io.vertxraft.app.RaftModel;
 import io.vertxraft.app.Write;
 import io.vertxraft.app.impl.model.Model;
@@ -78,6 +79,26 @@ class NullKeysTest {
     MemorySnapshot saved = new MemorySnapshot(1, 0);
     machine.saveSnapshot(saved.writer()).await();
     return saved.reader().read("raft-app.json").await().toJsonObject().getInteger("format");
+  }
+
+  static final class Tree {
+    final JsonObject byReferrer = new JsonObject();
+  }
+
+  @Test
+  void aJsonObjectWithOneIsNamed() {
+    RaftModel<Tree> model =
+        RaftModel.json(Tree.class, Tree::new)
+            .write(
+                "visit",
+                Visit.class,
+                (s, w, ctx) -> {
+                  s.byReferrer.getMap().put(w.referrer(), 1);
+                  return 1L;
+                });
+
+    assertThatThrownBy(() -> TestModel.of(model).apply(new Visit(null)))
+        .hasMessageContainingAll("byReferrer", "null key");
   }
 
   @Test

@@ -735,6 +735,9 @@ public final class Fingerprint {
     long hash = 0;
     if (tree instanceof JsonObject object) {
       for (String name : object.fieldNames()) {
+        if (name == null) {
+          throw new Rejection(path() + " is a JsonObject with a null key: refuse such writes");
+        }
         hash += mix(hash(name), inTree(object.getMap().get(name), object.getValue(name)));
       }
       return mix(6, hash);
