@@ -7,7 +7,7 @@ import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.protocol.MembershipEntry;
 import io.vertxraft.protocol.TermStart;
 import java.util.ArrayDeque;
-import java.util.LinkedList;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -137,10 +137,10 @@ public final class LogView {
 
   /** Returns the starts of the most recent terms, oldest first. */
   List<TermStart> lastTerms() {
-    LinkedList<TermStart> starts = new LinkedList<>();
+    List<TermStart> starts = new ArrayList<>();
     long index = lastIndex;
     while (index >= firstIndex && starts.size() < TermStart.COUNT_MAX) {
-      starts.addFirst(termStartAt(index));
+      starts.add(0, termStartAt(index));
       index = firstIndexOfTermAt(index) - 1;
     }
     return starts;
