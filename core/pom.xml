@@ -170,7 +170,7 @@
                     <exclude>io/vertxraft/runtime/context/BusyThread.class</exclude>
                   </excludes>
                   <signaturesFiles>
-                    <signaturesFile>${project.basedir}/../consensus/nondeterministic-apis.txt</signaturesFile>
+                    <signaturesFile>../consensus/nondeterministic-apis.txt</signaturesFile>
                   </signaturesFiles>
                   <signatures>
                     @defaultMessage Not replayable: time, chance and threads come through RaftScheduler
