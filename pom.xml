@@ -514,6 +514,12 @@
               <configuration>
                 <outputFile>${project.build.directory}/${runnable.name}.jar</outputFile>
                 <createDependencyReducedPom>false</createDependencyReducedPom>
+                <artifactSet>
+                  <excludes>
+                    <!-- The jar of core has these classes. -->
+                    <exclude>io.vertxraft:vertx-raft-consensus</exclude>
+                  </excludes>
+                </artifactSet>
                 <filters>
                   <filter>
                     <artifact>*:*</artifact>
