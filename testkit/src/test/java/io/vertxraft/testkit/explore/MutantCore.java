@@ -3,6 +3,7 @@ package io.vertxraft.testkit.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
+import io.vertxraft.RaftNode;
 import io.vertxraft.consensus.RaftCore;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
@@ -104,7 +105,8 @@ final class MutantCore {
   }
 
   private static Stream<Path> libraries() {
-    return Stream.of(RaftCore.class, ExplorerMain.class, Future.class).map(MutantCore::pathOf);
+    return Stream.of(RaftCore.class, RaftNode.class, ExplorerMain.class, Future.class)
+        .map(MutantCore::pathOf);
   }
 
   private static Path pathOf(Class<?> type) {

@@ -12,7 +12,6 @@ import io.vertxraft.app.impl.model.EventQuery;
 import io.vertxraft.app.impl.model.Frame;
 import io.vertxraft.app.impl.model.Model;
 import io.vertxraft.app.impl.model.ModelStateMachine;
-import io.vertxraft.app.testkit.TestModel;
 import io.vertxraft.impl.json.JsonLists;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.EntryType;
@@ -22,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A log entry of a {@link TestModel} with its results.
+ * A log entry of a {@code TestModel} with its results.
  *
  * @param write null for the end of a session, or for a wake-up if {@code sessionId} is 0
  */
