@@ -101,7 +101,7 @@ public final class StateJson<S> {
   }
 
   private final ObjectMapper mapper;
-  private final ObjectMapper mapperOfNullKeys;
+  private final JsonMapping<Object> mapping;
   private final JavaType type;
   private final Shapes shapes;
   private final Aliases aliases;
@@ -109,11 +109,13 @@ public final class StateJson<S> {
   private final boolean hasAliases;
   private final Losses losses;
 
+  /** Null until a state has a null key. Two threads may each create an equivalent one. */
+  private volatile ObjectMapper mapperOfNullKeys;
+
   /** Checks the initial state, and a new instance of every class that it can reach. */
   StateJson(JsonMapping<Object> mapping, JavaType type, S initial) {
     this.mapper = GraphReader.extend(mapping.extendedMapper());
-    this.mapperOfNullKeys =
-        GraphReader.extend(mapping.extendedMapper()).registerModule(NullKeys.module());
+    this.mapping = mapping;
     this.type = type;
     this.shapes = new Shapes(mapping);
     this.aliases = new Aliases(shapes, this::sample);
@@ -344,6 +346,10 @@ public final class StateJson<S> {
   }
 
   private ObjectReader reader(JavaType declared, Marks marks) {
+    if (marks.hasNullKeys() && mapperOfNullKeys == null) {
+      mapperOfNullKeys =
+          GraphReader.extend(mapping.extendedMapper()).registerModule(NullKeys.module());
+    }
     return (marks.hasNullKeys() ? mapperOfNullKeys : mapper).readerFor(declared);
   }
 
