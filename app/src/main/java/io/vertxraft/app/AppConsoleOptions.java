@@ -37,9 +37,7 @@ public class AppConsoleOptions {
 
   /** Copies options. */
   public AppConsoleOptions(AppConsoleOptions other) {
-    set(other.values());
-    page = new RaftConsoleOptions(other.page.toJson());
-    host = Objects.requireNonNullElse(host, DEFAULT_HOST);
+    set(PortOptions.of(other.toJson()));
   }
 
   /**

@@ -173,7 +173,7 @@ public final class AppMember {
     }
     return new EmbeddedPort(
             member,
-            PortOptions.read(options.getConsole().toJson()),
+            PortOptions.of(options.getConsole().toJson()),
             MemberKind.APPLICATION,
             this::showPayloads)
         .serve(context, start, backend)

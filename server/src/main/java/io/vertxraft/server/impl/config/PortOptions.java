@@ -6,6 +6,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.console.AccessControlOptions;
 import io.vertxraft.console.RaftConsoleOptions;
+import io.vertxraft.options.NumericOption;
 import io.vertxraft.options.OptionReader;
 import io.vertxraft.options.OptionTable;
 import io.vertxraft.options.OptionText;
@@ -19,7 +20,7 @@ import java.util.function.Function;
  */
 public record PortOptions(
     String host,
-    int port,
+    @NumericOption(max = 65_535) int port,
     String credentials,
     String tlsCert,
     String tlsKey,
@@ -27,13 +28,15 @@ public record PortOptions(
     List<String> trustedProxies,
     String proxyUserHeader,
     String url,
-    int connectionsMax,
-    long idleTimeoutMs,
+    @NumericOption(min = 1, max = 1_000_000) int connectionsMax,
+    @NumericOption(min = 1_000, max = 86_400_000) long idleTimeoutMs,
     boolean actions,
     boolean showPayloads,
     RaftConsoleOptions page) {
   /** The default listen address. */
   public static final String DEFAULT_HOST = "127.0.0.1";
+
+  private static final OptionTable TABLE = OptionTable.of(PortOptions.class, "console");
 
   /**
    * Reads options as users write them; absent ones have their defaults.
@@ -41,7 +44,11 @@ public record PortOptions(
    * @throws IllegalArgumentException for an unknown key or an unreadable value
    */
   public static PortOptions read(JsonObject typed) {
-    JsonObject json = OptionReader.strict(PortOptions.class).read(typed);
+    return of(OptionReader.strict(PortOptions.class).read(typed));
+  }
+
+  /** Takes options in the exact form that {@code AppConsoleOptions} writes. */
+  public static PortOptions of(JsonObject json) {
     return new PortOptions(
         json.getString("host", DEFAULT_HOST),
         json.getInteger("port", 0),
@@ -63,9 +70,7 @@ public record PortOptions(
 
   /** Throws an {@link IllegalArgumentException} with the first invalid option and the remedy. */
   public void validate() {
-    OptionTable.requireRange("console.port", port, 0, 65_535, "");
-    OptionTable.requireRange("console.connectionsMax", connectionsMax, 1, 1_000_000, "");
-    OptionTable.requireRange("console.idleTimeoutMs", idleTimeoutMs, 1_000, 86_400_000, "");
+    TABLE.validate(this);
     if (host == null || !OptionText.isHost(host)) {
       throw new IllegalArgumentException(
           format("console.host is '%s'; expected a host name or an IP address", host));
