@@ -6,6 +6,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.impl.compat.EarlierJson;
 import io.vertxraft.impl.json.JsonMapping;
 import java.io.IOException;
 import java.lang.reflect.Type;
@@ -28,10 +29,7 @@ final class JsonCodec<T> implements Codec<T> {
 
   /** Returns a codec that maps the values of a class as Vert.x does. */
   static <T> Codec<T> ofClass(Class<T> type) {
-    Codec<T> earlier =
-        Codec.of(
-            value -> JsonObject.mapFrom(value).toBuffer(),
-            bytes -> bytes.toJsonObject().mapTo(type));
+    Codec<T> earlier = Codec.of(EarlierJson::encode, bytes -> EarlierJson.decode(bytes, type));
     return usesVertxMapper(type) ? new JsonCodec<>(JsonMapping.ofVertx(type), earlier) : earlier;
   }
 
@@ -85,10 +83,7 @@ final class JsonCodec<T> implements Codec<T> {
         : forCommands(codec);
   }
 
-  /**
-   * Returns the codec to use for replies. Refusing a reply cannot undo its command, so an object
-   * that earlier releases sent is still sent if its JSON text arrives unchanged.
-   */
+  /** Returns the codec to use for replies. */
   static <R> Codec<R> forReplies(Codec<R> codec) {
     return codec instanceof JsonCodec<R> json && json.earlier != null
         ? Codec.of(json::encodeReply, json::decode)
@@ -99,15 +94,7 @@ final class JsonCodec<T> implements Codec<T> {
     try {
       return encode(reply);
     } catch (IllegalArgumentException inexact) {
-      try {
-        Buffer bytes = earlier.encode(reply);
-        if (bytes.toJsonObject().toBuffer().equals(bytes)) {
-          return bytes;
-        }
-      } catch (RuntimeException e) {
-        inexact.addSuppressed(e);
-      }
-      throw inexact;
+      return EarlierJson.encodeRefused(reply, inexact);
     }
   }
 

@@ -5,6 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.impl.compat.EarlierOptions;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.options.OptionShape.Option;
 import java.lang.System.Logger.Level;
@@ -285,7 +286,10 @@ public final class OptionReader {
         result.put(key, value);
         return;
       }
-      boolean wasIgnored = !isExact || (mode == Mode.TOLERANT && !isOfKind(option, value));
+      boolean wasIgnored =
+          !isExact
+              || (mode == Mode.TOLERANT
+                  && EarlierOptions.ignored(value, option.type(), option.isNested()));
       if (wasIgnored && fixed.contains(option.name())) {
         warnings.add(
             format(
@@ -311,13 +315,6 @@ public final class OptionReader {
       } else {
         result.put(option.name(), read);
       }
-    }
-
-    /** Returns whether earlier releases accepted a value of this type, even if they misread it. */
-    private boolean isOfKind(Option option, Object value) {
-      return (option.isWhole() && value instanceof Number)
-          || (option.isNested() && value instanceof JsonObject)
-          || (option.type() == String.class && value instanceof String);
     }
 
     /** Applies the previously ignored values that are valid together with the other options. */
@@ -439,13 +436,11 @@ public final class OptionReader {
           : mostAllowed(key, option, value, result);
     }
 
-    /**
-     * Clamps a number that overflows an int. Earlier releases used its low 32 bits, and a
-     * configuration that worked that way must still start.
-     */
+    /** Clamps a number that overflows an int, if it has worked before. */
     private Object mostAllowed(String key, Option option, Object value, long number) {
       boolean ran =
-          mode != Mode.STRICT && value instanceof Number && fitsAlone(option, (int) number);
+          mode != Mode.STRICT
+              && EarlierOptions.accepted(value, number, low -> fitsAlone(option, low));
       if (!ran || number < 0 || !fitsAlone(option, Integer.MAX_VALUE)) {
         throw tooLarge(key, value);
       }

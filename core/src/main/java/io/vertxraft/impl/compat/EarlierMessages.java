@@ -3,7 +3,7 @@ package io.vertxraft.impl.compat;
 import io.vertxraft.impl.release.Since;
 import java.util.Locale;
 
-/** The addresses of earlier releases, and the texts that they send instead of a code. */
+/** The addresses of earlier releases, and the signs by which their messages are recognized. */
 public final class EarlierMessages {
   private EarlierMessages() {}
 
@@ -21,6 +21,18 @@ public final class EarlierMessages {
   public static boolean isUnknownRequest(String error) {
     return error.contains("does not understand the call: kind")
         || error.contains("No enum constant");
+  }
+
+  /** Returns whether a feed's client reads application versions. Earlier ones state no limit. */
+  @Since("0.0.3")
+  public static boolean readsVersions(long pageBytesMax) {
+    return pageBytesMax > 0;
+  }
+
+  /** Returns whether a member takes part in replica checks, by the verdict in its status. */
+  @Since("0.0.3")
+  public static boolean checksReplicas(Enum<?> replicaVerdict) {
+    return replicaVerdict != null;
   }
 
   /** Returns whether the cause of a leader's loss, which may be null, is a refused connection. */

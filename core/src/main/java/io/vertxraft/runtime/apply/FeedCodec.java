@@ -7,6 +7,7 @@ import io.vertxraft.Command;
 import io.vertxraft.LogCompactedException;
 import io.vertxraft.RaftException.Unknown;
 import io.vertxraft.StateUpdate;
+import io.vertxraft.impl.compat.EarlierMessages;
 import io.vertxraft.protocol.EntryCodec;
 import io.vertxraft.protocol.EntryType;
 import io.vertxraft.protocol.LogEntry;
@@ -51,11 +52,10 @@ public final class FeedCodec {
   /**
    * Encodes a page.
    *
-   * @param bytesMax the page ends at the last entry that fits, but has at least one. Clients of
-   *     earlier versions send 0, and receive no application versions
+   * @param bytesMax the page ends at the last entry that fits, but has at least one
    */
   static Buffer commands(Page<Command> whole, long bytesMax) {
-    boolean isVersioned = bytesMax > 0;
+    boolean isVersioned = EarlierMessages.readsVersions(bytesMax);
     Page<Command> page = isVersioned ? truncated(whole, bytesMax) : whole;
     Buffer out =
         Buffer.buffer()

@@ -8,6 +8,7 @@ import io.vertxraft.NodeState;
 import io.vertxraft.RaftStatus;
 import io.vertxraft.ReplicaChecksum;
 import io.vertxraft.ReplicaVerdict;
+import io.vertxraft.impl.compat.EarlierMessages;
 import io.vertxraft.runtime.context.MemberContext;
 import io.vertxraft.runtime.context.PeerCalls;
 import java.util.ArrayList;
@@ -132,7 +133,7 @@ final class MemberReports {
 
     private boolean lags(RaftStatus status) {
       return status.getState() == NodeState.RUNNING
-          && status.getReplicaVerdict() != null
+          && EarlierMessages.checksReplicas(status.getReplicaVerdict())
           && status.getChecksums().stream().noneMatch(taken -> taken.getIndex() >= index);
     }
   }

@@ -11,6 +11,7 @@ import io.vertxraft.ReplicaChecksum;
 import io.vertxraft.ReplicaResult;
 import io.vertxraft.ReplicaVerdict;
 import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.impl.compat.EarlierMessages;
 import io.vertxraft.protocol.LogEntry;
 import io.vertxraft.protocol.ReplicaCheckEntry;
 import io.vertxraft.runtime.apply.Applier;
@@ -208,7 +209,8 @@ public final class ReplicaChecks {
         .transform(
             status ->
                 Future.failedFuture(
-                    status.succeeded() && status.result().getReplicaVerdict() == null
+                    status.succeeded()
+                            && !EarlierMessages.checksReplicas(status.result().getReplicaVerdict())
                         ? tooOld
                         : failure));
   }
@@ -314,7 +316,7 @@ public final class ReplicaChecks {
     if (status == null) {
       return "it does not answer";
     }
-    if (status.getReplicaVerdict() == null) {
+    if (!EarlierMessages.checksReplicas(status.getReplicaVerdict())) {
       return "it runs a release without replica checks";
     }
     if (status.getState() != NodeState.RUNNING) {

@@ -8,6 +8,7 @@ import io.vertxraft.coordination.impl.codec.Page;
 import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.codec.Views;
 import io.vertxraft.coordination.impl.compat.Capability;
+import io.vertxraft.coordination.impl.compat.EarlierVoters;
 import io.vertxraft.spi.ClientReply;
 import io.vertxraft.spi.ClientRequest;
 import io.vertxraft.spi.RaftScheduler;
@@ -126,12 +127,12 @@ final class HistoryCheck {
   private Future<ClientReply> check(String nodeId, long group) {
     long sentNanos = scheduler.nanoTime();
     Query.History query = new Query.History(doubted.revision());
-    // A voter of an earlier release fails that query. Its page of a feed has no items.
+    // An empty page of a feed shows the revision too.
     Query.Feed empty = new Query.Feed("", 0, false, false, List.of());
     return read(nodeId, group, query)
         .compose(
             reply ->
-                reply.outcome() == ClientReply.Outcome.FAILED
+                EarlierVoters.lacksHistory(reply)
                     ? read(nodeId, group, empty)
                     : Future.succeededFuture(reply))
         .map(

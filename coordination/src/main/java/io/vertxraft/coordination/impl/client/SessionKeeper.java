@@ -17,6 +17,7 @@ import io.vertxraft.coordination.impl.codec.Op;
 import io.vertxraft.coordination.impl.codec.Page;
 import io.vertxraft.coordination.impl.codec.Query;
 import io.vertxraft.coordination.impl.codec.Reply;
+import io.vertxraft.coordination.impl.compat.EarlierVoters;
 import io.vertxraft.logging.Logs;
 import io.vertxraft.spi.ClientChannel;
 import io.vertxraft.spi.RaftScheduler;
@@ -150,7 +151,7 @@ final class SessionKeeper implements HistoryCheck.Results {
             });
   }
 
-  /** The first command depends on the format. A voter of an earlier release fails the query. */
+  /** The first command depends on the format. */
   private Future<Void> readFormat(long mine) {
     Query.History query = new Query.History(0);
     return client()
@@ -162,9 +163,9 @@ final class SessionKeeper implements HistoryCheck.Results {
                     .history()
                     .sawFormat(Page.decode(query, answer.result()).first().formatVersion());
               }
-              return answer.cause() instanceof RaftException
-                  ? Future.failedFuture(answer.cause())
-                  : Future.succeededFuture();
+              return answer.succeeded() || EarlierVoters.lacksHistory(answer.cause())
+                  ? Future.succeededFuture()
+                  : Future.failedFuture(answer.cause());
             });
   }
 

@@ -8,6 +8,7 @@ import io.vertxraft.RaftStatus;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.json.JsonLists;
 import io.vertxraft.protocol.MembershipEntry;
+import io.vertxraft.runtime.compat.EarlierHosts;
 import io.vertxraft.runtime.context.ReplicaView;
 import io.vertxraft.runtime.host.replica.HostParts;
 import io.vertxraft.runtime.host.replica.Replica;
@@ -91,11 +92,9 @@ final class LeaderOffers {
     JsonObject commits = new JsonObject();
     batch.forEach(replica -> commits.put(replica.groupId(), replica.view().commitIndex()));
     JsonObject offer = new JsonObject().put("leaders", leaders).put("groups", commits);
-    // A node of an earlier release cannot be asked, and the leader's own checks must do.
     Future<JsonObject> answer =
         parts.endpoint().isOlder(target)
-            ? Future.succeededFuture(
-                new JsonObject().put("accepted", new JsonArray(List.copyOf(commits.fieldNames()))))
+            ? Future.succeededFuture(EarlierHosts.acceptance(commits.fieldNames()))
             : parts.calls().call(target, KIND, offer);
     Outcome outcome = new Outcome(new ArrayList<>(), new TreeMap<>());
     return answer

@@ -13,6 +13,7 @@ import io.vertxraft.console.ActionEffect;
 import io.vertxraft.console.ActionParameter;
 import io.vertxraft.console.ConsoleAction;
 import io.vertxraft.console.MemberReport;
+import io.vertxraft.impl.compat.EarlierMessages;
 import io.vertxraft.impl.text.Words;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +31,7 @@ final class ReplicaActions {
   private static ActionEffect needsCurrentLeader(ActionCall call, ActionEffect effect) {
     return call.view()
         .claimant()
-        .filter(leader -> leader.status().getReplicaVerdict() == null)
+        .filter(leader -> !EarlierMessages.checksReplicas(leader.status().getReplicaVerdict()))
         .map(
             leader ->
                 effect.refused(

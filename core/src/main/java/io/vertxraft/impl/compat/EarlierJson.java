@@ -1,0 +1,35 @@
+package io.vertxraft.impl.compat;
+
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.impl.release.Since;
+
+/** The JSON mapping of earlier releases, which knew only objects. */
+@Since("0.0.3")
+public final class EarlierJson {
+  private EarlierJson() {}
+
+  public static Buffer encode(Object value) {
+    return JsonObject.mapFrom(value).toBuffer();
+  }
+
+  public static <T> T decode(Buffer bytes, Class<T> type) {
+    return bytes.toJsonObject().mapTo(type);
+  }
+
+  /**
+   * Encodes a reply that today's mapping refuses, provided that its JSON text arrives unchanged.
+   * Earlier releases have sent it, and refusing a reply cannot undo its command.
+   */
+  public static Buffer encodeRefused(Object reply, IllegalArgumentException refusal) {
+    try {
+      Buffer bytes = encode(reply);
+      if (bytes.toJsonObject().toBuffer().equals(bytes)) {
+        return bytes;
+      }
+    } catch (RuntimeException e) {
+      refusal.addSuppressed(e);
+    }
+    throw refusal;
+  }
+}
