@@ -272,6 +272,7 @@ paths:
 
         | Action | Parameters |
         |---|---|
+        | `bootstrap` | optionally `without` (`n4,n5`) |
         | `create-group` | `group`; optionally `replicas` (`n1,n2,n3`) or `replicaCount`, and `overrides` (JSON as a string) |
         | `stop-replica` | `group`; optionally `node`, which must be the serving node, and `force` to accept the loss of the quorum |
         | `start-replica` | `group`; optionally `node` |

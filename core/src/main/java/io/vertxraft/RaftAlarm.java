@@ -85,7 +85,10 @@ public class RaftAlarm {
    */
   public static final String TIMING_DIFFERS = "TIMING_DIFFERS";
 
-  /** The registry of a cluster of hosts has no quorum, so groups cannot be created or destroyed. */
+  /**
+   * The registry of a cluster of hosts has no quorum or awaits a bootstrap, so groups cannot be
+   * created or destroyed.
+   */
   public static final String REGISTRY_UNAVAILABLE = "REGISTRY_UNAVAILABLE";
 
   /** More than one group in a cluster of hosts has the same id, and calls reach either of them. */

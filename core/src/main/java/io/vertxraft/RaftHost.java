@@ -59,10 +59,35 @@ public interface RaftHost {
   /** Closes all replicas. The caller closes the storage and the transport afterwards. */
   Future<Void> close();
 
+  /** {@linkplain #bootstrap(List) Creates the cluster} from all of its nodes. */
+  default Future<Boolean> bootstrap() {
+    return bootstrap(List.of());
+  }
+
+  /**
+   * Creates the cluster, if its nodes have {@link Bootstrap#NEVER} in their group defaults or if
+   * one of them is late. Call it once, on any node, as an act of the operator and not at every
+   * start: it cannot tell a first start from the loss of all disks. It does nothing if a node shows
+   * that the cluster exists, so it is safe to retry.
+   *
+   * @param without the nodes that the caller confirms to be down and empty; they join when they
+   *     start. The call waits 60 election timeouts for all others
+   * @return true once the cluster is created, and false if it existed without this call. Fails with
+   *     {@code NODE_UNAVAILABLE} if a node stays silent, or with {@link RaftException.Unknown} if
+   *     the creation has begun and not ended
+   */
+  default Future<Boolean> bootstrap(List<String> without) {
+    return Future.failedFuture(
+        new UnsupportedOperationException("this host cannot bootstrap a cluster on request"));
+  }
+
   /**
    * Creates a group on its initial members, which need not include this node. A majority of them
    * must be up, and so must a quorum of the registry unless the group exists. Repeating an
    * identical request resumes an interrupted creation; a conflicting request is refused.
+   *
+   * <p>In a new cluster it waits 60 election timeouts for all listed nodes, and with {@link
+   * Bootstrap#NEVER} until the cluster is {@linkplain #bootstrap() created}.
    *
    * @param groupId 1 to 64 characters of {@code A-Z a-z 0-9 . _ -}
    */

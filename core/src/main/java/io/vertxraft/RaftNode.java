@@ -231,6 +231,26 @@ public interface RaftNode extends RaftCommands {
   }
 
   /**
+   * Creates the group, if its nodes have {@link Bootstrap#NEVER}. Call it once, on any initial
+   * member, as an act of the operator and not at every start: it cannot tell a first start from the
+   * loss of all disks.
+   *
+   * <p>Every initial member must run, be empty, and never have learned of a group; the call waits
+   * 30 election timeouts for that. It then permits one election among exactly those storage
+   * directories. It does nothing if the group exists, so it is safe to retry.
+   *
+   * @return true once the group is created, and false if it existed without this call. Fails with
+   *     {@code NODE_UNAVAILABLE} if a member stays silent or is not empty, with {@code
+   *     MEMBERSHIP_REFUSED} if the lists of initial members differ, with {@code
+   *     VERSION_UNSUPPORTED} if a member runs an earlier release, or with {@link
+   *     RaftException.Unknown} if the election was permitted and has not ended
+   */
+  default Future<Boolean> bootstrap() {
+    return Future.failedFuture(
+        new UnsupportedOperationException("this node cannot bootstrap a group on request"));
+  }
+
+  /**
    * Switches the group to the newest {@linkplain StateMachine#formatVersion() format version} that
    * any member supports, through any member. Afterwards a release without that version can neither
    * run a member nor join. Does nothing if the group already uses it, so it is safe to retry.

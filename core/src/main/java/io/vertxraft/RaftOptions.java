@@ -381,8 +381,8 @@ public class RaftOptions {
   }
 
   /**
-   * Returns whether this node may bootstrap a new group while its storage is empty. Set it to
-   * {@link Bootstrap#NEVER} once the group exists.
+   * Returns whether this node may bootstrap a new group by itself while its storage is empty. Use
+   * {@link Bootstrap#NEVER} in production.
    */
   public Bootstrap getBootstrap() {
     return bootstrap;

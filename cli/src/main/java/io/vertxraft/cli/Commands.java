@@ -2,6 +2,7 @@ package io.vertxraft.cli;
 
 import io.vertxraft.cli.impl.certs.CertsCommand;
 import io.vertxraft.cli.impl.cluster.BackupCommand;
+import io.vertxraft.cli.impl.cluster.BootstrapCommand;
 import io.vertxraft.cli.impl.cluster.BundleCommand;
 import io.vertxraft.cli.impl.cluster.CoordinationCommand;
 import io.vertxraft.cli.impl.cluster.ElectionCommand;
@@ -44,6 +45,7 @@ final class Commands {
           "log",
           "what-if",
           "safe-to-stop",
+          "bootstrap",
           "members",
           "transfer",
           "election",
@@ -81,6 +83,7 @@ final class Commands {
       case "log" -> EntriesCommand.class;
       case "what-if" -> WhatIfCommand.class;
       case "safe-to-stop" -> SafeToStopCommand.class;
+      case "bootstrap" -> BootstrapCommand.class;
       case "members" -> MembersCommand.class;
       case "transfer" -> TransferCommand.class;
       case "election" -> ElectionCommand.class;

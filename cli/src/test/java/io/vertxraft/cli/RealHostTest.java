@@ -203,6 +203,7 @@ class RealHostTest {
         .isNotEqualTo(ExitCodes.OK);
     succeeds("n1", "groups destroy d --confirm d --force", "was destroyed");
     assertThat(hosts.get("n2").replica("d")).isNull();
+    succeeds("n1", "bootstrap", "the cluster exists already");
     succeeds("n1", "nodes rebuild-registry", "the registry is available");
     assertThat(raftctl("n1", "nodes rebuild-registry --lost n2,n3")).isNotEqualTo(ExitCodes.OK);
 

@@ -10,8 +10,10 @@ import io.vertxraft.protocol.MembershipEntry.Member;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.protocol.RaftMessage;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -21,6 +23,19 @@ import java.util.TreeMap;
  *
  * <p>The listening period is twice the sum of the transport's {@code reconnectDelayMaxMs} and
  * {@code heartbeatIntervalMs}, 1.2 s by default.
+ *
+ * <p>With {@code bootstrap} set to {@code NEVER}, a node takes part only under a {@link Permit}.
+ *
+ * <ul>
+ *   <li><b>Invariant.</b> A permit names one directory for every initial member. Its holder votes
+ *       only for those directories, counts only their votes, and binds exactly them in the first
+ *       entry. So a permit creates at most one group, however late it arrives: a directory that
+ *       replaces a lost one is not named, and a named one that has an entry takes no part.
+ *   <li><b>Invariant.</b> All named directories were still empty at a time when all of them
+ *       existed. The directories that they replace have therefore helped to commit nothing that a
+ *       remaining one lacks, and have voted in no term after the permit's.
+ *   <li>A permit is kept only in memory. A restart withdraws it, which can only delay the election.
+ * </ul>
  *
  * <p>A group that is restored from a backup starts with the same election and the same first entry.
  * Its log begins after the imported snapshot, and {@code bootstrap} plays no part. The same method
@@ -38,7 +53,23 @@ public final class BootstrapGuard {
   /** Stands for an existing group whose identity is not known. */
   public static final long UNIDENTIFIED = -1;
 
+  /**
+   * An operator's permission to elect the first leader.
+   *
+   * @param directories the incarnation of each initial member
+   * @param term the highest term of those members; the election uses a later one
+   */
+  public record Permit(Map<String, Long> directories, long term) {
+    /** Copies the directories. */
+    public Permit {
+      directories = Collections.unmodifiableMap(new TreeMap<>(directories));
+    }
+  }
+
   private final MemberState state;
+
+  /** The directories of the permit that this node holds; empty for none. */
+  private final Map<String, Long> permitted = new TreeMap<>();
 
   /** The incarnation that each peer had when it was last heard before the first entry. */
   private final Map<String, Long> present = new TreeMap<>();
@@ -81,7 +112,35 @@ public final class BootstrapGuard {
   }
 
   private boolean isWilling() {
-    return (state.settings().mayBootstrap() || startIndex() > 0) && !knowsOfGroup();
+    return (state.settings().mayBootstrap() || !permitted.isEmpty() || startIndex() > 0)
+        && !knowsOfGroup();
+  }
+
+  /** Returns whether this node's directory holds no entry, and has never learned of a group. */
+  public boolean isUnused() {
+    return state.log().lastIndex() == 0 && !knowsOfGroup() && !state.eligibility().isDamaged();
+  }
+
+  /** Accepts a permit if it names this directory. A node with {@code AUTO} needs none. */
+  public void permit(Permit permit, long now) {
+    Long own = permit.directories().get(state.nodeId());
+    if (state.settings().mayBootstrap()
+        || !isUnused()
+        || !Objects.equals(own, state.introductions().incarnation())
+        || permitted.equals(permit.directories())) {
+      return;
+    }
+    permitted.clear();
+    permitted.putAll(permit.directories());
+    // This also ends a campaign under an earlier permit, in whose term a lost directory may have
+    // voted.
+    state.becomeFollower(permit.term(), null, "a bootstrap was requested", now).onCompany(now);
+    state.stepped(Probe.Step.TICK);
+  }
+
+  /** Returns whether this node holds a permit for the first election that omits a directory. */
+  boolean excludes(long incarnation) {
+    return !permitted.isEmpty() && awaitsFirstEntry() && !permitted.containsValue(incarnation);
   }
 
   /**
@@ -193,15 +252,16 @@ public final class BootstrapGuard {
 
   /**
    * Returns the initial members as the first entry of a new group records them: each bound to the
-   * directory that was heard during the bootstrap, or absent.
+   * directory that the permit names or that was heard during the bootstrap, or absent.
    */
   List<Member> initialMembers() {
+    Map<String, Long> directories = permitted.isEmpty() ? present : permitted;
     List<Member> members = new ArrayList<>();
     for (Member member : state.settings().members()) {
       long heard =
           member.id().equals(state.nodeId())
               ? state.introductions().incarnation()
-              : present.getOrDefault(member.id(), Member.ABSENT);
+              : directories.getOrDefault(member.id(), Member.ABSENT);
       boolean lacksImport = isImported() && !hasSameImport(heard);
       members.add(member.with(lacksImport ? Member.absentImport(startIndex()) : heard));
     }

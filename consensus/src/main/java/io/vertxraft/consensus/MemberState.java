@@ -386,7 +386,7 @@ final class MemberState {
     if (bootstrap.knowsOfGroup()) {
       reached(Mark.SECOND_FOUNDING_REFUSED);
     }
-    return bootstrap.mayBootstrap(now);
+    return bootstrap.mayBootstrap(now) && !bootstrap.excludes(sender.incarnation());
   }
 
   /**

@@ -27,6 +27,7 @@ final class Voters {
     }
     BootstrapGuard bootstrap = state.bootstrap();
     return state.configuration().isVoter(id)
+        && !bootstrap.excludes(incarnation)
         && (!bootstrap.isImported() || bootstrap.hasSameImport(incarnation));
   }
 

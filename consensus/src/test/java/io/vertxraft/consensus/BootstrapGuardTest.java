@@ -64,6 +64,38 @@ class BootstrapGuardTest {
     assertThat(n1.votesFor("n2", EMPTY_N2, 0)).isFalse();
   }
 
+  private void permit(long term, long first, long second) {
+    Map<String, Long> directories = Map.of("n1", first, "n2", second, "n3", 3L);
+    n1.core.bootstrap().permit(new BootstrapGuard.Permit(directories, term), n1.now);
+    n1.endTurn();
+  }
+
+  @Test
+  void aPermitForAnotherDirectoryIsIgnored() {
+    n1.mayBootstrap = false;
+    n1.startEmpty();
+
+    permit(0, 7, 2);
+
+    assertNeverBootstraps();
+  }
+
+  @Test
+  void aNewPermitEndsTheCampaignAndLeavesTheTermsOfLostDirectoriesBehind() {
+    n1.mayBootstrap = false;
+    n1.startEmpty();
+    permit(0, 1, 9);
+    n1.campaigns();
+    n1.preVoteFrom("n3", EMPTY_N3);
+
+    permit(1, 1, 2);
+    n1.voteFrom("n2", EMPTY_N2);
+    assertThat(n1.core.isLeader()).isFalse();
+
+    permit(5, 1, 8);
+    assertThat(n1.core.term()).isEqualTo(5);
+  }
+
   @Test
   void theFirstEntryBindsEveryMemberThatWasHeard() {
     n1.startEmpty();

@@ -23,7 +23,7 @@ import java.util.function.Function;
 
 /**
  * Encodes, sends and executes the calls of {@link MemberAdmin}, and carries the polls of {@link
- * ForwardDrain}.
+ * ForwardDrain} and {@link BootstrapCalls}.
  *
  * <p>A call is a JSON object in a {@link ForwardRequest} of type envelope, whose receiver already
  * drops duplicates. The payload begins with a tag that is no envelope version, so an earlier
@@ -90,7 +90,7 @@ final class AdminRequests implements MemberAdmin {
       MemberContext parts, PeerCalls calls, String peer, JsonObject request) {
     // A read is answered at once, so an unreachable member is reported early.
     long timeoutMs =
-        SETTINGS.equals(request.getString(CALL))
+        SETTINGS.equals(request.getString(CALL)) || BootstrapCalls.isPoll(request)
             ? parts.options().getElectionTimeoutMs()
             : parts.options().getApplyTimeoutMs();
     byte[] payload = Buffer.buffer().appendByte(TAG).appendBuffer(request.toBuffer()).getBytes();

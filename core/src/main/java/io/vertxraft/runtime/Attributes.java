@@ -3,6 +3,7 @@ package io.vertxraft.runtime;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.impl.quorum.Observation;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -12,6 +13,9 @@ import java.util.TreeMap;
 public final class Attributes {
   private static final int COUNT_MAX = 32;
   private static final int CHARS_MAX = 2_000;
+
+  /** The library's attributes, which do not count towards the limit. */
+  private static final List<String> OWN = List.of(Observation.STOPPING, Observation.NOTICE);
 
   private volatile Map<String, String> all = Map.of();
 
@@ -38,7 +42,7 @@ public final class Attributes {
     } else {
       next.put(name, value);
     }
-    if (next.size() - (next.containsKey(Observation.STOPPING) ? 1 : 0) > COUNT_MAX) {
+    if (next.size() - OWN.stream().filter(next::containsKey).count() > COUNT_MAX) {
       throw new IllegalArgumentException(
           format("attribute '%s' exceeds the limit of %d: remove another one", name, COUNT_MAX));
     }

@@ -127,6 +127,7 @@ final class GroupMember {
   /** Null until the member starts. */
   private PeerServices peers;
 
+  private BootstrapCalls bootstrap;
   private RaftScheduler.Timer promiseTimer;
 
   /** Whether the application has requested the lease since the core's timer last fired. */
@@ -307,6 +308,7 @@ final class GroupMember {
     core.troubles(
         health.troubles(this::obstacleToJoining, new PeerFailures(this::askStatus)::take));
     peers = newPeerServices(endpoint);
+    bootstrap = new BootstrapCalls(parts, peers.calls());
     router.start(endpoint, peers.calls());
     notices.start(peers.calls());
     turns.start(peers);
@@ -428,6 +430,7 @@ final class GroupMember {
     effects.stop();
     handshake.stop();
     if (peers != null) {
+      bootstrap.stop(answer);
       peers.stop();
     }
     views.end(why == RaftEventType.FAULT, cause);
@@ -527,6 +530,10 @@ final class GroupMember {
         events
             .event(RaftEventType.READ_ONLY_CHANGED, null, cause)
             .setDetails(new JsonObject().put("readOnly", readOnly)));
+  }
+
+  Future<Boolean> bootstrap() {
+    return bootstrap.run();
   }
 
   Future<Void> triggerElection() {

@@ -277,6 +277,9 @@ final class MessageReceiver {
   }
 
   private Future<JsonObject> administer(String from, long term, JsonObject call) {
+    if (BootstrapCalls.isPoll(call)) {
+      return BootstrapCalls.answer(parts, call);
+    }
     return ForwardDrain.isPoll(call)
         ? ForwardDrain.answer(parts.core(), peers.calls(), from, term)
         : admin.apply(call);

@@ -425,6 +425,11 @@ public final class NodeRuntime implements RaftNode, BoundedCommands {
   }
 
   @Override
+  public Future<Boolean> bootstrap() {
+    return whileTakingPart(() -> member().bootstrap());
+  }
+
+  @Override
   public Future<Void> triggerElection() {
     return whileRunning(Rejected.Reason.SHUTTING_DOWN, () -> member().triggerElection());
   }

@@ -103,6 +103,7 @@ class ConsoleActionsTest {
             "election raft",
             "settings raft",
             "finalize-upgrade raft",
+            "bootstrap raft",
             "unplug demo");
     JsonObject target =
         capabilities
@@ -476,7 +477,7 @@ class ConsoleActionsTest {
         .isEqualTo(
             "there is no action 'explode'; the actions are transfer, step-down, snapshot,"
                 + " skip-entry, members, cancel-members, check-replicas, repair-replica,"
-                + " read-only, election, settings, finalize-upgrade and unplug");
+                + " read-only, election, settings, finalize-upgrade, bootstrap and unplug");
     ConsoleServer.Answer wrong = server.send(HttpMethod.GET, "/raft/api/v1/actions/transfer");
     assertThat(wrong.status()).isEqualTo(405);
     assertThat(wrong.header("Allow")).isEqualTo("POST");

@@ -378,6 +378,7 @@ class HostConsoleTest {
     requests.put("finalize-upgrade", "{}");
     requests.put("rebuild-registry", "{'lost':'n4, n5'}");
     requests.put("read-only", "{'enabled':true}");
+    requests.put("bootstrap", "{'without':'n5'}");
 
     requests.forEach(
         (name, body) ->
@@ -401,7 +402,8 @@ class HostConsoleTest {
             "cancelRebalance[]",
             "finalizeUpgrade[]",
             "rebuildRegistry[[n4, n5]]",
-            "setReadOnly[true]");
+            "setReadOnly[true]",
+            "bootstrap[[n5]]");
     assertThat(column(get("api/v1/audit").json(), "entries", "action"))
         .containsExactlyElementsOf(requests.keySet());
     assertThat(column(get("api/v1/nodes").json(), "operations", "kind"))

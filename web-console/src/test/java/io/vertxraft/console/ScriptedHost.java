@@ -119,7 +119,7 @@ public final class ScriptedHost {
         if (name.equals("destroyGroup")) {
           groups.remove((String) args[0]);
         }
-        yield outcome;
+        yield name.equals("bootstrap") ? outcome.map(true) : outcome;
       }
     };
   }

@@ -18,6 +18,9 @@ public record Observation(
   /** The status attribute of a member or host that has begun to shut down. */
   public static final String STOPPING = "raft.stopping";
 
+  /** The status attribute with advice that consoles show like a warning, and no check reads. */
+  public static final String NOTICE = "raft.notice";
+
   /** Returns the observation of a report that has just arrived. */
   public static Observation of(RaftStatus status) {
     return new Observation(status.getNodeId(), status, 0, true, -1);

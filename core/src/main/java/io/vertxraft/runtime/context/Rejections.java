@@ -110,7 +110,7 @@ public final class Rejections {
       return new Rejected(
           Rejected.Reason.NOT_LEADER,
           format(
-              "%s does not lead: its storage is empty and bootstrap is never, so it waits for the leader of an existing group; try again later",
+              "%s does not lead: its storage is empty and bootstrap is never, so it waits for the leader of an existing group; try again later, or create a new group with `raftctl bootstrap`",
               self),
           null);
     }

@@ -333,8 +333,8 @@ final class MemberMonitor {
     if (core.introductions().isNew() && options.getBootstrap() == Bootstrap.NEVER) {
       return format(
           "the storage of %s is empty and the option bootstrap is never, so it waits for the leader of"
-              + " an existing group: start the members that have data, or set bootstrap to auto for the"
-              + " first start of a new group",
+              + " an existing group: start the members that have data, or create a new group with"
+              + " `raftctl bootstrap`",
           core.nodeId());
     }
     Configuration configuration = core.configuration();

@@ -25,6 +25,7 @@ import io.vertxraft.client.Replies;
 import io.vertxraft.impl.context.CallerFutures;
 import io.vertxraft.impl.quorum.GroupOverview;
 import io.vertxraft.impl.quorum.Observation;
+import io.vertxraft.impl.quorum.RegisteredNodes;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.runtime.Attributes;
@@ -60,13 +61,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
  * Implements the host API by moving each call to the host's context and passing it to a component.
  * It depends on neither Vert.x contexts nor real time, so the simulator runs the same code.
  */
-public final class HostRuntime implements RaftHost, GroupOverview.Source {
+public final class HostRuntime implements RaftHost, GroupOverview.Source, RegisteredNodes {
   /** The components of a host that has opened its catalogue and listens. */
   private record Running(
       HostParts parts, GroupRouter router, GroupLifecycle lifecycle, HostOperations operations) {}
@@ -80,6 +82,7 @@ public final class HostRuntime implements RaftHost, GroupOverview.Source {
   private final ReplicaTable replicas = new ReplicaTable();
   private final Attributes attributes = new Attributes();
   private final Promise<Void> closed = Promise.promise();
+  private final Promise<Void> joined = Promise.promise();
   private final HostAccess access;
 
   private volatile Running running;
@@ -119,6 +122,17 @@ public final class HostRuntime implements RaftHost, GroupOverview.Source {
   /** Completes when the host is closed. */
   public Future<Void> closed() {
     return closed.future();
+  }
+
+  /** Completes when the host knows that its cluster exists. */
+  public Future<Void> joined() {
+    return joined.future();
+  }
+
+  @Override
+  public Set<String> registeredNodes() {
+    Roster roster = running == null ? Roster.NONE : parts().roster();
+    return roster.version() < Roster.ACCEPTED ? Set.of() : roster.nodes().keySet();
   }
 
   @Override
@@ -163,12 +177,12 @@ public final class HostRuntime implements RaftHost, GroupOverview.Source {
                 scheduler,
                 new Inbound(cluster, nodes)))
         .map(
-            joined -> {
-              endpoint = joined;
-              HostCalls calls = new HostCalls(options, scheduler, joined);
+            listening -> {
+              endpoint = listening;
+              HostCalls calls = new HostCalls(options, scheduler, listening);
               HostLiveness liveness =
                   new HostLiveness(
-                      options, contexts, joined, calls, nodes, cluster, catalog, replicas::size);
+                      options, contexts, listening, calls, nodes, cluster, catalog, replicas::size);
               NodeFactory factory =
                   new NodeFactory(contexts, storage, transport, liveness, HostBudgets.of(options));
               HostParts parts =
@@ -177,7 +191,7 @@ public final class HostRuntime implements RaftHost, GroupOverview.Source {
                       scheduler,
                       this::newStateMachine,
                       catalog,
-                      joined,
+                      listening,
                       stored,
                       cluster,
                       calls,
@@ -208,6 +222,10 @@ public final class HostRuntime implements RaftHost, GroupOverview.Source {
     host.operations().start(reopened);
     host.parts().liveness().start();
     isServing = true;
+    host.parts().cluster().onChange(joined::tryComplete);
+    if (host.parts().roster().exists() || replicas.hasHistory()) {
+      joined.tryComplete();
+    }
     Future<Void> open =
         completeOn(scheduler, reopened)
             .onSuccess(done -> host.parts().liveness().restarting(isClosing));
@@ -393,6 +411,12 @@ public final class HostRuntime implements RaftHost, GroupOverview.Source {
   @Override
   public Future<Void> forceDestroyGroup(String groupId, String nodeId) {
     return whileRunning(host -> host.lifecycle().forceDestroyGroup(groupId, nodeId));
+  }
+
+  @Override
+  public Future<Boolean> bootstrap(List<String> without) {
+    List<String> copy = new ArrayList<>(without);
+    return whileRunning(host -> host.lifecycle().bootstrap(copy));
   }
 
   @Override

@@ -38,7 +38,6 @@ public final class MemberIdentity {
 
   private boolean reachesOthers;
   private final AddressWatch addresses;
-  private final InitialMembersCheck initialMembers;
 
   /** The group identity in the last message from a leader, or 0 if it carried none. */
   private long groupOfLeader;
@@ -50,7 +49,6 @@ public final class MemberIdentity {
     this.origin = new Origin(core.groupId(), storage.incarnation());
     this.told = committed();
     this.addresses = new AddressWatch(parts);
-    this.initialMembers = new InitialMembersCheck(parts.options());
   }
 
   private MembershipEntry committed() {
@@ -131,7 +129,6 @@ public final class MemberIdentity {
       return;
     }
     addresses.turnEnded(endpoint);
-    initialMembers.turnEnded(core);
     MembershipLog log = core.log().memberships();
     if (log.inForce() == told) {
       return;

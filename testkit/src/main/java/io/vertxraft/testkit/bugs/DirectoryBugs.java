@@ -25,7 +25,8 @@ final class DirectoryBugs {
   private static final SourceEdit IGNORES_EXISTING_GROUP =
       consensus(
           "BootstrapGuard",
-          "(state.settings().mayBootstrap() || startIndex() > 0) && !knowsOfGroup();",
+          "(state.settings().mayBootstrap() || !permitted.isEmpty() || startIndex() > 0)\n"
+              + "        && !knowsOfGroup();",
           "true;");
 
   private static final SourceEdit NOTHING_COMPARED =

@@ -33,10 +33,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.logging.Handler;
-import java.util.logging.LogRecord;
-import java.util.logging.Logger;
-import java.util.logging.SimpleFormatter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -461,49 +457,6 @@ class BootstrapStoriesTest {
     assertThat(alarm(n(victim), RaftAlarm.OTHER_GROUP)).contains("ignores them");
     until(() -> status(n(victim)).getAlarms().isEmpty(), "the alarm ends with the traffic");
     cluster.finish();
-  }
-
-  @Test
-  void membersWarnOnceWhenTheirInitialMembersAreOutdatedUnlessTheyNeverBootstrap() {
-    List<String> warnings = new ArrayList<>();
-    Thread test = Thread.currentThread();
-    Handler handler =
-        new Handler() {
-          @Override
-          public void publish(LogRecord record) {
-            if (Thread.currentThread() == test) {
-              warnings.add(new SimpleFormatter().formatMessage(record));
-            }
-          }
-
-          @Override
-          public void flush() {}
-
-          @Override
-          public void close() {}
-        };
-    Logger logger = Logger.getLogger("io.vertxraft.runtime.identity.InitialMembersCheck");
-    logger.addHandler(handler);
-    try {
-      begin(3, 3);
-      assertThat(warnings).isEmpty();
-      begin(3, 1);
-      cluster.run(2 * T);
-      assertThat(warnings)
-          .hasSize(3)
-          .allSatisfy(
-              text ->
-                  assertThat(text)
-                      .contains(
-                          "members lists n1, but the voters are n1, n2, n3", "bootstrap to never"));
-      n(1).nextOptions().setBootstrap(Bootstrap.NEVER);
-      n(1).machine().crash();
-      cluster.boot(n(1));
-      cluster.run(10 * T);
-      assertThat(warnings).hasSize(3);
-    } finally {
-      logger.removeHandler(handler);
-    }
   }
 
   @Test

@@ -63,6 +63,11 @@ class OperationsCoveredTest {
           "watch",
           "whileLeader");
 
+  /**
+   * Random runs start with an existing group; {@code ExplicitBootstrapTest} draws its own faults.
+   */
+  private static final String BOOTSTRAP = "bootstrap";
+
   @Test
   void everyMethodOfANodeIsClassified() {
     Stream<String> methods =
@@ -71,7 +76,7 @@ class OperationsCoveredTest {
             .filter(method -> !Modifier.isStatic(method.getModifiers()) && !method.isSynthetic())
             .map(Method::getName)
             .distinct()
-            .filter(name -> !OTHERS.contains(name));
+            .filter(name -> !OTHERS.contains(name) && !name.equals(BOOTSTRAP));
 
     assertThat(methods)
         .as("a new administrative operation needs a fault that a profile draws")

@@ -31,6 +31,9 @@ function operations(page, frame) {
   if (frame.summary?.finalizationPending !== true) {
     placed.push('finalize-upgrade');
   }
+  if (frame.leaderId) {
+    placed.push('bootstrap');
+  }
   const isReadOnly = frame.summary?.readOnly === true;
   const mode = page.actions.button(isReadOnly ? 'read-only:off' : 'read-only:on', isReadOnly ? 'Leave read-only mode' : 'Enter read-only mode');
   return Object.entries(KINDS).map(([kind, title]) => {

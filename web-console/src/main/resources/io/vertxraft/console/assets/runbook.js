@@ -37,7 +37,8 @@ const TOPICS = {
     manual: 'Troubleshooting, “Leadership and connectivity”',
     steps: [
       'Wait for a few election timeouts. An election normally ends without help.',
-      'If it does not, read the alerts. They name candidates whose log is too old, and one-way network partitions.',
+      'A new group with bootstrap set to never waits for you: start all initial members, and bootstrap it in the Admin tab.',
+      'Otherwise, read the alerts. They name candidates whose log is too old, and one-way network partitions.',
       'If leaders change often, read the Incidents tab, and look for GC pauses, CPU starvation and slow disk syncs in Metrics.',
       'Remove the cause. If that is not possible, raise electionTimeoutMs in the Admin tab and in the configuration.',
     ],

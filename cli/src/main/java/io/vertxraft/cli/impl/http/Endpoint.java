@@ -303,6 +303,7 @@ final class Endpoint {
     boolean needsGroup =
         "groups".equals(console.getString("kind"))
             && !HOST_ROUTES.matcher(route).matches()
+            && !(isHost && route.equals("actions/bootstrap"))
             && !(isHost && (route.startsWith("backup") || ALL_GROUPS_ROUTES.contains(route)));
     if (!needsGroup
         && (route.startsWith("actions/") || route.startsWith("backup"))

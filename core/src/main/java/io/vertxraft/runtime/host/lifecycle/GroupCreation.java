@@ -37,7 +37,10 @@ final class GroupCreation {
     private final String groupId;
     private final GroupOptions options;
     private final long token;
-    private final long since;
+
+    /** When the call began, or stopped waiting for a new cluster. */
+    private long since;
+
     private List<Member> founders = List.of();
 
     /** Whether a coordinator was allowed to create the group, and its outcome is not known. */
@@ -181,8 +184,15 @@ final class GroupCreation {
   }
 
   private Future<Void> dispatch(Request request) {
+    boolean isNew = !parts.roster().exists() && !founding.awaitsFinalization();
     return founding
         .hasRegistry()
+        .onSuccess(
+            has -> {
+              if (isNew && has) {
+                request.since = parts.scheduler().nanoTime();
+              }
+            })
         .compose(
             has ->
                 has

@@ -123,6 +123,10 @@ public final class GroupLifecycle {
     return registry;
   }
 
+  public Future<Boolean> bootstrap(List<String> without) {
+    return founding.bootstrap(without);
+  }
+
   public Future<Void> rebuildRegistry(List<String> lost) {
     return founding.rebuild(lost);
   }

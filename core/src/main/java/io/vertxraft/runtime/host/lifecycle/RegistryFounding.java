@@ -5,6 +5,7 @@ import static io.vertxraft.impl.text.Text.format;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Member;
 import io.vertxraft.RaftException.Rejected;
 import io.vertxraft.impl.json.JsonLists;
@@ -35,6 +36,11 @@ import java.util.stream.Stream;
  * Builds the registry of a new cluster, of an upgraded one, or of one that has lost it. All nodes
  * must take part, except those that an operator declares lost. That is safe at any time, so timers
  * decide only when to try. Confined to the host's context.
+ *
+ * <p>Invariant: while no node has a roster, a restored directory or a replica of an earlier
+ * release, a registry is proposed only by {@link #bootstrap}, or by a node whose listed nodes have
+ * all answered that they do not have {@link Bootstrap#NEVER}. The call leaves no permission behind;
+ * its only trace is the roster.
  */
 final class RegistryFounding {
   private static final Logger LOG = Logs.of(RegistryFounding.class);
@@ -47,6 +53,12 @@ final class RegistryFounding {
 
   /** How many election timeouts a registry may lack a leader while all nodes are up. */
   private static final int LEADERLESS_TIMEOUTS = 10;
+
+  /** How many election timeouts a new cluster waits for a node, which may still be starting. */
+  private static final int START_TIMEOUTS = 60;
+
+  /** The field of an answer by which a node without a roster reports {@link Bootstrap#NEVER}. */
+  private static final String NEVER = "never";
 
   /**
    * How long an empty node that knows no other listens for former peers; above the transport's
@@ -62,7 +74,13 @@ final class RegistryFounding {
    */
   private record Survey(Map<String, JsonObject> answers, List<String> older, List<String> silent) {
     boolean any(String fact) {
-      return answers.values().stream().anyMatch(answer -> answer.getBoolean(fact));
+      return answers.values().stream().anyMatch(answer -> answer.getBoolean(fact, false));
+    }
+
+    /** Returns whether a node has data of a cluster without a registry. */
+    boolean showsData() {
+      return showsEarlierRelease()
+          || answers.values().stream().anyMatch(one -> !one.getJsonArray("placements").isEmpty());
     }
 
     boolean mayHaveQuorum() {
@@ -110,7 +128,7 @@ final class RegistryFounding {
         throw LifecycleErrors.rejected(
             Rejected.Reason.NODE_UNAVAILABLE,
             format(
-                "the cluster's registry is built from all nodes, and there is no answer from %s: start it, or rebuild the registry without it if it is lost",
+                "the cluster's registry is built from all nodes, and there is no answer from %s: start it. To go on without it, use `raftctl bootstrap --without` in a new cluster, and otherwise rebuild the registry",
                 String.join(", ", silent)));
       }
     }
@@ -176,7 +194,11 @@ final class RegistryFounding {
 
   private JsonObject answer() {
     Replica own = parts.replicas().get(Roster.REGISTRY);
-    return new JsonObject()
+    JsonObject answer = new JsonObject();
+    if (!parts.roster().exists() && isNever()) {
+      answer.put(NEVER, true);
+    }
+    return answer
         .put(KnownCluster.ROSTER, parts.roster().toJson())
         .put("nodes", new JsonArray(parts.nodes().all().stream().map(Roster::address).toList()))
         .put("placements", new JsonArray(parts.cluster().placements()))
@@ -193,40 +215,142 @@ final class RegistryFounding {
 
   /**
    * Returns true if the cluster has a registry, and false if a node shows that its upgrade is not
-   * finalized. A new cluster gets its registry now.
+   * finalized. A new cluster gets its registry now, or is waited for if it needs a bootstrap.
    *
    * @return fails if only silent nodes could tell
    */
   Future<Boolean> hasRegistry() {
-    long since = parts.scheduler().nanoTime();
+    FirstCall call = new FirstCall();
     return calls.repeat(
         () -> {
           if (parts.roster().exists() || awaitsFinalization()) {
             return Future.succeededFuture(parts.roster().exists());
           }
-          if (parts.liveness().peers().isEmpty()
-              && parts.scheduler().nanoTime() - startedAt < LISTEN_NANOS) {
-            return Future.succeededFuture();
-          }
-          if (sharedSurvey.isComplete()) {
-            sharedSurvey = survey(List.of());
-          }
-          return sharedSurvey.map(
-              found -> {
-                if (parts.roster().exists() || found.showsEarlierRelease()) {
-                  return parts.roster().exists();
-                }
-                if (calls.hasWaitedForNode(since)) {
-                  found.requireAll();
-                  requireRestore(found);
-                }
-                if (parts.scheduler().nanoTime() - since >= LISTEN_NANOS + calls.patienceNanos()) {
-                  throw LifecycleErrors.rebuilding();
-                }
-                askForCheck();
-                return null;
-              });
+          return isListening() ? Future.succeededFuture() : sharedSurvey().map(call::awaitRegistry);
         });
+  }
+
+  private boolean isListening() {
+    return parts.liveness().peers().isEmpty()
+        && parts.scheduler().nanoTime() - startedAt < LISTEN_NANOS;
+  }
+
+  private Future<Survey> sharedSurvey() {
+    if (sharedSurvey.isComplete()) {
+      sharedSurvey = survey(List.of());
+    }
+    return sharedSurvey;
+  }
+
+  private boolean isNever() {
+    return parts.options().getGroupDefaults().getBootstrap() == Bootstrap.NEVER;
+  }
+
+  /**
+   * Returns whether the nodes that have answered are empty, and may not found a cluster unasked.
+   */
+  private boolean needsBootstrap(Survey found) {
+    return !hasCluster(found)
+        && (isNever()
+            || parts.options().getNodes().stream()
+                .map(node -> found.answers().get(node.getNodeId()))
+                .anyMatch(answer -> answer != null && answer.getBoolean(NEVER, false)));
+  }
+
+  private boolean hasCluster(Survey found) {
+    return parts.roster().exists() || parts.cluster().isRestored() || found.showsData();
+  }
+
+  private String waitsForBootstrap() {
+    return format(
+        "the storage of %s is empty and a listed node has bootstrap set to never, so it waits for an existing cluster: start the nodes that have data, or create a new cluster with `raftctl bootstrap`",
+        parts.nodeId());
+  }
+
+  /** See {@link io.vertxraft.RaftHost#bootstrap(List)}. */
+  Future<Boolean> bootstrap(List<String> without) {
+    if (parts.roster().cluster() != 0) {
+      return Future.succeededFuture(false);
+    }
+    without.forEach(calls::node);
+    FirstCall call = new FirstCall();
+    return calls
+        .repeat(
+            () -> {
+              if (isListening() || !building.isComplete()) {
+                return Future.succeededFuture();
+              }
+              Future<Boolean> attempt =
+                  survey(without).compose(found -> call.bootstrap(found, without));
+              building = attempt;
+              return attempt;
+            })
+        .compose(
+            isCreated -> isCreated ? awaitCompletion().map(true) : Future.succeededFuture(false));
+  }
+
+  /** The progress of a call that may have to wait for a new cluster. A null result repeats it. */
+  private final class FirstCall {
+    private final long since = parts.scheduler().nanoTime();
+
+    /** When this call last waited for a node or for a bootstrap, or proposed a registry. */
+    private long waitedAt = since;
+
+    private boolean hasProposed;
+
+    private boolean isOverdue() {
+      return parts.scheduler().nanoTime() - since >= START_TIMEOUTS * parts.electionTimeoutNanos();
+    }
+
+    Boolean awaitRegistry(Survey found) {
+      long now = parts.scheduler().nanoTime();
+      if (parts.roster().exists() || found.showsEarlierRelease()) {
+        return parts.roster().exists();
+      }
+      boolean isNodeLate = !hasCluster(found) && !found.silent().isEmpty() && !isOverdue();
+      if (isNodeLate || needsBootstrap(found)) {
+        waitedAt = now;
+        return null;
+      }
+      if (calls.hasWaitedForNode(since)) {
+        found.requireAll();
+        requireRestore(found);
+      }
+      if (now - waitedAt >= LISTEN_NANOS + calls.patienceNanos()) {
+        throw LifecycleErrors.rebuilding();
+      }
+      askForCheck();
+      return null;
+    }
+
+    Future<Boolean> bootstrap(Survey found, List<String> without) {
+      if (parts.roster().cluster() != 0) {
+        return Future.succeededFuture(hasProposed);
+      }
+      if (!found.older().isEmpty() && !found.any("earlier")) {
+        found.requireAll();
+      }
+      if (parts.cluster().isRestored() || found.showsData()) {
+        return Future.succeededFuture(false);
+      }
+      if (isOverdue() && parts.roster().exists()) {
+        return unfinished(LifecycleErrors.rebuilding());
+      }
+      if (isOverdue()) {
+        found.requireAll();
+      }
+      // A proposal may be that of a concurrent call, which a new one would abort.
+      if (!found.silent().isEmpty()
+          || (parts.roster().exists() && !calls.hasWaitedForNode(waitedAt))) {
+        return Future.succeededFuture();
+      }
+      hasProposed = true;
+      waitedAt = parts.scheduler().nanoTime();
+      // Unlike lost nodes, those that are left out need no decommission.
+      List<String> absent =
+          without.stream().filter(id -> !found.answers().containsKey(id)).toList();
+      return build(absent, propose(found, List.of(), absent)).map(true).otherwiseEmpty();
+    }
   }
 
   /**
@@ -245,6 +369,13 @@ final class RegistryFounding {
                   "host '%s' lists only itself in nodes, so with an empty disk it could found a second cluster: add the other nodes",
                   parts.nodeId()));
     }
+    if (isNever()
+        && !parts.roster().exists()
+        && !parts.cluster().isRestored()
+        && !awaitsFinalization()
+        && calls.hasWaitedForNode(startedAt)) {
+      sharedSurvey().onSuccess(this::reportWait);
+    }
     boolean isDue =
         parts.roster().exists()
             ? registry.isInDoubt()
@@ -252,6 +383,10 @@ final class RegistryFounding {
     if (isDue || (awaitsFinalization() && finalizesItself())) {
       askForCheck();
     }
+  }
+
+  private void reportWait(Survey found) {
+    registry.obstacle(needsBootstrap(found) ? waitsForBootstrap() : found.missingRestore());
   }
 
   private boolean finalizesItself() {
@@ -287,6 +422,10 @@ final class RegistryFounding {
 
   private boolean isDue(Survey found) {
     found.requireAll();
+    if (needsBootstrap(found)) {
+      reportWait(found);
+      return false;
+    }
     if (!parts.roster().exists()) {
       requireRestore(found);
       return !found.showsEarlierRelease() || finalizesItself();
@@ -324,6 +463,10 @@ final class RegistryFounding {
             .transform(earlier -> survey(lost))
             .compose(
                 found -> {
+                  if (needsBootstrap(found)) {
+                    throw LifecycleErrors.rejected(
+                        Rejected.Reason.MEMBERSHIP_REFUSED, waitsForBootstrap());
+                  }
                   if (!found.any("leads")) {
                     return build(found, lost);
                   }
@@ -337,10 +480,11 @@ final class RegistryFounding {
                                   String.join(", ", lost))));
                 });
     building = built;
-    return built
-        .compose(
-            done -> registry.client().read(Roster.REGISTRY).recover(RegistryFounding::unfinished))
-        .mapEmpty();
+    return built.compose(done -> awaitCompletion());
+  }
+
+  private Future<Void> awaitCompletion() {
+    return registry.client().read(Roster.REGISTRY).recover(RegistryFounding::unfinished).mapEmpty();
   }
 
   private static <T> Future<T> unfinished(Throwable cause) {
@@ -400,7 +544,10 @@ final class RegistryFounding {
 
   private Future<Void> build(Survey found, List<String> lost) {
     found.requireAll();
-    Roster proposed = propose(found, lost);
+    return build(lost, propose(found, lost, List.of()));
+  }
+
+  private Future<Void> build(List<String> lost, Roster proposed) {
     List<Member> chosen = RegistryVoters.choose(parts, proposed, List.of());
     GroupCharter charter =
         GroupCharter.of(
@@ -429,14 +576,14 @@ final class RegistryFounding {
         .recover(RegistryFounding::unfinished);
   }
 
-  private Roster propose(Survey found, List<String> lost) {
+  private Roster propose(Survey found, List<String> lost, List<String> omitted) {
     Roster old = parts.roster();
     Map<String, Roster.Node> nodes = new TreeMap<>(old.nodes());
     for (Member node : parts.nodes().all()) {
       String id = node.getNodeId();
       JsonObject answer = found.answers().get(id);
       boolean leaves = lost.contains(id) || (answer != null && answer.getBoolean("leaving"));
-      if (!old.excludes(id)) {
+      if (!old.excludes(id) && !omitted.contains(id)) {
         nodes.put(
             id, new Roster.Node(node, leaves ? Roster.State.LEAVING : Roster.State.ACTIVE, 0));
       }

@@ -6,7 +6,9 @@ import io.vertxraft.examples.kv.ShardLayout.Phase;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeSet;
 import java.util.UUID;
 
 /**
@@ -15,15 +17,19 @@ import java.util.UUID;
  *
  * <p>Only the first initial member creates shards, and only if every initial member is new, allows
  * it and has the same settings. A node that has seen the shards records that in its directory, so
- * one such node, or one initial member that does not answer, prevents a second creation.
+ * one such node, or one initial member that does not answer, prevents a second creation. An initial
+ * member that the cluster was bootstrapped without is not waited for.
  *
  * @param members the ids of the initial members, sorted
- * @param mayBootstrap whether this node's {@code --bootstrap} is {@code auto}
+ * @param mayBootstrap whether this node's {@code --bootstrap} is {@code auto}, or its cluster
+ *     exists
+ * @param absent the initial members that the cluster was bootstrapped without, and still lacks
  */
-record ShardCensus(String nodeId, List<String> members, boolean mayBootstrap) {
+record ShardCensus(String nodeId, List<String> members, boolean mayBootstrap, Set<String> absent) {
   private static final String LAYOUT = "kv.layout";
   private static final String MEMBERS = "kv.members";
   private static final String NEVER = "never";
+  private static final String REMEDY = "; create a new cluster with 'raftctl bootstrap'";
 
   /** The next step. */
   sealed interface Step {}
@@ -39,6 +45,28 @@ record ShardCensus(String nodeId, List<String> members, boolean mayBootstrap) {
 
   /** Stop the node. */
   record Refuse(String reason) implements Step {}
+
+  ShardCensus(String nodeId, List<String> members, boolean mayBootstrap) {
+    this(nodeId, members, mayBootstrap, Set.of());
+  }
+
+  /**
+   * Returns the census of a node whose cluster has these nodes, if it exists. Its registry then
+   * prevents a second creation of any shard.
+   */
+  ShardCensus in(Set<String> registered) {
+    if (registered.isEmpty()) {
+      return this;
+    }
+    Set<String> missing = new TreeSet<>(members);
+    missing.removeAll(registered);
+    return new ShardCensus(nodeId, members, true, missing);
+  }
+
+  /** Returns the initial members that have to answer. */
+  List<String> present() {
+    return members.stream().filter(id -> !absent.contains(id)).toList();
+  }
 
   /** Returns what this node advertises. */
   Map<String, String> attributes(ShardLayout own) {
@@ -60,7 +88,9 @@ record ShardCensus(String nodeId, List<String> members, boolean mayBootstrap) {
   Step next(ShardLayout own, SortedMap<String, Map<String, String>> peers) {
     boolean resumes = own.phase() == Phase.CREATING;
     String obstacle =
-        mayBootstrap || resumes ? null : "--bootstrap is never, and no node reports any shards";
+        mayBootstrap || resumes
+            ? null
+            : "--bootstrap is never, and no node reports any shards" + REMEDY;
     String creator = null;
     for (Map.Entry<String, Map<String, String>> peer : peers.entrySet()) {
       ShardLayout theirs = layoutIn(peer.getValue());
@@ -77,15 +107,16 @@ record ShardCensus(String nodeId, List<String> members, boolean mayBootstrap) {
         creator = peer.getKey();
       }
     }
-    if (creator != null) {
+    if (creator != null && !resumes) {
       return new Wait(creator + " is creating them");
     }
     if (obstacle != null) {
       return new Wait(obstacle);
     }
-    return nodeId.equals(members.get(0))
+    String first = present().stream().findFirst().orElse(members.get(0));
+    return resumes || nodeId.equals(first)
         ? new Create()
-        : new Wait(members.get(0) + " has not created them yet");
+        : new Wait(first + " has not created them yet");
   }
 
   private String obstacle(ShardLayout own, String peer, Map<String, String> attributes) {
@@ -105,7 +136,7 @@ record ShardCensus(String nodeId, List<String> members, boolean mayBootstrap) {
           peer, theirs.shards(), theirs.replicas(), nodeId, own.shards(), own.replicas());
     }
     if (NEVER.equals(attributes.get(MEMBERS))) {
-      return peer + " has --bootstrap never; the first start needs auto on all of --members";
+      return peer + " has --bootstrap never" + REMEDY;
     }
     return digest().equals(attributes.get(MEMBERS))
         ? null

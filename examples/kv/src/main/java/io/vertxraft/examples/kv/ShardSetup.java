@@ -9,6 +9,7 @@ import io.vertxraft.GroupOptions;
 import io.vertxraft.NodeInfo;
 import io.vertxraft.RaftHost;
 import io.vertxraft.examples.kv.ShardLayout.Phase;
+import io.vertxraft.impl.quorum.RegisteredNodes;
 import io.vertxraft.logging.Logs;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -37,10 +38,11 @@ final class ShardSetup {
   private final Vertx vertx;
   private final RaftHost host;
   private final LayoutFile file;
-  private final ShardCensus census;
+  private final ShardCensus configured;
   private final SortedMap<String, Map<String, String>> peers = new TreeMap<>();
   private final Set<String> asked = new HashSet<>();
   private final Promise<ShardLayout> done = Promise.promise();
+  private ShardCensus census;
   private ShardLayout layout;
   private String waitingFor = "this node is starting";
   private long polls;
@@ -51,13 +53,13 @@ final class ShardSetup {
     this.vertx = vertx;
     this.host = host;
     this.file = file;
+    this.configured = census;
     this.census = census;
     this.layout = layout;
   }
 
   /** Completes when the shards exist; fails if this node does not fit the cluster. */
   Future<ShardLayout> run() {
-    census.attributes(layout).forEach(host::advertise);
     proceed();
     return done.future();
   }
@@ -68,6 +70,8 @@ final class ShardSetup {
   }
 
   private void proceed() {
+    census = configured.in(RegisteredNodes.of(host));
+    census.attributes(layout).forEach(host::advertise);
     if (layout.phase() == Phase.CREATED) {
       done.complete(layout);
       return;
@@ -92,7 +96,7 @@ final class ShardSetup {
 
   /** Does not wait for the answers, so that a silent node cannot delay those of the others. */
   private void ask(List<NodeInfo> nodes) {
-    Set<String> ids = new HashSet<>(census.members());
+    Set<String> ids = new HashSet<>(census.present());
     nodes.stream().filter(NodeInfo::up).map(NodeInfo::nodeId).forEach(ids::add);
     ids.remove(host.nodeId());
     peers.keySet().retainAll(ids);

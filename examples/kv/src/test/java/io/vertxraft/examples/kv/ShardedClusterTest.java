@@ -140,6 +140,23 @@ class ShardedClusterTest {
   }
 
   @Test
+  void a_bootstrap_creates_the_shards_and_can_leave_out_the_first_member() throws Exception {
+    initialMembers("n1", "n2", "n3");
+    String flags = "--shards 2 --bootstrap never";
+    start("n2", flags);
+    start("n3", flags);
+    Await.until(
+        "n2 names the remedy",
+        () -> http("n2").get("/health").text().contains("raftctl bootstrap"));
+
+    assertThat(running.get("n3").host().bootstrap(List.of("n1")).await()).isTrue();
+
+    fill("n3");
+    start("n1", flags);
+    assertHasAllKeys("n1");
+  }
+
+  @Test
   void an_unsharded_directory_is_refused_and_stays_usable() throws Exception {
     initialMembers("n1");
     start("n1", "--shards 0");

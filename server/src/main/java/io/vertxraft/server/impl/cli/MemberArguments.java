@@ -132,7 +132,7 @@ final class MemberArguments {
         given,
         BOOTSTRAP,
         RaftOptions.DEFAULT_BOOTSTRAP,
-        "auto for the first start of a group, or never for every later one");
+        "auto to let empty nodes create a group, or never to leave that to 'raftctl bootstrap'");
   }
 
   /**

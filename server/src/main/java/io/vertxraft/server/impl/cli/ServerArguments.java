@@ -104,9 +104,9 @@ public final class ServerArguments {
         MemberArguments.BOOTSTRAP,
         "<auto|never>",
         false,
-        "Whether this node may help to create a new group while --data is empty. Use auto for the"
-            + " group's first start and never afterwards: an empty node then waits for the existing"
-            + " group. Default: auto. Allowed: auto, never.");
+        "Whether this node may create a new group by itself while --data is empty. Use never in"
+            + " production: an empty node then waits for the existing group, or for 'raftctl"
+            + " bootstrap'. Default: auto. Allowed: auto, never.");
     add(
         spec,
         MemberArguments.DIVERGENCE_ACTION,

@@ -10,12 +10,14 @@ import io.vertx.core.Future;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.GroupFilter;
 import io.vertxraft.GroupInfo;
 import io.vertxraft.GroupOptions;
 import io.vertxraft.GroupPage;
 import io.vertxraft.GroupState;
 import io.vertxraft.HostStatus;
+import io.vertxraft.RaftAlarm;
 import io.vertxraft.RaftHost;
 import io.vertxraft.RaftHostOptions;
 import io.vertxraft.RaftNode;
@@ -24,6 +26,7 @@ import io.vertxraft.console.impl.actions.ActionRuns.Preview;
 import io.vertxraft.impl.quorum.MemberCondition;
 import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.impl.quorum.QuorumVerdict;
+import io.vertxraft.impl.quorum.RegisteredNodes;
 import io.vertxraft.impl.quorum.StatusPoll;
 import io.vertxraft.impl.quorum.Tally;
 import io.vertxraft.impl.text.Words;
@@ -122,6 +125,7 @@ final class GroupActions {
     return host.status()
         .compose(
             status -> {
+              requireCluster(status);
               List<String> down =
                   options.getReplicas().stream().filter(nodeId -> !isUp(status, nodeId)).toList();
               if (2 * down.size() >= options.getReplicas().size()) {
@@ -129,6 +133,17 @@ final class GroupActions {
               }
               return find(id, false).map(page -> allow(describeCreate(id, options, page)));
             });
+  }
+
+  /** A creation would wait without limit for the bootstrap of the cluster. */
+  private void requireCluster(HostStatus status) {
+    for (RaftAlarm alarm : status.alarms()) {
+      if (alarm.getCode().equals(RaftAlarm.REGISTRY_UNAVAILABLE)
+          && host.options().getGroupDefaults().getBootstrap() == Bootstrap.NEVER
+          && RegisteredNodes.of(host).isEmpty()) {
+        throw new IllegalArgumentException(alarm.getText());
+      }
+    }
   }
 
   private static String describeCreate(String id, GroupOptions options, GroupPage found) {

@@ -12,6 +12,7 @@ import io.vertxraft.RaftHost;
 import io.vertxraft.console.ActionParameter;
 import io.vertxraft.console.impl.actions.ActionRuns.Preview;
 import io.vertxraft.console.impl.actions.ReportingAction.Report;
+import io.vertxraft.impl.quorum.RegisteredNodes;
 import io.vertxraft.impl.text.Words;
 import java.util.Arrays;
 import java.util.List;
@@ -87,7 +88,35 @@ final class NodeActions {
                         "all groups switch to the newest format version, which rules out a rollback")),
             p -> done(host.finalizeUpgrade(), "the upgrade of all groups is finalized")),
         rebuildRegistry(),
-        readOnly());
+        readOnly(),
+        bootstrap());
+  }
+
+  private HostAction bootstrap() {
+    return new HostAction(
+        "bootstrap",
+        "Bootstrap cluster",
+        "Creates a new, empty cluster. All listed nodes must be running and empty.",
+        "node",
+        List.of(
+            HostAction.optional(
+                "without",
+                "Nodes to leave out",
+                ActionParameter.Type.TEXT,
+                "empty nodes that are down and join later, separated by commas")),
+        p -> Future.succeededFuture(allow(bootstrapEffect(ids(p, "without")))),
+        p ->
+            host.bootstrap(ids(p, "without"))
+                .map(isNew -> new Report(RuntimeActions.bootstrapped("cluster", isNew), null)));
+  }
+
+  private String bootstrapEffect(List<String> without) {
+    if (!RegisteredNodes.of(host).isEmpty()) {
+      return "nothing changes, because the cluster exists";
+    }
+    return format(
+        "the nodes create a new, empty cluster%s, if all of them are empty",
+        without.isEmpty() ? "" : " without " + Words.list(without));
   }
 
   private HostAction readOnly() {
@@ -127,7 +156,11 @@ final class NodeActions {
   }
 
   private static List<String> lost(JsonObject parameters) {
-    return Arrays.stream(parameters.getString("lost", "").split(","))
+    return ids(parameters, "lost");
+  }
+
+  private static List<String> ids(JsonObject parameters, String name) {
+    return Arrays.stream(parameters.getString(name, "").split(","))
         .map(String::strip)
         .filter(id -> !id.isEmpty())
         .toList();

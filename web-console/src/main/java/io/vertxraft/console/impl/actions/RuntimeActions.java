@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 
-/** The actions for read-only mode, elections, runtime settings and upgrades. */
+/** The actions for read-only mode, elections, runtime settings, upgrades and the bootstrap. */
 final class RuntimeActions {
   static final ActionParameter READ_ONLY =
       new ActionParameter(
@@ -30,12 +30,18 @@ final class RuntimeActions {
   private RuntimeActions() {}
 
   static List<ConsoleAction> all() {
-    return List.of(new ReadOnly(), new Election(), new Settings(), new FinalizeUpgrade());
+    return List.of(
+        new ReadOnly(), new Election(), new Settings(), new FinalizeUpgrade(), new CreateGroup());
   }
 
   static ActionParameter optionalMember(String name, String title, String description) {
     return new ActionParameter(
         name, title, ActionParameter.Type.MEMBER, false, List.of(), null, description);
+  }
+
+  /** Describes the outcome of the bootstrap of a group or a cluster. */
+  static String bootstrapped(String subject, boolean isCreated) {
+    return "the " + subject + (isCreated ? " was created" : " exists already; nothing was changed");
   }
 
   /** Switches read-only mode. */
@@ -150,6 +156,50 @@ final class RuntimeActions {
       return call.node()
           .finalizeUpgrade()
           .map(version -> "the upgrade is finalized: the group uses format version " + version);
+    }
+  }
+
+  /** Bootstraps the group. */
+  private static final class CreateGroup implements ConsoleAction {
+    @Override
+    public String name() {
+      return "bootstrap";
+    }
+
+    @Override
+    public String kind() {
+      return RaftActions.KIND;
+    }
+
+    @Override
+    public String title() {
+      return "Bootstrap group";
+    }
+
+    @Override
+    public String description() {
+      return "Creates a new, empty group. All initial members must be running and empty.";
+    }
+
+    @Override
+    public String changes() {
+      return "leader";
+    }
+
+    @Override
+    public Future<ActionEffect> effect(ActionCall call) {
+      boolean exists =
+          call.view().fresh().stream().anyMatch(member -> member.status().getLastIndex() > 0);
+      String does =
+          exists
+              ? "no new group is created, because a member has data"
+              : "the initial members create a new, empty group, if all of them are empty";
+      return Future.succeededFuture(ActionEffect.of(call.view(), does, Set.of(), null));
+    }
+
+    @Override
+    public Future<String> run(ActionCall call) {
+      return call.node().bootstrap().map(isCreated -> bootstrapped("group", isCreated));
     }
   }
 

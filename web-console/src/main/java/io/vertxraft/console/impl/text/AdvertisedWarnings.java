@@ -3,6 +3,7 @@ package io.vertxraft.console.impl.text;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertxraft.RaftStatus;
+import io.vertxraft.impl.quorum.Observation;
 import io.vertxraft.impl.text.Words;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -13,11 +14,13 @@ import java.util.Map;
 public final class AdvertisedWarnings {
   private final Map<String, List<String>> nodeIds = new LinkedHashMap<>();
 
-  /** Adds the warning among a node's attributes, if there is one. */
+  /** Adds the warning and the notice among a node's attributes, if there are any. */
   public void add(String nodeId, Map<String, String> attributes) {
-    String text = attributes.get(RaftStatus.WARNING);
-    if (text != null) {
-      nodeIds.computeIfAbsent(Words.plain(text), first -> new ArrayList<>()).add(nodeId);
+    for (String name : List.of(RaftStatus.WARNING, Observation.NOTICE)) {
+      String text = attributes.get(name);
+      if (text != null) {
+        nodeIds.computeIfAbsent(Words.plain(text), first -> new ArrayList<>()).add(nodeId);
+      }
     }
   }
 

@@ -1,0 +1,271 @@
+package io.vertxraft.runtime;
+
+import static io.vertxraft.impl.text.Text.format;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.json.JsonObject;
+import io.vertxraft.Member;
+import io.vertxraft.RaftException;
+import io.vertxraft.RaftException.Rejected;
+import io.vertxraft.RaftException.Unknown;
+import io.vertxraft.consensus.BootstrapGuard.Permit;
+import io.vertxraft.consensus.RaftCore;
+import io.vertxraft.runtime.context.MemberContext;
+import io.vertxraft.runtime.context.PeerCalls;
+import io.vertxraft.spi.RaftScheduler;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Executes {@link io.vertxraft.RaftNode#bootstrap}: polls all initial members in rounds, and sends
+ * them a {@link Permit} until the group exists. Confined to the node's context.
+ *
+ * <p>Invariant: a permit is issued only after two consecutive rounds in which every initial member
+ * has answered as unused, from the same directory. One round would not do: after two members have
+ * answered, one of them could commit entries with the third, which then loses its disk and answers
+ * as unused too.
+ */
+final class BootstrapCalls {
+  /** The name of the poll among the {@link AdminRequests}. */
+  static final String CALL = "bootstrap";
+
+  /** How many election timeouts a call waits, because members may still be starting. */
+  private static final int PATIENCE_TIMEOUTS = 30;
+
+  private static final String MEMBERS = "members";
+  private static final String DIRECTORIES = "directories";
+  private static final String INCARNATION = "incarnation";
+  private static final String TERM = "term";
+
+  /** The field of an answer that says why the member cannot take part at the moment. */
+  private static final String OBSTACLE = "obstacle";
+
+  private final MemberContext parts;
+  private final RaftCore core;
+  private final PeerCalls peerCalls;
+
+  /** The call in progress, which concurrent callers share; or null. */
+  private Promise<Boolean> call;
+
+  private long startedAt;
+  private RaftScheduler.Timer timer;
+
+  /** The directories of the previous round; empty unless all members were unused in it. */
+  private Map<String, Long> previous = Map.of();
+
+  /** The newest permit of the call in progress, or null. */
+  private Permit permit;
+
+  BootstrapCalls(MemberContext parts, PeerCalls peerCalls) {
+    this.parts = parts;
+    this.core = parts.core();
+    this.peerCalls = peerCalls;
+  }
+
+  /** Starts a call, or joins the one in progress. */
+  Future<Boolean> run() {
+    if (exists(parts)) {
+      return Future.succeededFuture(false);
+    }
+    if (!initialMembers(parts).contains(core.nodeId())) {
+      return Future.failedFuture(
+          refused(
+              format(
+                  "%s is not one of the initial members %s: bootstrap the group through one of them",
+                  core.nodeId(), initialMembers(parts))));
+    }
+    if (call != null) {
+      return call.future();
+    }
+    call = Promise.promise();
+    Future<Boolean> outcome = call.future();
+    startedAt = parts.scheduler().nanoTime();
+    previous = Map.of();
+    permit = null;
+    poll();
+    return outcome;
+  }
+
+  /** Ends the call in progress, because the member stops. */
+  void stop(RaftException cause) {
+    if (call != null) {
+      fail(cause, Unknown.Reason.NODE_STOPPED);
+    }
+  }
+
+  /** A host creates its groups itself, and a restored group needs no permit. */
+  private static boolean exists(MemberContext parts) {
+    return parts.shared().isHosted()
+        || (parts.core().log().lastIndex() > 0 && parts.core().isFounded());
+  }
+
+  private static List<String> initialMembers(MemberContext parts) {
+    return parts.options().getMembers().stream().map(Member::getNodeId).sorted().toList();
+  }
+
+  private void poll() {
+    List<String> members = initialMembers(parts);
+    JsonObject request = JsonObject.of(AdminRequests.CALL, CALL, MEMBERS, members.toString());
+    if (permit != null) {
+      JsonObject directories = new JsonObject();
+      permit.directories().forEach(directories::put);
+      request.put(DIRECTORIES, directories).put(TERM, permit.term());
+    }
+    Map<String, Future<JsonObject>> answers = new TreeMap<>();
+    for (String id : members) {
+      answers.put(
+          id,
+          id.equals(core.nodeId())
+              ? answer(parts, request)
+              : AdminRequests.send(parts, peerCalls, id, request));
+    }
+    Promise<Boolean> polling = call;
+    Future.join(List.copyOf(answers.values()))
+        .onComplete(
+            done -> {
+              if (polling.equals(call)) {
+                evaluate(answers);
+              }
+            });
+  }
+
+  private void evaluate(Map<String, Future<JsonObject>> answers) {
+    if (exists(parts)) {
+      end().complete(permit != null);
+      return;
+    }
+    Map<String, Long> directories = new TreeMap<>();
+    long term = 0;
+    String obstacle = null;
+    for (Map.Entry<String, Future<JsonObject>> each : answers.entrySet()) {
+      Future<JsonObject> answer = each.getValue();
+      if (answer.cause() instanceof Rejected rejected && isFinal(rejected)) {
+        fail(explained(each.getKey(), rejected), Unknown.Reason.FORWARD_LOST);
+        return;
+      }
+      String trouble =
+          answer.succeeded()
+              ? answer.result().getString(OBSTACLE)
+              : answer.cause().getMessage()
+                  + ": start all initial members, with the same members, clusterId and groupId";
+      if (trouble == null) {
+        directories.put(each.getKey(), answer.result().getLong(INCARNATION));
+        term = Math.max(term, answer.result().getLong(TERM));
+      } else if (obstacle == null || each.getKey().equals(core.nodeId())) {
+        obstacle = trouble;
+      }
+    }
+    if (obstacle == null && directories.equals(previous)) {
+      permit = new Permit(directories, term);
+    }
+    previous = obstacle == null ? directories : Map.of();
+    pollAgain(obstacle);
+  }
+
+  private static boolean isFinal(Rejected rejected) {
+    return rejected.reason() == Rejected.Reason.VERSION_UNSUPPORTED
+        || rejected.reason() == Rejected.Reason.MEMBERSHIP_REFUSED;
+  }
+
+  private static Rejected explained(String member, Rejected rejected) {
+    return rejected.reason() == Rejected.Reason.VERSION_UNSUPPORTED
+        ? new Rejected(
+            rejected.reason(),
+            member + " runs a release that cannot bootstrap on request: upgrade it",
+            null)
+        : rejected;
+  }
+
+  private void pollAgain(String obstacle) {
+    long patienceMs = PATIENCE_TIMEOUTS * parts.options().getElectionTimeoutMs();
+    if (parts.scheduler().nanoTime() - startedAt < TimeUnit.MILLISECONDS.toNanos(patienceMs)) {
+      long pause = TimeUnit.MILLISECONDS.toNanos(parts.options().getHeartbeatIntervalMs());
+      timer = parts.scheduler().schedule(pause, this::poll);
+      return;
+    }
+    String why =
+        obstacle == null
+            ? "no leader was elected: check that the members reach each other, and that one may lead"
+            : obstacle;
+    fail(
+        new Rejected(
+            Rejected.Reason.NODE_UNAVAILABLE,
+            format("the group was not bootstrapped within %d ms: %s", patienceMs, why),
+            null),
+        Unknown.Reason.DEADLINE);
+  }
+
+  /** A rejection promises that nothing was created, which is not known once there is a permit. */
+  private void fail(RaftException cause, Unknown.Reason ifPermitted) {
+    end()
+        .fail(
+            permit == null
+                ? cause
+                : new Unknown(
+                    ifPermitted,
+                    cause.getMessage() + "; the group may still be created, so repeat the call",
+                    null));
+  }
+
+  private Promise<Boolean> end() {
+    if (timer != null) {
+      timer.cancel();
+    }
+    Promise<Boolean> ended = call;
+    call = null;
+    return ended;
+  }
+
+  /** Returns whether an administrative request is one that a call sends. */
+  static boolean isPoll(JsonObject request) {
+    return CALL.equals(request.getString(AdminRequests.CALL));
+  }
+
+  /** Answers a poll, and accepts its permit if it has one. */
+  static Future<JsonObject> answer(MemberContext parts, JsonObject request) {
+    RaftCore core = parts.core();
+    if (parts.shared().isHosted() || !core.bootstrap().isUnused()) {
+      return Future.succeededFuture(JsonObject.of(OBSTACLE, whyUsed(parts)));
+    }
+    String members = initialMembers(parts).toString();
+    if (!members.equals(request.getString(MEMBERS))) {
+      return Future.failedFuture(
+          refused(
+              format(
+                  "the initial members are %s on %s, but %s on the caller: give all nodes the same list",
+                  members, core.nodeId(), request.getString(MEMBERS))));
+    }
+    long incarnation = core.introductions().incarnation();
+    if (incarnation == 0) {
+      return Future.failedFuture(
+          refused(
+              format(
+                  "the storage or transport of %s has no incarnations, which a bootstrap on request needs: create the group with bootstrap set to auto",
+                  core.nodeId())));
+    }
+    JsonObject named = request.getJsonObject(DIRECTORIES);
+    if (named != null) {
+      Map<String, Long> directories = new TreeMap<>();
+      named.fieldNames().forEach(id -> directories.put(id, named.getLong(id)));
+      Permit granted = new Permit(directories, request.getLong(TERM));
+      parts.host().step(raft -> raft.bootstrap().permit(granted, parts.scheduler().nanoTime()));
+    }
+    return Future.succeededFuture(JsonObject.of(INCARNATION, incarnation, TERM, core.term()));
+  }
+
+  private static String whyUsed(MemberContext parts) {
+    return format(
+        "%s %s: start the members that have data. To create a new group instead, stop all initial members and move their directories away",
+        parts.core().nodeId(),
+        parts.core().introductions().isNew()
+            ? "is empty, but has learned that its group exists"
+            : "holds entries of a group");
+  }
+
+  private static Rejected refused(String message) {
+    return new Rejected(Rejected.Reason.MEMBERSHIP_REFUSED, message, null);
+  }
+}
