@@ -1,5 +1,5 @@
-# Three members of the key-value server. As written, this file never creates a group: README.md shows the first start,
-# and how to generate the secrets.
+# Three members of the key-value server. README.md shows how to generate the secrets, and how to create the group with
+# "raftctl bootstrap".
 name: raft-kv
 
 x-member: &member
@@ -13,7 +13,7 @@ x-member: &member
     - -jar
     - /opt/raft-kv.jar
     - --members=n1=n1:7101,n2=n2:7101,n3=n3:7101
-    - --bootstrap=${BOOTSTRAP:-never}
+    - --bootstrap=never
     - --bind=0.0.0.0
     - --http=0.0.0.0:8101
     - --data=/data/raft

@@ -1,14 +1,5 @@
-# Three members of the key-value server, all with the same options. As written, this file never creates a group:
-# README.md shows the first start, and how to create the Secret "kv".
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: kv
-data:
-  # Only the first start overrides this. It is not part of the pod template, so resetting it restarts no pod and
-  # "kubectl rollout undo" cannot bring the override back.
-  bootstrap: never
----
+# Three members of the key-value server, all with the same options. README.md shows how to create the Secret "kv",
+# and the group with "raftctl bootstrap".
 apiVersion: v1
 kind: Service
 metadata:
@@ -81,7 +72,7 @@ spec:
           args:
             - --id=$(POD_NAME)
             - --members=kv-0,kv-1,kv-2
-            - --bootstrap=$(BOOTSTRAP)
+            - --bootstrap=never
             - --address-pattern={id}.kv:7101
             - --bind=0.0.0.0
             - --http=0.0.0.0:8101
@@ -97,9 +88,6 @@ spec:
             - name: POD_NAME
               valueFrom:
                 fieldRef: {fieldPath: metadata.name}
-            - name: BOOTSTRAP
-              valueFrom:
-                configMapKeyRef: {name: kv, key: bootstrap}
             - {name: RAFTCTL_URL, value: "https://127.0.0.1:8101/raft/"}
           securityContext:
             allowPrivilegeEscalation: false

@@ -1,14 +1,5 @@
-# Three members of a RaftApp, the example in ../seats. As written, this file never creates a group: applications.md
-# shows the first start, and how to create the Secret "seats".
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: seats
-data:
-  # Only the first start overrides this. It is not part of the pod template, so resetting it restarts no pod and
-  # "kubectl rollout undo" cannot bring the override back.
-  bootstrap: never
----
+# Three members of a RaftApp, the example in ../seats. applications.md shows how to create the Secret "seats",
+# and the group with "raftctl bootstrap".
 apiVersion: v1
 kind: Service
 metadata:
@@ -84,9 +75,7 @@ spec:
             - name: POD_NAME
               valueFrom:
                 fieldRef: {fieldPath: metadata.name}
-            - name: RAFT_BOOTSTRAP
-              valueFrom:
-                configMapKeyRef: {name: seats, key: bootstrap}
+            - {name: RAFT_BOOTSTRAP, value: never}
             - {name: RAFT_NODE_ID, value: $(POD_NAME)}
             - name: RAFT_MEMBERS
               value: seats-0=seats-0.seats:7101,seats-1=seats-1.seats:7101,seats-2=seats-2.seats:7101

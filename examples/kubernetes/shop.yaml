@@ -1,14 +1,5 @@
-# Three nodes of a clustered Vert.x application, the shop in ../cluster, each with an embedded voter. As written, this
-# file never creates a group: applications.md shows the first start, and how to create the Secret "shop".
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: shop
-data:
-  # Only the first start overrides this. It is not part of the pod template, so resetting it restarts no pod and
-  # "kubectl rollout undo" cannot bring the override back.
-  bootstrap: never
----
+# Three nodes of a clustered Vert.x application, the shop in ../cluster, each with an embedded voter.
+# applications.md shows how to create the Secret "shop", and the group with "raftctl bootstrap".
 apiVersion: v1
 kind: Service
 metadata:
@@ -88,9 +79,7 @@ spec:
             - {name: VERTX_RAFT_CLUSTER_NAME, value: shop}
             # A pod waits for a quorum while the others are scheduled, instead of exiting after a minute.
             - {name: VERTX_RAFT_JOIN_TIMEOUT_MS, value: "600000"}
-            - name: VERTX_RAFT_BOOTSTRAP
-              valueFrom:
-                configMapKeyRef: {name: shop, key: bootstrap}
+            - {name: VERTX_RAFT_BOOTSTRAP, value: never}
             - {name: VERTX_RAFT_NODE_ID, value: $(POD_NAME)}
             - name: VERTX_RAFT_MEMBERS
               value: shop-0=shop-0.shop:7101,shop-1=shop-1.shop:7101,shop-2=shop-2.shop:7101

@@ -78,7 +78,7 @@ class ComposeTest {
   private static ServerOptions options(JsonObject service, Path mounted) {
     String[] arguments =
         service.getJsonArray("command").stream()
-            .map(word -> word.toString().replaceAll("\\$\\{\\w+:-(\\w+)}", "$1"))
+            .map(Object::toString)
             .map(word -> word.replace("=/run/secrets/", "=" + mounted + "/"))
             .filter(word -> word.startsWith("--"))
             .toArray(String[]::new);

@@ -14,7 +14,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -24,8 +23,6 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 final class Manifest {
   /** Where a pod finds the files of the Secret. */
   static final String SECRETS = "/secrets";
-
-  private static final Pattern SED = Pattern.compile("sed 's/(.+)/(.+)/'");
 
   private final String name;
   private final String text;
@@ -76,15 +73,6 @@ final class Manifest {
           case "seats" -> "../seats/target/raft-seats.jar";
           default -> "../cluster/target/raft-cluster.jar";
         });
-  }
-
-  /** Returns the manifest after the instructions' {@code sed} command for the first start. */
-  Manifest forFirstStart() {
-    Matcher sed = SED.matcher(instructions());
-    if (!sed.find()) {
-      throw new AssertionError("the instructions have no sed command for the first start");
-    }
-    return new Manifest(name, text.replaceAll(sed.group(1), sed.group(2)));
   }
 
   /** Returns the only object of a kind with that name. */
@@ -166,12 +154,6 @@ final class Manifest {
   }
 
   private String lookUp(JsonObject source, Map<String, String> fields) {
-    JsonObject reference = source.getJsonObject("configMapKeyRef");
-    if (reference == null) {
-      return fields.get(source.getJsonObject("fieldRef").getString("fieldPath"));
-    }
-    return object("ConfigMap", reference.getString("name"))
-        .getJsonObject("data")
-        .getString(reference.getString("key"));
+    return fields.get(source.getJsonObject("fieldRef").getString("fieldPath"));
   }
 }

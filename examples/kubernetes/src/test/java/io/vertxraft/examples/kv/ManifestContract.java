@@ -70,12 +70,8 @@ abstract class ManifestContract {
   }
 
   @Test
-  void only_the_first_start_may_bootstrap_and_ending_it_restarts_no_pod() {
-    Manifest first = manifest.forFirstStart();
-
+  void no_pod_creates_a_group_by_itself() {
     assertThat(settings(0).raft().getBootstrap()).isEqualTo(Bootstrap.NEVER);
-    assertThat(read(start(first, 0)).raft().getBootstrap()).isEqualTo(Bootstrap.AUTO);
-    assertThat(first.statefulSet()).isEqualTo(manifest.statefulSet());
   }
 
   @Test

@@ -28,7 +28,7 @@ final class PodNetwork {
   private static final int HTTP_PORT = 8101;
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-  private Manifest manifest;
+  private final Manifest manifest;
   private final Path directory;
   private final Path hosts;
   private final Path secrets;
@@ -97,11 +97,6 @@ final class PodNetwork {
 
   // --- pods
   // ---------------------------------------------------------------------------------------
-
-  /** Applies another manifest, which each pod reads at its next start. */
-  void apply(Manifest changed) {
-    manifest = changed;
-  }
 
   /** Starts a pod at an address that none has had before, with the volume that it had. */
   void start(String pod) throws IOException, InterruptedException {

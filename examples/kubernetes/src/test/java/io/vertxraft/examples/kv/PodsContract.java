@@ -36,7 +36,7 @@ abstract class PodsContract {
     Secrets.create(secrets, manifest.instructions());
     assertThat(secrets.resolve("server").toFile().list())
         .containsExactlyInAnyOrderElementsOf(Secrets.serverFiles(manifest.instructions()));
-    network = new PodNetwork(manifest.forFirstStart(), directory, secrets);
+    network = new PodNetwork(manifest, directory, secrets);
   }
 
   @AfterEach
@@ -54,6 +54,17 @@ abstract class PodsContract {
     return List.of(pod(0), pod(1), pod(2));
   }
 
+  /** Starts the initial pods that are still missing, and creates the group. */
+  final void bootstrap(String... missing) throws IOException, InterruptedException {
+    for (String pod : missing) {
+      network.start(pod);
+    }
+    network.await(0, () -> network.raftctl(pod(0), "bootstrap"));
+    for (String pod : initialPods()) {
+      awaitReady(pod);
+    }
+  }
+
   final void awaitReady(String pod) throws IOException, InterruptedException {
     network.await(200, () -> network.probe(pod, "readinessProbe"));
   }
@@ -68,8 +79,7 @@ abstract class PodsContract {
     network.start(pod(0));
     awaitLiveButNotReady(pod(0));
 
-    network.start(pod(1));
-    awaitReady(pod(0));
+    bootstrap(pod(1), pod(2));
     awaitWrite(pod(0), "first");
     URI state = manifest.probe("livenessProbe").resolve("/raft/api/v1/state");
     assertThat(network.call(pod(0), state).status()).isEqualTo(401);
@@ -80,14 +90,8 @@ abstract class PodsContract {
 
   @Test
   void pods_come_back_at_other_addresses_and_one_of_them_with_an_empty_volume() throws Exception {
-    for (String pod : initialPods()) {
-      network.start(pod);
-    }
-    for (String pod : initialPods()) {
-      awaitReady(pod);
-    }
+    bootstrap(pod(0), pod(1), pod(2));
     awaitWrite(pod(0), "first");
-    network.apply(manifest);
 
     for (String pod : initialPods()) {
       network.stop(pod);

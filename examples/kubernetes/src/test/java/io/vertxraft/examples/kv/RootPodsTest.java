@@ -45,13 +45,9 @@ class RootPodsTest extends PodsContract {
       throws Exception {
     network.start("kv-0");
     awaitLiveButNotReady("kv-0");
-    network.start("kv-1");
-    awaitReady("kv-0");
-    network.start("kv-2");
-    awaitReady("kv-2");
+    bootstrap("kv-1", "kv-2");
     awaitWrite("kv-2", "three");
     assertThat(network.call("kv-2", url("three")).status()).isEqualTo(401);
-    network.apply(manifest);
 
     for (String later : List.of("kv-3", "kv-4")) {
       network.start(later);
@@ -75,14 +71,8 @@ class RootPodsTest extends PodsContract {
   @Test
   void after_scaling_down_to_one_an_empty_majority_waits_to_be_added() throws Exception {
     List<String> emptied = List.of("kv-1", "kv-2");
-    for (String pod : initialPods()) {
-      network.start(pod);
-    }
-    for (String pod : initialPods()) {
-      awaitReady(pod);
-    }
+    bootstrap("kv-0", "kv-1", "kv-2");
     awaitWrite("kv-0", "first");
-    network.apply(manifest);
     network.await(0, () -> network.raftctl("kv-0", "members", "remove", "kv-1", "kv-2"));
 
     network.kill("kv-0");
