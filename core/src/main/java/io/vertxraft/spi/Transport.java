@@ -98,9 +98,9 @@ public interface Transport {
 
     /**
      * Reports that a member's process has evidently exited: it was connected, and nothing listens
-     * at its address any more. A broken connection alone is not enough. Called on the group's
-     * context; must not throw. Optional: without it, followers detect a failed leader by election
-     * timeout.
+     * at its address any more. A broken connection alone is not enough. A later message from the
+     * member revokes the report, so repeat it after the last one. Called on the group's context;
+     * must not throw. Optional: without it, followers detect a failed leader by election timeout.
      */
     default void gone(String member) {}
 

@@ -415,6 +415,7 @@ public final class InboundStreams {
     public void open(Outlet outlet, SocketAddress caller, Consumer<String> endIt) {
       this.caller = realCaller.apply(caller);
       end = endIt;
+      peers.inboundOpened(id.peerId);
       replies.attach(outlet, process.readsHostMessages());
       slot = streams.computeIfAbsent(id, ignored -> new Slot());
       slot.open.add(this);
@@ -571,6 +572,10 @@ public final class InboundStreams {
       }
       slot = null;
       replies.detach();
+      // A running peer closes an on-demand stream whenever that is idle.
+      if (!id.kind.onDemand()) {
+        peers.inboundEnded(id.peerId);
+      }
     }
   }
 }

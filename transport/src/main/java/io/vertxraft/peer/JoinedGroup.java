@@ -3,7 +3,6 @@ package io.vertxraft.peer;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
-import io.vertxraft.logging.Logs;
 import io.vertxraft.protocol.Message;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.spi.ClientReply;
@@ -12,8 +11,6 @@ import io.vertxraft.spi.GroupIdentity;
 import io.vertxraft.spi.PeerAddress;
 import io.vertxraft.spi.PeerResolver;
 import io.vertxraft.spi.Transport;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,13 +20,10 @@ import java.util.concurrent.Executor;
 
 /** A group that this node has joined: its members, and the inbox of its context. */
 public final class JoinedGroup {
-  private static final Logger LOGGER = Logs.of(JoinedGroup.class);
-
   private final GroupIdentity identity;
   private final PeerAddress self;
   private final List<PeerAddress> listed;
   private final PeerResolver resolver;
-  private final Executor context;
   private final Transport.Receiver receiver;
   private final TransportCounters counters;
   private final Inbox inbox;
@@ -69,7 +63,6 @@ public final class JoinedGroup {
     }
     members(listed);
     this.resolver = resolver;
-    this.context = context;
     this.receiver = receiver;
     this.counters = counters;
     this.inbox = new Inbox(identity, context, budget, counters);
@@ -149,19 +142,11 @@ public final class JoinedGroup {
         withOthers);
   }
 
-  /** Notifies the group that a member's process appears to have ended. Any thread. */
+  /**
+   * Reports an exit behind the member's last messages, which would otherwise revive it. Any thread.
+   */
   void gone(String member) {
-    try {
-      context.execute(
-          () -> {
-            if (!hasLeft()) {
-              receiver.gone(member);
-            }
-          });
-    } catch (RuntimeException e) {
-      // If the group is still running, it detects the failure by a timeout.
-      LOGGER.log(Level.DEBUG, () -> identity + ": its context rejects tasks", e);
-    }
+    inbox.offer(0, () -> receiver.gone(member));
   }
 
   /** Forwards a client's request to the group. Any thread. */

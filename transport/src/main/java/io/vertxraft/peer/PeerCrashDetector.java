@@ -6,7 +6,8 @@ import io.vertxraft.spi.PeerAddress;
 /**
  * Distinguishes a crashed peer process from a network failure after a connection has broken. The
  * operating system closes a dead process's connections and its port in any order, so the port is
- * probed a few times in quick succession.
+ * probed a few times in quick succession. Confined to the stream's context, unless stated
+ * otherwise.
  */
 final class PeerCrashDetector {
   private static final int LOOKS_MAX = 4;
@@ -15,6 +16,7 @@ final class PeerCrashDetector {
   private final long openMinMs;
   private int looksLeft;
   private PeerAddress lastSeen;
+  private volatile boolean hasEnded;
 
   /**
    * Creates a detector.
@@ -40,8 +42,21 @@ final class PeerCrashDetector {
     boolean gone = looksLeft > 0 && ending == Ending.NOBODY_LISTENS && address.equals(lastSeen);
     if (gone) {
       looksLeft = 0;
+      hasEnded = true;
     }
     return gone;
+  }
+
+  /**
+   * Records a new connection in either direction, which only a running process makes. Any thread.
+   */
+  void connected() {
+    hasEnded = false;
+  }
+
+  /** Returns whether the process was found to be gone after its last connection. Any thread. */
+  boolean hasEnded() {
+    return hasEnded;
   }
 
   /** Returns the pause before the next attempt: a short one while probing, else {@code usualMs}. */

@@ -268,6 +268,10 @@ final class PeerStream {
     return messageBytesMax;
   }
 
+  PeerCrashDetector crashDetector() {
+    return lost;
+  }
+
   /** Returns why the peer is unreachable, or null. */
   String trouble() {
     return outage.reason();
@@ -398,6 +402,7 @@ final class PeerStream {
     LOGGER.log(Level.DEBUG, () -> format("%s: %s stream to %s is open", self, kind, peer));
     openedAtNanos = System.nanoTime();
     connects++;
+    lost.connected();
     connected = true;
     saidUnknown = false;
     if (!process.isForeign()) {

@@ -150,6 +150,25 @@ final class Peers {
     return process;
   }
 
+  /** Records that a peer has opened a stream to this node. Any thread. */
+  void inboundOpened(String peerId) {
+    PeerStream stream = stream(peerId, StreamKind.CONTROL);
+    if (stream != null) {
+      stream.crashDetector().connected();
+    }
+  }
+
+  /**
+   * Repeats the report of a peer's exit when one of its streams to this node ends. The last
+   * messages of that stream may have arrived after the first report, and revoked it. Any thread.
+   */
+  void inboundEnded(String peerId) {
+    PeerStream stream = stream(peerId, StreamKind.CONTROL);
+    if (stream != null && stream.crashDetector().hasEnded()) {
+      parts.groups().gone(peerId);
+    }
+  }
+
   /** Redirects the streams to a peer after an announcement or a change of identity. Any thread. */
   void reviewAddresses(String peerId) {
     PeerAddress moved = finder.announcements(peerId).takeMove();

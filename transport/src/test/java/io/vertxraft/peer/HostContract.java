@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.vertxraft.examples.harness.TcpProxy;
 import io.vertxraft.protocol.Origin;
 import io.vertxraft.protocol.TimeoutNow;
 import io.vertxraft.spi.HostEndpoint;
@@ -194,6 +195,25 @@ public abstract class HostContract extends ContractTest {
 
     until(() -> a.gone.contains("n2") && group.gone.contains("n2"));
     until(() -> a.endpoint.trouble("n2") != null);
+  }
+
+  @Test
+  void theHostLearnsOfAnExitAgainAfterALateMessage() throws Exception {
+    PeerAddress front = address("n2");
+    TestHost a = host("n1", n1, front);
+    TestHost b = new TestHost(vertx, transport(o -> o.setBindPort(n2.port())), "n2", n1, front);
+    try (TcpProxy proxy = new TcpProxy(front.port(), n2.port())) {
+      proxy.start();
+      a.awaitStreams();
+      b.awaitStreams();
+      a.reach(b);
+    }
+    until(() -> "n2".equals(a.gone.poll()));
+    b.reach(a);
+
+    get(b.transport.close());
+
+    until(() -> a.gone.contains("n2"));
   }
 
   @Test

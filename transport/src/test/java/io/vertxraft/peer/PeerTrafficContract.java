@@ -137,6 +137,30 @@ public abstract class PeerTrafficContract extends ContractTest {
   }
 
   @Test
+  void anExitIsReportedAgainAfterALateMessage() throws Exception {
+    int frontPort = FreePorts.next();
+    PeerAddress front = new PeerAddress("n2", HOST, frontPort);
+    TestNode a =
+        TestNode.join(
+            vertx, transport(o -> o.setReconnectDelayMinMs(1)), "c", "g", "n1", n1, front);
+    TestNode b =
+        TestNode.join(vertx, transport(o -> o.setBindPort(n2.port())), "c", "g", "n2", n1, front);
+    try (TcpProxy proxy = new TcpProxy(frontPort, n2.port())) {
+      proxy.start();
+      a.awaitStreams(b, "n2");
+      b.awaitStreams(a, "n1");
+    }
+    assertThat(a.gone.poll(TestNode.WAIT_SECONDS, TimeUnit.SECONDS)).isEqualTo("n2");
+    b.endpoint.send("n1", append(1, 100));
+    a.next(AppendEntries.class);
+    assertThat(a.gone).as("while n2 is still connected").isEmpty();
+
+    get(b.transport.close());
+
+    assertThat(a.gone.poll(TestNode.WAIT_SECONDS, TimeUnit.SECONDS)).isEqualTo("n2");
+  }
+
+  @Test
   void aBrokenConnectionIsNoSignOfAnEnd() throws Exception {
     int frontPort = FreePorts.next();
     try (TcpProxy proxy = new TcpProxy(frontPort, n2.port()).start()) {
