@@ -67,7 +67,10 @@ paths:
     get:
       summary: Events
       parameters:
-        - {name: since, in: query, schema: {type: integer}, description: Returns events with a higher sequence number.}
+        - name: since
+          in: query
+          schema: {type: integer, format: int64}
+          description: Returns events with a higher sequence number.
       responses:
         '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Events'}}}}
         default: {$ref: '#/components/responses/Error'}
@@ -109,7 +112,10 @@ paths:
       parameters:
         - {name: Last-Event-ID, in: header, schema: {type: string}}
         - {name: lastEventId, in: query, schema: {type: string}}
-        - {name: patches, in: query, schema: {type: integer}, description: 'With 1, patches replace frames.'}
+        - name: patches
+          in: query
+          schema: {type: integer, format: int64}
+          description: 'With 1, patches replace frames.'
       responses:
         '200': {description: OK, content: {text/event-stream: {}}}
         default: {$ref: '#/components/responses/Error'}
@@ -117,7 +123,7 @@ paths:
     get:
       summary: Outage reports
       parameters:
-        - {name: limit, in: query, schema: {type: integer}, description: 20 by default.}
+        - {name: limit, in: query, schema: {type: integer, format: int64}, description: 20 by default.}
         - {name: id, in: query, schema: {type: string}, description: Selects one report.}
       responses:
         '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Outages'}}}}
@@ -126,7 +132,7 @@ paths:
     get:
       summary: Outage reports as text
       parameters:
-        - {name: limit, in: query, schema: {type: integer}, description: 20 by default.}
+        - {name: limit, in: query, schema: {type: integer, format: int64}, description: 20 by default.}
         - {name: id, in: query, schema: {type: string}, description: Selects one report.}
       responses:
         '200': {description: OK, content: {text/plain: {}}}
@@ -135,7 +141,7 @@ paths:
     get:
       summary: Outage reports as a self-contained page
       parameters:
-        - {name: limit, in: query, schema: {type: integer}, description: 20 by default.}
+        - {name: limit, in: query, schema: {type: integer, format: int64}, description: 20 by default.}
         - {name: id, in: query, schema: {type: string}, description: Selects one report.}
       responses:
         '200': {description: OK, content: {text/html: {}}}
@@ -144,9 +150,12 @@ paths:
     get:
       summary: A summary of the recorded frames, or one of them
       parameters:
-        - {name: fromMs, in: query, schema: {type: integer}}
-        - {name: toMs, in: query, schema: {type: integer}}
-        - {name: at, in: query, schema: {type: integer}, description: Selects a frame; 404 if there is none.}
+        - {name: fromMs, in: query, schema: {type: integer, format: int64}}
+        - {name: toMs, in: query, schema: {type: integer, format: int64}}
+        - name: at
+          in: query
+          schema: {type: integer, format: int64}
+          description: Selects a frame; 404 if there is none.
       responses:
         '200':
           description: OK
@@ -158,11 +167,11 @@ paths:
     get:
       summary: Recorded frames
       parameters:
-        - {name: fromMs, in: query, schema: {type: integer}}
-        - {name: toMs, in: query, schema: {type: integer}}
+        - {name: fromMs, in: query, schema: {type: integer, format: int64}}
+        - {name: toMs, in: query, schema: {type: integer, format: int64}}
         - name: max
           in: query
-          schema: {type: integer}
+          schema: {type: integer, format: int64}
           description: 1 to 600, 120 by default. Frames are downsampled evenly, keeping the first and the last.
       responses:
         '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Frames'}}}}
@@ -228,8 +237,14 @@ paths:
       summary: The serving member's log entries
       description: 410 if the entries were compacted, and 503 if the log is not open yet.
       parameters:
-        - {name: from, in: query, schema: {type: integer}, description: By default the last entries are returned.}
-        - {name: limit, in: query, schema: {type: integer}, description: '1 to 200, 50 by default; at most 1 MiB.'}
+        - name: from
+          in: query
+          schema: {type: integer, format: int64}
+          description: By default the last entries are returned.
+        - name: limit
+          in: query
+          schema: {type: integer, format: int64}
+          description: '1 to 200, 50 by default; at most 1 MiB.'
       responses:
         '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Log'}}}}
         default: {$ref: '#/components/responses/Error'}
@@ -257,8 +272,11 @@ paths:
       parameters:
         - {name: name, in: path, required: true, schema: {type: string}}
         - {name: filter, in: query, schema: {type: string}}
-        - {name: offset, in: query, schema: {type: integer}}
-        - {name: limit, in: query, schema: {type: integer}, description: '1 to 1,000; about 1 MiB at most.'}
+        - {name: offset, in: query, schema: {type: integer, format: int64}}
+        - name: limit
+          in: query
+          schema: {type: integer, format: int64}
+          description: '1 to 1,000; about 1 MiB at most.'
       responses:
         '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Table'}}}}
         default: {$ref: '#/components/responses/Error'}
@@ -360,7 +378,10 @@ paths:
     get:
       summary: The audit log
       parameters:
-        - {name: since, in: query, schema: {type: integer}, description: Returns entries with a higher sequence number.}
+        - name: since
+          in: query
+          schema: {type: integer, format: int64}
+          description: Returns entries with a higher sequence number.
       responses:
         '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Audit'}}}}
         default: {$ref: '#/components/responses/Error'}
@@ -374,8 +395,11 @@ paths:
           description: >-
             Part of the group id, leader id or headline, ignoring case. On a host only of the id, and case-sensitive.
         - {name: sort, in: query, schema: {type: string}, description: trouble (worst first) or name.}
-        - {name: limit, in: query, schema: {type: integer}, description: 1 to 200.}
-        - {name: offset, in: query, schema: {type: integer}, description: 'On a host, within the first 10,000 groups.'}
+        - {name: limit, in: query, schema: {type: integer, format: int64}, description: 1 to 200.}
+        - name: offset
+          in: query
+          schema: {type: integer, format: int64}
+          description: 'On a host, within the first 10,000 groups.'
         - {name: after, in: query, schema: {type: string}, description: 'On a host, the next of the previous page.'}
         - name: state
           in: query
@@ -408,7 +432,7 @@ components:
       properties:
         error: {type: string, description: The cause and the remedy.}
         parameter: {type: string, description: 'With 400, the invalid parameter.'}
-        firstIndex: {type: integer, description: 'With 410, the first entry that is not compacted.'}
+        firstIndex: {type: integer, format: int64, description: 'With 410, the first entry that is not compacted.'}
         consoles:
           type: object
           additionalProperties: {type: [string, 'null']}
@@ -426,22 +450,25 @@ components:
       type: object
       properties:
         seenFrom: {type: string}
-        timeMs: {type: integer}
-        silentAfterMs: {type: integer}
+        timeMs: {type: integer, format: int64}
+        silentAfterMs: {type: integer, format: int64}
         health: {$ref: '#/components/schemas/Health'}
         banner: {$ref: '#/components/schemas/Banner'}
         quorum: {$ref: '#/components/schemas/Quorum'}
         leaderId: {type: [string, 'null']}
-        noLeaderForMs: {type: integer}
+        noLeaderForMs: {type: integer, format: int64}
         summary:
           type: object
           properties:
             leaderId: {type: [string, 'null']}
-            term: {type: [integer, 'null']}
-            maxLagEntries: {type: [integer, 'null']}
-            writesPerSecond: {type: [number, 'null']}
-            commitP50Ms: {type: [number, 'null'], description: Of the member that receives most commands.}
-            commitP99Ms: {type: [number, 'null'], description: The highest of all members.}
+            term: {type: [integer, 'null'], format: int64}
+            maxLagEntries: {type: [integer, 'null'], format: int64}
+            writesPerSecond: {type: [number, 'null'], format: double}
+            commitP50Ms:
+              type: [number, 'null']
+              format: double
+              description: Of the member that receives most commands.
+            commitP99Ms: {type: [number, 'null'], format: double, description: The highest of all members.}
             readOnly: {type: [boolean, 'null']}
             finalizationPending: {type: [boolean, 'null'], description: An upgrade awaits the action finalize-upgrade.}
         change:
@@ -450,7 +477,7 @@ components:
           properties:
             text: {type: string}
             phase: {type: string, enum: [CATCHING_UP, JOINT, FINISHING]}
-            percent: {type: [integer, 'null']}
+            percent: {type: [integer, 'null'], format: int64}
             adding: {$ref: '#/components/schemas/Ids'}
             removing: {$ref: '#/components/schemas/Ids'}
             promoting: {$ref: '#/components/schemas/Ids'}
@@ -478,10 +505,13 @@ components:
         membership:
           type: object
           properties:
-            members: {type: [integer, 'null']}
-            majority: {type: [integer, 'null']}
-            faultTolerance: {type: [integer, 'null']}
-            inStep: {type: [integer, 'null'], description: Voters that are in sync; null without a leader.}
+            members: {type: [integer, 'null'], format: int64}
+            majority: {type: [integer, 'null'], format: int64}
+            faultTolerance: {type: [integer, 'null'], format: int64}
+            inStep:
+              type: [integer, 'null']
+              format: int64
+              description: Voters that are in sync; null without a leader.
             configurations: {type: array, items: {$ref: '#/components/schemas/VoterSet'}}
         members:
           type: array
@@ -491,26 +521,29 @@ components:
             properties:
               nodeId: {type: string}
               host: {type: string}
-              port: {type: integer}
+              port: {type: integer, format: int64}
               status: {$ref: '#/components/schemas/RaftStatus'}
-              ageMs: {type: [integer, 'null']}
+              ageMs: {type: [integer, 'null'], format: int64}
               fresh:
                 type: boolean
                 description: Trust the status only if this is true; a stale one may still claim leadership.
               error: {type: [string, 'null']}
-              unansweredMs: {type: integer, description: How long it has not replied to seenFrom.}
-              silenceMs: {type: integer, description: The time since any member heard from it; -1 for never.}
+              unansweredMs: {type: integer, format: int64, description: How long it has not replied to seenFrom.}
+              silenceMs:
+                type: integer
+                format: int64
+                description: The time since any member heard from it; -1 for never.
         followers: {type: array, items: {$ref: '#/components/schemas/Follower'}, description: Empty without a leader.}
         events:
           type: array
           items: {$ref: '#/components/schemas/Event'}
           description: >-
             Newest first. 50 in the state, up to 200 in a snapshot of the stream, and only new ones in a later frame.
-        auditNewest: {type: integer, description: 'The sequence number of the newest audit entry, or 0.'}
+        auditNewest: {type: integer, format: int64, description: 'The sequence number of the newest audit entry, or 0.'}
         status: {$ref: '#/components/schemas/RaftStatus', description: Of seenFrom; not in frames.}
         access: {$ref: '#/components/schemas/Access', description: Not in frames.}
-        sequence: {type: integer, description: Only in the stream.}
-        sampleIntervalMs: {type: integer, description: Only in the stream.}
+        sequence: {type: integer, format: int64, description: Only in the stream.}
+        sampleIntervalMs: {type: integer, format: int64, description: Only in the stream.}
     RaftStatus:
       description: The JSON form of io.vertxraft.RaftStatus, whose Javadoc defines each field.
       type: [object, 'null']
@@ -523,8 +556,8 @@ components:
             type: object
             properties:
               name: {type: string}
-              rows: {type: integer}
-              bytes: {type: integer, description: Of the encoded keys and values.}
+              rows: {type: integer, format: int64}
+              bytes: {type: integer, format: int64, description: Of the encoded keys and values.}
     Banner:
       description: The verdict that the page and raftctl status show.
       type: object
@@ -541,25 +574,28 @@ components:
         cause: {type: string}
         effect: {type: [string, 'null']}
         nextStep: {type: [string, 'null']}
-        exitCode: {type: integer, description: That of raftctl status.}
+        exitCode: {type: integer, format: int64, description: That of raftctl status.}
     Quorum:
       description: During joint consensus, the figures of the voter set with the smaller margin.
       type: object
       properties:
-        voters: {type: integer}
-        learners: {type: integer}
-        votersUp: {type: integer}
-        required: {type: integer}
+        voters: {type: integer, format: int64}
+        learners: {type: integer, format: int64}
+        votersUp: {type: integer, format: int64}
+        required: {type: integer, format: int64}
         joint: {type: boolean}
-        faultTolerance: {type: [integer, 'null'], description: Null without a leader's report or a quorum.}
+        faultTolerance:
+          type: [integer, 'null']
+          format: int64
+          description: Null without a leader's report or a quorum.
         text: {type: string}
     VoterSet:
       type: object
       properties:
         name: {type: string, description: 'current, and during joint consensus also next.'}
         voters: {$ref: '#/components/schemas/Ids'}
-        majority: {type: integer}
-        faultTolerance: {type: integer}
+        majority: {type: integer, format: int64}
+        faultTolerance: {type: integer, format: int64}
         up: {$ref: '#/components/schemas/Ids', description: Only in a what-if.}
         hasMajority: {type: boolean, description: Only in a what-if.}
     Node:
@@ -586,22 +622,22 @@ components:
         voter: {type: boolean}
         counts: {type: boolean, description: Whether it counts for the quorum now.}
         safeToStop: {type: boolean}
-        downMs: {type: [integer, 'null']}
-        lagEntries: {type: [integer, 'null']}
-        startTimeMs: {type: [integer, 'null']}
-        roundTripMs: {type: [number, 'null']}
-        syncP99Ms: {type: [number, 'null']}
-        cpuPercent: {type: [number, 'null']}
+        downMs: {type: [integer, 'null'], format: int64}
+        lagEntries: {type: [integer, 'null'], format: int64}
+        startTimeMs: {type: [integer, 'null'], format: int64}
+        roundTripMs: {type: [number, 'null'], format: double}
+        syncP99Ms: {type: [number, 'null'], format: double}
+        cpuPercent: {type: [number, 'null'], format: double}
         heap: {$ref: '#/components/schemas/Resource', description: Measured after garbage collection.}
         disk: {$ref: '#/components/schemas/Resource'}
         descriptors: {$ref: '#/components/schemas/Resource'}
     Resource:
       type: [object, 'null']
       properties:
-        used: {type: integer}
-        max: {type: integer}
-        free: {type: integer}
-        percent: {type: integer}
+        used: {type: integer, format: int64}
+        max: {type: integer, format: int64}
+        free: {type: integer, format: int64}
+        percent: {type: integer, format: int64}
         level: {type: string, enum: [OK, WARNING, CRITICAL], description: WARNING from 80 % and CRITICAL from 90 %.}
     Follower:
       description: >-
@@ -611,26 +647,29 @@ components:
       properties:
         nodeId: {type: string}
         state: {type: string, enum: [HEALTHY, CATCHING_UP, FALLING_BEHIND, SNAPSHOT, STALLED]}
-        lagEntries: {type: integer, description: Entries of the leader's log that it lacks.}
-        lagMs: {type: integer, description: 'The age of the oldest of them, or -1 if unknown.'}
-        snapshotStillMs: {type: integer, description: 'The time since its download last progressed, or -1 without one.'}
+        lagEntries: {type: integer, format: int64, description: Entries of the leader's log that it lacks.}
+        lagMs: {type: integer, format: int64, description: 'The age of the oldest of them, or -1 if unknown.'}
+        snapshotStillMs:
+          type: integer
+          format: int64
+          description: 'The time since its download last progressed, or -1 without one.'
         source: {type: string, description: The leader.}
-        ageMs: {type: integer, description: The age of the leader's report.}
+        ageMs: {type: integer, format: int64, description: The age of the leader's report.}
         replication: {type: string}
         incarnation: {type: string}
-        matchIndex: {type: integer}
-        nextIndex: {type: integer}
-        messagesInFlight: {type: integer}
-        bytesInFlight: {type: integer}
-        lastContactAgeMs: {type: integer}
-        roundTripMs: {type: number}
+        matchIndex: {type: integer, format: int64}
+        nextIndex: {type: integer, format: int64}
+        messagesInFlight: {type: integer, format: int64}
+        bytesInFlight: {type: integer, format: int64}
+        lastContactAgeMs: {type: integer, format: int64}
+        roundTripMs: {type: number, format: double}
         damaged: {type: boolean}
         counted: {type: boolean}
         clockSuspect: {type: boolean}
-        snapshotIndex: {type: integer}
-        snapshotBytesDone: {type: integer}
-        snapshotBytesTotal: {type: integer}
-        applicationVersion: {type: integer}
+        snapshotIndex: {type: integer, format: int64}
+        snapshotBytesDone: {type: integer, format: int64}
+        snapshotBytesTotal: {type: integer, format: int64}
+        applicationVersion: {type: integer, format: int64}
     Finding:
       type: object
       properties:
@@ -642,7 +681,7 @@ components:
             type: object
             properties:
               source: {type: string}
-              ageMs: {type: integer}
+              ageMs: {type: integer, format: int64}
               fact: {type: string}
     Warning:
       description: What members publish with node.advertise(RaftStatus.WARNING, text).
@@ -656,6 +695,7 @@ components:
       properties:
         sequence:
           type: integer
+          format: int64
           description: Counts the events that this console has received. Absent in outage reports.
         type: {type: string}
         groupId: {type: string}
@@ -664,11 +704,11 @@ components:
         leaderId: {type: string}
         peerId: {type: string}
         cause: {type: string}
-        timeMs: {type: integer}
-        term: {type: integer}
-        number: {type: integer}
-        commitIndex: {type: integer}
-        durationMs: {type: integer}
+        timeMs: {type: integer, format: int64}
+        term: {type: integer, format: int64}
+        number: {type: integer, format: int64}
+        commitIndex: {type: integer, format: int64}
+        durationMs: {type: integer, format: int64}
         details: {type: object, additionalProperties: true}
     Access:
       description: The caller.
@@ -685,7 +725,7 @@ components:
       type: object
       properties:
         seenFrom: {type: string}
-        timeMs: {type: integer}
+        timeMs: {type: integer, format: int64}
         health: {$ref: '#/components/schemas/Health'}
         headline: {type: string}
         banner: {$ref: '#/components/schemas/Banner'}
@@ -708,7 +748,7 @@ components:
           type: string
           description: Changes when the console is recreated, which restarts the sequence numbers.
         source: {type: string}
-        newest: {type: integer}
+        newest: {type: integer, format: int64}
         events:
           type: array
           items: {anyOf: [{$ref: '#/components/schemas/Event'}, {$ref: '#/components/schemas/ClusterEvent'}]}
@@ -719,8 +759,8 @@ components:
         eventsMax are kept in memory.
       type: object
       properties:
-        sequence: {type: integer}
-        timeMs: {type: integer}
+        sequence: {type: integer, format: int64}
+        timeMs: {type: integer, format: int64}
         type: {type: string}
         nodeId: {type: string}
         text: {type: string}
@@ -728,7 +768,7 @@ components:
       type: object
       properties:
         seenFrom: {type: string}
-        timeMs: {type: integer}
+        timeMs: {type: integer, format: int64}
         outages:
           type: array
           items: {anyOf: [{$ref: '#/components/schemas/Outage'}, {$ref: '#/components/schemas/NodeOutage'}]}
@@ -746,11 +786,12 @@ components:
             that commands took several times longer than usual.
         fromMs:
           type: integer
+          format: int64
           description: >-
             For ALL_DOWN it may be 2 s early after a crash, and more after a power failure, because members store their
             last-alive time every 2 s without fsync.
-        toMs: {type: [integer, 'null'], description: Null during the outage.}
-        durationMs: {type: integer}
+        toMs: {type: [integer, 'null'], format: int64, description: Null during the outage.}
+        durationMs: {type: integer, format: int64}
         cause:
           type: string
           description: >-
@@ -762,13 +803,13 @@ components:
           description: The voters whose absence caused the outage, by the membership of that time.
         leaderId: {type: [string, 'null']}
         newLeaderId: {type: [string, 'null']}
-        term: {type: integer}
+        term: {type: integer, format: int64}
         commands:
           type: object
           properties:
-            waited: {type: integer}
-            unknown: {type: integer}
-            rejected: {type: integer}
+            waited: {type: integer, format: int64}
+            unknown: {type: integer, format: int64}
+            rejected: {type: integer, format: int64}
         headline: {type: string}
         text: {type: string, description: The report as one paragraph.}
         sentences:
@@ -778,7 +819,7 @@ components:
             type: object
             properties:
               text: {type: string}
-              atMs: {type: integer}
+              atMs: {type: integer, format: int64}
               nodeId: {type: [string, 'null']}
         events:
           type: array
@@ -795,17 +836,17 @@ components:
         id: {type: string}
         culprit: {type: string}
         headline: {type: string}
-        fromMs: {type: integer}
-        durationMs: {type: integer}
-        toMs: {type: [integer, 'null']}
-        replicas: {type: integer}
-        leaders: {type: integer}
-        leaderlessMax: {type: integer}
+        fromMs: {type: integer, format: int64}
+        durationMs: {type: integer, format: int64}
+        toMs: {type: [integer, 'null'], format: int64}
+        replicas: {type: integer, format: int64}
+        leaders: {type: integer, format: int64}
+        leaderlessMax: {type: integer, format: int64}
     Capabilities:
       description: Omits what the caller's role may not use.
       type: object
       properties:
-        apiVersion: {type: integer}
+        apiVersion: {type: integer, format: int64}
         kind: {type: string, enum: [group, groups]}
         host: {type: boolean, description: True at the root of a host's console.}
         nodeId: {type: [string, 'null']}
@@ -820,8 +861,8 @@ components:
         history:
           type: object
           properties:
-            ms: {type: integer}
-            bytesMax: {type: integer}
+            ms: {type: integer, format: int64}
+            bytesMax: {type: integer, format: int64}
             recordAlways: {type: boolean}
         memberConsoles:
           type: object
@@ -873,20 +914,20 @@ components:
         error: {type: string, description: With REFUSED and FAILED.}
         leaderId: {type: string, description: If only the leader can run the action.}
         runId: {type: string, description: Once the action has started.}
-        durationMs: {type: integer}
-        auditSequence: {type: [integer, 'null']}
+        durationMs: {type: integer, format: int64}
+        auditSequence: {type: [integer, 'null'], format: int64}
         effect:
           type: object
           properties:
             text: {type: string}
             refusal: {type: [string, 'null'], description: Why the action would be refused.}
-            majorityBefore: {type: integer}
-            majorityAfter: {type: integer}
-            membersBefore: {type: integer}
-            membersAfter: {type: integer}
-            toleratesBefore: {type: integer}
-            toleratesAfter: {type: integer}
-            remaining: {type: integer, description: 'For a drain, decommission or rebalance.'}
+            majorityBefore: {type: integer, format: int64}
+            majorityAfter: {type: integer, format: int64}
+            membersBefore: {type: integer, format: int64}
+            membersAfter: {type: integer, format: int64}
+            toleratesBefore: {type: integer, format: int64}
+            toleratesAfter: {type: integer, format: int64}
+            remaining: {type: integer, format: int64, description: 'For a drain, decommission or rebalance.'}
             steps: {type: array, items: {$ref: '#/components/schemas/Step'}, description: The first 200 of them.}
         result:
           anyOf:
@@ -898,7 +939,7 @@ components:
       description: The result of check-replicas, which is DONE whether or not members differ.
       type: object
       properties:
-        index: {type: integer}
+        index: {type: integer, format: int64}
         replicas:
           type: array
           items:
@@ -913,36 +954,36 @@ components:
                   state: {type: string}
                   replies: {type: string}
                   outcomes: {type: string, description: Like replies but with only the kind of each refusal.}
-                  index: {type: integer}
-                  applicationVersion: {type: integer}
-                  repliesAfterIndex: {type: integer}
+                  index: {type: integer, format: int64}
+                  applicationVersion: {type: integer, format: int64}
+                  repliesAfterIndex: {type: integer, format: int64}
     BackupContents:
       type: object
       properties:
         clusterId: {type: string}
         clusterIdentity: {type: string}
         program: {type: string}
-        shards: {type: integer}
-        startedAtMs: {type: integer}
+        shards: {type: integer, format: int64}
+        startedAtMs: {type: integer, format: int64}
         local: {type: boolean}
-        groups: {type: integer}
+        groups: {type: integer, format: int64}
         groupIds: {type: array, items: {type: string}}
     Audit:
       type: object
       properties:
         epoch: {type: string}
         source: {type: [string, 'null']}
-        newest: {type: integer}
+        newest: {type: integer, format: int64}
         entries:
           type: array
           description: Oldest first; the newest 200 of the node are kept. A group's console lists its own.
           items:
             type: object
             properties:
-              sequence: {type: integer}
-              timeMs: {type: integer}
+              sequence: {type: integer, format: int64}
+              timeMs: {type: integer, format: int64}
               groupId: {type: [string, 'null'], description: Null for an action on a node.}
-              durationMs: {type: integer}
+              durationMs: {type: integer, format: int64}
               who:
                 type: string
                 description: >-
@@ -959,27 +1000,30 @@ components:
       properties:
         epoch: {type: string}
         seenFrom: {type: string}
-        timeMs: {type: integer}
-        bytes: {type: integer}
-        bytesMax: {type: integer}
-        historyMs: {type: integer}
+        timeMs: {type: integer, format: int64}
+        bytes: {type: integer, format: int64}
+        bytesMax: {type: integer, format: int64}
+        historyMs: {type: integer, format: int64}
         recording: {type: boolean}
         recordAlways: {type: boolean}
-        firstMs: {type: [integer, 'null']}
-        lastMs: {type: [integer, 'null']}
-        moments: {type: array, items: {type: integer}, description: 'The times of all frames, ascending.'}
+        firstMs: {type: [integer, 'null'], format: int64}
+        lastMs: {type: [integer, 'null'], format: int64}
+        moments:
+          type: array
+          items: {type: integer, format: int64}
+          description: 'The times of all frames, ascending.'
         spans:
           type: array
           description: Runs of frames with equal health, leader and term. Gaps between them were not recorded.
           items:
             type: object
             properties:
-              fromMs: {type: integer}
-              toMs: {type: integer}
-              frames: {type: integer}
+              fromMs: {type: integer, format: int64}
+              toMs: {type: integer, format: int64}
+              frames: {type: integer, format: int64}
               health: {$ref: '#/components/schemas/Health'}
               leaderId: {type: [string, 'null']}
-              term: {type: [integer, 'null']}
+              term: {type: [integer, 'null'], format: int64}
               headline: {type: string, description: That of the first frame.}
               outageId:
                 type: string
@@ -996,12 +1040,12 @@ components:
       type: object
       properties:
         epoch: {type: string}
-        atMs: {type: integer}
-        timeMs: {type: integer}
-        firstMs: {type: integer}
-        lastMs: {type: integer}
-        previousMs: {type: [integer, 'null'], description: The times of its neighbours.}
-        nextMs: {type: [integer, 'null'], description: The times of its neighbours.}
+        atMs: {type: integer, format: int64}
+        timeMs: {type: integer, format: int64}
+        firstMs: {type: integer, format: int64}
+        lastMs: {type: integer, format: int64}
+        previousMs: {type: [integer, 'null'], format: int64, description: The times of its neighbours.}
+        nextMs: {type: [integer, 'null'], format: int64, description: The times of its neighbours.}
         recorded: {type: boolean, description: False if no frame near that time is kept.}
         outageId: {type: [string, 'null'], description: The outage at that time.}
         frame: {$ref: '#/components/schemas/State'}
@@ -1015,10 +1059,10 @@ components:
       type: object
       properties:
         range: {type: string}
-        stepMs: {type: integer}
-        fromMs: {type: integer}
-        toMs: {type: integer}
-        times: {type: array, items: {type: integer}}
+        stepMs: {type: integer, format: int64}
+        fromMs: {type: integer, format: int64}
+        toMs: {type: integer, format: int64}
+        times: {type: array, items: {type: integer, format: int64}}
         series:
           type: array
           items:
@@ -1035,9 +1079,9 @@ components:
                   only while nodes or health is polled. Of each of its first 32 nodes: nodeWritesPerSecond, replicas,
                   leaders, leaderlessReplicas, cpuPercent, heapUsedBytes, diskFreeBytes.
               nodeId: {type: [string, 'null'], description: Null for the group.}
-              min: {type: array, items: {type: [number, 'null']}}
-              mean: {type: array, items: {type: [number, 'null']}}
-              max: {type: array, items: {type: [number, 'null']}}
+              min: {type: array, items: {type: [number, 'null'], format: double}}
+              mean: {type: array, items: {type: [number, 'null'], format: double}}
+              max: {type: array, items: {type: [number, 'null'], format: double}}
     WhatIf:
       type: object
       properties:
@@ -1049,12 +1093,12 @@ components:
             Decide by this field. It requires a current report from the leader, a quorum of voters that count, the same
             for the target of a pending membership change, and a voter that may succeed a stopped leader.
         verdict: {type: string, enum: [SAFE, UNSAFE, UNKNOWN]}
-        exitCode: {type: integer}
+        exitCode: {type: integer, format: int64}
         text: {type: string}
         configurations: {type: array, items: {$ref: '#/components/schemas/VoterSet'}}
         hasMajority: {type: boolean}
         leaderLost: {type: boolean}
-        faultTolerance: {type: integer}
+        faultTolerance: {type: integer, format: int64}
         leaderId: {type: [string, 'null']}
         now:
           type: object
@@ -1062,28 +1106,31 @@ components:
             inStep: {$ref: '#/components/schemas/Ids'}
             notInStep: {$ref: '#/components/schemas/Ids'}
             hasMajority: {type: boolean}
-            faultTolerance: {type: integer}
+            faultTolerance: {type: integer, format: int64}
     Log:
       type: object
       properties:
         source: {type: string}
-        timeMs: {type: integer}
+        timeMs: {type: integer, format: int64}
         payloads: {type: string, enum: [hidden, shown]}
-        firstIndex: {type: integer}
-        lastIndex: {type: integer}
-        durableIndex: {type: integer}
-        commitIndex: {type: integer}
-        appliedIndex: {type: integer}
-        from: {type: integer}
-        next: {type: [integer, 'null'], description: The value of from for the next page; null at the end.}
+        firstIndex: {type: integer, format: int64}
+        lastIndex: {type: integer, format: int64}
+        durableIndex: {type: integer, format: int64}
+        commitIndex: {type: integer, format: int64}
+        appliedIndex: {type: integer, format: int64}
+        from: {type: integer, format: int64}
+        next:
+          type: [integer, 'null']
+          format: int64
+          description: The value of from for the next page; null at the end.
         entries:
           type: array
           items:
             type: object
             properties:
-              index: {type: integer}
-              term: {type: integer}
-              bytes: {type: integer}
+              index: {type: integer, format: int64}
+              term: {type: integer, format: int64}
+              bytes: {type: integer, format: int64}
               type:
                 type: string
                 enum: [NO_OP, COMMAND, CONFIGURATION, SESSION, SKIP, APPLICATION_VERSION, TICK, READ_ONLY, DESTROY,
@@ -1099,7 +1146,7 @@ components:
                 items:
                   type: object
                   properties:
-                    bytes: {type: integer}
+                    bytes: {type: integer, format: int64}
                     payload: {description: Only with showPayloads.}
                     payloadError: {type: string, description: The decoder's failure.}
     Tables:
@@ -1126,10 +1173,10 @@ components:
         tableActions: {type: array, items: {type: string}, description: Names of actions.}
         source: {type: string}
         filter: {type: string}
-        total: {type: integer}
-        offset: {type: integer}
-        limit: {type: integer}
-        next: {type: [integer, 'null'], description: The offset of the next page.}
+        total: {type: integer, format: int64}
+        offset: {type: integer, format: int64}
+        limit: {type: integer, format: int64}
+        next: {type: [integer, 'null'], format: int64, description: The offset of the next page.}
         rows:
           type: array
           items:
@@ -1141,7 +1188,7 @@ components:
       description: The leader's view.
       type: object
       properties:
-        version: {type: integer, description: Increases with each requested change.}
+        version: {type: integer, format: int64, description: Increases with each requested change.}
         voters: {type: array, items: {$ref: '#/components/schemas/Member'}}
         learners: {type: array, items: {$ref: '#/components/schemas/Member'}}
         nextVoters: {type: array, items: {$ref: '#/components/schemas/Member'}}
@@ -1156,8 +1203,8 @@ components:
       properties:
         nodeId: {type: string}
         host: {type: string}
-        port: {type: integer}
-        priority: {type: integer}
+        port: {type: integer, format: int64}
+        priority: {type: integer, format: int64}
     Settings:
       type: object
       properties:
@@ -1168,10 +1215,10 @@ components:
     MemberSettings:
       type: object
       properties:
-        electionTimeoutMs: {type: integer}
+        electionTimeoutMs: {type: integer, format: int64}
         snapshots:
           type: object
-          additionalProperties: {type: integer}
+          additionalProperties: {type: integer, format: int64}
           description: The snapshot options that can change at runtime.
         error: {type: string, description: 'Instead of both, if the member does not answer.'}
     Groups:
@@ -1181,16 +1228,19 @@ components:
         kind: {type: string}
         sort: {type: string}
         search: {type: string}
-        timeMs: {type: integer}
-        ageMs: {type: integer}
-        matching: {type: integer}
-        offset: {type: integer}
-        limit: {type: integer}
-        total: {type: integer, description: 'On a host, this and the counts apply all filters except state.'}
+        timeMs: {type: integer, format: int64}
+        ageMs: {type: integer, format: int64}
+        matching: {type: integer, format: int64}
+        offset: {type: integer, format: int64}
+        limit: {type: integer, format: int64}
+        total:
+          type: integer
+          format: int64
+          description: 'On a host, this and the counts apply all filters except state.'
         counts: {$ref: '#/components/schemas/Counts'}
         groups: {type: array, items: {$ref: '#/components/schemas/Group'}}
         seenFrom: {type: string, description: 'Only on a host, like the following fields.'}
-        states: {type: object, additionalProperties: {type: integer}, description: Groups by GroupState.}
+        states: {type: object, additionalProperties: {type: integer, format: int64}, description: Groups by GroupState.}
         unreachable: {$ref: '#/components/schemas/Ids'}
         next: {type: [string, 'null'], description: The value of after for the next page.}
     Counts:
@@ -1198,7 +1248,7 @@ components:
         Groups by health. On a host, STOPPED counts as NO_LEADER, FAILED as DEGRADED, and MOVING and QUIESCENT as
         HEALTHY.
       type: object
-      additionalProperties: {type: integer}
+      additionalProperties: {type: integer, format: int64}
     Group:
       type: object
       properties:
@@ -1209,8 +1259,8 @@ components:
         href: {type: [string, 'null'], description: Null on a host without a running replica.}
         role: {type: [string, 'null'], description: Null on a host without a running replica.}
         leaderId: {type: [string, 'null']}
-        term: {type: integer}
-        commitIndex: {type: integer}
+        term: {type: integer, format: int64}
+        commitIndex: {type: integer, format: int64}
         voters: {$ref: '#/components/schemas/Ids', description: Only on a host.}
         learners: {$ref: '#/components/schemas/Ids', description: Only on a host.}
         inSync: {$ref: '#/components/schemas/Ids', description: Only on a host.}
@@ -1219,10 +1269,10 @@ components:
         nodeId: {type: string, description: 'Not on a host, like the following fields.'}
         banner: {$ref: '#/components/schemas/Banner'}
         quorum: {$ref: '#/components/schemas/Quorum'}
-        members: {type: integer}
-        appliedIndex: {type: integer}
-        lastIndex: {type: integer}
-        roleSinceMs: {type: integer}
+        members: {type: integer, format: int64}
+        appliedIndex: {type: integer, format: int64}
+        lastIndex: {type: integer, format: int64}
+        roleSinceMs: {type: integer, format: int64}
     Cluster:
       description: A cluster of hosts. The fields from timeMs on are only in the response of nodes.
       type: object
@@ -1236,17 +1286,17 @@ components:
           type: object
           description: The groups by whether they accept writes.
           properties:
-            writable: {type: integer}
-            readOnly: {type: integer}
-            unavailable: {type: integer}
-            unknown: {type: integer}
-            faultTolerance: {type: [integer, 'null'], description: How many more nodes may fail.}
-        total: {type: integer}
+            writable: {type: integer, format: int64}
+            readOnly: {type: integer, format: int64}
+            unavailable: {type: integer, format: int64}
+            unknown: {type: integer, format: int64}
+            faultTolerance: {type: [integer, 'null'], format: int64, description: How many more nodes may fail.}
+        total: {type: integer, format: int64}
         counts: {$ref: '#/components/schemas/Counts'}
-        states: {type: object, additionalProperties: {type: integer}, description: Groups by GroupState.}
+        states: {type: object, additionalProperties: {type: integer, format: int64}, description: Groups by GroupState.}
         unreachable: {$ref: '#/components/schemas/Ids'}
-        timeMs: {type: integer}
-        ageMs: {type: integer}
+        timeMs: {type: integer, format: int64}
+        ageMs: {type: integer, format: int64}
         access: {$ref: '#/components/schemas/Access'}
         warnings: {type: array, items: {$ref: '#/components/schemas/Warning'}}
         nodes:
@@ -1261,17 +1311,20 @@ components:
               up: {type: boolean}
               draining: {type: boolean}
               decommissioning: {type: boolean}
-              contactAgeMs: {type: integer}
-              replicas: {type: integer}
-              leaders: {type: integer, description: 0 for a node that is down.}
-              budget: {type: [object, 'null'], additionalProperties: {type: integer}}
+              contactAgeMs: {type: integer, format: int64}
+              replicas: {type: integer, format: int64}
+              leaders: {type: integer, format: int64, description: 0 for a node that is down.}
+              budget: {type: [object, 'null'], additionalProperties: {type: integer, format: int64}}
               zone: {type: [string, 'null']}
               process: {type: [object, 'null'], additionalProperties: true, description: See io.vertxraft.ProcessStatus.}
               groups:
                 type: object
                 properties:
-                  states: {type: object, additionalProperties: {type: integer}, description: The node's groups by GroupState.}
-                  entriesPerSecond: {type: [number, 'null'], description: Of the groups that it leads.}
+                  states:
+                    type: object
+                    additionalProperties: {type: integer, format: int64}
+                    description: The node's groups by GroupState.
+                  entriesPerSecond: {type: [number, 'null'], format: double, description: Of the groups that it leads.}
                   notable:
                     type: array
                     description: >-
@@ -1283,9 +1336,12 @@ components:
           description: >-
             writesPerSecond, readsPerSecond, commitP50Ms (of the busiest node) and commitP99Ms (the highest), from the
             nodes that answer; see io.vertxraft.HostStatus.Traffic.
-          additionalProperties: {type: [number, 'null']}
+          additionalProperties: {type: [number, 'null'], format: double}
         events: {type: array, items: {$ref: '#/components/schemas/ClusterEvent'}, description: 'The last 20, oldest first.'}
-        finalizationsPending: {type: integer, description: The groups that await the action finalize-upgrade.}
+        finalizationsPending:
+          type: integer
+          format: int64
+          description: The groups that await the action finalize-upgrade.
         operations:
           type: array
           items: {$ref: '#/components/schemas/Operation'}
@@ -1300,7 +1356,7 @@ components:
               code: {type: string}
               peerId: {type: string}
               text: {type: string}
-              ageMs: {type: integer}
+              ageMs: {type: integer, format: int64}
     Operation:
       description: A drain, decommission or rebalance; see io.vertxraft.DrainReport.
       type: object
@@ -1310,8 +1366,8 @@ components:
         runsOn: {type: string}
         dryRun: {type: boolean}
         finished: {type: boolean}
-        done: {type: integer}
-        remaining: {type: integer}
+        done: {type: integer, format: int64}
+        remaining: {type: integer, format: int64}
         steps: {type: array, items: {$ref: '#/components/schemas/Step'}}
     Step:
       description: A leadership transfer or the move of a replica.
@@ -1327,10 +1383,10 @@ components:
         seenFrom: {type: string}
         down: {$ref: '#/components/schemas/Ids'}
         safe: {type: boolean, description: Whether all groups of these nodes keep their quorum without them.}
-        exitCode: {type: integer}
+        exitCode: {type: integer, format: int64}
         text: {type: string}
-        affected: {type: integer}
-        atRisk: {type: integer}
+        affected: {type: integer, format: int64}
+        atRisk: {type: integer, format: int64}
         groups:
           type: array
           description: The first 10 groups at risk.

@@ -109,6 +109,28 @@ final class OpenApi {
     }
   }
 
+  /** Returns the numeric schemas for which a generator may choose a type of 32 bits. */
+  List<String> narrowNumbers() {
+    List<String> narrow = new ArrayList<>();
+    addNarrow(file, "#", narrow);
+    return narrow;
+  }
+
+  private static void addNarrow(Object node, String where, List<String> narrow) {
+    if (node instanceof List<?> list) {
+      for (int i = 0; i < list.size(); i++) {
+        addNarrow(list.get(i), where + "/" + i, narrow);
+      }
+    } else if (node instanceof Map<?, ?> map) {
+      List<?> types = map.containsKey("type") ? types(map.get("type")) : List.of();
+      if ((types.contains("integer") && !"int64".equals(map.get("format")))
+          || (types.contains("number") && !"double".equals(map.get("format")))) {
+        narrow.add(where);
+      }
+      map.forEach((key, value) -> addNarrow(value, where + "/" + key, narrow));
+    }
+  }
+
   boolean hasPathBelow(String prefix) {
     return at(file, "paths").keySet().stream().anyMatch(p -> (p + "/").startsWith(prefix + "/"));
   }
@@ -133,8 +155,12 @@ final class OpenApi {
     return node instanceof Map<?, ?> map ? map : Map.of();
   }
 
+  private static List<?> types(Object type) {
+    return type instanceof List<?> several ? several : List.of(type);
+  }
+
   private static boolean hasType(Object type, Object value) {
-    List<?> allowed = type instanceof List<?> several ? several : List.of(type);
+    List<?> allowed = types(type);
     String actual = typeOf(value);
     return allowed.contains(actual) || (actual.equals("integer") && allowed.contains("number"));
   }

@@ -105,6 +105,22 @@ class OpenApiTest {
   }
 
   @Test
+  void everyNumberHas64Bits() throws Exception {
+    assertThat(new OpenApi(Files.readString(FILE)).narrowNumbers())
+        .as("add format: int64 to an integer, and format: double to a number")
+        .isEmpty();
+
+    String narrow =
+        """
+        parameters: [{schema: {type: integer}}, {schema: {type: integer, format: int64}}]
+        term: {type: [integer, 'null'], format: int32}
+        type: {items: {type: number}}
+        """;
+    assertThat(new OpenApi(narrow).narrowNumbers())
+        .containsExactly("#/parameters/0/schema", "#/term", "#/type/items");
+  }
+
+  @Test
   void differencesAreReportedInBothDirections() {
     api =
         new OpenApi(
