@@ -8,6 +8,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.impl.backup.ClusterDescription;
 import io.vertxraft.impl.bytes.Digests;
 import io.vertxraft.impl.bytes.Tee;
+import io.vertxraft.spi.SnapshotFile;
 import io.vertxraft.spi.SnapshotManifest;
 import io.vertxraft.spi.StorageException;
 import java.io.BufferedInputStream;
@@ -23,6 +24,7 @@ import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
@@ -93,6 +95,24 @@ public final class ClusterArchive {
    */
   public static Summary verify(InputStream in, String name) throws IOException {
     return read(in, name, overrides -> SnapshotArchive.NOWHERE);
+  }
+
+  /** Verifies an archive, and passes on each group's manifest before the end is verified. */
+  public static Summary verify(InputStream in, String name, Consumer<SnapshotManifest> manifests)
+      throws IOException {
+    SnapshotArchive.Sink sink =
+        new SnapshotArchive.Sink() {
+          @Override
+          public void manifest(SnapshotManifest manifest) {
+            manifests.accept(manifest);
+          }
+
+          @Override
+          public void write(SnapshotFile file, Buffer piece) {
+            // The reader verifies the content.
+          }
+        };
+    return read(in, name, overrides -> sink);
   }
 
   static Summary read(InputStream in, String name, Groups groups) throws IOException {

@@ -4,6 +4,7 @@ import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertxraft.impl.backup.RestoreClock;
 import io.vertxraft.leveldb.impl.directory.CatalogFiles;
 import io.vertxraft.leveldb.impl.directory.DataDirectory;
 import io.vertxraft.leveldb.impl.directory.FreeSpace;
@@ -13,6 +14,7 @@ import io.vertxraft.leveldb.impl.directory.OwnerLock;
 import io.vertxraft.leveldb.impl.directory.Presence;
 import io.vertxraft.leveldb.impl.directory.RestoreNote;
 import io.vertxraft.leveldb.impl.snapshot.SnapshotPaths;
+import io.vertxraft.logging.Logs;
 import io.vertxraft.protocol.HardState;
 import io.vertxraft.protocol.MembershipEntry.Member;
 import io.vertxraft.spi.GroupIdentity;
@@ -36,7 +38,8 @@ import java.util.stream.Stream;
 
 /**
  * Bootstraps a new group from an exported snapshot. Run the import for the directory of each
- * member, with the same archive and the same member list, on machines with correct clocks.
+ * member, with the same archive and the same member list, on machines with correct clocks. The
+ * import logs a warning if the clock does not fit the archive.
  *
  * <p>The new group inherits the state and sessions of the snapshot, but not its membership or
  * cluster id, so members of the old group cannot interfere. Its log continues after an {@link
@@ -44,6 +47,8 @@ import java.util.stream.Stream;
  * which gives the group its identity.
  */
 public final class SnapshotImport {
+  private static final System.Logger LOG = Logs.of(SnapshotImport.class);
+
   private SnapshotImport() {}
 
   /**
@@ -87,10 +92,14 @@ public final class SnapshotImport {
     Path home = directory.toAbsolutePath().normalize();
     requireEmpty(home);
     // Verify the whole archive first, so that most failures happen before anything is written.
-    long bytes = SnapshotArchive.verify(archive).bytes();
+    SnapshotManifest backup = SnapshotArchive.verify(archive);
+    String warning = RestoreClock.of(backup).warning();
+    if (warning != null) {
+      LOG.log(System.Logger.Level.WARNING, () -> format("importing '%s': %s", archive, warning));
+    }
     return stage(
         home,
-        bytes,
+        backup.bytes(),
         freeSpace,
         building -> {
           SnapshotManifest manifest = build(archive, building, owner, voters, engine, freeSpace);

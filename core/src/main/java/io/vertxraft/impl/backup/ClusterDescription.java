@@ -7,7 +7,7 @@ import io.vertx.core.json.JsonObject;
  *
  * @param program the program that runs the hosts
  * @param shards the number of groups over which the program spreads one store, or 0
- * @param startedAtMs the wall-clock time at which the backup began; for display only
+ * @param startedAtMs the wall-clock time at which the backup began
  * @param groups the number of groups at that time
  * @param isLocal whether the groups were read without their quorums
  */

@@ -1,2 +1,2 @@
-/** The formats that hosts, consoles and offline tools share to back up and restore a cluster. */
+/** The formats and checks that hosts, consoles and offline tools share for backups and restores. */
 package io.vertxraft.impl.backup;

@@ -71,8 +71,7 @@ abstract class MembershipChangeCommand extends ActionCommand {
     out.println(PlainText.text(effect.getString("text")));
     out.print("This lowers the fault tolerance. Continue? [y/N] ");
     out.flush();
-    String answer = streams().readLine();
-    return answer.equalsIgnoreCase("y") || answer.equalsIgnoreCase("yes");
+    return streams().readYes();
   }
 
   @Override

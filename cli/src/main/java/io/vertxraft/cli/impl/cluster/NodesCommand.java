@@ -120,8 +120,7 @@ public final class NodesCommand extends ConsoleCommand {
       }
       out.print(PlainText.text(preview.getString("text")) + ". Continue? [y/N] ");
       out.flush();
-      String answer = streams().readLine();
-      return answer.equalsIgnoreCase("y") || answer.equalsIgnoreCase("yes");
+      return streams().readYes();
     }
   }
 

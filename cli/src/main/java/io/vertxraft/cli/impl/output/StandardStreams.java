@@ -56,4 +56,10 @@ public class StandardStreams implements CommandLine.IFactory {
         new BufferedReader(new InputStreamReader(in(), StandardCharsets.UTF_8)).readLine();
     return line == null ? "" : line.strip();
   }
+
+  /** Reads the answer to a question whose default is no. */
+  public final boolean readYes() throws IOException {
+    String answer = readLine();
+    return answer.equalsIgnoreCase("y") || answer.equalsIgnoreCase("yes");
+  }
 }

@@ -37,6 +37,12 @@ abstract class DirectoryCommand implements Callable<Integer> {
     return json;
   }
 
+  void warn(String warning) {
+    PrintWriter err = spec.commandLine().getErr();
+    err.println("raftctl: warning: " + warning);
+    err.flush();
+  }
+
   ParameterException usageError(String message) {
     return new ParameterException(spec.commandLine(), message);
   }

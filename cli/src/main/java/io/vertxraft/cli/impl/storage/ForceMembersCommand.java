@@ -7,6 +7,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertxraft.Member;
 import io.vertxraft.cli.impl.ExitCodes;
 import io.vertxraft.impl.backup.HostDirectory;
+import io.vertxraft.impl.backup.RestoreClock;
 import io.vertxraft.leveldb.ForcedMembers;
 import io.vertxraft.leveldb.StorageInspector;
 import io.vertxraft.leveldb.StorageOwner;
@@ -81,6 +82,12 @@ final class ForceMembersCommand extends DirectoryCommand {
           format("%s is already the only member of group '%s': start it", node, group));
     }
     PeerAddress listens = address(survivor);
+    // The new term follows the clock, as that of a restore does.
+    long savedAtMs = survivor.snapshot() == null ? 0 : survivor.snapshot().savedAtMs();
+    String clockError = new RestoreClock(System.currentTimeMillis(), savedAtMs).error();
+    if (clockError != null) {
+      warn(clockError);
+    }
     String sentence =
         format(
             "what was acknowledged after entry %d of term %d is lost",

@@ -3,10 +3,12 @@ package io.vertxraft.cli.impl.storage;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertx.core.json.JsonObject;
+import io.vertxraft.cli.impl.ExitCodes;
 import io.vertxraft.cli.impl.output.PlainText;
 import io.vertxraft.cli.impl.output.Progress;
 import io.vertxraft.cli.impl.output.ProgressStream;
 import io.vertxraft.impl.backup.ClusterDescription;
+import io.vertxraft.impl.backup.RestoreClock;
 import io.vertxraft.leveldb.ClusterArchive;
 import io.vertxraft.leveldb.ClusterImport;
 import java.io.IOException;
@@ -47,15 +49,14 @@ public final class RestoreCommand extends SnapshotImportCommand {
   }
 
   @Override
-  void initialize(Request request, PrintWriter out, PrintWriter err) throws IOException {
+  int initialize(Request request, PrintWriter out, PrintWriter err) throws IOException {
     ClusterDescription cluster = ClusterArchive.describe(request.archive());
     if (cluster == null) {
       if (replicas != 0) {
         throw new IllegalArgumentException(
             "--replicas is set, but the backup holds one group, of which every member has a replica: omit it");
       }
-      super.initialize(request, out, err);
-      return;
+      return super.initialize(request, out, err);
     }
     checkSource(cluster.clusterId(), request);
     // Scripts pass "default", because the option used to be required.
@@ -64,6 +65,13 @@ public final class RestoreCommand extends SnapshotImportCommand {
           format(
               "--group-id is '%s', but the backup holds a whole cluster, whose groups keep their ids: omit it",
               request.groupId()));
+    }
+    RestoreClock clock = new RestoreClock(System.currentTimeMillis(), cluster.startedAtMs());
+    try (InputStream content = new ProgressStream(request.archive(), new Progress(err))) {
+      ClusterArchive.verify(content, request.archive().toString(), clock::add);
+    }
+    if (!isConfirmed(clock, err)) {
+      return ExitCodes.REFUSED;
     }
     Progress progress = new Progress(err);
     progress.begin(
@@ -76,11 +84,14 @@ public final class RestoreCommand extends SnapshotImportCommand {
           request,
           ClusterImport.run(
               request.archive(), content, request.directory(), target, request.engine()),
+          clock,
           out);
     }
+    return ExitCodes.OK;
   }
 
-  private static void print(Request request, ClusterImport.Result result, PrintWriter out) {
+  private static void print(
+      Request request, ClusterImport.Result result, RestoreClock clock, PrintWriter out) {
     BackupReport backup = BackupReport.of(result.backup());
     if (request.json()) {
       out.println(
@@ -90,6 +101,8 @@ public final class RestoreCommand extends SnapshotImportCommand {
               .put("directory", request.directory().toString())
               .put("replicas", result.held())
               .put("backup", backup.json())
+              .put("backupAgeMs", clock.ageMs())
+              .put("firstTerm", clock.firstTerm())
               .encodePrettily());
       return;
     }
@@ -98,6 +111,8 @@ public final class RestoreCommand extends SnapshotImportCommand {
         format(
             "initialized node %s of cluster %s with %d replicas, from a backup of %s",
             request.nodeId(), request.clusterId(), result.held(), backup.text()));
+    out.println(
+        format("%s, and the highest first term is about %d.", age(clock), clock.firstTerm()));
     out.println(
         format(
             "Restore the same file with the same options for each of %s. Then start %s on all of them, with these members and %s.",

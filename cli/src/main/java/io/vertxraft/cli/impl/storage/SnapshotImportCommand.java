@@ -3,6 +3,9 @@ package io.vertxraft.cli.impl.storage;
 import static io.vertxraft.impl.text.Text.format;
 
 import io.vertxraft.cli.impl.ExitCodes;
+import io.vertxraft.cli.impl.output.StandardStreams;
+import io.vertxraft.impl.backup.RestoreClock;
+import io.vertxraft.impl.text.Words;
 import io.vertxraft.leveldb.SnapshotArchive;
 import io.vertxraft.leveldb.SnapshotImport;
 import io.vertxraft.leveldb.StorageEngine;
@@ -74,6 +77,11 @@ public class SnapshotImportCommand implements Callable<Integer> {
   @Option(names = "--json", description = "Print JSON.")
   private boolean json;
 
+  @Option(
+      names = {"-y", "--yes"},
+      description = "Continue without asking if this machine's clock does not fit the backup.")
+  private boolean yes;
+
   @Mixin private EngineOption engine;
 
   @Spec private CommandSpec spec;
@@ -98,10 +106,45 @@ public class SnapshotImportCommand implements Callable<Integer> {
   /** Checks the source's cluster id before anything is written. */
   void checkSource(String sourceClusterId, Request request) {}
 
-  /** Initializes the directory, and prints the result. */
-  void initialize(Request request, PrintWriter out, PrintWriter err) throws IOException {
+  /**
+   * Reports a clock that does not fit the backup, and returns whether to continue. Without a
+   * terminal, only a clock that is evidently wrong needs confirmation.
+   */
+  final boolean isConfirmed(RestoreClock clock, PrintWriter err) throws IOException {
+    String warning = clock.warning();
+    if (warning == null) {
+      return true;
+    }
+    err.println("raftctl: warning: " + warning);
+    StandardStreams streams = StandardStreams.of(spec);
+    boolean isConfirmed = yes || clock.error() == null;
+    if (!yes && streams.isInteractive()) {
+      err.print(format("The first term would be about %d. Continue? [y/N] ", clock.firstTerm()));
+      err.flush();
+      isConfirmed = streams.readYes();
+    }
+    if (!isConfirmed) {
+      err.println("raftctl: cancelled; nothing was changed. To accept this clock, add --yes");
+    }
+    err.flush();
+    return isConfirmed;
+  }
+
+  /** Describes the backup's age, which an operator can compare with the real one. */
+  static String age(RestoreClock clock) {
+    return clock.ageMs() < 0
+        ? format("The backup is %s ahead of this machine's clock", Words.duration(-clock.ageMs()))
+        : format("The backup is %s old by this machine's clock", Words.duration(clock.ageMs()));
+  }
+
+  /** Initializes the directory, prints the result, and returns the exit code. */
+  int initialize(Request request, PrintWriter out, PrintWriter err) throws IOException {
     SnapshotManifest source = SnapshotArchive.verify(archive);
     checkSource(source.clusterId(), request);
+    RestoreClock clock = RestoreClock.of(source);
+    if (!isConfirmed(clock, err)) {
+      return ExitCodes.REFUSED;
+    }
     GroupIdentity owner =
         new GroupIdentity(clusterId, groupId == null ? source.groupId() : groupId, nodeId);
     SnapshotManifest manifest =
@@ -111,6 +154,8 @@ public class SnapshotImportCommand implements Callable<Integer> {
             ? SnapshotDirectoryCommand.json(manifest)
                 .put("nodeId", nodeId)
                 .put("directory", directory.toString())
+                .put("backupAgeMs", clock.ageMs())
+                .put("firstTerm", manifest.term())
                 .encodePrettily()
             : format(
                 "initialized %s from the snapshot at index %d, term %d: %d bytes in"
@@ -123,6 +168,7 @@ public class SnapshotImportCommand implements Callable<Integer> {
                 manifest.configuration(),
                 manifest.lastIndex()));
     if (!json) {
+      out.println(format("%s, and the first term is %d.", age(clock), manifest.term()));
       out.printf(
           Locale.ROOT,
           "Import the same file for every member. Then start them with --cluster-id %s and"
@@ -136,6 +182,7 @@ public class SnapshotImportCommand implements Callable<Integer> {
               "raftctl: warning: the file holds only group '%s', which is now named '%s'",
               source.groupId(), owner.groupId()));
     }
+    return ExitCodes.OK;
   }
 
   @Override
@@ -164,11 +211,10 @@ public class SnapshotImportCommand implements Callable<Integer> {
     }
     PrintWriter out = spec.commandLine().getOut();
     try {
-      initialize(
+      return initialize(
           new Request(archive, directory, clusterId, groupId, nodeId, voters, engine.value(), json),
           out,
           spec.commandLine().getErr());
-      return ExitCodes.OK;
     } catch (StorageException e) {
       return DirectoryCommand.reportCorruption(e, json, out);
     } finally {
