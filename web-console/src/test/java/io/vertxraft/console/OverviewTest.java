@@ -48,6 +48,18 @@ class OverviewTest {
   }
 
   @Test
+  void emptyMembersPointToTheBootstrap() {
+    Views views =
+        Views.of(
+            Reports.lost("n1", RaftRole.FOLLOWER, 0).setLastIndex(0),
+            Reports.lost("n2", RaftRole.FOLLOWER, 0).setLastIndex(0),
+            Reports.lost("n3", RaftRole.FOLLOWER, 0).setLastIndex(0));
+
+    assertThat(frame(views).toJson().getJsonObject("banner").getString("nextStep"))
+        .contains("raftctl bootstrap");
+  }
+
+  @Test
   void aDeadFollowerIsOneAlertWithItsRemedy() {
     JsonObject state = frame(withN3Down()).toJson();
 

@@ -63,9 +63,7 @@ class OperationsCoveredTest {
           "watch",
           "whileLeader");
 
-  /**
-   * Random runs start with an existing group; {@code ExplicitBootstrapTest} draws its own faults.
-   */
+  /** Random runs bootstrap automatically; {@code ExplicitBootstrapTest} draws its own faults. */
   private static final String BOOTSTRAP = "bootstrap";
 
   @Test

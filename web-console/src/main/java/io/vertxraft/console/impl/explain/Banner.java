@@ -113,7 +113,10 @@ public final class Banner {
           verdict.writes() == QuorumVerdict.Writes.READ_ONLY ? BannerText.END_READ_ONLY : null;
       case REMOVED -> "Shut it down, and use the console of a current member.";
       case WAITING -> "Add it with 'raftctl members add', run against a member of the group.";
-      case ELECTING -> BannerText.AWAIT_ELECTION;
+      case ELECTING ->
+          view.fresh().stream().allMatch(member -> member.status().getLastIndex() == 0)
+              ? "The members are empty. Start those that have data, or create a new group with 'raftctl bootstrap'."
+              : BannerText.AWAIT_ELECTION;
       case UNKNOWN ->
           compareDirectories()
               .orElse(format("Check %s and its network, and ask another member.", view.seenFrom()));
