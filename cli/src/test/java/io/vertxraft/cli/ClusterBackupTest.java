@@ -9,6 +9,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
+import io.vertxraft.Bootstrap;
 import io.vertxraft.Command;
 import io.vertxraft.GroupFilter;
 import io.vertxraft.GroupInfo;
@@ -119,6 +120,10 @@ class ClusterBackupTest {
       options.addNode(new Member(node, "127.0.0.1", node.hashCode()));
     }
     options.getGroupDefaults().setStorageStallMs(60_000);
+    if (!id.startsWith("n")) {
+      // A restored cluster needs no bootstrap.
+      options.getGroupDefaults().setBootstrap(Bootstrap.NEVER);
+    }
     LevelDbStorage storage =
         LevelDbStorage.create(new LevelDbOptions().setDirectory(home.resolve(id).toString()));
     RaftHost host =
